@@ -6,6 +6,7 @@ import type { ApiNetwork } from '../swarm/api/network.ts'
 import type { ApiSecret } from '../swarm/api/secret.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTask } from '../swarm/api/task.ts'
+import { NOT_RECORDED } from '../swarm/masking/masking.ts'
 import { asCount, asLabels, asList, asObject, asText } from '../swarm/snapshot/read-field.ts'
 import type { ExistingIds, ReadingClock } from './initial-swarm.ts'
 
@@ -47,7 +48,7 @@ function readPool(apiPool: object): Pool {
   return { subnet: asText(Subnet), range: '', gateway: asText(Gateway) }
 }
 
-/** Returns secrets or configs by ID. A recording does not contain their data. */
+/** Returns secrets or configs by ID. The API returns no data of secrets, and a recording has none of configs either. */
 export function copySecrets(apiSecrets: readonly ApiSecret[], clock: ReadingClock): Record<string, Secret> {
   const secrets = newRecord<Secret>()
   for (const entry of apiSecrets) {
@@ -61,7 +62,7 @@ export function copySecrets(apiSecrets: readonly ApiSecret[], clock: ReadingCloc
       updatedAt: clock.at(secret.UpdatedAt),
       name: asText(spec.Name),
       labels: asLabels(spec.Labels),
-      data: '',
+      data: typeof spec.Data === 'string' && spec.Data !== NOT_RECORDED ? spec.Data : '',
       driver: null,
       templating: null,
     }

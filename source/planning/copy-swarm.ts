@@ -45,7 +45,11 @@ export function copySwarm(
   seed: number,
   existingIds: ExistingIds | null = null,
 ): SwarmCopy {
-  const { world, swarm } = copyWorld(reading, defaults, seed, nameAsHost, existingIds)
+  return resumeCopy(copyWorld(reading, defaults, seed, nameAsHost, existingIds))
+}
+
+/** Starts the agents and the leader of a copied world, for a plan. */
+export function resumeCopy({ world, swarm }: CopiedWorld): SwarmCopy {
   world.chanceLog = { choices: [], hasDrawn: false }
   const { nodes, services, tasks, raft } = swarm
   const initial = { nodes: { ...nodes }, services: { ...services }, tasks: { ...tasks }, raft: { ...raft } }
@@ -55,7 +59,7 @@ export function copySwarm(
 }
 
 /** The agents and the leader have no state yet: call `resumeAgents` and `resumeLeader`. */
-type CopiedWorld = { readonly world: World; readonly swarm: Swarm; readonly clock: ReadingClock }
+export type CopiedWorld = { readonly world: World; readonly swarm: Swarm; readonly clock: ReadingClock }
 
 /** Copies the stored objects of the managers, and creates a machine for each node. */
 export function copyWorld(

@@ -41,7 +41,7 @@ export function createSecret(world: World, swarm: Swarm, kind: SecretKind, spec:
   return granted(id)
 }
 
-/** Only labels can be changed. */
+/** Only labels can be changed. Unknown data counts as equal to any data. */
 export function updateSecret(
   world: World,
   swarm: Swarm,
@@ -53,7 +53,7 @@ export function updateSecret(
   const found = findByKind(swarm, kind, idOrName)
   if (!found.ok) return found
   const current = found.value
-  if (current.name !== spec.name || (spec.data !== null && spec.data !== current.data)) {
+  if (current.name !== spec.name || (spec.data !== null && current.data !== '' && spec.data !== current.data)) {
     return refusedBySwarm('InvalidArgument', 'only updates to Labels are allowed')
   }
   if (current.version !== version) return refusedBySwarm('Unknown', 'update out of sequence')

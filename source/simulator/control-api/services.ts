@@ -1,4 +1,5 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import type { LeftOut } from '../../swarm/rules/left-out.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
 import { isJob, type Service } from '../state/objects.ts'
 import { drawBelow, drawId, type RandomState } from '../state/random.ts'
@@ -24,6 +25,8 @@ type ServiceOptions = {
   readonly localNetworks?: readonly string[]
   /** Credentials for pulling the image, or `''`. */
   readonly registryAuth?: string
+  /** In a copy of a real swarm, the settings that the simulator does not support. Omitted: an update keeps them. */
+  readonly leftOut?: LeftOut | undefined
 }
 
 type UpdateOptions = ServiceOptions & {
@@ -38,7 +41,7 @@ export function createService(
   world: World,
   swarm: Swarm,
   body: ApiServiceSpec,
-  { localNetworks = [], registryAuth = '' }: ServiceOptions = {},
+  { localNetworks = [], registryAuth = '', leftOut }: ServiceOptions = {},
 ): Answer<string> {
   const prepared = prepareSpec(swarm, body, localNetworks)
   if (!prepared.ok) return prepared
@@ -56,7 +59,7 @@ export function createService(
   transact(world, swarm, transaction =>
     transaction.createService({
       id,
-      spec,
+      spec: withLeftOut(spec, leftOut),
       specVersion: 0,
       previous: null,
       updateStatus: null,
@@ -99,7 +102,7 @@ export function updateService(
 
   transact(world, swarm, transaction =>
     transaction.updateService(service.id, {
-      ...(isRollback ? restorePreviousSpec(world, service) : replaceSpec(service, spec, version)),
+      ...(isRollback ? restorePreviousSpec(world, service) : replaceSpec(service, spec, version, options.leftOut)),
       ...(options.registryAuth && { registryAuth: options.registryAuth }),
       ...(service.job !== null && { job: { iteration: service.job.iteration + 1, lastExecution: world.now } }),
     }),
@@ -169,19 +172,17 @@ function isNameTaken(swarm: Swarm, name: string): boolean {
   return Object.values(swarm.services).some(({ spec }) => spec.Name?.toLowerCase() === wanted)
 }
 
-function replaceSpec(service: Service, spec: ApiServiceSpec, version: number): Partial<Service> {
+function replaceSpec(service: Service, spec: ApiServiceSpec, version: number, leftOut?: LeftOut): Partial<Service> {
   return {
-    spec: keepLeftOut(spec, service.spec),
+    spec: withLeftOut(spec, leftOut ?? service.spec.TaskTemplate?.LeftOut),
     specVersion: version,
     previous: { spec: service.spec, specVersion: service.specVersion },
     updateStatus: null,
   }
 }
 
-/** In a copy of a real swarm, `LeftOut` holds settings that clients cannot send. An update keeps them. */
-function keepLeftOut(spec: ApiServiceSpec, { TaskTemplate }: ApiServiceSpec): ApiServiceSpec {
-  const { LeftOut } = TaskTemplate ?? {}
-  return LeftOut === undefined ? spec : { ...spec, TaskTemplate: { ...spec.TaskTemplate, LeftOut } }
+function withLeftOut(spec: ApiServiceSpec, LeftOut: LeftOut = {}): ApiServiceSpec {
+  return Object.keys(LeftOut).length === 0 ? spec : { ...spec, TaskTemplate: { ...spec.TaskTemplate, LeftOut } }
 }
 
 /** The current spec becomes the previous one, so a second rollback restores it. */

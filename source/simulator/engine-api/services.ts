@@ -53,6 +53,7 @@ export function postServiceCreate(call: ClusterCall): RouteResult {
   const created = createService(call.world, call.swarm, body.value, {
     localNetworks: listLocalNetworkNames(call),
     registryAuth: call.request.headers['x-registry-auth'] ?? '',
+    leftOut: call.request.leftOut,
   })
   return toResult(created, id => jsonResult({ ID: id, Warnings: listLabelWarnings(body.value) }, 201))
 }
@@ -67,6 +68,7 @@ export function postServiceUpdate(call: ClusterCall): RouteResult {
     registryAuthFrom: call.query.get('registryAuthFrom') ?? '',
     registryAuth: call.request.headers['x-registry-auth'] ?? '',
     localNetworks: listLocalNetworkNames(call),
+    leftOut: call.request.leftOut,
   })
   return toResult(updated, () => jsonResult({ Warnings: listLabelWarnings(body.value) }))
 }

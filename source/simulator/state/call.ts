@@ -7,6 +7,11 @@ export type Request = {
   /** Names are in lower case. */
   readonly headers: Readonly<Record<string, string | undefined>>
   readonly body: string
+  /**
+   * Only for a copy of a real swarm: the settings of a service's task template that the real engine would store and the
+   * simulator does not support, by their path.
+   */
+  readonly leftOut?: Readonly<Record<string, unknown>>
 }
 
 /** The engine's reply to a request. `stream` is the ID under which deliveries follow. */

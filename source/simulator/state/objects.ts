@@ -300,7 +300,7 @@ export type NetworkAttachment = { readonly networkId: string; readonly addresses
 export type Secret = StoredObject & {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
-  /** Base64. The API returns it only for configs. */
+  /** Base64. The API returns it only for configs. `''` in a copy of a real swarm if the data is unknown. */
   readonly data: string
   readonly driver: Driver | null
   readonly templating: Driver | null
