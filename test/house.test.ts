@@ -12,10 +12,10 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   operations: ['swarm', 'basics'],
   recording: ['operations', 'files', 'swarm', 'basics'],
   engine: ['operations', 'files', 'swarm', 'basics'],
-  planning: ['operations', 'simulator', 'swarm', 'basics'],
+  planning: ['engine', 'operations', 'simulator', 'swarm', 'basics'],
   dashboard: ['planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
   demo: ['dashboard', 'planning', 'engine', 'recording', 'simulator', 'files', 'swarm', 'basics'],
-  cli: ['demo', 'dashboard', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
+  cli: ['demo', 'dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
   'cli.ts': ['cli'],
 }
 
@@ -79,9 +79,9 @@ const FOR_PURE_PARTS = ['dashboard', 'recording', 'operations', 'swarm', 'basics
 /** The only folders that use a package or a Node module. */
 const BELONGS_TO: Readonly<Record<string, string>> = {
   dockerode: 'engine',
-  'node:http': 'engine simulator/server',
+  'node:http': 'engine simulator/server planning/sandbox',
   'node:fs':
-    'engine files simulator/server simulator/scenarios/built-in recording dashboard/history dashboard/runtime dashboard/terminal demo cli',
+    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox dashboard/history dashboard/runtime dashboard/terminal demo cli',
   'node:child_process': 'engine cli dashboard/terminal',
   yaml: 'files',
   '@xterm/headless': 'demo',

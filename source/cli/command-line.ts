@@ -35,7 +35,8 @@ export function readCommandLine(arguments_: readonly string[], environment: Node
 }
 
 function parseArguments(arguments_: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
-  const parsed = parseFlags(separateScenario(arguments_))
+  const { own, planned } = separatePlannedCommand(arguments_)
+  const parsed = parseFlags(separateScenario(own))
   const { flags, input } = parsed
   const [word, ...operands] = input
   const command = isCommand(word) ? word : null
@@ -43,6 +44,7 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
   if (flags.version || command === 'version') return { kind: 'version' }
   if (command === 'help') return readHelp(operands[0])
   if (command === null && word !== undefined) throw new UsageError(explainUnknown(word))
+  if (command === 'plan' && (operands.length > 0 || planned.length === 0)) throw new UsageError(PLAN_USAGE)
   if (command !== null) checkOperands(command, operands)
   if (command === 'completion') return readCompletion(operands)
   refuseMisplaced(flags, command ?? 'dashboard')
@@ -56,6 +58,8 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
       return readReport(flags, operands)
     case 'export':
       return readExport(flags, operands)
+    case 'plan':
+      return readPlan(flags, planned, environment)
     case 'render':
       return { kind: 'render', tape: operands[0] ?? '', outputs: flags.output ?? [] }
     case 'machine':
@@ -67,6 +71,28 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
     default:
       return assertNever(command)
   }
+}
+
+/** The words after `plan … --` belong to the planned command, even if they look like options of swarmtop. */
+function separatePlannedCommand(arguments_: readonly string[]): {
+  readonly own: readonly string[]
+  readonly planned: readonly string[]
+} {
+  const end = arguments_.indexOf('--')
+  const own = end < 0 ? arguments_ : arguments_.slice(0, end)
+  const at = own.indexOf('plan')
+  if (at < 0 || own.find(isCommand) !== 'plan') return { own: arguments_, planned: [] }
+  // Without this, the first option of the docker command would be reported as an unknown one of swarmtop.
+  if (own[at + 1] === 'docker') throw new UsageError(PLAN_USAGE)
+  return { own, planned: end < 0 ? [] : arguments_.slice(end + 1) }
+}
+
+const PLAN_USAGE = 'plan needs a command after --: swarmtop plan -- docker stack deploy -c stack.yml shop'
+
+function readPlan(flags: Flags, words: readonly string[], environment: NodeJS.ProcessEnv): ParsedCommand {
+  if (flags.json && flags.markdown) throw new UsageError('Use either --json or --markdown, not both')
+  const format = flags.json ? 'json' : flags.markdown ? 'markdown' : 'text'
+  return { kind: 'plan', words, format, waitMs: readWait(flags), options: readOptions(flags, environment) }
 }
 
 /** In `--simulate status`, the second word is a command, not a scenario. */

@@ -64,6 +64,26 @@ export const COMMANDS = {
     operands: [],
     example: "swarmtop watch --for 5m --on-trouble 'mail -s swarm ops@example.com'",
   },
+  plan: {
+    forms: [
+      {
+        usage: '[--json|--markdown] -- COMMAND...',
+        help: 'run a docker command or a script on a simulated copy of the swarm, and print what it would change; everything else in a script really runs',
+      },
+    ],
+    summary: 'show what a docker command would change',
+    operands: [],
+    exitCodes: {
+      codes: [
+        [0, 'nothing changes'],
+        [1, 'something would end badly'],
+        [2, 'something changes'],
+        [3, 'no data'],
+        [4, 'the command failed'],
+      ],
+    },
+    example: 'swarmtop plan -- docker stack deploy --prune -c stack.yml shop',
+  },
   replay: {
     forms: [{ usage: 'FILE', help: 'dashboard of a recording' }],
     operands: [{ suggestions: RECORDING, valueHint: 'a recording: swarmtop replay FILE' }],

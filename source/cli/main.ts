@@ -23,8 +23,11 @@ import { resolveOptions } from './resolve-options.ts'
 const EXIT_USAGE = 64
 const EXIT_INPUT = 66
 
-/** Runs the command and sets the exit code. Modules that only some commands need are loaded by these commands. */
-export async function main(arguments_: readonly string[]): Promise<void> {
+/**
+ * Runs the command and sets the exit code. Modules that only some commands need are loaded by these commands.
+ * `userEnvironment`: without the variables that swarmtop sets for its libraries. A stack file may use `NODE_ENV`.
+ */
+export async function main(arguments_: readonly string[], userEnvironment = process.env): Promise<void> {
   process.on('uncaughtException', exitOnCrash)
   process.stdout.on('error', ignoreBrokenPipe)
   const command = readCommandLine(arguments_, process.env)
@@ -62,13 +65,15 @@ export async function main(arguments_: readonly string[]): Promise<void> {
     }
     case 'export':
       return exportSource(command)
+    case 'plan':
+      return plan(command, userEnvironment)
     case 'print-config':
       return runPrintConfig(command)
     case 'watch':
       return watchForProblems(command)
     case 'status':
     case 'dashboard':
-      return runStatusOrDashboard(command)
+      return runStatusOrDashboard(command, userEnvironment)
     default:
       return assertNever(command)
   }
@@ -108,6 +113,16 @@ async function exportSource(command: ParsedCommand & { kind: 'export' }): Promis
   removeSignalHandlers()
 }
 
+async function plan(command: ParsedCommand & { kind: 'plan' }, userEnvironment: NodeJS.ProcessEnv): Promise<void> {
+  const removeSignalHandlers = exitOnSignals()
+  const options = await loadOptions(command.options)
+  if (options === null) return
+  const source = await openSource(options.source, findSource)
+  if (source === null) return
+  const { runPlan } = await import('./run-plan.ts')
+  process.exitCode = await runPlan(command, { options, source, userEnvironment, removeSignalHandlers })
+}
+
 /** For a program without a screen. */
 const DEFAULT_OPTIONS: Omit<GivenOptions, 'source'> = {
   intervalMs: null,
@@ -139,7 +154,10 @@ async function watchForProblems({ command, forMs, options: given }: ParsedComman
   runWatch(options, source, { command, forMs })
 }
 
-async function runStatusOrDashboard(command: ParsedCommand & { kind: 'status' | 'dashboard' }): Promise<void> {
+async function runStatusOrDashboard(
+  command: ParsedCommand & { kind: 'status' | 'dashboard' },
+  userEnvironment: NodeJS.ProcessEnv,
+): Promise<void> {
   // Loading a recording fills the memory. With a small young generation, a third of that time would be garbage
   // collection.
   if (command.options.source.kind !== 'recording') limitYoungGeneration()
@@ -155,7 +173,7 @@ async function runStatusOrDashboard(command: ParsedCommand & { kind: 'status' | 
     if (source === null) return recorder?.close()
     const externalPrograms = createExternalPrograms()
     const terminal = createTerminalPort(externalPrograms)
-    const connection = connect({ options, source, ...terminalSize(), terminal, recorder })
+    const connection = connect({ options, source, ...terminalSize(), terminal, recorder, userEnvironment })
     // Loading the dashboard blocks the event loop. With the request sent before it, the engine answers meanwhile.
     await connection.whenFirstRequestSent
     const { runDashboard } = await import('../dashboard/terminal/run-dashboard.tsx')

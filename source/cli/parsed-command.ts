@@ -34,6 +34,14 @@ export type ParsedCommand =
       readonly output: string
       readonly waitMs: number
     }
+  /** `words`: the command to plan. */
+  | {
+      readonly kind: 'plan'
+      readonly words: readonly string[]
+      readonly format: 'text' | 'json' | 'markdown'
+      readonly waitMs: number
+      readonly options: GivenOptions
+    }
   /** `outputs`: files to write instead of those that the tape names; empty: those of the tape. */
   | { readonly kind: 'render'; readonly tape: string; readonly outputs: readonly string[] }
   /** `command`: null for the help about all commands. */

@@ -1,18 +1,15 @@
 import { setTimeout } from 'node:timers/promises'
 import packageJson from '../../package.json' with { type: 'json' }
-import { explainFailure } from '../dashboard/connection/explain-failure.ts'
 import { readingFactsOf } from '../dashboard/history/recorder/observe-step.ts'
-import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
+import type { EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
-import type { State } from '../dashboard/state/state.ts'
 import { FORMAT_VERSION, type HeaderLine, type RecordedLine } from '../recording/line.ts'
 import { RECORDED_RESOURCES, type RecordedResource, recordState } from '../recording/record-state.ts'
-import type { ApiReading } from '../swarm/api/info.ts'
 import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
-import { explainMissingReading, waitForVerdict } from './wait-for-verdict.ts'
+import { startReading } from './read-once.ts'
 
 export type TakenSnapshot =
   /** A recording of one moment. `notices`: one sentence for each missing list. */
@@ -28,26 +25,17 @@ const MAX_SNAPSHOT_MS = 99_000
 /** Reads a swarm once, as `status` does, and its other lists. `waitMs`: how long to wait for a leader. */
 export async function takeSnapshot(options: Options, source: Source, waitMs: number): Promise<TakenSnapshot> {
   const startedAt = performance.now()
-  const received: ApiReading[] = []
-  const connection = connect({
-    options,
-    source,
-    columns: 80,
-    rows: 24,
-    observe: event => {
-      if (event.kind === 'reading-received') received.push(event.reading)
-    },
-  })
+  const { connection, read } = startReading(options, source)
   try {
-    const state = await waitForVerdict(connection, { waitMs })
-    const reading = received.at(-1)
-    if (state.swarm.reading === null || reading === undefined) return { ok: false, text: explainNoReading(state) }
+    const found = await read(waitMs)
+    if (!found.ok) return found
+    const { state, reading, shown } = found
     const { answers, notices } = await readLists(
       connection,
-      state.swarm.reading.host,
+      shown.host,
       Math.min(MAX_LISTS_MS, MAX_SNAPSHOT_MS - (performance.now() - startedAt)),
     )
-    const at = state.swarm.reading.receivedAt
+    const at = shown.receivedAt
     const header: HeaderLine = {
       kind: 'header',
       format: FORMAT_VERSION,
@@ -55,7 +43,7 @@ export async function takeSnapshot(options: Options, source: Source, waitMs: num
       begunAt: at,
       intervalMs: options.intervalMs,
       tool: packageJson.version,
-      clusterId: state.swarm.reading.cluster.snapshot.clusterId,
+      clusterId: shown.cluster.snapshot.clusterId,
       source: {
         kind: source.kind === 'simulator' ? 'simulator' : 'engine',
         name: maskTextStrictly(findReadingSource(state).name),
@@ -66,18 +54,12 @@ export async function takeSnapshot(options: Options, source: Source, waitMs: num
       kind: 'full',
       at,
       state: recordState(reading, answers),
-      reading: readingFactsOf(state, state.swarm.reading),
+      reading: readingFactsOf(state, shown),
     }
     return { ok: true, lines: [header, full], notices }
   } finally {
     await connection.close()
   }
-}
-
-function explainNoReading(state: State): string {
-  const { link } = state.swarm.polling
-  if (link.kind === 'failed') return explainFailure(state, link.problem)
-  return `${findReadingSource(state).name}: ${explainMissingReading(link)}`
 }
 
 async function readLists(

@@ -67,10 +67,17 @@ export type Engine = {
   readonly fetchResource: (ref: ResourceRef, signal: AbortSignal) => Promise<EngineResult<unknown>>
   /** Reads the IDs of all objects of a kind in one call. `fetchResource` may need a call for each network. */
   readonly listIds: (kind: ListedKind, signal: AbortSignal) => Promise<EngineResult<readonly string[]>>
+  /**
+   * Passes a docker CLI's question about an image to the engine, which asks the registry. `credentials`: the CLI's
+   * header `X-Registry-Auth`, or `''`. Every HTTP status counts as an answer.
+   */
+  readonly askRegistry: (image: string, credentials: string, signal: AbortSignal) => Promise<EngineResult<RawAnswer>>
   /** Follows the log of a service or a task until `signal` aborts, on a separate connection. */
   readonly followLogs: (source: LogSource, start: LogStart, signal: AbortSignal, listener: LogListener) => void
   readonly close: () => void
 }
+
+export type RawAnswer = { readonly status: number; readonly body: string }
 
 export type ListedKind = 'networks' | 'secrets' | 'configs'
 

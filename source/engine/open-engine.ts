@@ -1,14 +1,14 @@
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
 import { createEngineClient, type EngineClient } from './client.ts'
 import type { Endpoint } from './endpoint.ts'
-import { type Engine, type EngineResult, okResult } from './engine.ts'
+import { type Engine, type EngineResult, okResult, type RawAnswer } from './engine.ts'
 import { EngineAgent } from './engine-agent.ts'
 import { createResourceFetcher, listIds } from './fetch-resource.ts'
 import { followLogs } from './follow-logs.ts'
 import type { ConnectUnixSocket } from './open-socket.ts'
 import { performOperation } from './perform-operation.ts'
 import { createSwarmReader } from './read-swarm.ts'
-import { requestText } from './request.ts'
+import { readAnswerBody, requestText } from './request.ts'
 import { VersionNegotiation } from './version-negotiation.ts'
 import { watchEvents } from './watch-events.ts'
 
@@ -45,6 +45,15 @@ export function openEngine(
   const pingClient = createEngineClient(endpoint, pingAgent)
   const eventClient = negotiation.addVersionTo(createEngineClient(endpoint, eventAgent))
   const logClient = negotiation.addVersionTo(createEngineClient(endpoint, logAgent))
+  // Only an agent can add a header that docker-modem must not print. A docker CLI has few different credentials.
+  const registryAgents = new Map<string, EngineAgent>()
+  const openRegistryClient = (credentials: string): EngineClient => {
+    const headers = { ...endpoint.headers, ...(credentials !== '' && { 'X-Registry-Auth': credentials }) }
+    const agent =
+      registryAgents.get(credentials) ?? new EngineAgent({ ...endpoint, headers }, { keepAlive: true }, connect)
+    registryAgents.set(credentials, agent)
+    return negotiation.addVersionTo(createEngineClient(endpoint, agent))
+  }
   return {
     name: endpoint.name,
     whenVersionKnown: negotiation.whenSearched,
@@ -55,12 +64,13 @@ export function openEngine(
     performOperation: (operation, signal) => performOperation(callClient, operation, signal, clock),
     fetchResource: createResourceFetcher(callClient, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),
+    askRegistry: (image, credentials, signal) => askRegistry(openRegistryClient(credentials), image, signal),
     // After `close`, `onEnd` must not be called: the caller would open the log again.
     followLogs: (source, start, signal, listener) =>
       void followLogs(logClient, source, start, AbortSignal.any([signal, closed.signal]), listener),
     close: () => {
       closed.abort()
-      for (const agent of [callAgent, pingAgent, eventAgent, logAgent]) agent.destroy()
+      for (const agent of [callAgent, pingAgent, eventAgent, logAgent, ...registryAgents.values()]) agent.destroy()
     },
   }
 }
@@ -83,4 +93,12 @@ async function ping(
   const startedAt = clock.monotonicNow()
   const answer = await requestText(client, { method: 'GET', path: '/_ping', signal })
   return answer.ok ? okResult({ roundTripMs: clock.monotonicNow() - startedAt }) : answer
+}
+
+async function askRegistry(client: EngineClient, image: string, signal: AbortSignal): Promise<EngineResult<RawAnswer>> {
+  const call = { method: 'GET', path: `/distribution/${image}/json`, signal } as const
+  const answer = await client.send(call)
+  if (!answer.ok) return answer
+  const body = await readAnswerBody(answer.value, call)
+  return body.ok ? okResult({ status: answer.value.statusCode ?? 0, body: body.value.toString() }) : body
 }

@@ -3,7 +3,7 @@ import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ClusterService } from '../swarm/cluster/cluster.ts'
 import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
 import { MASK } from '../swarm/masking/masking.ts'
-import { diffSpecs, type SettingChange, whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
+import { diffSpecs, joinReferences, type SettingChange, whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
 import { isJob, readService, type Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -62,25 +62,6 @@ function explainRollback(entry: ClusterService): readonly Consequence[] {
 }
 
 const SHOWN_SETTINGS = 8
-
-/**
- * Joins the settings of an added or removed secret or config, such as the name and the mode of its file, into one line.
- */
-function joinReferences(changes: readonly SettingChange[]): readonly SettingChange[] {
-  return [...Map.groupBy(changes, findReferenceTitle)].flatMap(([title, group]) => {
-    const [first] = group
-    const isNew = group.every(({ before }) => before === null)
-    const isGone = group.every(({ after }) => after === null)
-    if (first === undefined || first.title === title || !(isNew || isGone)) return group
-    return [{ ...first, title, before: isNew ? null : '', after: isNew ? '' : null }]
-  })
-}
-
-/** `secret cert` for each setting of this secret. Other settings keep their title. */
-function findReferenceTitle({ title, listItem }: SettingChange): string {
-  if (listItem?.field === 'Secrets') return `secret ${listItem.name}`
-  return listItem?.field === 'Configs' ? `config ${listItem.name}` : title
-}
 
 /** Some tasks may still be replaced; the plan shows which. */
 const NOTHING_DIFFERS = {

@@ -1,6 +1,5 @@
 import { isLiveTask, slotKey } from '../simulator/state/objects.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
-import type { SimulationRuns } from './find-moves.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 
 export const FIRST_SEED = 1
@@ -12,11 +11,11 @@ type RunLimits = { readonly maxRuns: number; readonly maxRepeats: number }
  * Repeats a simulation with other seeds, to find what depends on chance. The run that the plan shows comes first.
  * `runWithSeed` returns null for a run that cannot be compared with the first one.
  */
-export function sampleRuns(
-  first: SimulationRun,
-  runWithSeed: (seed: number) => SimulationRun | null,
+export function sampleRuns<Run extends SimulationRun>(
+  first: Run,
+  runWithSeed: (seed: number) => Run | null,
   { maxRuns, maxRepeats }: RunLimits,
-): SimulationRuns {
+): readonly [Run, ...Run[]] {
   if (first.copy.world.chanceLog?.hasDrawn !== true) return [first]
   const knownOutcomes = new Set(listOutcomes(first))
   const runs = [first]

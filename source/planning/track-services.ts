@@ -142,7 +142,7 @@ export function findAffectedServices(swarm: Swarm, changes: readonly Change[]): 
   return ids
 }
 
-function countReplicas(swarm: Swarm, serviceId: string, at: number): ReplicaCount {
+export function countReplicas(swarm: Swarm, serviceId: string, at: number): ReplicaCount {
   const service = swarm.services[serviceId]
   const running = new Set(
     tasksOfService(swarm, serviceId)

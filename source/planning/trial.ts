@@ -24,6 +24,8 @@ export type Trial = {
   readonly advanceUntilStable: (stableMs: number, limits: AdvanceLimits) => boolean
   /** Records how many managers the swarm can lose at this moment, if it is the lowest number so far. */
   readonly recordTolerance: (tolerance: Tolerance) => void
+  /** The number of steps that were simulated: a measure of the work that does not depend on the machine. */
+  readonly stepCount: () => number
   readonly result: () => TrialResult
 }
 
@@ -39,8 +41,6 @@ export type TrialResult = {
   readonly end: { readonly kind: 'converged' | 'limit'; readonly afterMs: number }
   /** The time of the last change of each service that had to converge, by service ID. */
   readonly lastChanges: ReadonlyMap<string, number>
-  /** The number of steps that were simulated: a measure of the work that does not depend on the machine. */
-  readonly steps: number
   /** The tasks that failed during the simulation, by ID. */
   readonly failedTasks: ReadonlyMap<string, Task>
   readonly failures: SlotFailures
@@ -96,6 +96,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
     },
     advanceUntilStable,
     recordTolerance,
+    stepCount: () => steps,
     result: () => ({
       copy,
       replicaHistories,
@@ -103,7 +104,6 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
       leader: { before: leaderBefore, after: swarm.raft.leaderId },
       end: { kind: isLimitReached ? 'limit' : 'converged', afterMs: lastChangeAt },
       lastChanges,
-      steps,
       failedTasks,
       failures: newFailures,
       failuresBefore,

@@ -1,13 +1,17 @@
 import { assertNever } from '../basics/assert-never.ts'
+import type { CommandPlan } from '../operations/commands/command-plan.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan } from '../operations/plan/plan.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
-import type { ExistingIds } from './initial-swarm.ts'
+import type { CommandEnd } from './commands/build-command-plan.ts'
+import { type CommandCopy, openCommandCopy } from './commands/command-copy.ts'
+import type { CopyAnswer, CopyRequest } from './commands/command-trial.ts'
+import type { ExistingIds, InitialSwarm } from './initial-swarm.ts'
 import { planOperations } from './plan-operations.ts'
 
 export type ReadingList = 'nodes' | 'services' | 'tasks'
 
-/** A message to the worker: first a reading in parts, then the operations to simulate on it. */
+/** A message to the worker: first a reading in parts, then the operations or the command to simulate on it. */
 export type PlanWorkerMessage =
   /** Starts a new reading. */
   | { readonly kind: 'begin'; readonly info: ApiReading['info']; readonly version: ApiReading['version'] }
@@ -18,17 +22,24 @@ export type PlanWorkerMessage =
       readonly operations: readonly Operation[]
       readonly existingIds: ExistingIds | null
     }
+  /** The calls of a `CommandCopy`. */
+  | { readonly kind: 'open-copy'; readonly objects: Omit<InitialSwarm, 'reading'> }
+  | { readonly kind: 'answer'; readonly request: CopyRequest; readonly pausedMs: number }
+  | { readonly kind: 'finish'; readonly end: CommandEnd }
 
 export type PlanWorkerAnswer = { readonly number: number; readonly plan: Plan }
+/** One for each message `answer` and `finish`, in their order. */
+export type CopyWorkerAnswer = CopyAnswer | CommandPlan | null
 
 type ReadingLists = { [List in ReadingList]: ApiReading[List][number][] }
 
 /** Handles the messages to the worker. The last reading is kept for further plans. */
 export function createPlanMessageHandler(
-  answer: (answer: PlanWorkerAnswer) => void,
+  answer: (answer: PlanWorkerAnswer | CopyWorkerAnswer) => void,
 ): (message: PlanWorkerMessage) => void {
   let header: Pick<ApiReading, 'info' | 'version'> = { info: {}, version: {} }
   let lists: ReadingLists = { nodes: [], services: [], tasks: [] }
+  let copy: CommandCopy | null = null
   return message => {
     switch (message.kind) {
       case 'begin':
@@ -45,6 +56,13 @@ export function createPlanMessageHandler(
           plan: planOperations({ reading: { ...header, ...lists }, operations, existingIds }),
         })
       }
+      case 'open-copy':
+        copy = openCommandCopy({ ...message.objects, reading: { ...header, ...lists } })
+        return
+      case 'answer':
+        return answer(copy?.answer(message.request, message.pausedMs) ?? null)
+      case 'finish':
+        return answer(copy?.finish(message.end) ?? null)
       default:
         assertNever(message)
     }

@@ -96,6 +96,7 @@ function writeInAscii(character: string): string {
 /** The characters outside ASCII in the program's own texts. */
 const ASCII_SPELLINGS: Readonly<Record<string, string>> = {
   '→': '->',
+  '✗': 'x',
   '←': '<-',
   '↑': 'Up',
   '↓': 'Down',

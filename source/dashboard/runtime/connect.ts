@@ -44,6 +44,8 @@ export function connect(options: {
   readonly recorder?: FlightRecorder | null
   /** Whether the user can look at earlier readings and deleted tasks. Left out: yes. */
   readonly hasHistory?: boolean
+  /** For the commands that the user runs. Left out: the environment of this process. */
+  readonly userEnvironment?: NodeJS.ProcessEnv
 }): EngineConnection {
   const { source, columns, rows, terminal = NO_TERMINAL, observe, recorder = null, hasHistory = true } = options
   const { intervalMs, isReadOnly, preferences, screen, bindings, record } = options.options

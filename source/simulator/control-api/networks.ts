@@ -1,10 +1,9 @@
 import { findIngressNetwork } from '../allocator/endpoints.ts'
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
 import { isLiveTask, isTerminalTask, type Network, usesIngress } from '../state/objects.ts'
-import { drawId } from '../state/random.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
-import type { World } from '../state/world.ts'
+import { takeObjectId, type World } from '../state/world.ts'
 import { checkDnsName } from './check-service.ts'
 
 /* Source: moby/swarmkit manager/controlapi/network.go, moby/moby libnetwork/cnmallocator/drivers_*.go */
@@ -31,7 +30,7 @@ export function createNetwork(world: World, swarm: Swarm, spec: NetworkSpec): An
   if (Object.values(swarm.networks).some(({ name }) => name.toLowerCase() === spec.name.toLowerCase())) {
     return refusedBySwarm('Unknown', 'name conflicts with an existing object')
   }
-  const id = drawId(world.random)
+  const id = takeObjectId(world)
   transact(world, swarm, transaction =>
     transaction.create('network', { ...spec, id, isPredefined: false, allocation: null }),
   )

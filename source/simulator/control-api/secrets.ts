@@ -1,9 +1,8 @@
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
 import type { Driver, Secret } from '../state/objects.ts'
-import { drawId } from '../state/random.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
-import type { World } from '../state/world.ts'
+import { takeObjectId, type World } from '../state/world.ts'
 import { findConfig, findSecret } from './find.ts'
 
 /*
@@ -36,7 +35,7 @@ export function createSecret(world: World, swarm: Swarm, kind: SecretKind, spec:
   )
   if (existing !== undefined) return refusedBySwarm('AlreadyExists', `${kind} ${spec.name} already exists`)
 
-  const id = drawId(world.random)
+  const id = takeObjectId(world)
   transact(world, swarm, transaction => transaction.create(kind, { ...spec, id, data: spec.data ?? '' }))
   return granted(id)
 }

@@ -2,10 +2,10 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { LeftOut } from '../../swarm/rules/left-out.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
 import { isJob, type Service } from '../state/objects.ts'
-import { drawBelow, drawId, type RandomState } from '../state/random.ts'
+import { drawBelow, type RandomState } from '../state/random.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
-import type { World } from '../state/world.ts'
+import { takeObjectId, type World } from '../state/world.ts'
 import {
   checkIngressNetwork,
   checkModeAndName,
@@ -55,7 +55,7 @@ export function createService(
   if (refusal !== null) return refusal
 
   const spec = prepared.value.Name === '' ? { ...prepared.value, Name: drawUnusedName(world, swarm) } : prepared.value
-  const id = drawId(world.random)
+  const id = takeObjectId(world)
   transact(world, swarm, transaction =>
     transaction.createService({
       id,

@@ -1,7 +1,7 @@
 import type { PendingCall } from './call.ts'
 import type { ImageBehaviour } from './images.ts'
 import type { Machine } from './machine.ts'
-import { type RandomState, shuffle } from './random.ts'
+import { drawId, type RandomState, shuffle } from './random.ts'
 import type { ScenarioStep } from './scenario.ts'
 import type { Swarm } from './swarm.ts'
 import type { Timer } from './timers.ts'
@@ -30,7 +30,9 @@ export type World = {
   /** The number of started containers by `behaviourKey`, for images with an `exitPattern`. */
   containerStarts: Record<string, number>
   /** In copied swarms: behaviour estimated per service and image, by `behaviourKey`. It overrides `images`. */
-  readonly estimatedBehaviours?: Readonly<Record<string, ImageBehaviour>>
+  readonly estimatedBehaviours?: Record<string, ImageBehaviour>
+  /** In copied swarms: the ID of the next service, network, secret or config, so that all copies give it the same one. */
+  nextObjectId?: string
   /** In copied swarms: machine names by node ID, for nodes whose hostname is not unique. */
   readonly machineNameByNodeId?: Readonly<Record<string, string>>
   /** Missing if random decisions are not recorded. */
@@ -187,4 +189,11 @@ function isMachineOfNode({ membership }: Machine, swarm: Swarm, nodeId: string):
 
 export function swarmOf(world: World, machine: Machine): Swarm | undefined {
   return world.swarms[machine.membership?.swarm ?? '']
+}
+
+/** The ID of a new service, network, secret or config. */
+export function takeObjectId(world: World): string {
+  const id = world.nextObjectId ?? drawId(world.random)
+  delete world.nextObjectId
+  return id
 }

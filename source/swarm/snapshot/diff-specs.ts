@@ -44,6 +44,25 @@ export function whyNothingDiffers(older: unknown, newer: unknown): 'same' | 'sam
   return text.includes(JSON.stringify(NOT_RECORDED)) && !text.includes('"LeftOut"') ? 'same as recorded' : 'same'
 }
 
+/**
+ * Joins the settings of an added or removed secret or config, such as the name and the mode of its file, into one line.
+ */
+export function joinReferences(changes: readonly SettingChange[]): readonly SettingChange[] {
+  return [...Map.groupBy(changes, findReferenceTitle)].flatMap(([title, group]) => {
+    const [first] = group
+    const isNew = group.every(({ before }) => before === null)
+    const isGone = group.every(({ after }) => after === null)
+    if (first === undefined || first.title === title || !(isNew || isGone)) return group
+    return [{ ...first, title, before: isNew ? null : '', after: isNew ? '' : null }]
+  })
+}
+
+/** `secret cert` for each setting of this secret. Other settings keep their title. */
+function findReferenceTitle({ title, listItem }: SettingChange): string {
+  if (listItem?.field === 'Secrets') return `secret ${listItem.name}`
+  return listItem?.field === 'Configs' ? `config ${listItem.name}` : title
+}
+
 const createChange = (title: string, before: Setting | undefined, after: Setting | undefined): SettingChange => ({
   title,
   listItem: (before ?? after)?.listItem ?? null,

@@ -1,0 +1,80 @@
+import { constants } from 'node:os'
+import { isatty } from 'node:tty'
+import { visibleJson, visibleText } from '../dashboard/drawing/visible-text.ts'
+import type { Source } from '../dashboard/runtime/find-source.ts'
+import type { Options } from '../dashboard/runtime/options.ts'
+import { type CommandPlan, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
+import { explainFailure } from '../operations/commands/explain-command-plan.ts'
+import { openCommandCopy } from '../planning/commands/command-copy.ts'
+import { type PlannedCommand, planCommand } from '../planning/sandbox/plan-command.ts'
+import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
+import type { ParsedCommand } from './parsed-command.ts'
+import { startReading } from './read-once.ts'
+
+const EXIT_CODES = {
+  unchanged: 0,
+  harmful: 1,
+  changes: 2,
+  'no-reading': 3,
+  failed: 4,
+  'not-run': 4,
+} as const satisfies Record<PlanResult | (PlannedCommand & { ok: false })['reason'], number>
+
+type PlanContext = {
+  readonly options: Options
+  readonly source: Source
+  readonly userEnvironment: NodeJS.ProcessEnv
+  /** Called before the command starts, because a signal then has to end the command first. */
+  readonly removeSignalHandlers: () => void
+}
+
+/** Prints the plan of a command, and resolves with the exit code. */
+export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context: PlanContext): Promise<number> {
+  const { options, source, userEnvironment } = context
+  const { connection, read } = startReading(options, source)
+  const interrupted = new AbortController()
+  try {
+    const found = await read(command.waitMs)
+    if (!found.ok) return fail(found.text, EXIT_CODES['no-reading'], options)
+    for (const name of SIGNALS) process.once(name, () => interrupted.abort(name))
+    context.removeSignalHandlers()
+    const planned = await planCommand({
+      words: command.words,
+      environment: userEnvironment,
+      engine: connection.engines.at(found.shown.host),
+      reading: found.reading,
+      openCopy: openCommandCopy,
+      signal: interrupted.signal,
+      // The output is shown at the end, so the user could not see what a prompt asks for.
+      hasInput: !isatty(0),
+    })
+    interrupted.signal.throwIfAborted()
+    if (!planned.ok) return fail(planned.text, EXIT_CODES[planned.reason], options)
+    process.stdout.write(formatPlan(planned.plan, command.format, options))
+    for (const text of explainFailure(planned.plan)) fail(text, EXIT_CODES.failed, options)
+    return EXIT_CODES[judgePlan(planned.plan)]
+  } catch (error) {
+    if (!interrupted.signal.aborted) throw error
+    return 128 + constants.signals[interrupted.signal.reason as NodeJS.Signals]
+  } finally {
+    await connection.close()
+  }
+}
+
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
+function formatPlan(plan: CommandPlan, format: 'text' | 'json' | 'markdown', { isAscii, hasColour }: Options): string {
+  if (format === 'json') return `${visibleJson(JSON.stringify({ result: judgePlan(plan), ...plan }, null, 2))}\n`
+  if (format === 'markdown') return formatPlanAsMarkdown(plan)
+  const { isTTY, columns } = process.stdout
+  return formatPlanAsText(plan, {
+    isAscii,
+    hasColour: hasColour && isTTY === true && process.stdout.hasColors(),
+    columns: isTTY && columns > 0 ? columns : Number.POSITIVE_INFINITY,
+  })
+}
+
+function fail(text: string, exitCode: number, { isAscii }: Options): number {
+  process.stderr.write(`swarmtop: ${visibleText(text, isAscii)}\n`)
+  return exitCode
+}

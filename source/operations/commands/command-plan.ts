@@ -1,0 +1,98 @@
+import type { Tolerance } from '../consequences/tolerance.ts'
+
+/**
+ * The effects of a command, found by running it on a simulated copy of the swarm. Values of variables and secrets are
+ * masked. Texts contain names from the cluster: untrusted. `swarmtop plan --json` prints this object, so its fields and
+ * words never change.
+ */
+export type CommandPlan = {
+  /** As a shell would take it. */
+  readonly command: string
+  /** `null` if the command was stopped, because it still waited for the swarm at the limit of the plan. */
+  readonly exitCode: number | null
+  /** Standard output and standard error, in the order of writing. */
+  readonly output: string
+  /** The number of requests that the copy received. */
+  readonly requestCount: number
+  /** Requests that only a real engine can answer: `POST /build`. */
+  readonly unansweredRequests: readonly string[]
+  /** Calls that could have reached the real swarm, and were not run: `sudo`, `docker --host`. */
+  readonly refusedCalls: readonly string[]
+  /** The objects that the command sends, and the services whose tasks it affects. */
+  readonly objects: readonly PlannedObject[]
+  readonly quorum: { readonly before: Tolerance; readonly after: Tolerance }
+  /** False if the swarm was still changing at the limit of the plan. */
+  readonly isSettled: boolean
+  /** From the first change until the swarm has settled, or until the limit. */
+  readonly durationMs: number
+  /** Everything that the plan cannot predict, each in one phrase. */
+  readonly unknowns: readonly string[]
+}
+
+/** A swarm that has not settled after this time is stopped. */
+export const MAX_SIMULATED_MS = 3_600_000
+
+export type PlannedObject = {
+  readonly kind: PlannedKind
+  readonly name: string
+  /** `temporary`: created and removed again. `refused`: the swarm refuses to create the object. */
+  readonly change: 'created' | 'changed' | 'removed' | 'unchanged' | 'temporary' | 'refused'
+  readonly fields: readonly PlannedField[]
+  /** `null` if no task starts or stops. */
+  readonly tasks: PlannedTasks | null
+  readonly problems: readonly PlannedProblem[]
+}
+
+/** In the order of a plan. */
+export const PLANNED_KINDS = ['swarm', 'node', 'service', 'network', 'secret', 'config'] as const
+export type PlannedKind = (typeof PLANNED_KINDS)[number]
+
+/** `null`: not set. `''`: set without a value, as a constraint is. */
+export type PlannedField = { readonly name: string; readonly from: string | null; readonly to: string | null }
+
+export type PlannedTasks = {
+  readonly slots: readonly PlannedSlot[]
+  /** The lowest number of running tasks at any time. */
+  readonly lowestRunning: number
+  /** The number of tasks that an update replaces at a time; 0 for all. `null` if no update runs. */
+  readonly parallelism: number | null
+  readonly durationMs: number
+}
+
+export type PlannedSlot = {
+  /** `api.3`, or `api.w1` for a global service. */
+  readonly task: string
+  /** `moved`: replaced on another node. `replaced`: on the same node, or on one that Swarm chooses by chance. */
+  readonly change: 'started' | 'replaced' | 'moved' | 'stopped' | 'unplaced'
+  /** False if Swarm chooses by chance between this slot and another one of the service. */
+  readonly isCertain: boolean
+  /** Names of nodes. A list has several if chance decides, and is cut after `MAX_LISTED_NODES`. */
+  readonly from: readonly string[]
+  readonly to: readonly string[]
+}
+
+export const MAX_LISTED_NODES = 20
+
+/** An `error` means that the command would end badly. */
+export type PlannedProblem = {
+  readonly severity: 'error' | 'warning'
+  readonly kind: 'refused' | 'unplaced' | 'failing' | 'update' | 'downtime' | 'data' | 'port' | 'quorum'
+  readonly text: string
+}
+
+/** `failed`: the plan does not show all that the command would do. `harmful`: something would end badly. */
+export type PlanResult = 'unchanged' | 'changes' | 'harmful' | 'failed'
+
+export function judgePlan(plan: CommandPlan): PlanResult {
+  const { exitCode, requestCount, unansweredRequests, refusedCalls, objects, isSettled } = plan
+  if ((exitCode ?? 0) !== 0 || requestCount === 0 || unansweredRequests.length + refusedCalls.length > 0)
+    return 'failed'
+  if (!isSettled || objects.some(hasError)) return 'harmful'
+  return objects.some(isAffected) ? 'changes' : 'unchanged'
+}
+
+export const hasError = ({ problems }: PlannedObject): boolean => problems.some(({ severity }) => severity === 'error')
+
+/** Whether the object or one of its tasks changes. */
+export const isAffected = ({ change, tasks }: PlannedObject): boolean =>
+  tasks !== null || (change !== 'unchanged' && change !== 'refused')

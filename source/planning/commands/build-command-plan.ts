@@ -1,0 +1,242 @@
+import { formatList, formatOneOf } from '../../basics/name-lists.ts'
+import { parseJsonOrNull } from '../../basics/objects.ts'
+import { compareNaturally } from '../../basics/text.ts'
+import {
+  type CommandPlan,
+  MAX_LISTED_NODES,
+  type PlannedObject,
+  type PlannedProblem,
+  type PlannedSlot,
+  type PlannedTasks,
+} from '../../operations/commands/command-plan.ts'
+import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
+import type { Plan, PlannedMove } from '../../operations/plan/plan.ts'
+import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
+import { withTag } from '../../simulator/state/images.ts'
+import type { ApiReading } from '../../swarm/api/info.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { createValueMasker, formatMaskedCommand, type KnownValues } from '../../swarm/masking/mask-variables.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { createNodeNames, readNode } from '../../swarm/snapshot/node.ts'
+import { asObject, asTexts } from '../../swarm/snapshot/read-field.ts'
+import { buildPlan } from '../build-plan.ts'
+import { latestReplicaCount, measureShortage } from '../track-services.ts'
+import type { CommandRun } from './command-trial.ts'
+import { type ComparedObject, compareObjects } from './compare-objects.ts'
+import { createUnplacedExplainer } from './explain-unplaced.ts'
+import { findServiceProblems, type ServiceEffects } from './service-problems.ts'
+import type { Write } from './writes.ts'
+
+/** What is known about a command apart from its requests to the copy. Nothing in it is masked. */
+export type CommandEnd = Pick<
+  CommandPlan,
+  'exitCode' | 'output' | 'requestCount' | 'unansweredRequests' | 'refusedCalls'
+> & {
+  readonly words: readonly string[]
+  /** Images that the registry has not confirmed. */
+  readonly unconfirmedImages: readonly string[]
+}
+
+type Runs = readonly [CommandRun, ...CommandRun[]]
+
+/** `runs`: the first one is shown, the others show what depends on chance. `baseline`: as in `buildPlan`. */
+type PlanInput = {
+  readonly reading: ApiReading
+  readonly runs: Runs
+  readonly baseline: CommandRun | null
+  readonly writes: readonly Write[]
+  readonly isSettled: boolean
+  readonly end: CommandEnd
+}
+
+export function buildCommandPlan({ reading, runs, baseline, writes, isSettled, end }: PlanInput): CommandPlan {
+  const [run] = runs
+  const { before, copy } = run
+  const plan = buildPlan(reading, [], runs, baseline)
+  const movesById = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
+  const affectedIds = new Set([...movesById.keys(), ...plan.pendingTasks.map(({ serviceId }) => serviceId)])
+  const quorumProblems = findQuorumProblems(plan)
+  if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
+  const context = {
+    run,
+    nodeNames: createNodeNames(reading.nodes.map(readNode)),
+    explainUnplaced: createUnplacedExplainer(copy),
+  }
+  const known = listKnownValues(run, writes)
+  const mask = createValueMasker(known)
+  const services: ServiceEffects[] = []
+  const objects = compareObjects(before, copy.swarm, writes, affectedIds).map((compared): PlannedObject => {
+    const { id, ...object } = compared
+    const refusals = findRefusals(compared, writes, end).map(problem => ({ ...problem, text: mask(problem.text) }))
+    if (object.kind !== 'service' || id === '')
+      return { ...object, tasks: null, problems: [...refusals, ...(object.kind === 'swarm' ? quorumProblems : [])] }
+    const effects = selectEffects(plan, compared, movesById.get(id) ?? [], run)
+    services.push(effects)
+    return {
+      ...object,
+      tasks: describeTasks(effects, runs),
+      problems: [...refusals, ...findServiceProblems(effects, context)],
+    }
+  })
+  const { exitCode, requestCount, unansweredRequests, refusedCalls } = end
+  return {
+    command: formatMaskedCommand(end.words, known),
+    exitCode,
+    output: mask(end.output),
+    requestCount,
+    unansweredRequests,
+    refusedCalls,
+    objects,
+    quorum: { before: plan.quorum.before, after: plan.quorum.after },
+    isSettled,
+    durationMs: isSettled ? plan.end.afterMs : copy.world.now,
+    unknowns: listUnknowns(services, writes, end),
+  }
+}
+
+function selectEffects(
+  plan: Plan,
+  { id, name }: ComparedObject,
+  moves: Plan['moves'],
+  run: CommandRun,
+): ServiceEffects {
+  const isOwn = ({ serviceId }: { readonly serviceId: string }) => serviceId === id
+  return {
+    id,
+    before: run.before.services[id],
+    after: run.copy.swarm.services[id],
+    moves,
+    pendingTasks: plan.pendingTasks.filter(isOwn),
+    shortages: plan.shortages.filter(isOwn),
+    updates: plan.updates.filter(isOwn),
+    missingObjects: plan.missingObjects.filter(({ service }) => service === name),
+  }
+}
+
+/** A script may expect a refusal, as in `docker network create … || true`. */
+function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], end: CommandEnd): PlannedProblem[] {
+  const texts = writes.flatMap(write => (write.kind === kind && write.name === name ? (write.refusal ?? []) : []))
+  const severity = end.exitCode === 0 ? 'warning' : 'error'
+  return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${text}` }))
+}
+
+function findQuorumProblems({ quorum: { before, during, after }, leaderChange }: Plan): readonly PlannedProblem[] {
+  const problem = (severity: PlannedProblem['severity'], text: string) => ({ severity, kind: 'quorum' as const, text })
+  if (before.canLose >= 0 && Math.min(during.canLose, after.canLose) < 0)
+    return [problem('error', "loses the quorum: you can't change the swarm, and stopped tasks are not replaced")]
+  const successor = formatOneOf(leaderChange?.to?.map(({ name }) => name) ?? []) || 'no other manager'
+  return [
+    ...(after.canLose === 0 && before.canLose > 0
+      ? [problem('warning', `no spare manager${explainNextLoss(after)}`)]
+      : []),
+    ...(leaderChange === null
+      ? []
+      : [problem('warning', `${leaderChange.from.name} is the leader: ${successor} takes over`)]),
+  ]
+}
+
+function describeTasks({ id, after, moves, pendingTasks, updates }: ServiceEffects, runs: Runs): PlannedTasks | null {
+  const newlyPending = pendingTasks.filter(({ wasPending }) => !wasPending)
+  const pendingSlots = new Set(newlyPending.map(({ slot }) => slot))
+  const movedSlots = new Set(moves.map(({ slot }) => slot))
+  const slots = [
+    ...moves.map(move => describeMove(move, pendingSlots.has(move.slot))),
+    ...newlyPending
+      .filter(({ slot }) => !movedSlots.has(slot))
+      .map(({ task, possibleTasks }): PlannedSlot => {
+        return { task, change: 'unplaced', isCertain: possibleTasks.length === 1, from: [], to: [] }
+      }),
+  ].toSorted((one, other) => compareNaturally(one.task, other.task))
+  if (slots.length === 0) return null
+  const [run] = runs
+  const histories = runs.flatMap(({ replicaHistories }) => replicaHistories.get(id) ?? [])
+  const isRollback = after?.updateStatus?.state.startsWith('rollback') === true
+  return {
+    slots,
+    lowestRunning: Math.min(
+      ...histories.map(one => measureShortage(one, latestReplicaCount(one).running).lowestRunning),
+    ),
+    parallelism:
+      after === undefined || updates.length === 0 ? null : readUpdateConfig(after.spec, isRollback).parallelism,
+    durationMs: run.lastChanges.get(id) ?? 0,
+  }
+}
+
+function describeMove({ task, change, from, to, possibleTasks, count }: PlannedMove, isPending: boolean): PlannedSlot {
+  const isMoved = from?.every(node => to?.every(({ nodeId }) => nodeId !== node.nodeId)) === true
+  const changes = {
+    starts: 'started',
+    moves: isMoved ? 'moved' : 'replaced',
+    ends: 'stopped',
+    lost: 'stopped',
+  } as const
+  const listNames = (nodes: PlannedMove['to']) => nodes?.slice(0, MAX_LISTED_NODES).map(({ name }) => name) ?? []
+  return {
+    task,
+    change: isPending && to === null ? 'unplaced' : changes[change],
+    isCertain: possibleTasks.length === 1 && count === null,
+    from: listNames(from),
+    to: listNames(to),
+  }
+}
+
+/** The variables of all services, because a command can print any of them, and the data of the secrets that it sends. */
+function listKnownValues({ before }: CommandRun, writes: readonly Write[]): KnownValues {
+  const bodiesOf = (kind: Write['kind']) =>
+    writes.filter(write => write.kind === kind).map(({ request }) => asObject(parseJsonOrNull(request.body) as object))
+  const specs: readonly (ApiServiceSpec | undefined)[] = [
+    ...Object.values(before.services).flatMap(({ spec, previous }) => [spec, previous?.spec]),
+    ...bodiesOf('service'),
+  ]
+  const data = bodiesOf('secret').flatMap(({ Data }: { readonly Data?: unknown }) =>
+    typeof Data === 'string' ? Data : [],
+  )
+  return {
+    variables: specs.flatMap(spec => asTexts(asObject(asObject(spec?.TaskTemplate).ContainerSpec).Env)),
+    secrets: data.flatMap(base64 => [base64, Buffer.from(base64, 'base64').toString()]),
+  }
+}
+
+function listUnknowns(
+  services: readonly ServiceEffects[],
+  writes: readonly Write[],
+  end: CommandEnd,
+): readonly string[] {
+  const started = services.filter(({ moves }) => moves.some(({ to }) => to !== null))
+  const renewed = started.flatMap(({ before, after }) =>
+    after === undefined || isSameSpec(before?.spec.TaskTemplate, after.spec.TaskTemplate) ? [] : [after],
+  )
+  const containers = started.flatMap(({ after }) => after?.spec.TaskTemplate?.ContainerSpec ?? [])
+  const images = renewed.map(({ spec }) => withTag(spec.TaskTemplate?.ContainerSpec?.Image ?? ''))
+  const unconfirmed = new Set(end.unconfirmedImages.map(withTag))
+  const paths = containers.flatMap(({ Mounts }) => Mounts ?? []).filter(({ Type }) => Type === 'bind')
+  const newPorts = started.flatMap(({ before, after }) =>
+    (after?.spec.EndpointSpec?.Ports ?? []).filter(
+      port => !before?.spec.EndpointSpec?.Ports?.some(old => isSameSpec(old, port)),
+    ),
+  )
+  const secrets = writes.filter(({ kind, verb, refusal }) => kind === 'secret' && verb === 'update' && refusal === null)
+  const lists: readonly (readonly [names: readonly string[], format: (list: string) => string])[] = [
+    [images, list => `Whether an image exists and starts. Presumed to start: ${list}`],
+    [images.filter(image => unconfirmed.has(image)), list => `The registry did not confirm ${list}`],
+    [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
+    [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Presumed to exist: ${list}`],
+    [
+      newPorts.flatMap(({ PublishedPort }) => (PublishedPort === undefined ? [] : String(PublishedPort))),
+      list => `Whether other programs on the nodes use a port. Presumed free: ${list}`,
+    ],
+    [
+      started.flatMap(({ after }) => (after?.job == null ? [] : (after.spec.Name ?? ''))),
+      list => `How long a job runs and how it ends. Presumed to complete: ${list}`,
+    ],
+    [
+      writes.flatMap(({ kind, stack, refusal }) =>
+        kind === 'service' && refusal !== null && stack !== '' ? stack : [],
+      ),
+      list => `Which services of ${list} change before the refusal: docker sends them in a random order`,
+    ],
+  ]
+  return lists.flatMap(([names, format]) =>
+    names.length === 0 ? [] : format(formatList([...new Set(names)].toSorted(compareNaturally))),
+  )
+}

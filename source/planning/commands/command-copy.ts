@@ -1,0 +1,134 @@
+import { decodeUrlPart } from '../../basics/text.ts'
+import type { CommandPlan } from '../../operations/commands/command-plan.ts'
+import { findService } from '../../simulator/control-api/find.ts'
+import type { Service } from '../../simulator/state/objects.ts'
+import { seedRandom } from '../../simulator/state/random.ts'
+import type { InitialSwarm } from '../initial-swarm.ts'
+import { FIRST_SEED, limitRuns, sampleRuns } from '../sample-runs.ts'
+import { buildCommandPlan, type CommandEnd } from './build-command-plan.ts'
+import { type CommandRun, type CopyAnswer, type CopyRequest, startCommandTrial } from './command-trial.ts'
+import { toRealAnswer, toSimulatedRequest, withJson } from './translate-api.ts'
+import { recordWrite, replayWrites, routeOf, type Write } from './writes.ts'
+
+/** The copy of a swarm on which a command runs. */
+export type CommandCopy = {
+  /**
+   * `pausedMs`: the real time since the previous answer. Returns null if the command has to be stopped: it waits for a
+   * swarm that has not settled within the limit.
+   */
+  readonly answer: (request: CopyRequest, pausedMs: number) => CopyAnswer | null
+  /** Lets the swarm settle after the end of the command, and compares it with the reading. */
+  readonly finish: (end: CommandEnd) => CommandPlan
+  readonly writes: readonly Write[]
+}
+
+/**
+ * Simulated time stands still while the command works, and passes while it sleeps. If the command waits for the swarm,
+ * the swarm settles at once.
+ */
+export function openCommandCopy(initial: InitialSwarm): CommandCopy {
+  const trial = startCommandTrial(initial, FIRST_SEED)
+  const { swarm } = trial.copy
+  const writes: Write[] = []
+  /** How often each path was read since the last write. */
+  const readCounts = new Map<string, number>()
+  /** The services that the present docker process has sent. Each process begins with a ping. */
+  const sentServiceIds = new Set<string>()
+  let isSettled = true
+
+  return {
+    writes,
+    answer: (request, pausedMs) => {
+      if (writes.length > 0) trial.wait(Math.floor(pausedMs / 1000) * 1000)
+      const answer = request.method === 'GET' || request.method === 'HEAD' ? read(request) : write(request)
+      return answer === null ? null : toRealAnswer(request, answer, initial.reading)
+    },
+    finish,
+  }
+
+  function write(request: CopyRequest): CopyAnswer {
+    const kept = findServiceOf(request)?.spec.TaskTemplate?.LeftOut
+    const recorded = recordWrite(trial, toSimulatedRequest(request, kept), writes)
+    writes.push(recorded.write)
+    sentServiceIds.add(recorded.write.id)
+    readCounts.clear()
+    return recorded.answer
+  }
+
+  function read(request: CopyRequest): CopyAnswer | null {
+    if (routeOf(request) === '/_ping') sentServiceIds.clear()
+    const watchedId = findWatchedService(request)
+    const isRepeatable = writes.length > 0 && /^\/(?:services|tasks|nodes|networks)\b/.test(routeOf(request))
+    const repeats = isRepeatable ? (readCounts.get(request.path) ?? 0) : 0
+    readCounts.set(request.path, repeats + 1)
+    if (watchedId !== null || repeats > 0) isSettled &&= trial.settle()
+    const isWaitingInVain =
+      watchedId === null
+        ? repeats >= MAX_REPEATS && !routeOf(request).startsWith('/nodes/') && trial.isBehind()
+        : repeats > 0 && trial.isBehind(watchedId)
+    if (isWaitingInVain || (!isSettled && repeats > 0)) {
+      trial.waitUntilLimit()
+      isSettled = false
+      return null
+    }
+    const answer = trial.send(toSimulatedRequest(request))
+    return watchedId === null || !isDone(watchedId)
+      ? answer
+      : withJson(answer, service => ({ ...service, UpdateStatus: { State: 'completed' } }))
+  }
+
+  /** Without the status `completed`, the CLI would watch the running tasks for five real seconds or more. */
+  function isDone(serviceId: string): boolean {
+    const state = swarm.services[serviceId]?.updateStatus?.state
+    const isRequested = writes.findLast(({ id }) => id === serviceId)?.request.path.includes('rollback=previous')
+    return (
+      !trial.isBehind(serviceId) && (state === undefined || (state === 'rollback_completed' && isRequested === true))
+    )
+  }
+
+  /**
+   * The ID of the service whose progress the docker CLI shows; null for other requests. After a change without
+   * `--detach`, the CLI inspects the service until it has converged.
+   * Source: docker/cli cli/command/service/progress/progress.go (ServiceProgress)
+   */
+  function findWatchedService(request: CopyRequest): string | null {
+    const id = findServiceOf(request)?.id ?? null
+    return id !== null && sentServiceIds.has(id) ? id : null
+  }
+
+  function findServiceOf(request: CopyRequest): Service | null {
+    const [, term] = /^\/services\/([^/]+)(?:\/update)?$/.exec(routeOf(request)) ?? []
+    const found = term === undefined ? null : findService(swarm, decodeUrlPart(term))
+    return found?.ok ? found.value : null
+  }
+
+  function finish(end: CommandEnd): CommandPlan {
+    isSettled &&= trial.settle()
+    const { maxRuns, maxRepeats } = limitRuns(initial.reading)
+    const affordable = Math.floor(STEPS_FOR_REPLAYS / Math.max(1, trial.stepCount()))
+    const limits = { maxRuns: isSettled ? Math.min(maxRuns, MAX_REPLAYS, affordable) : 0, maxRepeats }
+    const first = (limits.maxRuns > 0 ? replay(FIRST_SEED) : null) ?? trial.result()
+    const runs = sampleRuns(first, replay, limits)
+    const [{ copy }] = runs
+    const baseline = copy.isIdle ? null : runWithoutCommand(copy.world.now)
+    return buildCommandPlan({ reading: initial.reading, runs, baseline, writes, isSettled, end })
+  }
+
+  function replay(seed: number): CommandRun | null {
+    const other = startCommandTrial(initial, seed)
+    const random = seed === FIRST_SEED ? null : seedRandom(seed)
+    return replayWrites(other, writes, random) && other.settle() ? other.result() : null
+  }
+
+  function runWithoutCommand(untilMs: number): CommandRun {
+    const other = startCommandTrial(initial, FIRST_SEED)
+    other.wait(untilMs)
+    return other.result()
+  }
+}
+
+/** A script that reads the same list this often, while a service is stuck, waits for that service. */
+const MAX_REPEATS = 20
+/** Together about half a second. */
+const STEPS_FOR_REPLAYS = 12_000
+const MAX_REPLAYS = 30

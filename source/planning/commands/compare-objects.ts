@@ -1,0 +1,149 @@
+import { compareNaturally } from '../../basics/text.ts'
+import {
+  PLANNED_KINDS,
+  type PlannedField,
+  type PlannedKind,
+  type PlannedObject,
+} from '../../operations/commands/command-plan.ts'
+import type { Network, Node, Secret, Service } from '../../simulator/state/objects.ts'
+import type { Cluster } from '../../simulator/state/swarm.ts'
+import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { MASK } from '../../swarm/masking/masking.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { diffSpecs, joinReferences, type SettingChange } from '../../swarm/snapshot/diff-specs.ts'
+import type { SwarmObjects } from './command-trial.ts'
+import { restoreLeftOut } from './translate-api.ts'
+import type { Write } from './writes.ts'
+
+/** `id`: `''` if the object exists neither before nor after. */
+export type ComparedObject = Pick<PlannedObject, 'kind' | 'name' | 'change' | 'fields'> & { readonly id: string }
+
+/**
+ * Compares the objects that differ, that the command has sent, or whose IDs are in `alsoIds`. They are ordered by kind
+ * and name.
+ */
+export function compareObjects(
+  before: SwarmObjects,
+  after: SwarmObjects,
+  writes: readonly Write[],
+  alsoIds: ReadonlySet<string>,
+): readonly ComparedObject[] {
+  const networkNames = new Map(
+    [...Object.values(before.networks), ...Object.values(after.networks)].map(({ id, name }) => [id, name]),
+  )
+  return PLANNED_KINDS.flatMap(kind => {
+    const sent = writes.filter(write => write.kind === kind)
+    const sentIds = new Set(sent.map(({ id }) => id))
+    const [old, now] = [listObjects(before, kind, networkNames), listObjects(after, kind, networkNames)]
+    const compared = [...new Set([...old.keys(), ...now.keys()])]
+      .map(id => compareObject(kind, id, old.get(id), now.get(id)))
+      .filter(({ id, change }) => change !== 'unchanged' || sentIds.has(id) || alsoIds.has(id))
+    const names = new Set(compared.map(({ name }) => name))
+    const others = [...Map.groupBy(sent, ({ name }) => name)].flatMap(([name, group]): readonly ComparedObject[] => {
+      if (names.has(name)) return []
+      const isCreated = group.some(({ verb, refusal }) => verb === 'create' && refusal === null)
+      return [{ kind, id: '', name, change: isCreated ? 'temporary' : 'refused', fields: [] }]
+    })
+    return [...compared, ...others].toSorted((one, other) => compareNaturally(one.name, other.name))
+  })
+}
+
+/** `stored`: differs if the object has changed. `settings`: for `diffSpecs`. */
+type ListedObject = { readonly name: string; readonly stored: unknown; readonly settings: () => object }
+
+function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: ListedObject): ComparedObject {
+  const object = { kind, id, name: (now ?? old)?.name ?? id }
+  if (now === undefined) return { ...object, change: 'removed', fields: [] }
+  if (old !== undefined && isSameSpec(old.stored, now.stored)) return { ...object, change: 'unchanged', fields: [] }
+  const fields = joinReferences(diffSpecs(old?.settings() ?? {}, now.settings()))
+    .filter(({ before, after }) => before !== after)
+    .map(toMaskedField)
+  if (old === undefined) return { ...object, change: 'created', fields }
+  return { ...object, change: 'changed', fields: fields.length > 0 ? fields : [OTHER_FORM] }
+}
+
+/** Swarm replaces tasks for such a difference too. */
+const OTHER_FORM: PlannedField = { name: 'order or form of the settings', from: '', to: '' }
+
+/** A plan is printed into the logs of pipelines and into merge requests, so it masks as strictly as a recording. */
+function toMaskedField({ title, before, after, isSecret, isCommand }: SettingChange): PlannedField {
+  const mask = (value: string | null): string | null => {
+    if (value === null || title === 'image' || title.endsWith(' com.docker.stack.image')) return value
+    if (isSecret || title.startsWith('join tokens')) return MASK
+    if (isCommand) return maskTextStrictly(value) === value ? value : MASK
+    return /\b(?:label|option|opts) /.test(title) ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value) : value
+  }
+  return { name: title, from: mask(before), to: mask(after) }
+}
+
+function listObjects(
+  objects: SwarmObjects,
+  kind: PlannedKind,
+  networkNames: ReadonlyMap<string, string>,
+): ReadonlyMap<string, ListedObject> {
+  const list = <T extends { readonly id: string }>(
+    table: Readonly<Record<string, T>>,
+    read: (one: T) => ListedObject,
+  ) => new Map(Object.values(table).map(object => [object.id, read(object)]))
+  switch (kind) {
+    case 'swarm':
+      return list({ swarm: objects.cluster }, readCluster)
+    case 'node':
+      return list(objects.nodes, readNode)
+    case 'service':
+      return list(objects.services, service => readService(service, networkNames))
+    case 'network':
+      return list(objects.networks, readNetwork)
+    case 'secret':
+      return list(objects.secrets, readSecret)
+    case 'config':
+      return list(objects.configs, readSecret)
+  }
+}
+
+const withSettings = (name: string, settings: object): ListedObject => ({
+  name,
+  stored: settings,
+  settings: () => settings,
+})
+
+const readCluster = ({ spec, joinTokens, unlockKey }: Cluster): ListedObject =>
+  withSettings('swarm', { ...spec, JoinTokens: joinTokens, ...(unlockKey !== '' && { UnlockKey: unlockKey }) })
+
+const readNode = ({ id, description, spec }: Node): ListedObject =>
+  withSettings(description.hostname || id, { Availability: spec.availability, Role: spec.role, Labels: spec.labels })
+
+const readSecret = ({ name, labels }: Secret): ListedObject => withSettings(name, { Labels: labels })
+
+const readNetwork = ({ name, driver, labels, driverOptions, isAttachable, isInternal }: Network): ListedObject =>
+  withSettings(name, {
+    Driver: driver,
+    Labels: labels,
+    Options: driverOptions,
+    ...(isAttachable && { Attachable: true }),
+    ...(isInternal && { Internal: true }),
+  })
+
+/** Settings name networks, secrets and configs by their names alone, because the copy invents the IDs of new ones. */
+function readService({ spec }: Service, networkNames: ReadonlyMap<string, string>): ListedObject {
+  const settings = () => {
+    const { Name: _, TaskTemplate = {}, ...rest } = restoreLeftOut(spec)
+    const { ContainerSpec = {}, Networks } = TaskTemplate
+    return {
+      TaskTemplate: {
+        ...TaskTemplate,
+        ContainerSpec: {
+          ...ContainerSpec,
+          Secrets: ContainerSpec.Secrets?.map(({ SecretID: _, ...secret }) => secret),
+          Configs: ContainerSpec.Configs?.map(({ ConfigID: _, ...config }) => config),
+        },
+        Networks: Networks?.map(({ Target = '', ...others }) => ({
+          Target: networkNames.get(Target) ?? Target,
+          ...others,
+        })),
+      },
+      ...rest,
+    }
+  }
+  return { name: spec.Name ?? '', stored: spec, settings }
+}

@@ -1,0 +1,152 @@
+import { formatRoughDuration } from '../../basics/durations.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
+import type { Plan } from '../../operations/plan/plan.ts'
+import { isLiveTask, isReplicated, isTerminalTask, type Service } from '../../simulator/state/objects.ts'
+import { tasksOfService } from '../../simulator/state/store.ts'
+import { formatMountName } from '../../swarm/cluster/local-data.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { type Mount, readMounts } from '../../swarm/snapshot/mount.ts'
+import type { NodeNames } from '../find-moves.ts'
+import type { CommandRun } from './command-trial.ts'
+
+/** The part of a plan that concerns one service. `before`, `after`: undefined if it does not exist then. */
+export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' | 'updates' | 'missingObjects'> & {
+  readonly id: string
+  readonly before: Service | undefined
+  readonly after: Service | undefined
+}
+
+/** `explainUnplaced`: why no node takes the pending tasks of the service; null if the nodes do not show it. */
+type ProblemContext = {
+  readonly run: CommandRun
+  readonly nodeNames: NodeNames
+  readonly explainUnplaced: (serviceId: string) => string | null
+}
+
+export function findServiceProblems(effects: ServiceEffects, context: ProblemContext): readonly PlannedProblem[] {
+  const causes = [
+    ...findUnplacedTasks(effects, context),
+    ...findFailingTasks(effects, context.run),
+    ...findStoppedUpdate(effects),
+  ]
+  return [
+    ...causes,
+    ...findShortage(effects, causes.length > 0),
+    ...findDataLeftBehind(effects, context),
+    ...findSystemPorts(effects),
+  ]
+}
+
+const error = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({ severity: 'error', kind, text })
+const warning = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({ severity: 'warning', kind, text })
+
+function findUnplacedTasks({ id, pendingTasks }: ServiceEffects, context: ProblemContext): readonly PlannedProblem[] {
+  const { copy, changedServiceIds } = context.run
+  const [pending] = pendingTasks
+  if (pending !== undefined) {
+    const reason = context.explainUnplaced(id) ?? pending.reason
+    return [error('unplaced', `${formatCount(pendingTasks.length, 'task')} without a place: ${reason}`)]
+  }
+  const tasks = changedServiceIds.has(id) ? tasksOfService(copy.swarm, id) : []
+  const count = tasks.filter(task => isLiveTask(task) && task.status.state === 'new').length
+  return count === 0 ? [] : [error('unplaced', `${formatCount(count, 'task')} without an address: a network is full`)]
+}
+
+function findFailingTasks({ id, moves, missingObjects }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
+  if (missingObjects.length > 0) {
+    const names = formatList(missingObjects.map(({ kind, name }) => `the ${kind} ${name}`))
+    return [error('failing', `new tasks can't start without ${names}`)]
+  }
+  const last = [...run.failedTasks.values()].findLast(({ serviceId }) => serviceId === id)?.status
+  if (last === undefined) return []
+  const reason = last.error || 'the command ends'
+  if (moves.some(({ fails }) => fails === 'after')) return [error('failing', `new tasks keep failing: ${reason}`)]
+  return moves.some(({ fails }) => fails === 'always')
+    ? [warning('failing', `tasks keep failing as now: ${reason}`)]
+    : []
+}
+
+/** A rollback that the command has requested ends with another spec than before. */
+function findStoppedUpdate({ updates, before, after }: ServiceEffects): readonly PlannedProblem[] {
+  return updates.flatMap(({ state, message }) => {
+    if (state === 'paused' || state === 'rollback_paused') return [error('update', message)]
+    return state === 'rollback_completed' && isSameSpec(before?.spec, after?.spec)
+      ? [error('update', 'the update fails, and Swarm rolls it back')]
+      : []
+  })
+}
+
+function findShortage({ shortages: [shortage] }: ServiceEffects, isExplained: boolean): readonly PlannedProblem[] {
+  if (shortage === undefined) return []
+  const { isPermanent, leastRunningAfter, desired, lowestRunning, durationMs } = shortage
+  if (isPermanent) {
+    const text = `${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`
+    return [isExplained ? warning('downtime', text) : error('downtime', text)]
+  }
+  return lowestRunning > 0 ? [] : [warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}`)]
+}
+
+/** Local volumes and paths stay on their node. Only a task that certainly starts without its data is an error. */
+function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: ProblemContext): readonly PlannedProblem[] {
+  const { id, before, after, moves } = effects
+  const mounts = mountsOf(before)
+  if (mounts.length === 0 || moves.length === 0) return []
+  const anonymous = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume')
+  const lost =
+    anonymous.length === 0 || moves.every(({ from }) => from === null)
+      ? []
+      : [warning('data', `its data at ${formatNames(anonymous.map(({ target }) => target))} is deleted with the tasks`)]
+  const persistent = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume' || dataAfterMove === 'path')
+  const placed = Object.values(run.copy.initial.tasks).filter(
+    task => task.serviceId === id && task.nodeId !== '' && isLiveTask(task) && !isTerminalTask(task),
+  )
+  const dataNodeIds = new Set(placed.map(({ nodeId }) => nodeId))
+  if (persistent.length === 0 || dataNodeIds.size === 0) return lost
+
+  const formatNodes = (ids: Iterable<string>) => formatList([...ids].map(one => nodeNames.get(one) ?? one))
+  const dropped = persistent.filter(({ source }) => !mountsOf(after).some(mount => mount.source === source))
+  if (dropped.length > 0) return [...lost, warning('data', formatStay(dropped, formatNodes(dataNodeIds)))]
+
+  const stayingIds = placed.flatMap(task => {
+    const now = run.copy.swarm.tasks[task.id]
+    return now !== undefined && isLiveTask(now) ? task.nodeId : []
+  })
+  const targets = moves.flatMap(({ to }) => (to === null ? [] : [to.map(({ nodeId }) => nodeId)]))
+  const possibleIds = new Set([...stayingIds, ...targets.flat()])
+  const certainIds = new Set([...stayingIds, ...targets.filter(ids => ids.length === 1).flat()])
+  const left = [...dataNodeIds].filter(nodeId => !possibleIds.has(nodeId))
+  const mayLeave = [...dataNodeIds].filter(nodeId => !certainIds.has(nodeId))
+  const canMove = after !== undefined && isReplicated(after)
+  const isElsewhere = (nodeId: string) => canMove && !dataNodeIds.has(nodeId)
+  if (left.length > 0 && targets.some(ids => ids.every(isElsewhere)))
+    return [...lost, error('data', `starts without its data: ${formatStay(persistent, formatNodes(left))}`)]
+  if (mayLeave.length > 0 && targets.flat().some(isElsewhere))
+    return [...lost, warning('data', `may start without its data: ${formatStay(persistent, formatNodes(mayLeave))}`)]
+  return left.length === 0 ? lost : [...lost, warning('data', formatStay(persistent, formatNodes(left)))]
+}
+
+const mountsOf = (service: Service | undefined): readonly Mount[] =>
+  readMounts(service?.spec.TaskTemplate?.ContainerSpec?.Mounts)
+
+/** `its volume db stays on w1`. */
+function formatStay(mounts: readonly Mount[], nodes: string): string {
+  const names = formatNames(mounts.map(formatMountName))
+  const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
+  return `its ${isVolume ? 'volume' : 'data in'} ${names} stays on ${nodes}`
+}
+
+/** Swarm accepts these ports. As ingress ports, they take the traffic of the program that listens there. */
+function findSystemPorts({ before, after }: ServiceEffects): readonly PlannedProblem[] {
+  const listPorts = (service: Service | undefined) =>
+    (service?.spec.EndpointSpec?.Ports ?? []).map(({ PublishedPort, Protocol }) => `${PublishedPort}/${Protocol}`)
+  return listPorts(after)
+    .filter(port => !listPorts(before).includes(port))
+    .flatMap(port => {
+      if (SWARM_PORTS.includes(port)) return [error('port', `port ${port} is already in use by Swarm itself`)]
+      return port === '22/tcp' ? [warning('port', 'port 22/tcp is usually in use by ssh on the nodes')] : []
+    })
+}
+
+const SWARM_PORTS = ['2377/tcp', '7946/tcp', '7946/udp', '4789/udp']

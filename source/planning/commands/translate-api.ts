@@ -1,0 +1,100 @@
+import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
+import { API_VERSION, isVersionBelow } from '../../simulator/engine-api/request.ts'
+import type { ApiReading } from '../../swarm/api/info.ts'
+import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
+import type { LeftOut } from '../../swarm/rules/left-out.ts'
+import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { normaliseSpec } from '../copy-services.ts'
+import type { CopyAnswer, CopyRequest } from './command-trial.ts'
+import { routeOf } from './writes.ts'
+
+/*
+ * The simulator is one version of the engine, and the real engine may be another. The docker CLI decides by the version
+ * what it sends, and it sends back every setting that it reads. So the copy has to look like the real engine.
+ */
+
+/** Whether the copy has the data to answer as the real engine would. It has no images, containers, volumes or logs. */
+export function canCopyAnswer(request: Pick<CopyRequest, 'method' | 'path'>): boolean {
+  return SWARM_ROUTES.test(`${request.method} ${routeOf(request)}`)
+}
+
+const OBJECTS = '(?:nodes|services|networks|secrets|configs)'
+const SWARM_ROUTES = new RegExp(
+  `^(?:${[
+    '(?:GET|HEAD) /_ping',
+    'GET /(?:version|info|swarm)',
+    `GET /(?:${OBJECTS}|tasks)(?:/[^/]*)?`,
+    `POST /${OBJECTS}/(?:create|[^/]+/update)`,
+    'POST /swarm/update',
+    `DELETE /${OBJECTS}/[^/]+`,
+  ].join('|')})$`,
+)
+
+/** Whether the request creates a network on one engine only, which is no change of the swarm. */
+export function createsLocalNetwork(request: CopyRequest): boolean {
+  if (request.method !== 'POST' || routeOf(request) !== '/networks/create') return false
+  const { Driver, Scope, ConfigOnly } = asObject(parseJsonOrNull(request.body) as JsonObject)
+  return ConfigOnly === true || (Driver !== 'overlay' && Scope !== 'swarm')
+}
+
+/**
+ * Lowers an API version that the simulator does not have, and passes on the settings that it does not support. `kept`:
+ * the unsupported settings that the service has now.
+ */
+export function toSimulatedRequest(request: CopyRequest, kept: LeftOut = {}): CopyRequest {
+  const path = request.path.replace(/^\/v([\d.]+)(?=\/)/, (prefix, version: string) =>
+    isVersionBelow(API_VERSION, version) ? `/v${API_VERSION}` : prefix,
+  )
+  if (request.method !== 'POST' || !routeOf(request).startsWith('/services/')) return { ...request, path }
+  const sent = normaliseSpec(parseJsonOrNull(request.body) as ApiServiceSpec).TaskTemplate?.LeftOut ?? {}
+  // A list is left out as a whole, in the engine's form. The CLI's form of the same list would look like a change.
+  const entries = [
+    ...Object.entries(kept).filter(([, value]) => Array.isArray(value)),
+    ...Object.entries(sent).filter(([, value]) => !Array.isArray(value)),
+  ]
+  return { ...request, path, leftOut: Object.fromEntries(entries) }
+}
+
+/** Puts the versions of the real engine and the unsupported settings of services into an answer of the simulator. */
+export function toRealAnswer(request: CopyRequest, answer: CopyAnswer, { version, info }: ApiReading): CopyAnswer {
+  const headers = {
+    ...answer.headers,
+    'Api-Version': asText(version.ApiVersion) || API_VERSION,
+    Server: `Docker/${asText(version.Version)} (${asText(version.Os)})`,
+    Ostype: asText(version.Os) || 'linux',
+  }
+  const route = routeOf(request)
+  if (answer.status !== 200 || request.method !== 'GET') return { ...answer, headers }
+  if (route === '/version') return withJson({ ...answer, headers }, () => version)
+  if (route === '/info') return withJson({ ...answer, headers }, ({ Swarm }) => ({ ...info, Swarm }))
+  if (!route.startsWith('/services') || !answer.body.includes('"LeftOut"')) return { ...answer, headers }
+  return withJson({ ...answer, headers }, value =>
+    Array.isArray(value) ? value.map(restoreService) : restoreService(value as ApiService),
+  )
+}
+
+export const withJson = (answer: CopyAnswer, change: (value: JsonObject) => unknown): CopyAnswer => ({
+  ...answer,
+  body: `${JSON.stringify(change(JSON.parse(answer.body)))}\n`,
+})
+
+const restoreService = ({ Spec, PreviousSpec, ...service }: ApiService): ApiService => ({
+  ...service,
+  ...(Spec && { Spec: restoreLeftOut(Spec) }),
+  ...(PreviousSpec && { PreviousSpec: restoreLeftOut(PreviousSpec) }),
+})
+
+/** Returns the spec with its unsupported settings in their places. Lists stay as the simulator has them. */
+export function restoreLeftOut(spec: ApiServiceSpec): ApiServiceSpec {
+  const { LeftOut, ...template } = spec.TaskTemplate ?? {}
+  if (LeftOut === undefined) return spec
+  const TaskTemplate = Object.entries(LeftOut)
+    .filter(([, value]) => !Array.isArray(value))
+    .reduce<JsonObject>((rest, [path, value]) => setAt(rest, path.split('.'), value), template)
+  return { ...spec, TaskTemplate }
+}
+
+function setAt(object: unknown, [name = '', ...rest]: readonly string[], value: unknown): JsonObject {
+  const fields = isJsonObject(object) ? object : {}
+  return { ...fields, [name]: rest.length === 0 ? value : setAt(fields[name], rest, value) }
+}

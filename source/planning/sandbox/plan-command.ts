@@ -1,0 +1,107 @@
+import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import type { Engine, ListedKind } from '../../engine/engine.ts'
+import { runProgram } from '../../engine/run-program.ts'
+import type { CommandPlan } from '../../operations/commands/command-plan.ts'
+import { ListenError } from '../../simulator/server/unix-sockets.ts'
+import type { ApiReading } from '../../swarm/api/info.ts'
+import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { readScenarioLabel } from '../../swarm/snapshot/snapshot.ts'
+import type { CommandEnd } from '../commands/build-command-plan.ts'
+import type { CopyAnswer, CopyRequest } from '../commands/command-trial.ts'
+import type { InitialSwarm } from '../initial-swarm.ts'
+import { createSandbox, type Sandbox, SandboxError } from './sandbox.ts'
+import { serveCopy } from './serve-copy.ts'
+
+/** `no-reading`: a part of the swarm can't be read. `not-run`: the command can't be started. `text`: one sentence. */
+export type PlannedCommand =
+  | { readonly ok: true; readonly plan: CommandPlan }
+  | { readonly ok: false; readonly reason: 'no-reading' | 'not-run'; readonly text: string }
+
+/** A `CommandCopy`, in this thread or in another one. */
+export type RemoteCopy = {
+  readonly answer: (request: CopyRequest, pausedMs: number) => Promise<CopyAnswer | null> | CopyAnswer | null
+  readonly finish: (end: CommandEnd) => Promise<CommandPlan> | CommandPlan
+}
+
+export type PlanOptions = {
+  readonly words: readonly string[]
+  readonly environment: NodeJS.ProcessEnv
+  /** Receives only GET requests. */
+  readonly engine: Pick<Engine, 'fetchResource' | 'askRegistry'>
+  /** A whole reading of that engine. */
+  readonly reading: ApiReading
+  readonly openCopy: (initial: InitialSwarm) => Promise<RemoteCopy> | RemoteCopy
+  /** Ends the command and rejects the call. */
+  readonly signal: AbortSignal
+  readonly hasInput?: boolean
+  /** Measures the pauses of the command. */
+  readonly clock?: Clock
+}
+
+/** Copies a swarm, runs a command on the copy, and removes the copy. */
+export async function planCommand(options: PlanOptions): Promise<PlannedCommand> {
+  let sandbox: Sandbox | null = null
+  try {
+    sandbox = createSandbox(options.words, options.environment)
+    const initial = await readObjects(options)
+    if (typeof initial === 'string') return { ok: false, reason: 'no-reading', text: initial }
+    return { ok: true, plan: await runOnCopy(await options.openCopy(initial), sandbox, options) }
+  } catch (error) {
+    if (error instanceof SandboxError || error instanceof ListenError)
+      return { ok: false, reason: 'not-run', text: error.message }
+    if (error instanceof Error && 'syscall' in error)
+      return { ok: false, reason: 'not-run', text: `Can't run the command: ${error.message}` }
+    throw error
+  } finally {
+    sandbox?.remove()
+  }
+}
+
+const LISTS: readonly ListedKind[] = ['networks', 'secrets', 'configs']
+const MAX_LISTS_MS = 30_000
+
+/** Adds the objects that a reading lacks. Returns a sentence if a list cannot be read. */
+async function readObjects({ engine, reading, signal }: PlanOptions): Promise<InitialSwarm | string> {
+  const answers = await withTimeout(SYSTEM_CLOCK, MAX_LISTS_MS, limit =>
+    Promise.all(LISTS.map(kind => engine.fetchResource({ kind }, AbortSignal.any([signal, limit])))),
+  )
+  const lists = []
+  for (const [index, answer] of answers.entries()) {
+    if (answer.ok && Array.isArray(answer.value)) lists.push(answer.value)
+    else {
+      const reason = answer.ok ? 'the answer is not a list' : explainEngineProblem(answer.problem)
+      return `A plan needs the ${LISTS[index]} of the swarm: ${reason}`
+    }
+  }
+  const [networks = [], secrets = [], configs = []] = lists
+  return { reading, cluster: null, networks, secrets, configs, hasQuorum: true }
+}
+
+async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOptions): Promise<CommandPlan> {
+  const { words, engine, reading, hasInput = false, clock = SYSTEM_CLOCK } = options
+  const stopped = new AbortController()
+  const server = await serveCopy({
+    socketPath: sandbox.socketPath,
+    answer: async (request, pausedMs) => {
+      const answer = await copy.answer(request, pausedMs)
+      if (answer === null) stopped.abort()
+      return answer
+    },
+    askRegistry: engine.askRegistry,
+    clock,
+  })
+  const signal = AbortSignal.any([options.signal, stopped.signal])
+  const { environment } = sandbox
+  const ended = await runProgram(sandbox.words, { environment, hasInput, signal }).finally(server.close)
+  options.signal.throwIfAborted()
+  const requests = server.requests()
+  const hasRegistry = readScenarioLabel(reading.info.Labels) === ''
+  return copy.finish({
+    ...requests,
+    unconfirmedImages: hasRegistry ? requests.unconfirmedImages : [],
+    words,
+    exitCode: stopped.signal.aborted ? null : ended.exitCode,
+    output: ended.output,
+    refusedCalls: sandbox.listRefusedCalls(),
+  })
+}

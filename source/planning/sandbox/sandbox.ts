@@ -1,0 +1,120 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { basename, delimiter, join, resolve } from 'node:path'
+import { findProgram, withDockerHost } from '../../engine/run-program.ts'
+
+/** A private folder with the socket of the copy, and with wrappers that keep a command away from the real swarm. */
+export type Sandbox = {
+  readonly socketPath: string
+  /** The command, through a wrapper even if the user wrote the path of the program. */
+  readonly words: readonly string[]
+  readonly environment: NodeJS.ProcessEnv
+  /** The calls that the wrappers have refused, each once. A script may have ignored their exit codes. */
+  readonly listRefusedCalls: () => readonly string[]
+  readonly remove: () => void
+}
+
+/** The message says what is missing and how to get it. */
+export class SandboxError extends Error {}
+
+/** These programs start docker with another environment, or on another machine. */
+const REFUSED_PROGRAMS = ['sudo', 'doas', 'su', 'ssh']
+
+/** Throws a `SandboxError` if the command cannot run, or cannot run safely. */
+export function createSandbox(words: readonly string[], environment: NodeJS.ProcessEnv): Sandbox {
+  const [program = '', ...rest] = words
+  const name = basename(program)
+  const docker = findDocker(name === 'docker' ? program : 'docker', environment)
+  const isWrapped = name === 'docker' || REFUSED_PROGRAMS.includes(name)
+  if (!isWrapped && findProgram(program, environment) === null) throw new SandboxError(explainMissingProgram(program))
+
+  const directory = mkdtempSync(join(resolve(tmpdir()), 'swarmtop-'))
+  const remove = () => {
+    process.off('exit', remove)
+    rmSync(directory, { recursive: true, force: true })
+  }
+  // A signal ends the program without closing the copy.
+  process.once('exit', remove)
+  const [bin, log, socketPath] = [join(directory, 'bin'), join(directory, 'refused'), join(directory, 'copy.sock')]
+  const host = `unix://${socketPath}`
+  const PATH = [bin, environment.PATH].filter(Boolean).join(delimiter)
+  try {
+    mkdirSync(bin, { mode: 0o700 })
+    writeFileSync(log, '', { mode: 0o600 })
+    const write = (wrapped: string, script: string) =>
+      writeFileSync(join(bin, wrapped), `${formatPreamble(log)}\n${script}\n`, { mode: 0o700 })
+    write('docker', formatDockerWrapper(docker, host))
+    for (const refused of REFUSED_PROGRAMS) write(refused, `refuse ${refused}`)
+    // A shell skips wrappers that it cannot run, and would find the real programs.
+    if (findProgram('docker', { PATH }) !== join(bin, 'docker'))
+      throw new SandboxError(`Programs can't run from ${tmpdir()}, which a plan needs: set TMPDIR to another folder`)
+  } catch (error) {
+    remove()
+    throw error
+  }
+  return {
+    socketPath,
+    words: isWrapped ? [join(bin, name), ...rest] : words,
+    environment: { ...withDockerHost(environment, host), PATH },
+    listRefusedCalls: () => [...new Set(readFileSync(log, 'utf8').split('\n').filter(Boolean))],
+    remove,
+  }
+}
+
+function findDocker(program: string, environment: NodeJS.ProcessEnv): string {
+  const path = findProgram(program, environment)
+  if (path !== null) return path
+  throw new SandboxError(
+    program === 'docker'
+      ? 'A plan needs the docker CLI, which is not on the PATH: install it on this machine; it needs no engine here'
+      : explainMissingProgram(program),
+  )
+}
+
+function explainMissingProgram(program: string): string {
+  if (/\s/.test(program)) return `Command not found: "${program}" is one word; remove the quotes, or use sh -c '…'`
+  return program.includes('/')
+    ? `Command not found: ${program} is missing or not executable; check the path, and chmod +x`
+    : `Command not found: ${program} is not on the PATH; for a script in this folder, write ./${program}`
+}
+
+const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
+
+const formatPreamble = (log: string): string => `#!/bin/sh
+refuse() {
+  echo "$1" >>${quote(log)}
+  echo "swarmtop plan: refused to run $1, which could reach the real swarm" >&2
+  exit 126
+}`
+
+/**
+ * Checks the options before the subcommand. Short ones can be joined, as in `-Dcprod`, and `-l` takes the rest of its
+ * word or the next word.
+ * Source: docker/cli cli/flags/options.go (InstallFlags)
+ */
+const formatDockerWrapper = (docker: string, host: string): string => `check_options() {
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --host | --host=*) refuse 'docker --host' ;;
+      --context | --context=*) refuse 'docker --context' ;;
+      --config | --log-level | --tlscacert | --tlscert | --tlskey) [ $# -gt 1 ] && shift ;;
+      --*) ;;
+      -?*)
+        case \${1%%[l=]*} in
+          *H*) refuse 'docker -H' ;;
+          *c*) refuse 'docker -c' ;;
+        esac
+        [ "\${1%%[l=]*}l" = "$1" ] && [ $# -gt 1 ] && shift
+        ;;
+      *) return ;;
+    esac
+    shift
+  done
+}
+check_options "$@"
+copy=${quote(host)}
+[ "\${DOCKER_HOST:-$copy}" = "$copy" ] || refuse 'docker with another DOCKER_HOST'
+[ -z "\${DOCKER_CONTEXT:-}" ] || refuse 'docker with DOCKER_CONTEXT'
+unset DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH
+export DOCKER_HOST="$copy"
+exec ${quote(docker)} "$@"`

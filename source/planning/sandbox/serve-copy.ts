@@ -1,0 +1,92 @@
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { decodeUrlPart } from '../../basics/text.ts'
+import type { Engine } from '../../engine/engine.ts'
+import { readRequestBody, sendFailure, sendTooLarge } from '../../simulator/server/requests.ts'
+import { listenOnSocket } from '../../simulator/server/unix-sockets.ts'
+import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { isImageReference } from '../../swarm/rules/images.ts'
+import type { CommandEnd } from '../commands/build-command-plan.ts'
+import { type CopyAnswer, type CopyRequest, createErrorAnswer } from '../commands/command-trial.ts'
+import { canCopyAnswer, createsLocalNetwork } from '../commands/translate-api.ts'
+import { routeOf } from '../commands/writes.ts'
+
+export type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'unconfirmedImages'>
+
+type CopyServer = { readonly requests: () => ServedRequests; readonly close: () => Promise<void> }
+
+type ServerOptions = {
+  readonly socketPath: string
+  /** Null: the command has been stopped, and gets no answer. */
+  readonly answer: (request: CopyRequest, pausedMs: number) => Promise<CopyAnswer | null>
+  readonly askRegistry: Engine['askRegistry']
+  /** Measures the pauses of the command. */
+  readonly clock: Clock
+}
+
+/**
+ * Serves the copy of a swarm on a unix socket. Questions about images go to the real engine, and are the only requests
+ * that reach it: without their digests, every pinned image would look changed.
+ */
+export async function serveCopy({ socketPath, answer, askRegistry, clock }: ServerOptions): Promise<CopyServer> {
+  const unanswered = new Set<string>()
+  const unconfirmed = new Set<string>()
+  const closed = new AbortController()
+  let requestCount = 0
+  let answeredAt = clock.monotonicNow()
+  const listener = await listenOnSocket(socketPath, (incoming, response) => {
+    requestCount += 1
+    respond(incoming, response).catch(error => sendFailure(response, error))
+  })
+  return {
+    requests: () => ({ requestCount, unansweredRequests: [...unanswered], unconfirmedImages: [...unconfirmed] }),
+    close: () => {
+      closed.abort()
+      return listener.close()
+    },
+  }
+
+  async function respond(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { method = 'GET', url: path = '/' } = incoming
+    const image = method === 'GET' ? /^\/distribution\/(.+)\/json$/.exec(routeOf({ path }))?.[1] : undefined
+    const credentials = String(incoming.headers['x-registry-auth'] ?? '')
+    if (image !== undefined) return send(response, await lookUpImage(decodeUrlPart(image), credentials))
+    if (!canCopyAnswer({ method, path })) {
+      // The body of a build can be gigabytes.
+      incoming.resume()
+      return send(response, refuse(`${method} ${routeOf({ path })}`))
+    }
+    const body = await readRequestBody(incoming)
+    if (body === null) return sendTooLarge(response)
+    const headers = { 'content-type': incoming.headers['content-type'], 'x-registry-auth': credentials }
+    const request = { method, path, headers, body }
+    if (createsLocalNetwork(request)) return send(response, refuse('POST /networks/create for a local network'))
+    const answered = await answer(request, clock.monotonicNow() - answeredAt)
+    if (answered !== null) send(response, answered)
+  }
+
+  function send(response: ServerResponse, { status, headers, body }: CopyAnswer): void {
+    answeredAt = clock.monotonicNow()
+    response.writeHead(status, headers).end(body)
+  }
+
+  function refuse(request: string): CopyAnswer {
+    unanswered.add(request)
+    return createErrorAnswer(501, `swarmtop plan: the copy of the swarm can't answer ${request}`)
+  }
+
+  async function lookUpImage(image: string, credentials: string): Promise<CopyAnswer> {
+    // Any other text could make the path lead to another endpoint of the real engine.
+    if (!isImageReference(image)) return createErrorAnswer(400, 'invalid reference format')
+    const found = await withTimeout(SYSTEM_CLOCK, MAX_REGISTRY_MS, limit =>
+      askRegistry(image, credentials, AbortSignal.any([limit, closed.signal])),
+    )
+    if (!found.ok || found.value.status !== 200) unconfirmed.add(image)
+    return found.ok
+      ? { ...found.value, headers: { 'Content-Type': 'application/json' } }
+      : createErrorAnswer(502, explainEngineProblem(found.problem))
+  }
+}
+
+/** Longer than the engine's own limits for a registry that does not answer. */
+const MAX_REGISTRY_MS = 90_000
