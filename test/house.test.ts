@@ -14,7 +14,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   engine: ['operations', 'files', 'swarm', 'basics'],
   planning: ['engine', 'operations', 'simulator', 'swarm', 'basics'],
   dashboard: ['planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
-  demo: ['dashboard', 'planning', 'engine', 'recording', 'simulator', 'files', 'swarm', 'basics'],
+  demo: ['dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
   cli: ['demo', 'dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
   'cli.ts': ['cli'],
 }
@@ -65,6 +65,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'actions',
     'maintenance',
     'rebalance',
+    'deploy',
     'recovery',
     '.',
     'runtime',

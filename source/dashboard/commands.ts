@@ -1,5 +1,6 @@
 import { OPERATION_COMMANDS } from './actions/operation-keys.ts'
 import { changeContext } from './connection/contexts.ts'
+import { PLAN_COMMANDS } from './deploy/plan-command.ts'
 import { TIME_COMMANDS } from './history/go-to-time.ts'
 import { KEY_ACTIONS } from './key-actions.ts'
 import { MAINTENANCE_COMMAND } from './maintenance/maintenance-keys.ts'
@@ -43,6 +44,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
     command === undefined ? [] : { run, ...(whyNot !== undefined && { whyNot }), ...command },
   ),
   ...OPERATION_COMMANDS,
+  ...PLAN_COMMANDS,
   SORT_COMMAND,
   FILTER_COMMAND,
   ...TIME_COMMANDS,

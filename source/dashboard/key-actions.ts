@@ -1,6 +1,7 @@
 import { MACHINE_KEYS } from './actions/machine-keys.ts'
 import { NODE_EDIT_KEYS, NODE_STATE_KEYS, SERVICE_KEYS, STACK_KEYS, SWARM_KEYS } from './actions/operation-keys.ts'
 import { OPERATION_LIST_KEYS } from './actions/stop-tracking.ts'
+import { REVERT_DEPLOY } from './deploy/revert-deploy.ts'
 import { GENERAL_KEYS } from './general-keys.ts'
 import { PAST_KEYS, TIME_KEYS } from './history/past-keys.ts'
 import { INSPECT_KEYS } from './inspect/inspect-keys.ts'
@@ -15,6 +16,7 @@ import type { State } from './state/state.ts'
 /** All actions with keys, each with its default keys. The help lists them in this order. */
 export const KEY_ACTIONS: readonly Action[] = [
   ...GENERAL_KEYS,
+  REVERT_DEPLOY,
   ...NODE_STATE_KEYS,
   OPEN_MAINTENANCE,
   ...NODE_EDIT_KEYS,

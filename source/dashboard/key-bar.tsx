@@ -36,6 +36,7 @@ function noticeRow(notice: Notice, looks: Looks): Row {
 function keysRow(state: State, looks: Looks): Row {
   const { navigation } = state.ui
   const { operations } = state.swarm
+  if (operations.question?.question.obstacle !== undefined) return keyRows([['Esc', 'close']])
   if (operations.question?.isConfirmed === true) return keyRows([['Esc', 'take back']])
   if (operations.question?.question.confirmation.kind === 'type')
     return keyRows([

@@ -1,4 +1,5 @@
 import { answerQuestion, pasteIntoQuestion } from './actions/answer-question.ts'
+import { pressSwitchKey } from './deploy/plan-command.ts'
 import { pressHelpKey } from './help-lines.ts'
 import { actionOf } from './key-actions.ts'
 import { withdrawAbort } from './maintenance/maintenance-keys.ts'
@@ -31,7 +32,7 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   const { operations } = state.swarm
   if (key === 'ctrl+c' || (key === 'q' && isTerminalTooSmall(state.ui.size))) return quit(state)
   if (isTerminalTooSmall(state.ui.size)) return stay(state)
-  if (operations.question !== null) return answerQuestion(state, key, isBatched)
+  if (operations.question !== null) return pressSwitchKey(state, key) ?? answerQuestion(state, key, isBatched)
   if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key)
   if (navigation.isHelpOpen) return stay(helpOrExplain(state, isHelpKey(state, key) ? 'esc' : key))
   const card = visibleRecoveryCard(state)

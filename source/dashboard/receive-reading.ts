@@ -10,6 +10,7 @@ import { findHostsIfManagersChanged } from './connection/find-hosts.ts'
 import { clusterOptionsOf, failOver, finishReading, withPolling } from './connection/polling.ts'
 import { detectSimulation } from './connection/simulation.ts'
 import { concernsAllTasks } from './connection/tasks-to-read.ts'
+import { planAgainIfOutdated } from './deploy/plan-command.ts'
 import { hasLostSelection, storeSelections } from './navigation/views.ts'
 import { updateRecovery } from './recovery/recovery.ts'
 import { allIds, focusedPanel } from './screens/registry.ts'
@@ -64,7 +65,10 @@ export function onReadingReceived(state: State, received: ReceivedReading): Step
     ? withPolling(finishReading(updated), { needsAllTasks: true })
     : finishReading(updated)
   const recovered = updateRecovery(finished, state.swarm.reading?.cluster ?? null, cluster)
-  const refreshed = refreshQuestion(followOperations(recovered), state.swarm.operations.running)
+  const refreshed = andThen(
+    refreshQuestion(followOperations(recovered), state.swarm.operations.running),
+    planAgainIfOutdated,
+  )
   return andThen(
     { state: keepPosition(refreshed.state, state), effects: refreshed.effects },
     findHostsIfManagersChanged,

@@ -24,6 +24,7 @@ import {
   onSimulationReported,
   onSimulationUnavailable,
 } from './connection/simulation.ts'
+import { cancelUnwantedPlan, onCommandPlanned } from './deploy/plan-command.ts'
 import { dropRevealedValues } from './drop-revealed-values.ts'
 import { freeMemory } from './free-memory.ts'
 import { isPastEvent, onPastTicked, setPastClock, updateLiveState } from './history/live-events.ts'
@@ -81,7 +82,7 @@ function handleLive(before: State, event: AppEvent): Step {
   if (state.ui.isQuitting) return stay(state)
   const next = dispatch(state, event)
   if (next.state.past !== null) return next
-  const advanced = andThen(andThen(next, advanceSequences), advanceMaintenance)
+  const advanced = [advanceSequences, advanceMaintenance, cancelUnwantedPlan].reduce(andThen, next)
   return andThen(advanced, next => ringIfWorse(next, state))
 }
 
@@ -125,6 +126,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onPlanReceived(onNodePlanned(state, event.requestId, event.plan), event.requestId, event.plan)
     case 'plan-failed':
       return onPlanFailed(onNodePlanned(state, event.requestId, null), event.requestId, event.text)
+    case 'command-planned':
+      return onCommandPlanned(state, event.requestId, event.result)
     case 'simulation-reported':
       return stay(onSimulationReported(state, event.requestId, event.simulation))
     case 'simulation-unavailable':

@@ -11,6 +11,7 @@ import { createPlanMessageHandler, type PlanWorkerMessage } from '../planning/wo
 import { createMemorySockets } from '../simulator/server/memory-sockets.ts'
 import { serveSimulation } from '../simulator/server/serve.ts'
 import type { Scenario } from '../simulator/state/scenario.ts'
+import { withDemoDeploys } from './deploy-on-simulator.ts'
 import { createVirtualClock } from './virtual-clock.ts'
 import { startVirtualTimeProgram, type VirtualTimeProgram } from './virtual-time-program.ts'
 
@@ -37,7 +38,7 @@ export async function startProgramOnSimulator(options: {
   await preloadModules()
   const clock = createVirtualClock(startAt)
   const sockets = createMemorySockets()
-  const simulation = await serveSimulation({
+  const { simulator, ...simulation } = await serveSimulation({
     scenario,
     seed,
     speed,
@@ -57,6 +58,8 @@ export async function startProgramOnSimulator(options: {
     clock,
     timeline: history.timeline,
     connect: sockets.connect,
+    // A stack file must not show the variables of this machine, nor use its docker configuration.
+    environment: { PATH: process.env.PATH, HOME: '/nonexistent' },
     startPlanWorker: createSynchronousPlanWorker,
   }
   return startVirtualTimeProgram({
@@ -75,7 +78,8 @@ export async function startProgramOnSimulator(options: {
       columns,
       rows,
     }),
-    perform: terminal => createPerform(engines, terminal, dependencies),
+    perform: terminal =>
+      withDemoDeploys(createPerform(engines, terminal, dependencies), { ...dependencies, engines, simulator }),
     activityCount: sockets.activityCount,
     observe: (event, before, after) => {
       history.observe(event, before, after)

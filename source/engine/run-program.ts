@@ -3,7 +3,6 @@ import { accessSync, constants, statSync } from 'node:fs'
 import { type FileHandle, mkdtemp, open, rm } from 'node:fs/promises'
 import { constants as system, tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
-import type { Endpoint } from './endpoint.ts'
 
 /** `exitCode`: as a shell reports it, so 128 and more after a signal. `output`: both streams, cut at the start. */
 export type ProgramEnd = { readonly exitCode: number; readonly output: string }
@@ -31,6 +30,7 @@ export async function runProgram(
       stdio: [hasInput ? 'inherit' : 'ignore', file.fd, file.fd],
       detached: true,
     })
+    if (signal === undefined) child.unref()
     const exited = new Promise<number>((resolve, reject) => {
       child.once('error', reject)
       child.once('exit', (code, name) => resolve(code ?? 128 + (name === null ? 0 : system.signals[name])))
@@ -104,28 +104,4 @@ function isExecutable(path: string): boolean {
   } catch {
     return false
   }
-}
-
-/** The variables by which a docker CLI finds and trusts its engine, apart from `DOCKER_HOST`. */
-const CONNECTION_VARIABLES = ['DOCKER_CONTEXT', 'DOCKER_TLS', 'DOCKER_TLS_VERIFY', 'DOCKER_CERT_PATH']
-
-/** The environment in which a docker CLI uses this unix socket or ssh URL, and no other engine. */
-export function withDockerHost(environment: NodeJS.ProcessEnv, url: string): NodeJS.ProcessEnv {
-  const others = Object.entries(environment).filter(([name]) => !CONNECTION_VARIABLES.includes(name))
-  return { ...Object.fromEntries(others), DOCKER_HOST: url }
-}
-
-/**
- * The environment in which a docker CLI uses this endpoint. `isNamed`: the user has named it; it was not found among
- * the managers. Null for a found manager that needs the certificates of a context, which only swarmtop can use there.
- */
-export function withEndpoint(
-  environment: NodeJS.ProcessEnv,
-  endpoint: Endpoint,
-  isNamed: boolean,
-): NodeJS.ProcessEnv | null {
-  const { DOCKER_HOST: _, DOCKER_CONTEXT: __, ...others } = environment
-  if (endpoint.context !== '' && isNamed) return { ...others, DOCKER_CONTEXT: endpoint.context }
-  if (endpoint.kind !== 'tcp' || endpoint.tls === null) return withDockerHost(environment, endpoint.name)
-  return endpoint.context === '' ? { ...others, DOCKER_HOST: endpoint.name } : null
 }

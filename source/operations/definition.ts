@@ -39,7 +39,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   readonly mayStopTasks: (operation: Operation, subject: Subject, cluster: Cluster) => boolean
   /** The docker command that does the same. */
   readonly command: (operation: Operation, cluster: Cluster) => string
-  readonly calls: (operation: Operation) => Calls
+  /** Left out if a docker CLI makes the change. */
+  readonly calls?: (operation: Operation) => Calls
   /** The kind of spec that the operation sends back as a whole. Left out if it sends none. */
   readonly replaces?: 'service' | 'other'
   readonly follow: (operation: Operation, watch: WatchedOperation) => Progress

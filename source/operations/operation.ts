@@ -4,6 +4,7 @@ import { type ChangeImage, changeImage } from './change-image.ts'
 import type { Calls } from './changes/calls.ts'
 import type { OperationDefinition } from './definition.ts'
 import { type Demote, demote } from './demote.ts'
+import { type Deploy, deploy } from './deploy.ts'
 import { type Drain, drain } from './drain.ts'
 import { type ForceUpdate, forceUpdate } from './force-update.ts'
 import { type SetHistoryLimit, setHistoryLimit } from './history-limit.ts'
@@ -17,6 +18,7 @@ import { type RemoveService, removeService } from './remove-service.ts'
 import { type RemoveStack, removeStack } from './remove-stack.ts'
 import { type ResumeUpdate, resumeUpdate } from './resume-update.ts'
 import { type RollBack, rollBack } from './roll-back.ts'
+import { type RunCommand, runCommand } from './run-command.ts'
 import { type Scale, scale } from './scale.ts'
 
 /** A change of the swarm that the user can request, as data. The ID decides what is changed; the name is for texts. */
@@ -37,6 +39,8 @@ export type Operation =
   | LabelService
   | RemoveStack
   | SetHistoryLimit
+  | Deploy
+  | RunCommand
 
 export type OperationKind = Operation['kind']
 export type OperationOf<Kind extends OperationKind> = Extract<Operation, { readonly kind: Kind }>
@@ -60,6 +64,8 @@ export const OPERATIONS: { readonly [Kind in OperationKind]: OperationDefinition
   'label-service': labelService,
   'remove-stack': removeStack,
   'set-history-limit': setHistoryLimit,
+  deploy,
+  'run-command': runCommand,
 }
 
 export type OperationSubject = ClusterNode | ClusterService | null
@@ -89,6 +95,7 @@ export const formatOperationKind = (kind: OperationKind): string => kind.replace
 export function targetKeyOf(operation: Operation): string {
   if ('nodeId' in operation) return operation.nodeId
   if ('serviceId' in operation) return operation.serviceId
+  if (operation.kind === 'run-command') return `command ${operation.name}`
   return 'stack' in operation ? `stack ${operation.stack}` : 'swarm'
 }
 
@@ -99,7 +106,15 @@ export function targetKeyOf(operation: Operation): string {
 export const formatDockerCommand = (operation: Operation, cluster: Cluster): string =>
   definitionOf(operation).command(operation, cluster)
 
-export const createCalls = (operation: Operation): Calls => definitionOf(operation).calls(operation)
+/** Whether a docker CLI carries the operation out, instead of API calls of swarmtop. */
+export const isCommandOperation = (operation: Operation): operation is Deploy | RunCommand =>
+  definitionOf(operation).calls === undefined
+
+export function createCalls(operation: Operation): Calls {
+  const { calls } = definitionOf(operation)
+  if (calls === undefined) throw new Error(`The operation ${operation.kind} makes no API calls`)
+  return calls(operation)
+}
 
 /** Whether the swarm is already as requested, so that a sequence skips the operation. */
 export function isAlreadyDone(operation: Operation, cluster: Cluster): boolean {

@@ -6,9 +6,11 @@ export function rebindKeys(
   bindings: readonly KeyBinding[],
   keys: Readonly<Record<string, readonly string[]>>,
 ): readonly KeyBinding[] {
+  const chosenKeys = new Set(Object.values(keys).flat())
   return bindings.map(binding => {
     const newKeys = Object.hasOwn(keys, binding.name) ? keys[binding.name] : undefined
-    return newKeys === undefined ? binding : { ...binding, keys: [...new Set(newKeys)] }
+    if (newKeys !== undefined) return { ...binding, keys: [...new Set(newKeys)] }
+    return binding.yieldsKeys ? { ...binding, keys: binding.keys.filter(key => !chosenKeys.has(key)) } : binding
   })
 }
 

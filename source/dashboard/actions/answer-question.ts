@@ -25,6 +25,9 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   if (key === 'g' && otherWay !== null) return requestChange(state, otherWay)
   const scrolled = scrollQuestion(state, openQuestion, key, isName)
   if (scrolled !== null) return stay(withQuestion(state, { ...openQuestion, scrollOffset: scrolled }))
+  const { obstacle } = openQuestion.question
+  if (obstacle !== undefined)
+    return stay(key === 'n' || key === 'q' ? decline(state) : notify(state, 'info', `${obstacle}. Esc closes this.`))
   if (isName) return pressNameKey(state, openQuestion, key)
   return isTogether ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
 }

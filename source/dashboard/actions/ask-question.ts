@@ -18,7 +18,7 @@ import type { State } from '../state/state.ts'
 import { explainWithPlan, isPlanAwaited, isWaitingForPlan, planTimeoutAt, requestPlan } from './plan-question.ts'
 import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
 import { sendNewCluster } from './send-new-cluster.ts'
-import { sendOperation, withOperations } from './send-operation.ts'
+import { sendCommand, sendOperation, withOperations } from './send-operation.ts'
 import { startSequence } from './sequences.ts'
 
 /**
@@ -225,6 +225,7 @@ export function confirm(state: State, openQuestion: OpenQuestion): Step {
   const { request, question } = openQuestion
   const review = reviewRequest(state, request)
   if (review.kind === 'refused') return stay(notify(decline(state), 'warning', review.reason))
+  if (request.kind === 'command') return sendCommand(decline(state), request)
   return execute(request.kind === 'operations' ? clearMarks(decline(state)) : decline(state), question.action)
 }
 

@@ -1,4 +1,5 @@
 import type { Consequence } from '../../operations/consequences/consequence.ts'
+import type { Question } from '../../operations/questions/question.ts'
 import type { Area } from '../drawing/area.ts'
 import { Card } from '../drawing/card.tsx'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
@@ -6,6 +7,7 @@ import { commandRows } from '../drawing/command-rows.ts'
 import { cutStart, type Row, rowWidth, span } from '../drawing/row.ts'
 import { glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../drawing/theme.ts'
 import { visibleText } from '../drawing/visible-text.ts'
+import { formatKey } from '../state/key-groups.ts'
 import type { OpenQuestion } from '../state/operations.ts'
 import { canConfirmWithEnter } from './answer-question.ts'
 import { findOtherDrain, isTypedInto } from './ask-question.ts'
@@ -27,7 +29,7 @@ export function QuestionCard({ body, openQuestion, isArmed, isPlanAwaited, looks
   const { question } = openQuestion
   const width = cardTextWidth(body)
   const remarks = questionRemarks(openQuestion).flatMap(remark => consequenceRows(remark, width, looks))
-  const answers = [...remarks, ...answerRows(openQuestion, isArmed, width, looks)]
+  const answers = [...switchRows(question), ...remarks, ...answerRows(openQuestion, isArmed, width, looks)]
   const commands = listedCommandRows(question.commands, body.height - FRAME_ROWS - answers.length - 1, width, looks)
   const room = Math.max(1, body.height - FRAME_ROWS - commands.length - answers.length)
   const consequences = question.consequences.flatMap(consequence => consequenceRows(consequence, width, looks))
@@ -74,7 +76,23 @@ function planningRows({ planRequest }: OpenQuestion, isAwaited: boolean, width: 
 const PLANNING = 'Still working out the effects…'
 const PLANNING_TAKES_LONG = 'Working out the effects takes long. You can answer without them.'
 
-function consequenceRows({ weight, text, remedy }: Consequence, width: number, looks: Looks): readonly Row[] {
+/** `[x] --prune Ctrl+P`. */
+function switchRows({ switches = [] }: Question): readonly Row[] {
+  const row = switches.flatMap(({ name, key, isOn }) => [
+    span(`  [${isOn ? 'x' : ' '}] ${name} `, isOn ? STRONG : PLAIN),
+    span(formatKey(key), KEY),
+  ])
+  return row.length === 0 ? [] : [row]
+}
+
+function consequenceRows({ weight, text, label, remedy }: Consequence, width: number, looks: Looks): readonly Row[] {
+  if (label !== undefined) {
+    const labelLook = weight === 'danger' ? weightLook(weight) : STRONG
+    return paragraph(text, width - label.length, looks, weightLook(weight)).map((row, index) => [
+      span(index === 0 ? label : ' '.repeat(label.length), labelLook),
+      ...row,
+    ])
+  }
   const sign = weight === 'info' ? '  ' : `${glyphsOf(looks).warning} `
   const rows = paragraph(text, width, looks, weightLook(weight), sign)
   if (remedy === undefined) return rows
@@ -88,6 +106,7 @@ function answerRows(openQuestion: OpenQuestion, isArmed: boolean, width: number,
   if (openQuestion.isConfirmed) {
     return [[span('  Yes, once the effects are known', STRONG), span('   Esc takes it back', QUIET)]]
   }
+  if (question.obstacle !== undefined) return [[span(`  ${question.obstacle}`), span('   Esc closes', QUIET)]]
   if (confirmation.kind === 'type') return typedNameRows(confirmation.name, typedName, isArmed, width, looks)
   const { pointer } = glyphsOf(looks)
   return [

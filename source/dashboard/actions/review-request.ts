@@ -1,5 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatList } from '../../basics/name-lists.ts'
+import { askAboutCommand } from '../../operations/commands/ask-command.ts'
+import { toOperation } from '../../operations/commands/user-command.ts'
 import { type Consequence, compareBySeverity, warning } from '../../operations/consequences/consequence.ts'
 import { READ_ONLY } from '../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, type OperationOf, targetKeyOf } from '../../operations/operation.ts'
@@ -14,7 +16,7 @@ import { createSequence, type Sequence } from '../../operations/sequence.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
 import { findManagerMachines, isQuorumLost } from '../state/lost-quorum.ts'
-import type { ChangeRequest, OperationsState, SpecFingerprints } from '../state/operations.ts'
+import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../state/operations.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { findObstacle } from './send-operation.ts'
@@ -61,6 +63,8 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
       return reviewFault(state, request.fault)
     case 'new-cluster':
       return reviewNewCluster(state, request.newCluster)
+    case 'command':
+      return reviewCommand(state, request)
     default:
       return assertNever(request)
   }
@@ -127,6 +131,12 @@ function reviewNewCluster(state: State, newCluster: NewCluster): Review {
   }
   const startable = absent.map(({ name }) => name)
   return { kind: 'question', question: askBeforeNewCluster(newCluster, reading.cluster, startable) }
+}
+
+/** Read-only mode refuses the plan too, because everything in a script but docker really runs. */
+function reviewCommand(state: State, { command, result }: CommandRequest): Review {
+  const reason = findObstacle(state, toOperation(command, null))
+  return reason === null ? { kind: 'question', question: askAboutCommand(command, result) } : refused(reason)
 }
 
 const refused = (reason: string): Review => ({ kind: 'refused', reason })

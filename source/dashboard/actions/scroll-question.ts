@@ -26,6 +26,7 @@ const SCROLL_KEYS: ReadonlySet<string> = new Set(['down', 'up', 'pagedown', 'pag
 const FIXED_ROWS = 7
 /** The border with its padding, and the sign before a consequence. */
 const FIXED_COLUMNS = 6
+const SIGN = '! '
 /** The commands of many targets are alike. */
 const MAX_COMMANDS = 3
 
@@ -33,7 +34,7 @@ function countVisibleRows({ ui: { size }, swarm: { polling } }: State, openQuest
   const { question } = openQuestion
   const banner = polling.link.kind === 'live' ? 0 : 1
   const remarks = questionRemarks(openQuestion).reduce((sum, { text }) => sum + countLines(text, textColumns(size)), 0)
-  const room = bodySize(size).rows - banner - FIXED_ROWS - remarks
+  const room = bodySize(size).rows - banner - FIXED_ROWS - remarks - (question.switches === undefined ? 0 : 1)
   const shown = fitCommands(question.commands, textColumns(size), room)
   const more = question.commands.length > shown.length ? 1 : 0
   const commands = shown.reduce((sum, command) => sum + countCommandLines(command, textColumns(size)), more)
@@ -60,10 +61,10 @@ function countTextRows({ ui: { size } }: State, { question, planRequest }: OpenQ
   const unplanned =
     planRequest?.result?.kind === 'failed' ? countLines(`${NO_PLAN_PREFIX}${planRequest.result.text}`, columns) : 0
   const planned = planRequest !== null && planRequest.result === null ? 1 : unplanned
-  return question.consequences.reduce((sum, { text, remedy }) => {
+  return question.consequences.reduce((sum, { text, label = SIGN, remedy }) => {
     const below =
       remedy === undefined ? 0 : countLines(remedy.text, columns) + countCommandLines(remedy.command, columns)
-    return sum + countLines(text, columns) + below
+    return sum + countLines(text, Math.max(1, columns + SIGN.length - label.length)) + below
   }, planned)
 }
 

@@ -1,9 +1,11 @@
 import type { Outcome } from '../../operations/changes/calls.ts'
+import { toOperation } from '../../operations/commands/user-command.ts'
 import { guardOperation } from '../../operations/guard-operation.ts'
 import {
   followOperation,
   formatDockerCommand,
   formatOperation,
+  isCommandOperation,
   type Operation,
   targetKeyOf,
 } from '../../operations/operation.ts'
@@ -12,9 +14,9 @@ import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { readNow } from '../connection/polling.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
 import { withSwarm } from '../state/change-state.ts'
-import { andThen, type Step, stay } from '../state/effect.ts'
+import { andThen, type Effect, type Step, stay } from '../state/effect.ts'
 import type { MaintenanceState } from '../state/maintenance.ts'
-import type { OperationsState, RunningOperation } from '../state/operations.ts'
+import type { CommandRequest, OperationsState, RunningOperation } from '../state/operations.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 
@@ -23,6 +25,28 @@ import type { State } from '../state/state.ts'
  * The sequence receives the result.
  */
 export function sendOperation(state: State, operation: Operation, sequenceId: number | null = null): Step {
+  return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
+}
+
+/** Runs a planned command on the real swarm, and tracks the operation that stands for it. */
+export function sendCommand(state: State, { command, result }: CommandRequest): Step {
+  if (result?.kind !== 'plan') return stay(state)
+  const { plan, filesDigest } = result
+  const operation = toOperation(command, plan)
+  return startTracking(withOperations(state, { failedCommand: null }), operation, null, sent => ({
+    kind: 'run-command',
+    ...sent,
+    command,
+    filesDigest,
+  }))
+}
+
+function startTracking(
+  state: State,
+  operation: Operation,
+  sequenceId: number | null,
+  createEffect: (sent: Omit<Effect & { readonly kind: 'operate' }, 'kind'>) => Effect,
+): Step {
   if (state.swarm.reading === null) return stay(state)
   const id = state.swarm.operations.lastId + 1
   const command = formatDockerCommand(operation, state.swarm.reading.cluster)
@@ -43,7 +67,7 @@ export function sendOperation(state: State, operation: Operation, sequenceId: nu
   const sent = withOperations(current, { lastId: id, running: [...current.swarm.operations.running, running] })
   return andThen(stay(addOperationEntry(sent, running, { kind: 'asked' })), next => ({
     state: next,
-    effects: [{ kind: 'operate', requestId: id, host: next.swarm.polling.host, operation }],
+    effects: [createEffect({ requestId: id, host: next.swarm.polling.host, operation })],
   }))
 }
 
@@ -142,7 +166,10 @@ function finish(state: State, running: RunningOperation, result: OperationResult
     sequence.operationId === running.id ? { ...sequence, operationResult: result } : sequence,
   )
   const updated = withSwarm(state, { maintenance: storeOperationResult(state.swarm.maintenance, running.id, result) })
-  return addOperationEntry(withOperations(updated, { running: rest, sequences }), running, result)
+  const { operation, clusterBefore } = running
+  const failure = result.kind === 'failed' &&
+    isCommandOperation(operation) && { failedCommand: { operation, clusterBefore } }
+  return addOperationEntry(withOperations(updated, { running: rest, sequences, ...failure }), running, result)
 }
 
 function addOperationEntry(state: State, running: RunningOperation, result: OperationResult): State {

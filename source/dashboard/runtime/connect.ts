@@ -56,6 +56,7 @@ export function connect(options: {
     isReadOnly,
     hasHistory,
     stateFolder: join(process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'swarmtop'),
+    homeFolder: homedir(),
     operator: getOperatorName(process.env),
     ...(recorder === null || record === null
       ? {}
@@ -73,7 +74,11 @@ export function connect(options: {
   const state = source.warning ? notify(initialState, 'warning', source.warning) : initialState
   const { promise: whenQuit, resolve: quit } = Promise.withResolvers<void>()
   const history = hasHistory ? createSessionHistory() : NO_SESSION_HISTORY
-  const perform = createPerform(engines, { ...terminal, quit }, { timeline: history })
+  const perform = createPerform(
+    engines,
+    { ...terminal, quit },
+    { timeline: history, environment: options.userEnvironment ?? process.env },
+  )
   const program = startProgram({
     state,
     clock: SYSTEM_CLOCK,

@@ -1,4 +1,5 @@
 import { homedir } from 'node:os'
+import { withEndpoint } from '../../engine/docker-environment.ts'
 import type { Endpoint } from '../../engine/endpoint.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { type EngineOptions, openEngine } from '../../engine/open-engine.ts'
@@ -13,6 +14,10 @@ import { deriveManagerEndpoint, isSameEndpoint } from './manager-endpoint.ts'
 export type Engines = {
   /** By host, in the order of the settings. */
   readonly at: (host: number) => Engine
+  /** Opens another client of the same engine, with connections of its own. The caller closes it. */
+  readonly openAgain: (host: number) => Engine
+  /** The environment in which a docker CLI uses this host. Null if it cannot. */
+  readonly dockerEnvironment: (host: number, environment: NodeJS.ProcessEnv) => NodeJS.ProcessEnv | null
   readonly connectionSettings: () => Required<ConnectionSettings>
   readonly listContexts: () => Promise<readonly ListedContext[]>
   /** Adds these managers as hosts if they can be reached in the same way as `host`. Does not connect to them. */
@@ -48,11 +53,10 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     await source.close()
   }
   return {
-    at: host => {
-      const engine = engines[host]
-      if (engine === undefined) throw new Error(`There is no host number ${host}`)
-      return engine
-    },
+    at: host => pickHost(engines, host),
+    openAgain: host => open(pickHost(endpoints, host)),
+    dockerEnvironment: (host, environment) =>
+      withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),
     connectionSettings: () => ({
       source: { kind: source.kind, name: source.name, context: source.endpoints[0]?.context ?? '' },
       hosts: endpoints.map(endpoint => endpoint.name),
@@ -90,6 +94,12 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     },
     close,
   }
+}
+
+function pickHost<T>(list: readonly T[], host: number): T {
+  const item = list[host]
+  if (item === undefined) throw new Error(`There is no host number ${host}`)
+  return item
 }
 
 const controlSocketOf = (endpoint: Endpoint): string | null =>

@@ -112,9 +112,9 @@ function notifyMissingParts(state: State, [first, ...others]: readonly string[])
 
 /** A recording has no engines, and its program never calls them. */
 export const NO_ENGINES: Engines = {
-  at: () => {
-    throw new Error('A recording has no engines')
-  },
+  at: failWithoutEngine,
+  openAgain: failWithoutEngine,
+  dockerEnvironment: failWithoutEngine,
   connectionSettings: () => ({
     source: { kind: 'recording', name: '' },
     hosts: [],
@@ -128,4 +128,8 @@ export const NO_ENGINES: Engines = {
   listContexts: async () => [],
   changeContext: async () => ({ ok: false, text: 'A recording has no contexts' }),
   close: async () => {},
+}
+
+function failWithoutEngine(): never {
+  throw new Error('A recording has no engines')
 }

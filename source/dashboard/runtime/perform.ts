@@ -12,7 +12,7 @@ import type { Engines } from './engines.ts'
 import { createLogFollower, writeLogFile } from './follow-logs.ts'
 import { performControl } from './perform-control.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
-import { createPlanner, type StartPlanWorker } from './planner.ts'
+import { createPlanner, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
 
@@ -35,6 +35,8 @@ export type PerformDependencies = {
   readonly timeline?: SeekableTimeline
   readonly connect?: ConnectUnixSocket
   readonly startPlanWorker?: StartPlanWorker
+  /** For the commands that the user runs. */
+  readonly environment?: NodeJS.ProcessEnv
 }
 
 const NO_TIMELINE: SeekableTimeline = {
@@ -50,14 +52,22 @@ const NO_TIMELINE: SeekableTimeline = {
 export function createPerform(
   engines: Engines,
   terminal: ProgramTerminal,
-  { clock = SYSTEM_CLOCK, timeline = NO_TIMELINE, connect, startPlanWorker }: PerformDependencies = {},
+  {
+    clock = SYSTEM_CLOCK,
+    timeline = NO_TIMELINE,
+    connect,
+    startPlanWorker = startWorker,
+    environment = process.env,
+  }: PerformDependencies = {},
 ): Perform {
   const pendingCalls = new Map<number, AbortController>()
   const logs = createLogFollower(clock)
   const planner = createPlanner(clock, startPlanWorker)
   const seek = createSeek(timeline)
   let eventWatch: AbortController | null = null
+  let commandPlan: AbortController | null = null
   let contextChanges = 0
+  const commandContext = { engines, environment, clock, startPlanWorker }
 
   return async (effect, dispatchAlways) => {
     const contextAtStart = contextChanges
@@ -80,6 +90,16 @@ export function createPerform(
         return operate(engineOf(effect.host), effect, dispatch, clock)
       case 'request-plan':
         return planner.plan(effect, dispatch, signal => readExistingIds(engineOf(effect.host), effect, signal, clock))
+      case 'plan-command':
+        return planCommand(effect, dispatch)
+      case 'cancel-command-plan':
+        return commandPlan?.abort()
+      case 'run-command': {
+        const { runUserCommand } = await import('./perform-commands.ts')
+        const { requestId, operation } = effect
+        const outcome = await runUserCommand(effect, commandContext)
+        return dispatch({ kind: 'operation-answered', requestId, operation, outcome })
+      }
       case 'watch':
         eventWatch?.abort()
         eventWatch = new AbortController()
@@ -137,6 +157,7 @@ export function createPerform(
       case 'quit':
         logs.unfollow()
         planner.reset()
+        commandPlan?.abort()
         return terminal.quit()
       default:
         return assertNever(effect)
@@ -145,6 +166,15 @@ export function createPerform(
 
   function engineOf(host: number): Engine {
     return engines.at(host)
+  }
+
+  async function planCommand(effect: Effect & { kind: 'plan-command' }, dispatch: Dispatch): Promise<void> {
+    commandPlan?.abort()
+    commandPlan = new AbortController()
+    const { signal } = commandPlan
+    const { planUserCommand } = await import('./perform-commands.ts')
+    const result = await planUserCommand(effect, commandContext, signal)
+    if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
   }
 
   /** Aborts the calls to the old engines, which would otherwise continue until they fail. */
@@ -160,6 +190,7 @@ export function createPerform(
       eventWatch = null
       logs.unfollow()
       planner.reset()
+      commandPlan?.abort()
       dispatchAlways({ kind: 'context-changed', requestId, connection: engines.connectionSettings() })
     })
     if (!result.ok) dispatchAlways({ kind: 'context-refused', requestId, text: result.text })

@@ -141,10 +141,7 @@ export function createPlanner(clock: Clock = SYSTEM_CLOCK, startPlanWorker: Star
   ): Promise<void> {
     if (sentReading !== reading) {
       sentReading = reading
-      for (const message of splitReading(reading)) {
-        receiver.postMessage(message)
-        await new Promise(resolve => setImmediate(resolve))
-      }
+      await sendReading(receiver, reading)
     }
     const existingIds = settled.aborted ? null : await readExistingIds(settled)
     if (worker !== receiver) return
@@ -171,6 +168,13 @@ function planFailed({ requestId }: PlanEffect, text: string): Event {
   return { kind: 'plan-failed', requestId, text }
 }
 
+export async function sendReading(worker: PlanWorker, reading: ApiReading): Promise<void> {
+  for (const message of splitReading(reading)) {
+    worker.postMessage(message)
+    await new Promise(resolve => setImmediate(resolve))
+  }
+}
+
 function* splitReading(reading: ApiReading): Generator<PlanWorkerMessage> {
   const { info, version } = reading
   yield { kind: 'begin', info, version }
@@ -185,7 +189,7 @@ function* splitReading(reading: ApiReading): Generator<PlanWorkerMessage> {
  * In the bundle, the worker is next to this file. `worker_threads` is loaded here because that takes as long as one or
  * two frames, and the first frame must not wait for it.
  */
-function startWorker(): Worker {
+export function startWorker(): Worker {
   const { Worker } = process.getBuiltinModule('node:worker_threads')
   const name = import.meta.url.endsWith('.ts') ? '../../planning/worker.ts' : './plan-worker.js'
   return new Worker(new URL(name, import.meta.url), { resourceLimits: WORKER_LIMITS })

@@ -1,3 +1,4 @@
+import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
@@ -42,6 +43,18 @@ export type Effect =
       readonly requestId: number
       readonly host: number
       readonly operations: readonly Operation[]
+    }
+  /** Runs the command on a copy of the swarm, and reports the plan. Ends the command of an earlier request. */
+  | { readonly kind: 'plan-command'; readonly requestId: number; readonly host: number; readonly command: UserCommand }
+  | { readonly kind: 'cancel-command-plan' }
+  /** Runs the command on the real swarm, unless its files have another digest. Answered like `operate`. */
+  | {
+      readonly kind: 'run-command'
+      readonly requestId: number
+      readonly host: number
+      readonly operation: Operation
+      readonly command: UserCommand
+      readonly filesDigest: string
     }
   | { readonly kind: 'look-at-simulation'; readonly requestId: number; readonly controlSocket: string }
   | {

@@ -1,4 +1,5 @@
 import type { Outcome } from '../../operations/changes/calls.ts'
+import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
@@ -68,6 +69,7 @@ export type AppEvent = { readonly now: number } & (
   /** The plan of the simulated operations. A request that was replaced by a later one gets no answer. */
   | { readonly kind: 'plan-received'; readonly requestId: number; readonly plan: Plan }
   | { readonly kind: 'plan-failed'; readonly requestId: number; readonly text: string }
+  | { readonly kind: 'command-planned'; readonly requestId: number; readonly result: CommandPlanResult }
   | { readonly kind: 'simulation-reported'; readonly requestId: number; readonly simulation: ApiSimulation }
   | { readonly kind: 'simulation-unavailable'; readonly requestId: number }
   | { readonly kind: 'clock-changed'; readonly requestId: number; readonly simulation: ApiSimulation }

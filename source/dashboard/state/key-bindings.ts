@@ -11,6 +11,8 @@ export type KeyBinding = {
   readonly description: string
   /** One word for the key bar. Omitted if the key is not shown there. */
   readonly barLabel?: string
+  /** The action loses a default key that the user's configuration gives to another one. Otherwise that is an error. */
+  readonly yieldsKeys?: true
 }
 
 /** The binding of a key in these groups. Earlier groups take precedence. */

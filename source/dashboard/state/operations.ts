@@ -1,5 +1,7 @@
+import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
+import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Consequence } from '../../operations/consequences/consequence.ts'
-import type { Operation, OperationKind } from '../../operations/operation.ts'
+import type { Operation, OperationKind, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
 import type { Fault, NewCluster, Question } from '../../operations/questions/question.ts'
@@ -19,6 +21,15 @@ export type OperationsState = {
   readonly sequences: readonly RunningSequence[]
   /** The time of the warning that operations are still running, after the user tried to quit; `null` before that. */
   readonly quitWarnedAt: number | null
+  /** The ID of the request for which a command runs on a copy of the swarm; `null` if none does. */
+  readonly commandPlanId: number | null
+  /** The last deploy or command, if it has failed. */
+  readonly failedCommand: FailedCommand | null
+}
+
+export type FailedCommand = {
+  readonly operation: OperationOf<'deploy' | 'run-command'>
+  readonly clusterBefore: Cluster
 }
 
 export const NO_OPERATIONS: OperationsState = {
@@ -27,6 +38,8 @@ export const NO_OPERATIONS: OperationsState = {
   running: [],
   sequences: [],
   quitWarnedAt: null,
+  commandPlanId: null,
+  failedCommand: null,
 }
 
 export type OpenQuestion = {
@@ -95,6 +108,20 @@ export type ChangeRequest =
   | { readonly kind: 'graceful-drain'; readonly nodeId: string; readonly name: string }
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
+  | CommandRequest
+
+/** A command of the user, with its plan. */
+export type CommandRequest = {
+  readonly kind: 'command'
+  readonly command: UserCommand
+  readonly requestId: number
+  /** The cluster when the plan was requested. */
+  readonly cluster: Cluster
+  /** The objects whose change made this plan necessary. Empty for a first plan. */
+  readonly changedNames: readonly string[]
+  /** `null` while the command runs on the copy. */
+  readonly result: CommandPlanResult | null
+}
 
 export type RunningSequence = {
   readonly id: number

@@ -77,6 +77,8 @@ export type Settings = ConnectionSettings & {
   readonly hasHistory?: boolean
   /** The default folder for saved files. Omitted if nothing can be saved. */
   readonly stateFolder?: string
+  /** Replaces `~` in the names of stack files. */
+  readonly homeFolder?: string
   /** The flight recorder. Omitted if nothing is recorded. */
   readonly recording?: RecordingStatus
   /** The user as shown to other sessions: `ops@bastion`. */

@@ -5,6 +5,8 @@
 export type Consequence = {
   readonly weight: 'info' | 'warning' | 'danger'
   readonly text: string
+  /** Stands before the text instead of the sign of its weight, in a column of this width. One cell for each character. */
+  readonly label?: string
   /** The text for files; left out if `text` has no secret. */
   readonly recorded?: string
   readonly isGuess?: boolean

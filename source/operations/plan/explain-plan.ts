@@ -4,7 +4,7 @@ import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import { type Consequence, compareBySeverity, danger, info, warning } from '../consequences/consequence.ts'
 import { explainNextLoss, formatToleranceChange, type Tolerance } from '../consequences/tolerance.ts'
 import { explainPlannedData } from '../data/explain-planned-data.ts'
-import type { Operation } from '../operation.ts'
+import { isCommandOperation, type Operation } from '../operation.ts'
 import { formatResultDetail } from '../progress/result-detail.ts'
 import { confirmByTypedName } from '../questions/confirmation.ts'
 import type { Confirmation, Question, RequestedAction } from '../questions/question.ts'
@@ -33,7 +33,10 @@ function chooseConfirmation(plan: Plan, { confirmation, action }: Question): Con
   return plan.refusals.length > 0 ? { kind: 'default-no' } : confirmation
 }
 
-/** Lists the operations on the swarm, in order. Faults and new clusters have none, because they change machines. */
+/**
+ * Lists the operations that swarmtop sends to the swarm, in order. Faults and new clusters have none, because they
+ * change machines. Commands have a plan of their own.
+ */
 export function listOperations(action: RequestedAction): readonly Operation[] {
   switch (action.kind) {
     case 'fault':
@@ -42,7 +45,7 @@ export function listOperations(action: RequestedAction): readonly Operation[] {
     case 'sequence':
       return action.operations
     default:
-      return [action]
+      return isCommandOperation(action) ? [] : [action]
   }
 }
 

@@ -15,12 +15,16 @@ export type RecordedTypes = {
   node: string
   nodes: readonly string[]
   service: string
+  services: readonly string[]
   stack: string
   /** A name of any kind. */
   name: string
   /** A constant text, because a swarm has no name. */
   swarm: string
   image: string
+  /** The name of a program that the user has run, and its arguments. */
+  program: string
+  arguments: readonly string[]
   count: number
   flag: boolean
   availability: NodeAvailability

@@ -32,6 +32,9 @@ export const RESULT_DETAILS = {
     { done: 'count', desired: 'count' },
     ({ done, desired }) => `ran again: ${done} of ${desired} completed`,
   ),
+  'services-run': detail({ services: 'count' }, ({ services }) =>
+    services === 0 ? 'done' : `${formatCount(services, 'service')} ${services === 1 ? 'runs' : 'run'} as planned`,
+  ),
   'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, formatDrained),
   managers: detail({ members: 'count', reachable: 'count' }, ({ members, reachable }) =>
     formatTolerance(toleranceOf(members, reachable)),
@@ -74,6 +77,11 @@ export const RESULT_DETAILS = {
     { done: 'count', total: 'count', slot: 'slot-state?' },
     ({ slot, ...progress }) => `the swarm did not resume it (${formatReplaced(progress, slot)}): use a force update`,
   ),
+  'task-failed': detail({ slot: 'slot-state' }, ({ slot }) => formatSlotState(slot)),
+  'update-stopped': detail(
+    { service: 'service', stop: 'update-stop' },
+    ({ service, stop }) => `Swarm stopped the update of ${service}: ${formatUpdateStop(stop)}`,
+  ),
   'tasks-lost': detail(
     { node: 'node', slot: 'slot-state' },
     ({ node, slot }) => `${node} is empty, but ${formatSlotState(slot)}`,
@@ -97,6 +105,11 @@ export const RESULT_DETAILS = {
       `${removed} of ${total} removed; ${refusals.map(({ kind, name, reason }) => `${kind} ${name}: ${formatCallRefusal(reason)}`).join('; ')}`,
     ),
   ),
+  'command-failed': detail(
+    { exitCode: 'count', text: 'engine-text' },
+    ({ exitCode, text }) => `exit code ${exitCode}${text === '' ? '' : `: ${text}`}`,
+  ),
+  'not-run': detail({ text: 'engine-text' }, ({ text }) => `${text} (nothing was changed)`),
   'not-sent': detail({ problem: 'problem' }, ({ problem }) => `${explainEngineProblem(problem)} (nothing was changed)`),
   forbidden: detail({ problem: 'problem' }, ({ problem }) => explainEngineProblem(problem)),
   'no-answer': detail(

@@ -37,6 +37,10 @@ export type Question = {
   /** The shell commands that do the same, in order: `docker node update --availability drain w1`. */
   readonly commands: readonly string[]
   readonly confirmation: Confirmation
+  /** Why the user cannot confirm. Left out if the user can. */
+  readonly obstacle?: string
+  /** Options of the command that a key turns on and off. */
+  readonly switches?: readonly { readonly name: string; readonly key: string; readonly isOn: boolean }[]
   /** The services that keep data on their nodes, for the plan. */
   readonly data?: readonly ServiceData[]
 }

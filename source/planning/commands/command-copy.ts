@@ -103,12 +103,13 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   }
 
   function finish(end: CommandEnd): CommandPlan {
-    isSettled &&= trial.settle()
     const { maxRuns, maxRepeats } = limitRuns(initial.reading)
-    const affordable = Math.floor(STEPS_FOR_REPLAYS / Math.max(1, trial.stepCount()))
-    const limits = { maxRuns: isSettled ? Math.min(maxRuns, MAX_REPLAYS, affordable) : 0, maxRepeats }
-    const first = (limits.maxRuns > 0 ? replay(FIRST_SEED) : null) ?? trial.result()
-    const runs = sampleRuns(first, replay, limits)
+    // The first replay has a fixed order, so that the plan does not depend on the order that the CLI has drawn.
+    const replayed = isSettled && maxRuns > 0 ? replay(FIRST_SEED) : null
+    isSettled &&= replayed !== null || trial.settle()
+    const first = replayed ?? trial.result()
+    const affordable = isSettled ? Math.floor(STEPS_FOR_REPLAYS / Math.max(1, first.stepCount)) : 0
+    const runs = sampleRuns(first, replay, { maxRuns: Math.min(maxRuns, MAX_REPLAYS, affordable), maxRepeats })
     const [{ copy }] = runs
     const baseline = copy.isIdle ? null : runWithoutCommand(copy.world.now)
     return buildCommandPlan({ reading: initial.reading, runs, baseline, writes, isSettled, end })

@@ -33,12 +33,11 @@ export type CommandTrial = {
   readonly waitUntilLimit: () => void
   /** Whether a service that the command has sent runs fewer tasks than it should, or is still being updated. */
   readonly isBehind: (serviceId?: string) => boolean
-  readonly stepCount: () => number
   readonly result: () => CommandRun
 }
 
 /** `before`: the objects when the swarm was read. */
-export type CommandRun = SimulationRun & { readonly before: SwarmObjects }
+export type CommandRun = SimulationRun & { readonly before: SwarmObjects; readonly stepCount: number }
 export type SwarmObjects = Pick<Swarm, 'cluster' | 'nodes' | 'services' | 'networks' | 'secrets' | 'configs'>
 
 /** Enough to replace ten thousand tasks. It limits the real time for a large swarm that never settles. */
@@ -67,8 +66,15 @@ export function startCommandTrial(initial: InitialSwarm, seed: number): CommandT
     settle,
     waitUntilLimit,
     isBehind: serviceId => (serviceId === undefined ? [...sentServiceIds].some(isBehind) : isBehind(serviceId)),
-    stepCount: trial.stepCount,
-    result: () => ({ ...trial.result(), before, changedServiceIds, refused: [], blocked: null, isAnswered: true }),
+    result: () => ({
+      ...trial.result(),
+      before,
+      stepCount: trial.stepCount(),
+      changedServiceIds,
+      refused: [],
+      blocked: null,
+      isAnswered: true,
+    }),
   }
 
   function send(request: CopyRequest): CopyAnswer {

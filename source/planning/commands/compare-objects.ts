@@ -73,7 +73,9 @@ function toMaskedField({ title, before, after, isSecret, isCommand }: SettingCha
     if (isCommand) return maskTextStrictly(value) === value ? value : MASK
     return /\b(?:label|option|opts) /.test(title) ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value) : value
   }
-  return { name: title, from: mask(before), to: mask(after) }
+  // `resources limits memory` is `memory limit`.
+  const name = title.replace(/^resources (limit|reservation)s (memory|CPU|pids)$/, '$2 $1')
+  return { name, from: mask(before), to: mask(after) }
 }
 
 function listObjects(

@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, delimiter, join, resolve } from 'node:path'
-import { findProgram, withDockerHost } from '../../engine/run-program.ts'
+import { withDockerHost } from '../../engine/docker-environment.ts'
+import { findProgram } from '../../engine/run-program.ts'
 
 /** A private folder with the socket of the copy, and with wrappers that keep a command away from the real swarm. */
 export type Sandbox = {

@@ -120,9 +120,9 @@ export async function serveSimulation(options: {
   readonly epochMs: number
   readonly clock?: Clock
   readonly sockets?: SocketBackend
-}): Promise<Simulation> {
+}): Promise<Simulation & { readonly simulator: Simulator }> {
   const { scenario, seed, epochMs } = options
   const simulator = createSimulator(buildWorld(scenario, seed, epochMs))
   simulator.advance(0)
-  return serveWorld(simulator, options)
+  return { ...(await serveWorld(simulator, options)), simulator }
 }

@@ -30,6 +30,7 @@ export function findOperationScreen(operation: Operation, cluster: Cluster): Scr
     return cluster.serviceById.has(serviceId) ? screenOf({ kind: 'service', id: serviceId }) : null
   }
   if (operation.kind === 'set-history-limit') return { kind: 'swarm' }
+  if (operation.kind === 'run-command') return null
   const { stack } = operation
   return cluster.services.some(({ service }) => stackOf(service) === stack)
     ? screenOf({ kind: 'stack', id: stack })

@@ -1,0 +1,69 @@
+import { formatList } from '../../basics/name-lists.ts'
+import { findCommandServices } from '../../operations/commands/follow-services.ts'
+import { type Consequence, warning } from '../../operations/consequences/consequence.ts'
+import type { RollBack } from '../../operations/roll-back.ts'
+import { createSequence } from '../../operations/sequence.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { askForSequence } from '../actions/ask-question.ts'
+import type { Action } from '../state/action.ts'
+import { type Step, stay } from '../state/effect.ts'
+import type { FailedCommand } from '../state/operations.ts'
+import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import type { State } from '../state/state.ts'
+
+export const REVERT_DEPLOY: Action = {
+  name: 'revert-deploy',
+  keys: ['Z'],
+  group: 'everywhere',
+  description: 'after a failed deploy: roll back the services that it changed',
+  barLabel: 'roll back deploy',
+  isAlwaysInBar: true,
+  yieldsKeys: true,
+  run: askForRollbacks,
+  whyNot: state => explainReadOnlyPast(state) ?? explainNothingToRevert(state),
+  command: { name: 'revert', description: 'roll back the services of a failed deploy' },
+}
+
+function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {
+  const { failedCommand } = operations
+  if (failedCommand === null || reading === null) return 'No deploy has failed, so there is nothing to roll back'
+  return listRollbacks(failedCommand, reading.cluster).length > 0
+    ? null
+    : `Nothing to roll back: no service has the settings of the failed ${failedCommand.operation.name}`
+}
+
+/**
+ * Swarm can only return to the previous spec. That must be the one from before the deploy: Swarm may have rolled the
+ * service back already, or someone may have changed it again. Services with too few tasks come first.
+ */
+function listRollbacks({ operation, clusterBefore }: FailedCommand, cluster: Cluster): readonly RollBack[] {
+  return findCommandServices(operation, clusterBefore, cluster)
+    .filter(({ service: { id, specs } }) => {
+      const old = clusterBefore.serviceById.get(id)?.service.specs.present
+      return old !== undefined && isSameSpec(specs.previous, old) && !isSameSpec(specs.present, old)
+    })
+    .toSorted((one, other) => Number(other.isBelowTarget) - Number(one.isBelowTarget))
+    .map(({ service }) => ({ kind: 'roll-back', serviceId: service.id, name: service.name }))
+}
+
+function askForRollbacks(state: State): Step {
+  const { failedCommand } = state.swarm.operations
+  const cluster = state.swarm.reading?.cluster
+  if (failedCommand === null || cluster === undefined) return stay(state)
+  const [first, ...others] = listRollbacks(failedCommand, cluster)
+  if (first === undefined) return stay(state)
+  return askForSequence(state, createSequence([first, ...others]), explainWhatStays(failedCommand, cluster))
+}
+
+function explainWhatStays({ operation, clusterBefore }: FailedCommand, cluster: Cluster): readonly Consequence[] {
+  const findOnlyIn = (one: Cluster, other: Cluster) =>
+    one.services
+      .filter(({ service }) => operation.services.includes(service.name) && !other.serviceById.has(service.id))
+      .map(({ service }) => service.name)
+  const [created, removed] = [findOnlyIn(cluster, clusterBefore), findOnlyIn(clusterBefore, cluster)]
+  return [
+    ...(created.length === 0 ? [] : [warning(`Created by the deploy, and not removed: ${formatList(created)}`)]),
+    ...(removed.length === 0 ? [] : [warning(`Removed by the deploy, and not restored: ${formatList(removed)}`)]),
+  ]
+}

@@ -1,0 +1,130 @@
+import { createHash } from 'node:crypto'
+import { readFile, stat } from 'node:fs/promises'
+import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { runProgram } from '../../engine/run-program.ts'
+import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
+import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
+import type { CommandPlan } from '../../operations/commands/command-plan.ts'
+import { listOutputLines } from '../../operations/commands/explain-command-plan.ts'
+import { type UserCommand, wordsOf } from '../../operations/commands/user-command.ts'
+import type { CopyAnswer } from '../../planning/commands/command-trial.ts'
+import type { InitialSwarm } from '../../planning/initial-swarm.ts'
+import {
+  type PlannedCommand,
+  type PlanOptions,
+  planCommand,
+  type RemoteCopy,
+} from '../../planning/sandbox/plan-command.ts'
+import type { PlanWorkerMessage } from '../../planning/worker-messages.ts'
+import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { createValueMasker, NO_KNOWN_VALUES } from '../../swarm/masking/mask-variables.ts'
+import type { Effect } from '../state/effect.ts'
+import type { Engines } from './engines.ts'
+import { type PlanWorker, type StartPlanWorker, sendReading } from './planner.ts'
+
+export type CommandContext = {
+  readonly engines: Engines
+  readonly environment: NodeJS.ProcessEnv
+  readonly clock: Clock
+  readonly startPlanWorker: StartPlanWorker
+}
+
+type CommandEffect = { readonly host: number; readonly command: UserCommand }
+
+/** Plans a command in a worker thread of its own, so that no frame waits for the copy. `signal` ends both. */
+export async function planUserCommand(
+  effect: CommandEffect,
+  context: CommandContext,
+  signal: AbortSignal,
+): Promise<CommandPlanResult> {
+  const worker = context.startPlanWorker()
+  try {
+    const filesDigest = await digestFiles(effect.command)
+    const planned = await readAndPlan(effect, context, initial => openCopyInWorker(worker, initial, signal), signal)
+    return planned.ok ? { kind: 'plan', plan: planned.plan, filesDigest } : { kind: 'failed', text: planned.text }
+  } catch (error) {
+    return { kind: 'failed', text: `The plan failed: ${error instanceof Error ? error.message : String(error)}` }
+  } finally {
+    void worker.terminate()
+  }
+}
+
+const MAX_READING_MS = 90_000
+
+/** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
+export async function readAndPlan(
+  { host, command }: CommandEffect,
+  { engines, environment, clock }: Omit<CommandContext, 'startPlanWorker'>,
+  openCopy: PlanOptions['openCopy'],
+  signal: AbortSignal,
+): Promise<PlannedCommand> {
+  const engine = engines.openAgain(host)
+  try {
+    const read = await withTimeout(SYSTEM_CLOCK, MAX_READING_MS, limit =>
+      engine.readSwarm(AbortSignal.any([signal, limit]), () => {}),
+    )
+    if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
+    const words = wordsOf(command)
+    return await planCommand({ words, environment, engine, reading: read.value, openCopy, signal, clock })
+  } finally {
+    engine.close()
+  }
+}
+
+async function openCopyInWorker(
+  worker: PlanWorker,
+  { reading, ...objects }: InitialSwarm,
+  signal: AbortSignal,
+): Promise<RemoteCopy> {
+  const waiting: ((answer: unknown) => void)[] = []
+  const ended = Promise.withResolvers<never>()
+  ended.promise.catch(() => {})
+  worker.on('message', (answer: unknown) => waiting.shift()?.(answer))
+  worker.on('error', ended.reject)
+  signal.addEventListener('abort', () => ended.reject(signal.reason), { once: true })
+  const ask = (message: PlanWorkerMessage): Promise<unknown> => {
+    const answered = new Promise(resolve => waiting.push(resolve))
+    worker.postMessage(message)
+    return Promise.race([answered, ended.promise])
+  }
+  await sendReading(worker, reading)
+  worker.postMessage({ kind: 'open-copy', objects } satisfies PlanWorkerMessage)
+  return {
+    answer: (request, pausedMs) => ask({ kind: 'answer', request, pausedMs }) as Promise<CopyAnswer | null>,
+    finish: end => ask({ kind: 'finish', end }) as Promise<CommandPlan>,
+  }
+}
+
+/** Runs a planned command on the real swarm. It continues if the dashboard quits. */
+export async function runUserCommand(
+  { host, command, filesDigest }: Effect & { readonly kind: 'run-command' },
+  context: CommandContext,
+): Promise<Outcome> {
+  const notRun = (text: string) => refusedOutcome({ kind: 'not-run', text })
+  const environment = context.engines.dockerEnvironment(host, context.environment)
+  if (environment === null)
+    return notRun("the docker CLI can't use the certificates of the context for this manager; use a context for it")
+  if ((await digestFiles(command)) !== filesDigest) return notRun('the stack file changed after the plan; deploy again')
+  try {
+    const ended = await runProgram(wordsOf(command), { environment })
+    if (ended.exitCode === 0) return acceptedOutcome()
+    const last = listOutputLines(ended).findLast(line => !/^exit status \d+$/.test(line)) ?? ''
+    return refusedOutcome({ kind: 'command-failed', exitCode: ended.exitCode, text: maskValues(last) })
+  } catch (error) {
+    return notRun(error instanceof Error ? error.message : String(error))
+  }
+}
+
+const maskValues = createValueMasker(NO_KNOWN_VALUES)
+
+/** The docker CLI reports files that it cannot read. A pipe or a device is left for it to read. */
+async function digestFiles(command: UserCommand): Promise<string> {
+  const hash = createHash('sha256')
+  for (const file of command.kind === 'deploy' ? command.files : []) {
+    const content = await stat(file)
+      .then(async found => (found.isFile() ? readFile(file) : ''))
+      .catch(() => '')
+    hash.update(content).update('\0')
+  }
+  return hash.digest('hex')
+}

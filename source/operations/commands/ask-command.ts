@@ -1,0 +1,98 @@
+import { formatMaskedCommand } from '../../swarm/masking/mask-variables.ts'
+import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
+import { type Consequence, danger, info } from '../consequences/consequence.ts'
+import { definitionOf } from '../operation.ts'
+import type { Confirmation, Question } from '../questions/question.ts'
+import { type CommandPlan, judgePlan } from './command-plan.ts'
+import {
+  explainCommandPlan,
+  explainFailure,
+  listOutputLines,
+  type PlanEntry,
+  UNKNOWNS_TITLE,
+} from './explain-command-plan.ts'
+import { DEPLOY_SWITCHES, type DeploySwitch, toOperation, type UserCommand, wordsOf } from './user-command.ts'
+
+/** `filesDigest`: of the stack files when they were planned. `text`: a sentence that says why there is no plan. */
+export type CommandPlanResult =
+  | { readonly kind: 'plan'; readonly plan: CommandPlan; readonly filesDigest: string }
+  | { readonly kind: 'failed'; readonly text: string }
+
+/** Letters would be part of a name that the user has to type. */
+export const SWITCH_KEYS: Readonly<Record<DeploySwitch, string>> = {
+  '--prune': 'ctrl+p',
+  '--with-registry-auth': 'ctrl+r',
+}
+
+/** The plan of a command as a question. `result`: null while the command runs on the copy. */
+export function askAboutCommand(command: UserCommand, result: CommandPlanResult | null): Question {
+  const plan = result?.kind === 'plan' ? result.plan : null
+  const action = toOperation(command, plan)
+  const question: Question = {
+    action,
+    title: definitionOf(action).title(action),
+    consequences: [],
+    commands: [formatMaskedCommand(wordsOf(command))],
+    confirmation: { kind: 'default-no' },
+    ...(command.kind === 'deploy' && {
+      switches: DEPLOY_SWITCHES.map(name => ({ name, key: SWITCH_KEYS[name], isOn: command.switches.includes(name) })),
+    }),
+  }
+  if (result === null)
+    return { ...question, consequences: [info('Planning on a copy of the swarm…')], obstacle: 'The plan is not ready' }
+  if (result.kind === 'failed') return { ...question, consequences: [danger(result.text)], obstacle: NO_PLAN }
+  const output = listOutputLines(result.plan).map(text => ({ ...info(text), label: '  > ', recorded: NOT_RECORDED }))
+  const lines = explainPlan(result.plan)
+  if (judgePlan(result.plan) === 'failed') {
+    const consequences = [...explainFailure(result.plan).map(danger), ...output.slice(-ERROR_LINES), ...lines]
+    return { ...question, consequences, obstacle: NO_PLAN }
+  }
+  return {
+    ...question,
+    // The output of a deploy repeats the plan, in a random order.
+    consequences: command.kind === 'deploy' ? lines : [...lines, ...output],
+    confirmation: chooseConfirmation(command, result.plan),
+  }
+}
+
+const NO_PLAN = 'Nothing runs without a complete plan'
+/** The end of the output has the error. */
+const ERROR_LINES = 4
+
+/** Errors come first, because a small terminal shows only the start. */
+function explainPlan(plan: CommandPlan): readonly Consequence[] {
+  const { entries, unchanged, notes } = explainCommandPlan(plan)
+  const nameColumns = Math.min(MAX_NAME_COLUMNS, Math.max(0, ...entries.map(({ name }) => name.length)))
+  const ordered = entries.toSorted((one, other) => Number(other.sign === '✗') - Number(one.sign === '✗'))
+  return [
+    ...notes.filter(({ weight }) => weight !== 'info'),
+    ...ordered.flatMap(entry => explainEntry(entry, nameColumns)),
+    ...(unchanged === '' ? [] : [{ ...info(unchanged), label: '= ' }]),
+    ...notes.filter(({ weight }) => weight === 'info'),
+    ...(plan.unknowns.length === 0 ? [] : [info(UNKNOWNS_TITLE)]),
+    ...plan.unknowns.map(text => ({ ...info(text), label: '    ' })),
+  ]
+}
+
+const MAX_NAME_COLUMNS = 22
+
+function explainEntry({ sign, name, lines }: PlanEntry, nameColumns: number): readonly Consequence[] {
+  const indent = ' '.repeat(nameColumns + 4)
+  const fits = name.length <= nameColumns && /^[ -~]*$/.test(name)
+  const rows = lines.map(({ weight, text, hasCommand }, index) => ({
+    weight,
+    text,
+    label: index === 0 && fits ? `${sign} ${name}`.padEnd(indent.length) : indent,
+    ...(hasCommand && { recorded: NOT_RECORDED }),
+  }))
+  return fits ? rows : [{ ...info(name), label: `${sign} ` }, ...rows]
+}
+
+/** A name is typed if an object is removed or the quorum is lost. */
+function chooseConfirmation(command: UserCommand, { objects, quorum }: CommandPlan): Confirmation {
+  const [removed, ...others] = objects.filter(({ change }) => change === 'removed')
+  if (quorum.after.canLose < 0) return { kind: 'type', name: 'lose quorum' }
+  if (removed === undefined) return { kind: 'default-no' }
+  const name = command.kind === 'deploy' ? command.stack : others.length === 0 ? removed.name : ''
+  return { kind: 'type', name: /^[!-~]{1,64}$/.test(name) ? name : `remove ${others.length + 1}` }
+}

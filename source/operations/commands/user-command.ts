@@ -1,0 +1,99 @@
+import { splitShellCommand } from '../../basics/shell-command.ts'
+import { suggestWord } from '../../basics/text.ts'
+import type { Deploy } from '../deploy.ts'
+import type { RunCommand } from '../run-command.ts'
+import { type CommandPlan, isAffected } from './command-plan.ts'
+
+/** A command that the user has typed into the dashboard, to plan it and then to run it. */
+export type UserCommand = DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }
+
+/** `resolveImage`: `''` for the default of the docker CLI. */
+export type DeployCommand = {
+  readonly kind: 'deploy'
+  readonly stack: string
+  readonly files: readonly string[]
+  readonly switches: readonly DeploySwitch[]
+  readonly resolveImage: string
+}
+
+export const DEPLOY_SWITCHES = ['--prune', '--with-registry-auth'] as const
+export type DeploySwitch = (typeof DEPLOY_SWITCHES)[number]
+
+export const DEPLOY_USAGE = 'deploy shop stack.yml'
+const RESOLVE_IMAGE = ['always', 'changed', 'never']
+const OPTIONS = [...DEPLOY_SWITCHES, '--resolve-image', '--compose-file']
+
+/**
+ * Reads `shop stack.yml --prune`, or the same with `-c` as for the docker CLI. Returns a sentence if the text is not
+ * valid. `home`: replaces `~` in the names of files.
+ */
+export function parseDeploy(text: string, home = '~'): DeployCommand | string {
+  const words = splitShellCommand(text.trim()).flatMap(({ value }) => {
+    const word = value.replace(/"([^"]*)"/g, '$1')
+    return /^(--[a-z-]+)=(.*)$/s.exec(word)?.slice(1) ?? word
+  })
+  const [operands, files, switches] = [[] as string[], [] as string[], new Set<string>()]
+  let resolveImage = ''
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (word === '-c' || word === '--compose-file') files.push(words.shift() ?? '')
+    else if (word === '--resolve-image') resolveImage = words.shift() ?? 'missing'
+    else if (DEPLOY_SWITCHES.some(name => name === word)) switches.add(word)
+    else if (!word.startsWith('-')) operands.push(word)
+    else return `:deploy has no option ${word}: ${suggestWord(word, OPTIONS, 'use :plan docker stack deploy … for it')}`
+  }
+  const [stack = '', ...otherFiles] = operands
+  files.push(...otherFiles)
+  if (stack === '' || files.length === 0 || files.includes(''))
+    return `:deploy needs a stack and a file: ${DEPLOY_USAGE}`
+  if (/\.ya?ml$|\//.test(stack)) return `"${stack}" is not the name of a stack, which comes first: ${DEPLOY_USAGE}`
+  if (files.includes('-')) return ":deploy can't read the stack from standard input: name its file"
+  if (resolveImage !== '' && !RESOLVE_IMAGE.includes(resolveImage))
+    return `--resolve-image needs one of ${RESOLVE_IMAGE.join(', ')}`
+  return {
+    kind: 'deploy',
+    stack,
+    files: files.map(file => file.replace(/^~(?=\/)/, () => home)),
+    switches: DEPLOY_SWITCHES.filter(name => switches.has(name)),
+    resolveImage,
+  }
+}
+
+/** A shell gets the text only if it has quotes, variables or other syntax. */
+export function parseOtherCommand(text: string): UserCommand {
+  const line = text.trim().replace(/^--\s+/, '')
+  const isPlain = /^[\w./+-]+(?: +[\w./+:,=@%-]+)*$/.test(line)
+  // The path of a program would get past its wrapper.
+  const script = line.replace(/^\/\S*\/(?=(?:docker|sudo|doas|su|ssh)\s)/, '')
+  return { kind: 'other', words: isPlain ? line.split(/ +/) : ['sh', '-c', script] }
+}
+
+export const toggleSwitch = (command: DeployCommand, toggled: DeploySwitch): DeployCommand => ({
+  ...command,
+  switches: DEPLOY_SWITCHES.filter(name => command.switches.includes(name) !== (name === toggled)),
+})
+
+/** The same words run on the copy and on the real swarm. */
+export const wordsOf = (command: UserCommand): readonly string[] =>
+  command.kind === 'other' ? command.words : ['docker', 'stack', 'deploy', ...listOptions(command), command.stack]
+
+/** Long options only: recordings drop the arguments of a command with `-c`, since it could be a password. */
+const listOptions = ({ files, switches, resolveImage }: DeployCommand): readonly string[] => [
+  ...switches,
+  ...(resolveImage === '' ? [] : ['--resolve-image', resolveImage]),
+  ...files.flatMap(file => ['--compose-file', file]),
+]
+
+/** The operation that stands for the command in the journal, and is followed after it has run. */
+export function toOperation(command: UserCommand, plan: CommandPlan | null): Deploy | RunCommand {
+  const services = (plan?.objects ?? [])
+    .filter(one => one.kind === 'service' && isAffected(one))
+    .map(({ name }) => name)
+  if (command.kind === 'deploy') {
+    const { stack } = command
+    return { kind: 'deploy', stack, name: stack, options: listOptions(command), services }
+  }
+  const [first = '', second, third = ''] = command.words
+  const line = first === 'sh' && second === '-c' ? third : command.words.join(' ')
+  const [, program] = /^(?:[\w./+-]*\/)?(docker(?: [a-z]+){0,2}|[\w.+-]+)(?= |$)/.exec(line) ?? []
+  return { kind: 'run-command', name: program ?? 'sh', services }
+}

@@ -1,0 +1,17 @@
+import { formatShellCommand } from '../basics/shell-command.ts'
+import { RUNS_COMMAND } from './commands/follow-services.ts'
+import type { OperationDefinition } from './definition.ts'
+
+/**
+ * Runs any command of the user. `name`: the program, and for docker its subcommand. The arguments can contain secrets,
+ * so the journal and recordings do not have them. `services`: the names of those that the plan changes.
+ */
+export type RunCommand = { readonly kind: 'run-command'; readonly name: string; readonly services: readonly string[] }
+
+export const runCommand: OperationDefinition<RunCommand> = {
+  ...RUNS_COMMAND,
+  fields: { name: 'program', services: 'services' },
+  format: ({ name }) => name,
+  title: () => 'Run this command on the real swarm?',
+  command: ({ name }) => formatShellCommand([...name.split(' '), { maskedAfter: '' }]),
+}
