@@ -3,7 +3,7 @@ import { allocateNodeAttachments, allocateTaskAttachments } from '../simulator/a
 import { allocateEndpoint } from '../simulator/allocator/endpoints.ts'
 import { allocateNetwork, rebuildAllocatorMemory } from '../simulator/allocator/ipam.ts'
 import { newDefaultNetworks, newJoinToken } from '../simulator/state/new-swarm.ts'
-import { isTerminalTask } from '../simulator/state/objects.ts'
+import { isTerminalTask, type Network } from '../simulator/state/objects.ts'
 import type { RandomState } from '../simulator/state/random.ts'
 import { newTrustRootExpiringAt } from '../simulator/state/root-certificate.ts'
 import type { Cluster, Swarm } from '../simulator/state/swarm.ts'
@@ -35,13 +35,27 @@ function copyObjects(world: World, swarm: Swarm, initial: InitialSwarm, clock: R
   const cluster: ApiCluster = initial.cluster ?? asObject(reading.info.Swarm).Cluster ?? {}
   const networks = copyNetworks(apiNetworks ?? [], clock)
   const ingress = Object.values(networks).find(({ isIngress }) => isIngress)
-  const ingressNetworkId = ingress?.id ?? swarm.cluster.ingressNetworkId
-  const defaultNetworks = Object.values(newDefaultNetworks(world.random, ingressNetworkId, 0))
-  for (const network of defaultNetworks) if (ingress === undefined || !network.isIngress) networks[network.id] = network
+  // Users can remove the ingress network. The swarm then refuses published ports.
+  const ingressNetworkId = apiNetworks === null ? swarm.cluster.ingressNetworkId : (ingress?.id ?? '')
+  const unlisted = Object.values(swarm.networks).filter(({ id }) => !Object.hasOwn(networks, id))
+  for (const network of Object.values(newDefaultNetworks(world.random, ingressNetworkId, 0))) {
+    if (network.isIngress && apiNetworks !== null) continue
+    const id = findPredefinedId(network, unlisted) ?? network.id
+    networks[id] = { ...network, id }
+  }
   swarm.networks = { ...swarm.networks, ...networks }
   swarm.secrets = { ...swarm.secrets, ...copySecrets(secrets ?? [], clock) }
   swarm.configs = { ...swarm.configs, ...copySecrets(configs ?? [], clock) }
   swarm.cluster = { ...copyCluster(swarm.cluster, cluster, world.random, clock), ingressNetworkId }
+}
+
+/**
+ * No list has the IDs of the networks `host` and `bridge`, but services refer to them. Their tasks name the driver. A
+ * network of a service without tasks is presumed to be `host`.
+ */
+function findPredefinedId({ isPredefined, driver }: Network, unlisted: readonly Network[]): string | undefined {
+  const find = (wanted: string) => unlisted.find(network => network.driver === wanted)?.id
+  return isPredefined ? (find(driver) ?? (driver === 'host' ? find('') : undefined)) : undefined
 }
 
 /**

@@ -4,6 +4,7 @@ import { benchDay } from './bench-day.ts'
 import { benchFaults } from './bench-faults.ts'
 import { benchLogs } from './bench-logs.ts'
 import { benchOthers } from './bench-others.ts'
+import { benchPlan } from './bench-plan.ts'
 import { benchRecording } from './bench-recording.ts'
 import { benchRehearsal } from './bench-rehearsal.ts'
 import { benchReplay } from './bench-replay.ts'
@@ -27,6 +28,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
     await benchRecording(report)
     await benchReplay(report)
   },
+  plan: benchPlan,
   screens: benchScreens,
   logs: benchLogs,
   faults: benchFaults,

@@ -166,7 +166,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['help staus', 'There is no command "staus": did you mean status?'],
     [
       'ps',
-      'There is no command "ps": use status, watch, replay, report, export, render, simulate, machine, completion, help, version, or no command for the dashboard',
+      'There is no command "ps": use status, watch, plan, replay, report, export, render, simulate, machine, completion, help, version, or no command for the dashboard',
     ],
     ['lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     ['night.jsonl', 'There is no command "night.jsonl": did you mean swarmtop replay night.jsonl?'],
@@ -234,6 +234,11 @@ test('a usage error names the problem and its solution in one sentence', () => {
       'status --max-bytes-per-second 20',
       '--max-bytes-per-second only works with the dashboard and replay: swarmtop --max-bytes-per-second 2000',
     ],
+    ...['plan', 'plan --', 'plan ./deploy.sh', 'plan docker stack deploy -c a.yml shop'].map(line => [
+      line,
+      'plan needs a command after --: swarmtop plan -- docker stack deploy -c stack.yml shop',
+    ]),
+    ['plan --json --markdown -- docker ps', 'Use either --json or --markdown, not both'],
     ['--record=', '--record needs a file, as in --record night.jsonl'],
     ['--record-size 5', '--record-size only works with --record: swarmtop --record night.jsonl --record-size 64'],
     ['--record a --cast ./a', "--record and --cast can't both write to ./a: use two different files"],

@@ -51,7 +51,10 @@ describe('custom keys', () => {
     const frame = frameOf(withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true } }))
     for (const title of Object.values(KEY_GROUP_TITLES)) assert.ok(frame.includes(`┃ ${title} `), title)
     assert.match(frame, /F5 ! +this help/)
-    for (const { description, name } of CUSTOM_KEYS.bindings)
-      assert.equal(frame.includes(description), name !== 'inspect', name)
+    const withoutKey = CUSTOM_KEYS.bindings.filter(({ description }) => !frame.includes(description))
+    assert.deepEqual(
+      withoutKey.map(({ name }) => name),
+      ['revert-deploy', 'inspect'],
+    )
   })
 })

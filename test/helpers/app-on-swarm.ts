@@ -38,6 +38,8 @@ export class AppOnSwarm {
   adapt: (reading: ApiReading) => ApiReading = reading => reading
   /** The session crashes after the first step for which this returns true. */
   dieAt: (done: CompletedStep) => boolean = () => false
+  /** Receives the effects that this class does not carry out. */
+  onOtherEffect: (effect: Effect) => void = () => {}
   isDead = false
   readonly #session: string
   readonly #alive: ReadonlySet<string>
@@ -184,7 +186,7 @@ export class AppOnSwarm {
         this.files.delete(effect.file)
         return
       default:
-        return
+        this.onOtherEffect(effect)
     }
   }
 

@@ -15,13 +15,13 @@ type SocketProxy = {
 }
 
 /**
- * Starts a filtering proxy in front of these sockets until the test ends. It blocks the requests for which
- * `isLetThrough` returns false.
+ * Starts a filtering proxy in front of these sockets until the test ends. `decide` returns true to pass a request
+ * on, false to block it, or the JSON with which the proxy answers.
  */
 export async function startSocketProxy(
   test: TestContext,
   sockets: readonly string[],
-  isLetThrough: (asked: ProxiedRequest) => boolean = () => true,
+  decide: (asked: ProxiedRequest) => boolean | object = () => true,
 ): Promise<SocketProxy> {
   const directory = await newFolder(test)
   const asked: ProxiedRequest[] = []
@@ -30,7 +30,9 @@ export async function startSocketProxy(
       const { method = '', url = '' } = request
       const path = url.replace(/\?.*/, '')
       asked.push({ method, path })
-      if (isLetThrough({ method, path })) passOn(socket, request, response)
+      const decision = decide({ method, path })
+      if (decision === true) passOn(socket, request, response)
+      else if (decision) response.writeHead(200, { 'Content-Type': 'application/json' }).end(JSON.stringify(decision))
       else response.writeHead(403, { 'Content-Type': 'text/html' }).end(FORBIDDEN)
     })
     server.listen(join(directory, basename(socket)))

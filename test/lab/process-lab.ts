@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, startLab } from './lab.ts'
+import type { SwarmOptions } from './swarm.ts'
 
 let lab: Promise<Lab> | null = null
 
@@ -11,14 +12,12 @@ let lab: Promise<Lab> | null = null
 export async function newSwarm({
   nodes = 5,
   managers = 3,
-}: {
-  readonly nodes?: number
-  readonly managers?: number
-} = {}): Promise<Lab> {
+  hasIngress = false,
+}: Partial<SwarmOptions> = {}): Promise<Lab> {
   lab ??= startWithImages()
   const shared = await lab
   await Promise.all(shared.machines.map(machine => leaveSwarm(shared, machine)))
-  await shared.formSwarm({ nodes, managers })
+  await shared.formSwarm({ nodes, managers, hasIngress })
   return shared
 }
 

@@ -36,7 +36,7 @@ export async function formSwarm(
 }
 
 /**
- * Removes the network of published ports, which no test uses: its load balancer costs each node more processor time than
+ * Removes the network of published ports, which few tests use: its load balancer costs each node more processor time than
  * joining the swarm. `docker network rm` would ask first.
  */
 export async function removeIngress(socketPath: string): Promise<void> {

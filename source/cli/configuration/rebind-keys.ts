@@ -10,7 +10,8 @@ export function rebindKeys(
   return bindings.map(binding => {
     const newKeys = Object.hasOwn(keys, binding.name) ? keys[binding.name] : undefined
     if (newKeys !== undefined) return { ...binding, keys: [...new Set(newKeys)] }
-    return binding.yieldsKeys ? { ...binding, keys: binding.keys.filter(key => !chosenKeys.has(key)) } : binding
+    const freeKeys = binding.keys.filter(key => !chosenKeys.has(key))
+    return binding.yieldsKeys && freeKeys.length < binding.keys.length ? { ...binding, keys: freeKeys } : binding
   })
 }
 

@@ -39,17 +39,22 @@ export type CommandEnd = Pick<
 
 type Runs = readonly [CommandRun, ...CommandRun[]]
 
-/** `runs`: the first one is shown, the others show what depends on chance. `baseline`: as in `buildPlan`. */
+/**
+ * `runs`: the first one is shown, the others show what depends on chance. `isSampled`: false if there was no time for
+ * other runs. `baseline`: as in `buildPlan`.
+ */
 type PlanInput = {
   readonly reading: ApiReading
   readonly runs: Runs
   readonly baseline: CommandRun | null
   readonly writes: readonly Write[]
   readonly isSettled: boolean
+  readonly isSampled: boolean
   readonly end: CommandEnd
 }
 
-export function buildCommandPlan({ reading, runs, baseline, writes, isSettled, end }: PlanInput): CommandPlan {
+export function buildCommandPlan(input: PlanInput): CommandPlan {
+  const { reading, runs, baseline, writes, isSettled, end } = input
   const [run] = runs
   const { before, copy } = run
   const plan = buildPlan(reading, [], runs, baseline)
@@ -90,7 +95,7 @@ export function buildCommandPlan({ reading, runs, baseline, writes, isSettled, e
     quorum: { before: plan.quorum.before, after: plan.quorum.after },
     isSettled,
     durationMs: isSettled ? plan.end.afterMs : copy.world.now,
-    unknowns: listUnknowns(services, writes, end),
+    unknowns: listUnknowns(services, input),
   }
 }
 
@@ -197,11 +202,7 @@ function listKnownValues({ before }: CommandRun, writes: readonly Write[]): Know
   }
 }
 
-function listUnknowns(
-  services: readonly ServiceEffects[],
-  writes: readonly Write[],
-  end: CommandEnd,
-): readonly string[] {
+function listUnknowns(services: readonly ServiceEffects[], { writes, end, isSampled }: PlanInput): readonly string[] {
   const started = services.filter(({ moves }) => moves.some(({ to }) => to !== null))
   const renewed = started.flatMap(({ before, after }) =>
     after === undefined || isSameSpec(before?.spec.TaskTemplate, after.spec.TaskTemplate) ? [] : [after],
@@ -228,6 +229,10 @@ function listUnknowns(
     [
       started.flatMap(({ after }) => (after?.job == null ? [] : (after.spec.Name ?? ''))),
       list => `How long a job runs and how it ends. Presumed to complete: ${list}`,
+    ],
+    [
+      isSampled ? [] : started.flatMap(({ after }) => (after?.spec.Mode?.Global ? [] : (after?.spec.Name ?? []))),
+      list => `Which nodes get the tasks. The plan shows one possible run for ${list}`,
     ],
     [
       writes.flatMap(({ kind, stack, refusal }) =>

@@ -109,10 +109,19 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     isSettled &&= replayed !== null || trial.settle()
     const first = replayed ?? trial.result()
     const affordable = isSettled ? Math.floor(STEPS_FOR_REPLAYS / Math.max(1, first.stepCount)) : 0
-    const runs = sampleRuns(first, replay, { maxRuns: Math.min(maxRuns, MAX_REPLAYS, affordable), maxRepeats })
+    const replays = Math.min(maxRuns, MAX_REPLAYS, affordable)
+    const runs = sampleRuns(first, replay, { maxRuns: replays, maxRepeats })
     const [{ copy }] = runs
     const baseline = copy.isIdle ? null : runWithoutCommand(copy.world.now)
-    return buildCommandPlan({ reading: initial.reading, runs, baseline, writes, isSettled, end })
+    return buildCommandPlan({
+      reading: initial.reading,
+      runs,
+      baseline,
+      writes,
+      isSettled,
+      isSampled: replays > 0,
+      end,
+    })
   }
 
   function replay(seed: number): CommandRun | null {

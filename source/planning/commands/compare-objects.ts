@@ -55,12 +55,19 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
   const object = { kind, id, name: (now ?? old)?.name ?? id }
   if (now === undefined) return { ...object, change: 'removed', fields: [] }
   if (old !== undefined && isSameSpec(old.stored, now.stored)) return { ...object, change: 'unchanged', fields: [] }
-  const fields = joinReferences(diffSpecs(old?.settings() ?? {}, now.settings()))
-    .filter(({ before, after }) => before !== after)
-    .map(toMaskedField)
+  const fields = listChangedFields(old?.settings(), now.settings())
   if (old === undefined) return { ...object, change: 'created', fields }
   return { ...object, change: 'changed', fields: fields.length > 0 ? fields : [OTHER_FORM] }
 }
+
+/**
+ * The settings that differ between two specs, with masked values. A new object lists no switch that is off: newer CLIs
+ * send switches that older engines do not store.
+ */
+export const listChangedFields = (old: object | undefined, now: object): readonly PlannedField[] =>
+  joinReferences(diffSpecs(old ?? {}, now))
+    .filter(({ before, after }) => before !== after && (old !== undefined || after !== 'no'))
+    .map(toMaskedField)
 
 /** Swarm replaces tasks for such a difference too. */
 const OTHER_FORM: PlannedField = { name: 'order or form of the settings', from: '', to: '' }
@@ -74,7 +81,9 @@ function toMaskedField({ title, before, after, isSecret, isCommand }: SettingCha
     return /\b(?:label|option|opts) /.test(title) ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value) : value
   }
   // `resources limits memory` is `memory limit`.
-  const name = title.replace(/^resources (limit|reservation)s (memory|CPU|pids)$/, '$2 $1')
+  const name = title
+    .replace(/^resources (limit|reservation)s (memory|CPU|pids)$/, '$2 $1')
+    .replace(/^preferences (\d+) spread spread descriptor$/, 'placement preference $1')
   return { name, from: mask(before), to: mask(after) }
 }
 

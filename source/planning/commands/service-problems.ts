@@ -3,7 +3,7 @@ import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
-import { isLiveTask, isReplicated, isTerminalTask, type Service } from '../../simulator/state/objects.ts'
+import { isLiveTask, isReplicated, type Service, slotKey, type Task } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import { formatMountName } from '../../swarm/cluster/local-data.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
@@ -99,9 +99,7 @@ function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: Problem
       ? []
       : [warning('data', `its data at ${formatNames(anonymous.map(({ target }) => target))} is deleted with the tasks`)]
   const persistent = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume' || dataAfterMove === 'path')
-  const placed = Object.values(run.copy.initial.tasks).filter(
-    task => task.serviceId === id && task.nodeId !== '' && isLiveTask(task) && !isTerminalTask(task),
-  )
+  const placed = findTasksWithData(Object.values(run.copy.initial.tasks).filter(({ serviceId }) => serviceId === id))
   const dataNodeIds = new Set(placed.map(({ nodeId }) => nodeId))
   if (persistent.length === 0 || dataNodeIds.size === 0) return lost
 
@@ -125,6 +123,16 @@ function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: Problem
   if (mayLeave.length > 0 && targets.flat().some(isElsewhere))
     return [...lost, warning('data', `may start without its data: ${formatStay(persistent, formatNodes(mayLeave))}`)]
   return left.length === 0 ? lost : [...lost, warning('data', formatStay(persistent, formatNodes(left)))]
+}
+
+/** The last task with a node of each slot that should run. A task that waits for a place has no node yet. */
+function findTasksWithData(tasks: readonly Task[]): readonly Task[] {
+  return [...Map.groupBy(tasks, slotKey).values()].flatMap(slotTasks => {
+    const placed = slotTasks
+      .filter(({ nodeId }) => nodeId !== '')
+      .toSorted((one, other) => one.createdAt - other.createdAt)
+    return slotTasks.some(isLiveTask) ? (placed.findLast(isLiveTask) ?? placed.at(-1) ?? []) : []
+  })
 }
 
 const mountsOf = (service: Service | undefined): readonly Mount[] =>

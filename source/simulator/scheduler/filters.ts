@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { type Constraint, meetsConstraints, parseConstraints } from '../../swarm/rules/constraints.ts'
@@ -108,7 +109,7 @@ const FILTERS: readonly Filter[] = [
   },
   {
     prepare: (task, swarm) => {
-      const needed: readonly NodePlugin[] = findNeededPlugins(swarm, task)
+      const needed = findNeededPlugins(swarm, task).map(pluginKey)
       return needed.length === 0 ? null : ({ node }) => hasPlugins(node, needed)
     },
     explain: nodes => `missing plugin on ${formatNodeCount(nodes)}`,
@@ -234,14 +235,17 @@ function findNeededPlugins(swarm: Swarm, task: Task): readonly NodePlugin[] {
 }
 
 /** A node that lists no log plugins at all passes for every log driver. */
-function hasPlugins(node: Node, needed: readonly NodePlugin[]): boolean {
-  const { plugins = ENGINE_PLUGINS } = node.description
-  const listsLogs = plugins.some(({ Type }) => Type === 'Log')
-  return needed.every(({ Type, Name }) => {
-    if (Type === 'Log' && !listsLogs) return true
-    return plugins.some(plugin => plugin.Type === Type && addDefaultTag(plugin.Name) === addDefaultTag(Name))
-  })
+function hasPlugins(node: Node, neededKeys: readonly string[]): boolean {
+  const { keys, listsLogs } = indexPlugins(node.description.plugins ?? ENGINE_PLUGINS)
+  return neededKeys.every(key => keys.has(key) || (!listsLogs && key.startsWith('Log ')))
 }
+
+const indexPlugins = memoize((plugins: readonly NodePlugin[]) => ({
+  keys: new Set(plugins.map(pluginKey)),
+  listsLogs: plugins.some(({ Type }) => Type === 'Log'),
+}))
+
+const pluginKey = ({ Type, Name }: NodePlugin): string => `${Type} ${addDefaultTag(Name)}`
 
 function addDefaultTag(name: string): string {
   return name.includes(':') ? name : `${name}:latest`

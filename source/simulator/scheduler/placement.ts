@@ -89,14 +89,18 @@ function placeInBranch(group: TaskGroup, branch: Branch, count: number): number 
 /** Also logs every node that ranks equal to a chosen one, because Swarm could have chosen it instead. */
 function placeInLeaf(group: TaskGroup, candidates: readonly CandidateNode[], count: number): number {
   const { pipeline, compare, possibleNodeIds } = group
-  if (possibleNodeIds === null) return placeOnNodes(group, candidates, count)
-  const ranks = rankNodes(candidates.filter(pipeline.passes), compare)
+  const passing = candidates.filter(pipeline.passes)
+  if (possibleNodeIds === null) return placeOnNodes(group, passing, count)
+  // An update places one task at a time. Sorting all nodes for each would take most of the time of a plan.
+  const [best] = count === 1 ? selectBestNodes(passing, compare, 1) : []
+  const contenders = best === undefined ? passing : passing.filter(candidate => compare(candidate, best) === 0)
+  const ranks = rankNodes(contenders, compare)
   const taken = new Set<number>()
   const assignNext = (nodeId: string) => {
     taken.add(ranks.get(nodeId) ?? 0)
     group.assignNext(nodeId)
   }
-  const placed = placeOnNodes({ ...group, assignNext }, candidates, count)
+  const placed = placeOnNodes({ ...group, assignNext }, contenders, count)
   for (const [nodeId, rank] of ranks) if (taken.has(rank)) possibleNodeIds.add(nodeId)
   return placed
 }
@@ -117,10 +121,10 @@ function rankNodes(candidates: readonly CandidateNode[], compare: TaskGroup['com
 /** The first sweep moves on only when the next node is better. After the last node, tasks are placed round-robin. */
 function placeOnNodes(
   { pipeline, compare, assignNext }: TaskGroup,
-  candidates: readonly CandidateNode[],
+  passing: readonly CandidateNode[],
   count: number,
 ): number {
-  let eligible = selectBestNodes(candidates.filter(pipeline.passes), compare, count)
+  let eligible = selectBestNodes(passing, compare, count)
   let index = 0
   let isRoundRobin = false
   let placed = 0

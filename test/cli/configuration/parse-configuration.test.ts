@@ -98,6 +98,14 @@ describe('keys', () => {
     )
   })
 
+  test('take Z from revert-deploy without a clash', () => {
+    const { bindings = [] } = parse('keys: { drain: Z }')
+    assert.deepEqual(
+      bindings.filter(({ keys }) => keys.includes('Z')).map(({ name }) => name),
+      ['drain'],
+    )
+  })
+
   test('can be written in many notations', () => {
     const table = [
       ['Ctrl+V', 'ctrl+v'],

@@ -1,0 +1,45 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import {
+  parseDeploy,
+  parseOtherCommand,
+  toOperation,
+  wordsOf,
+} from '../../../source/operations/commands/user-command.ts'
+
+test(':deploy takes a stack, its files and the options of the docker CLI', () => {
+  const table = [
+    ['shop stack.yml', '--compose-file|stack.yml|shop'],
+    ['-c a.yml --prune shop b.yml', '--prune|--compose-file|a.yml|--compose-file|b.yml|shop'],
+    ["shop 'my stack.yml' --with-registry-auth", '--with-registry-auth|--compose-file|my stack.yml|shop'],
+    ['shop ~/a.yml --resolve-image=never', '--resolve-image|never|--compose-file|/home/ops/a.yml|shop'],
+  ]
+  for (const [text = '', words] of table) {
+    const command = parseDeploy(text, '/home/ops')
+    assert.equal(typeof command === 'string' ? command : wordsOf(command).join('|'), `docker|stack|deploy|${words}`)
+  }
+})
+
+test(':deploy explains wrong input in one sentence', () => {
+  const table = [
+    ['shop', ':deploy needs a stack and a file: deploy shop stack.yml'],
+    ['stack.yml shop', '"stack.yml" is not the name of a stack, which comes first: deploy shop stack.yml'],
+    ['shop -c -', ":deploy can't read the stack from standard input: name its file"],
+    ['shop a.yml --prun', ':deploy has no option --prun: did you mean --prune?'],
+    ['shop a.yml --resolve-image', '--resolve-image needs one of always, changed, never'],
+  ]
+  for (const [text = '', sentence] of table) assert.equal(parseDeploy(text), sentence)
+})
+
+test(':plan uses a shell only for its syntax, and the journal gets no arguments', () => {
+  const table = [
+    ['docker service update --env-add A=b api', 'docker|service|update|--env-add|A=b|api', 'docker service update'],
+    ['-- ./deploy.sh prod', './deploy.sh|prod', 'deploy.sh'],
+    ['/usr/bin/docker node ls | wc', 'sh|-c|docker node ls | wc', 'docker node ls'],
+    ['TOKEN=abc ./deploy.sh', 'sh|-c|TOKEN=abc ./deploy.sh', 'sh'],
+  ]
+  for (const [text = '', words, name] of table) {
+    const command = parseOtherCommand(text)
+    assert.deepEqual([wordsOf(command).join('|'), toOperation(command, null).name], [words, name])
+  }
+})

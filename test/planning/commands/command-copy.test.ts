@@ -1,0 +1,213 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
+import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
+import { type CopyClient, planRequests, printPlan, readWholeSwarm, withContainer } from '../../helpers/command-plans.ts'
+import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+
+const GIB = 2 ** 30
+const base64 = (text: string) => Buffer.from(text).toString('base64')
+
+/** `api` has four replicas and a published port. `db` has a volume on node4. */
+function createShop() {
+  const swarm = simulatedSwarm({ memoryBytes: 8 * GIB })
+  swarm.changeNode('node4', { Labels: { disk: 'ssd' } })
+  const api = serviceSpec('api', { image: 'api:1.9', replicas: 4, ports: [8080], update: { Parallelism: 2 } })
+  swarm.create(withContainer({ Env: ['LEVEL=info', 'DB_PASSWORD=hunter2'] })(api))
+  const db = serviceSpec('db', { constraints: ['node.labels.disk==ssd'] })
+  swarm.create(withContainer({ Mounts: [{ Type: 'volume', Source: 'data', Target: '/data' }] })(db))
+  swarm.call('POST', '/secrets/create', { Name: 'key', Data: base64('first') })
+  swarm.call('POST', '/configs/create', { Name: 'settings', Data: base64('a=1') })
+  swarm.pass(60_000)
+  return swarm
+}
+
+const reserve = (MemoryBytes: number) => (spec: ApiServiceSpec) => ({
+  ...spec,
+  TaskTemplate: { ...spec.TaskTemplate, Resources: { Reservations: { MemoryBytes } } },
+})
+
+describe('the plan of a command', () => {
+  const table: readonly [string, (client: CopyClient) => unknown, string, ...RegExp[]][] = [
+    [
+      'the same spec',
+      ({ changeService }) => changeService('api', spec => spec),
+      'unchanged',
+      /^= 1 service unchanged$/m,
+    ],
+    [
+      'another image',
+      ({ changeService }) => changeService('api', withContainer({ Image: 'api:2.0' })),
+      'changes',
+      /~ api +image api:1\.9 → api:2\.0\s+4 tasks replaced, .*2 at a time, about \d+ s, at least 2 running/,
+      /Presumed to start: api:2\.0$/m,
+      /^Quorum: unchanged, 3 of 3 managers/m,
+    ],
+    [
+      'a label, which replaces no task',
+      ({ changeService }) => changeService('api', spec => ({ ...spec, Labels: { team: 'a' } })),
+      'changes',
+      /^~ api +label team → a$/m,
+    ],
+    [
+      'a new service',
+      ({ call }) =>
+        call('POST', '/services/create', serviceSpec('cache', { replicas: 2, constraints: ['node.role==worker'] })),
+      'changes',
+      /^\+ cache +image redis:8, 2 replicas on node4, node5$/m,
+    ],
+    [
+      'a removed service',
+      ({ call }) => call('DELETE', '/services/db'),
+      'changes',
+      /^- db +removed, 1 task stops\s+its volume data stays on node4$/m,
+    ],
+    [
+      'a reservation without room',
+      ({ changeService }) => changeService('db', reserve(9 * GIB)),
+      'harmful',
+      /^✗ db +1 task without a place: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
+      /its volume data stays on node4/,
+    ],
+    [
+      'a task that moves away from its volume',
+      ({ changeNode }) => [changeNode('node5', { Labels: { disk: 'ssd' } }), changeNode('node4', { Labels: {} })],
+      'harmful',
+      /^✗ db +starts without its data: its volume data stays on node4$/m,
+      /1 task moved from node4 to node5/,
+    ],
+    [
+      'a port of another service',
+      ({ call }) => call('POST', '/services/create', serviceSpec('web', { ports: [8080] })),
+      'unchanged',
+      /refused: port '8080' is already in use by service 'api'/,
+    ],
+    [
+      'a port of Swarm',
+      ({ call }) => call('POST', '/services/create', serviceSpec('web', { ports: [2377] })),
+      'harmful',
+      /port 2377\/tcp is already in use by Swarm itself/,
+    ],
+    [
+      'a demotion',
+      ({ changeNode }) => changeNode('node3', { Role: 'worker' }),
+      'changes',
+      /^~ node node3 +role manager → worker$/m,
+      /^Quorum: .*3.* → .*2/m,
+    ],
+    [
+      'an update that takes longer than an hour',
+      ({ changeService }) =>
+        changeService('api', spec => ({
+          ...withContainer({ Image: 'api:2.0' })(spec),
+          UpdateConfig: { Parallelism: 1, Delay: 40 * 60e9 },
+        })),
+      'harmful',
+      /^Stopped after one simulated hour: the swarm has not settled$/m,
+    ],
+  ]
+  for (const [name, command, result, ...patterns] of table) {
+    test(name, () => {
+      const plan = planRequests(createShop(), command)
+      for (const pattern of patterns) assert.match(printPlan(plan), pattern)
+      assert.equal(judgePlan(plan), result)
+    })
+  }
+
+  test('knows where the data of a task without a place is', () => {
+    const swarm = createShop()
+    swarm.changeNode('node4', { Availability: 'drain' })
+    swarm.pass(60_000)
+    const plan = planRequests(swarm, ({ changeNode }) => changeNode('node5', { Labels: { disk: 'ssd' } }))
+    assert.match(printPlan(plan), /starts without its data: its volume data stays on node4/)
+  })
+
+  test('does not blame the command for a service that is stuck already', () => {
+    const swarm = createShop()
+    swarm.create(serviceSpec('stuck', { constraints: ['node.labels.gpu==yes'] }))
+    swarm.pass(10_000)
+    const plan = planRequests(swarm, ({ changeService }) => changeService('api', withContainer({ Image: 'api:2.0' })))
+    assert.deepEqual([judgePlan(plan), plan.objects.map(({ name }) => name)], ['changes', ['api']])
+  })
+
+  test('has no value of a variable or a secret', () => {
+    const plan = planRequests(
+      createShop(),
+      ({ call, changeService }) => [
+        call('POST', '/secrets/create', { Name: 'token', Data: base64('s3cr3t-token') }),
+        changeService('api', withContainer({ Env: ['LEVEL=debug', 'DB_PASSWORD=swordfish'] })),
+      ],
+      {
+        words: ['docker', 'service', 'update', '--env-add', 'LEVEL=debug', 'api'],
+        output: 'was hunter2, is swordfish, "LEVEL=info", s3cr3t-token',
+      },
+    )
+    assert.doesNotMatch(JSON.stringify(plan), /hunter2|swordfish|s3cr3t|debug|info/)
+    assert.match(printPlan(plan), /environment LEVEL changed/)
+  })
+})
+
+describe('the copy', () => {
+  const sendData = ({ call }: CopyClient, kind: string, Name: string, text: string) => {
+    const { Version } = call('GET', `/${kind}/${Name}`).value as ApiService
+    return call('POST', `/${kind}/${Name}/update?version=${Version?.Index}`, { Name, Data: base64(text) }).status
+  }
+
+  test('accepts any data for a secret, and compares that of a config', () => {
+    const plan = planRequests(createShop(), client => {
+      assert.equal(sendData(client, 'secrets', 'key', 'other'), 200)
+      assert.equal(sendData(client, 'configs', 'settings', 'a=1'), 200)
+      assert.equal(sendData(client, 'configs', 'settings', 'a=2'), 400)
+    })
+    assert.deepEqual(plan.unknowns, ["A secret's content. Swarm refuses the command if it differs: key"])
+  })
+
+  test('reports the version of the real engine, and accepts its API version', () => {
+    const initial = readWholeSwarm(createShop())
+    const version = { Version: '31.0.0', ApiVersion: '1.60', Os: 'linux' }
+    planRequests({ ...initial, reading: { ...initial.reading, version } }, ({ call }) => {
+      assert.deepEqual(call('GET', '/v1.60/version').value, version)
+      assert.partialDeepStrictEqual(call('HEAD', '/_ping').headers, { 'Api-Version': '1.60' })
+      assert.equal(call('GET', '/v1.60/services').status, 200)
+    })
+  })
+
+  test('keeps the IDs of the networks host and bridge, which no list has', () => {
+    const swarm = createShop()
+    const attach = (Target: string) => (spec: ApiServiceSpec) => ({
+      ...spec,
+      TaskTemplate: { ...spec.TaskTemplate, Networks: [{ Target }] },
+    })
+    const names = ['host', 'bridge']
+    for (const name of names) swarm.create(attach(name)(serviceSpec(name)))
+    swarm.pass(10_000)
+    const plan = planRequests(swarm, ({ changeService }) => names.map(name => changeService(name, attach(name))))
+    assert.equal(printPlan(plan), '= 2 services unchanged\n\nNothing changes\n')
+  })
+
+  test('has no ingress network if the swarm has none', () => {
+    const swarm = simulatedSwarm()
+    swarm.call('DELETE', '/networks/ingress')
+    const plan = planRequests(swarm, ({ call }) =>
+      call('POST', '/services/create', serviceSpec('web', { ports: [80] })),
+    )
+    assert.match(printPlan(plan), /refused: service needs ingress network/)
+  })
+
+  test('lets time pass while the command sleeps', () => {
+    planRequests(createShop(), ({ call }) => {
+      call('POST', '/services/create', serviceSpec('web'))
+      const [task] = call('GET', '/tasks?filters={"service":["web"]}', undefined, 30_000).value as readonly object[]
+      assert.partialDeepStrictEqual(task, { Status: { State: 'running' } })
+    })
+  })
+
+  test('settles at once for a CLI that shows progress, and stops one that would wait for ever', () => {
+    planRequests(createShop(), ({ call, changeService }) => {
+      changeService('api', withContainer({ Image: 'api:2.0' }))
+      assert.partialDeepStrictEqual(call('GET', '/services/api').value, { UpdateStatus: { State: 'completed' } })
+      changeService('db', reserve(9 * GIB))
+      assert.deepEqual([call('GET', '/services/db').status, call('GET', '/services/db').status], [200, 0])
+    })
+  })
+})
