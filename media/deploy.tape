@@ -28,5 +28,5 @@ Sleep 6s
 Type@150ms "shop"
 Sleep 500ms
 Enter
-Wait+Screen@90s /2 services run as planned/
+Wait+Screen@90s /4 services run as planned/
 Sleep 4s

@@ -3,8 +3,7 @@ import { RUNS_COMMAND } from './commands/follow-services.ts'
 import type { OperationDefinition } from './definition.ts'
 
 /**
- * Runs `docker stack deploy`. `options`: its options, with their values. `services`: the names of those that the plan
- * changes.
+ * Runs `docker stack deploy`. `options`: its options, with their values. `services`: the names of those in the plan.
  */
 export type Deploy = {
   readonly kind: 'deploy'

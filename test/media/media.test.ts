@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
+import { dockerClis } from '../helpers/docker-clis.ts'
 import { INCIDENT, recordIncident } from './incident.ts'
 import { renderMedia, TAPES } from './tapes.ts'
 
@@ -9,6 +10,8 @@ process.chdir(join(import.meta.dirname, '../..'))
 
 /** What a reader of the readme may be asked to load for a demo. */
 const MOST_BYTES = 300 * 1024
+
+const lacksDocker = (tape: string) => readFileSync(tape, 'utf8').includes(':deploy') && dockerClis().length === 0
 
 describe('media', () => {
   const written = new Set<string>()
@@ -19,7 +22,8 @@ describe('media', () => {
   })
 
   for (const tape of TAPES) {
-    test(`${tape} is rendered to what is there`, async () => {
+    const skip = lacksDocker(tape) && 'there is no docker CLI here'
+    test(`${tape} is rendered to what is there`, { skip }, async () => {
       for (const { file, content } of await renderMedia(tape)) {
         written.add(file)
         assert.ok(readFileSync(file, 'utf8') === content, `${file} is stale: npm run media renews it`)
@@ -28,7 +32,7 @@ describe('media', () => {
     })
   }
 
-  test('every picture is of a tape', () => {
+  test('every picture is of a tape', { skip: TAPES.some(lacksDocker) }, () => {
     assert.deepEqual(globSync('media/*.{svg,cast,txt}').toSorted(), [...written].toSorted())
   })
 })

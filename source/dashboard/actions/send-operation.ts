@@ -33,12 +33,7 @@ export function sendCommand(state: State, { command, result }: CommandRequest): 
   if (result?.kind !== 'plan') return stay(state)
   const { plan, filesDigest } = result
   const operation = toOperation(command, plan)
-  return startTracking(withOperations(state, { failedCommand: null }), operation, null, sent => ({
-    kind: 'run-command',
-    ...sent,
-    command,
-    filesDigest,
-  }))
+  return startTracking(state, operation, null, sent => ({ kind: 'run-command', ...sent, command, filesDigest }))
 }
 
 function startTracking(

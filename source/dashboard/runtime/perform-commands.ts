@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto'
-import { readFile, stat } from 'node:fs/promises'
+import { basename } from 'node:path'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
-import { runProgram } from '../../engine/run-program.ts'
+import { type ProgramEnd, runProgram } from '../../engine/run-program.ts'
+import { digestStackFiles } from '../../files/digest-stack-files.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
@@ -104,27 +104,28 @@ export async function runUserCommand(
   const environment = context.engines.dockerEnvironment(host, context.environment)
   if (environment === null)
     return notRun("the docker CLI can't use the certificates of the context for this manager; use a context for it")
-  if ((await digestFiles(command)) !== filesDigest) return notRun('the stack file changed after the plan; deploy again')
+  if ((await digestFiles(command)) !== filesDigest)
+    return notRun('a file of the stack changed after the plan; deploy again')
   try {
     const ended = await runProgram(wordsOf(command), { environment })
     if (ended.exitCode === 0) return acceptedOutcome()
-    const last = listOutputLines(ended).findLast(line => !/^exit status \d+$/.test(line)) ?? ''
-    return refusedOutcome({ kind: 'command-failed', exitCode: ended.exitCode, text: maskValues(last) })
+    return refusedOutcome({ kind: 'command-failed', exitCode: ended.exitCode, text: findError(command, ended) })
   } catch (error) {
     return notRun(error instanceof Error ? error.message : String(error))
   }
 }
 
-const maskValues = createValueMasker(NO_KNOWN_VALUES)
-
-/** The docker CLI reports files that it cannot read. A pipe or a device is left for it to read. */
-async function digestFiles(command: UserCommand): Promise<string> {
-  const hash = createHash('sha256')
-  for (const file of command.kind === 'deploy' ? command.files : []) {
-    const content = await stat(file)
-      .then(async found => (found.isFile() ? readFile(file) : ''))
-      .catch(() => '')
-    hash.update(content).update('\0')
-  }
-  return hash.digest('hex')
+/**
+ * The last error of the docker CLI. The text goes into the journal and into recordings, so other output of a script is
+ * left out: it can contain any secret.
+ */
+function findError(command: UserCommand, ended: ProgramEnd): string {
+  const isDocker = basename(wordsOf(command)[0] ?? '') === 'docker'
+  const isError = (line: string) => (isDocker ? !/^exit status \d+$/.test(line) : line.includes(DAEMON_ERROR))
+  return createValueMasker(NO_KNOWN_VALUES)(listOutputLines(ended).findLast(isError) ?? '')
 }
+
+const DAEMON_ERROR = 'Error response from daemon: '
+
+const digestFiles = (command: UserCommand): Promise<string> =>
+  digestStackFiles(command.kind === 'deploy' ? command.files : [])

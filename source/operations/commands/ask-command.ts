@@ -32,7 +32,7 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
     action,
     title: definitionOf(action).title(action),
     consequences: [],
-    commands: [formatMaskedCommand(wordsOf(command))],
+    commands: [plan?.command ?? formatMaskedCommand(wordsOf(command))],
     confirmation: { kind: 'default-no' },
     ...(command.kind === 'deploy' && {
       switches: DEPLOY_SWITCHES.map(name => ({ name, key: SWITCH_KEYS[name], isOn: command.switches.includes(name) })),

@@ -8,7 +8,7 @@ import type { Tolerance } from '../consequences/tolerance.ts'
 export type CommandPlan = {
   /** As a shell would take it. */
   readonly command: string
-  /** `null` if the command was stopped, because it still waited for the swarm at the limit of the plan. */
+  /** `null` if the command was stopped, because it waited for something that does not happen on the copy. */
   readonly exitCode: number | null
   /** Standard output and standard error, in the order of writing. */
   readonly output: string
@@ -87,7 +87,7 @@ export function judgePlan(plan: CommandPlan): PlanResult {
   const { exitCode, requestCount, unansweredRequests, refusedCalls, objects, isSettled } = plan
   if ((exitCode ?? 0) !== 0 || requestCount === 0 || unansweredRequests.length + refusedCalls.length > 0)
     return 'failed'
-  if (!isSettled || objects.some(hasError)) return 'harmful'
+  if (!isSettled || exitCode === null || objects.some(hasError)) return 'harmful'
   return objects.some(isAffected) ? 'changes' : 'unchanged'
 }
 

@@ -168,7 +168,7 @@ export function explainFailure(plan: CommandPlan): readonly string[] {
       : [`Refused to run ${formatList(refusedCalls)}, which could reach the real swarm: call plain docker instead`]),
     ...(unansweredRequests.length === 0
       ? []
-      : [`The copy can't answer ${unansweredRequests.join(', ')}: plan only the commands that change the swarm`]),
+      : [`The copy can't answer ${unansweredRequests.join(', ')}: leave such commands out of the plan`]),
   ]
   if (reasons.length > 0) return reasons
   if ((exitCode ?? 0) !== 0) return [`The command failed with exit code ${exitCode}: see its output`]
@@ -188,6 +188,10 @@ function summarise(plan: CommandPlan): readonly PlanLine[] {
     const waits = exitCode === null ? ', and the command still waits for it' : ''
     const time = durationMs === MAX_SIMULATED_MS ? 'one simulated hour' : `${duration} of simulated time`
     return [{ weight: 'danger', text: `Stopped after ${time}: the swarm has not settled${waits}` }, quorumLine]
+  }
+  if (exitCode === null) {
+    const text = 'Stopped: the command waits for something that does not happen on the copy, so its rest is not planned'
+    return [{ weight: 'danger', text }, quorumLine]
   }
   if (!objects.some(isAffected)) return [{ weight: 'info', text: 'Nothing changes' }]
   return [{ weight: 'info', text: `Takes ${duration === A_MOMENT ? '' : 'about '}${duration}` }, quorumLine]

@@ -10,7 +10,7 @@ import { followJob } from '../progress/follow-update.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from '../progress/progress.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
 
-/** `services`: the names of those that the plan changes. `stack`: other changed services of it are followed too. */
+/** `services`: the names of those in the plan. `stack`: other changed services of it are followed too. */
 type FollowedCommand = { readonly services: readonly string[]; readonly stack?: string }
 
 /** The common part of the operations that a docker CLI carries out. Their questions are made from their plans. */
@@ -45,7 +45,7 @@ const MONITOR_MS = 5_000
 /** The scheduler needs a moment to notice room that has just become free. */
 const PLACEMENT_MS = 10_000
 
-/** The existing services that a command has changed or was planned to change. */
+/** The existing services that a command has changed, or that its plan names. */
 export function findCommandServices(
   { services, stack }: FollowedCommand,
   before: Cluster,
@@ -69,16 +69,20 @@ function findFailure(entry: ClusterService, before: Cluster, after: Cluster): Re
     task.state === 'failed' ||
     task.state === 'rejected' ||
     (isWaiting(task) && !isMakingRoom && after.snapshot.takenAt - task.createdAt > PLACEMENT_MS)
+  // An unchanged service does not get new tasks for those that have no place.
+  const isUnchanged = isSameSpec(service.specs.present, old?.specs.present)
   const failures = slots.flatMap(slot =>
-    slot.tasks.filter(task => isNew(task) && hasFailed(task)).map(task => ({ slot, task })),
+    slot.tasks
+      .filter(task => (isNew(task) || (isUnchanged && isWaiting(task))) && hasFailed(task))
+      .map(task => ({ slot, task })),
   )
   const [first] = failures.toSorted((one, other) => one.task.stateAt - other.task.stateAt)
   if (first !== undefined) return describeTask(first.slot, first.task, after)
 
   const { state } = service.update ?? {}
   if (state === undefined || service.version === old?.version) return null
-  // A rollback that the command has requested ends with another spec than before.
-  const isRolledBack = state.startsWith('rollback') && isSameSpec(service.specs.present, old?.specs.present)
+  // Swarm's own rollback drops the previous spec. A requested one keeps it.
+  const isRolledBack = state.startsWith('rollback') && service.specs.previous == null
   return isRolledBack || state.endsWith('paused')
     ? { kind: 'update-stopped', service: service.name, stop: findUpdateStop(entry, after) }
     : null
@@ -108,8 +112,11 @@ const describeTask = ({ name }: Slot, { state, error }: Task, { snapshot }: Clus
 function hasConverged(entry: ClusterService, after: Cluster): boolean {
   if (isJob(entry.service)) return followJob(entry, after).kind === 'converged'
   const { state = 'completed' } = entry.service.update ?? {}
-  return state.endsWith('completed') && entry.running >= entry.desired
+  return state.endsWith('completed') && entry.running + entry.slots.filter(hasEnded).length >= entry.desired
 }
+
+/** The restart policy does not replace the task, as for a migration that runs once. A new task that fails is a failure. */
+const hasEnded = ({ downReason }: Slot): boolean => downReason?.kind === 'ended'
 
 function formatState(entry: ClusterService, before: Cluster): string {
   const { service, slots, running, desired } = entry

@@ -2,7 +2,7 @@ import { splitShellCommand } from '../../basics/shell-command.ts'
 import { suggestWord } from '../../basics/text.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
-import { type CommandPlan, isAffected } from './command-plan.ts'
+import type { CommandPlan } from './command-plan.ts'
 
 /** A command that the user has typed into the dashboard, to plan it and then to run it. */
 export type UserCommand = DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }
@@ -85,9 +85,7 @@ const listOptions = ({ files, switches, resolveImage }: DeployCommand): readonly
 
 /** The operation that stands for the command in the journal, and is followed after it has run. */
 export function toOperation(command: UserCommand, plan: CommandPlan | null): Deploy | RunCommand {
-  const services = (plan?.objects ?? [])
-    .filter(one => one.kind === 'service' && isAffected(one))
-    .map(({ name }) => name)
+  const services = (plan?.objects ?? []).filter(({ kind }) => kind === 'service').map(({ name }) => name)
   if (command.kind === 'deploy') {
     const { stack } = command
     return { kind: 'deploy', stack, name: stack, options: listOptions(command), services }

@@ -203,7 +203,11 @@ function listKnownValues({ before }: CommandRun, writes: readonly Write[]): Know
 }
 
 function listUnknowns(services: readonly ServiceEffects[], { writes, end, isSampled }: PlanInput): readonly string[] {
-  const started = services.filter(({ moves }) => moves.some(({ to }) => to !== null))
+  // A new service without moves has tasks that end by themselves.
+  const started = services.filter(
+    ({ before, moves, pendingTasks }) =>
+      moves.some(({ to }) => to !== null) || (before === undefined && pendingTasks.length === 0),
+  )
   const renewed = started.flatMap(({ before, after }) =>
     after === undefined || isSameSpec(before?.spec.TaskTemplate, after.spec.TaskTemplate) ? [] : [after],
   )

@@ -13,8 +13,8 @@ import { recordWrite, replayWrites, routeOf, type Write } from './writes.ts'
 /** The copy of a swarm on which a command runs. */
 export type CommandCopy = {
   /**
-   * `pausedMs`: the real time since the previous answer. Returns null if the command has to be stopped: it waits for a
-   * swarm that has not settled within the limit.
+   * `pausedMs`: the real time since the previous answer. Returns null if the command has to be stopped: it waits for
+   * something that does not happen.
    */
   readonly answer: (request: CopyRequest, pausedMs: number) => CopyAnswer | null
   /** Lets the swarm settle after the end of the command, and compares it with the reading. */
@@ -30,8 +30,9 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   const trial = startCommandTrial(initial, FIRST_SEED)
   const { swarm } = trial.copy
   const writes: Write[] = []
-  /** How often each path was read since the last write. */
-  const readCounts = new Map<string, number>()
+  /** How often each path was read since the last write, and when first. */
+  const reads = new Map<string, { readonly count: number; readonly sinceMs: number }>()
+  let realMs = 0
   /** The services that the present docker process has sent. Each process begins with a ping. */
   const sentServiceIds = new Set<string>()
   let isSettled = true
@@ -39,6 +40,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   return {
     writes,
     answer: (request, pausedMs) => {
+      realMs += pausedMs
       if (writes.length > 0) trial.wait(Math.floor(pausedMs / 1000) * 1000)
       const answer = request.method === 'GET' || request.method === 'HEAD' ? read(request) : write(request)
       return answer === null ? null : toRealAnswer(request, answer, initial.reading)
@@ -51,24 +53,24 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     const recorded = recordWrite(trial, toSimulatedRequest(request, kept), writes)
     writes.push(recorded.write)
     sentServiceIds.add(recorded.write.id)
-    readCounts.clear()
+    reads.clear()
     return recorded.answer
   }
 
   function read(request: CopyRequest): CopyAnswer | null {
     if (routeOf(request) === '/_ping') sentServiceIds.clear()
     const watchedId = findWatchedService(request)
-    const isRepeatable = writes.length > 0 && /^\/(?:services|tasks|nodes|networks)\b/.test(routeOf(request))
-    const repeats = isRepeatable ? (readCounts.get(request.path) ?? 0) : 0
-    readCounts.set(request.path, repeats + 1)
-    if (watchedId !== null || repeats > 0) isSettled &&= trial.settle()
-    const isWaitingInVain =
-      watchedId === null
-        ? repeats >= MAX_REPEATS && !routeOf(request).startsWith('/nodes/') && trial.isBehind()
-        : repeats > 0 && trial.isBehind(watchedId)
-    if (isWaitingInVain || (!isSettled && repeats > 0)) {
-      trial.waitUntilLimit()
-      isSettled = false
+    const isRepeatable = /^\/(?:services|tasks|nodes|networks)\b/.test(routeOf(request))
+    const { count: repeats = 0, sinceMs = realMs } = (isRepeatable ? reads.get(request.path) : undefined) ?? {}
+    reads.set(request.path, { count: repeats + 1, sinceMs })
+    if (writes.length > 0 && (watchedId !== null || repeats > 0)) isSettled &&= trial.settle()
+    const isStuck = repeats > 0 && (!isSettled || (watchedId !== null && trial.isBehind(watchedId)))
+    // The CLI reads a node once for each list of tasks, so that alone is no loop.
+    const isLooping =
+      repeats >= MAX_REPEATS && realMs - sinceMs >= MAX_LOOP_MS && !routeOf(request).startsWith('/nodes/')
+    if (isStuck || isLooping) {
+      isSettled &&= !isStuck && !trial.isBehind()
+      if (!isSettled) trial.waitUntilLimit()
       return null
     }
     const answer = trial.send(toSimulatedRequest(request))
@@ -137,8 +139,12 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   }
 }
 
-/** A script that reads the same list this often, while a service is stuck, waits for that service. */
-const MAX_REPEATS = 20
+/**
+ * A script that reads the same list this often and this long waits for something that does not happen on the copy. A
+ * shorter loop may end by itself, and go on to a rollback.
+ */
+const MAX_REPEATS = 5
+const MAX_LOOP_MS = 30_000
 /** Together about half a second. */
 const STEPS_FOR_REPLAYS = 12_000
 const MAX_REPLAYS = 30

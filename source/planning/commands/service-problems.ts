@@ -1,4 +1,5 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
+import { memoize } from '../../basics/memoize.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
@@ -34,6 +35,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
   return [
     ...causes,
     ...findShortage(effects, causes.length > 0),
+    ...findRepeatedFailure(effects, context.run),
     ...findDataLeftBehind(effects, context),
     ...findSystemPorts(effects),
   ]
@@ -68,11 +70,11 @@ function findFailingTasks({ id, moves, missingObjects }: ServiceEffects, run: Co
     : []
 }
 
-/** A rollback that the command has requested ends with another spec than before. */
-function findStoppedUpdate({ updates, before, after }: ServiceEffects): readonly PlannedProblem[] {
+/** Swarm's own rollback drops the previous spec. A requested one keeps it. */
+function findStoppedUpdate({ updates, after }: ServiceEffects): readonly PlannedProblem[] {
   return updates.flatMap(({ state, message }) => {
     if (state === 'paused' || state === 'rollback_paused') return [error('update', message)]
-    return state === 'rollback_completed' && isSameSpec(before?.spec, after?.spec)
+    return state === 'rollback_completed' && after?.previous === null
       ? [error('update', 'the update fails, and Swarm rolls it back')]
       : []
   })
@@ -88,6 +90,28 @@ function findShortage({ shortages: [shortage] }: ServiceEffects, isExplained: bo
   return lowestRunning > 0 ? [] : [warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}`)]
 }
 
+/** A deploy of the same file repairs nothing, and overwrites the previous spec like every update. */
+function findRepeatedFailure({ id, before, after }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
+  if (before === undefined || after === undefined || !isSameSpec(before.spec, after.spec)) return []
+  const tasks = listInitialTasks(run.copy).get(id) ?? []
+  const isFailing = tasks.some(({ status }) => FAILING_STATES.has(status.state))
+  const running = tasks.filter(task => isLiveTask(task) && task.status.state === 'running')
+  const replicas = after.spec.Mode?.Replicated?.Replicas ?? 0
+  if (!isFailing || running.length >= replicas || after.previous === before.previous) return []
+  const losesRollback = before.previous !== null && !isSameSpec(before.previous.spec, after.previous?.spec)
+  return [
+    warning('downtime', `only ${running.length} of ${formatCount(replicas, 'task')} running now`),
+    ...(losesRollback ? [warning('update', "a rollback can't return to the earlier spec afterwards")] : []),
+  ]
+}
+
+/** The tasks of the reading, by service ID. */
+const listInitialTasks = memoize(({ initial }: CommandRun['copy']) =>
+  Map.groupBy(Object.values(initial.tasks), ({ serviceId }) => serviceId),
+)
+
+const FAILING_STATES: ReadonlySet<string> = new Set(['pending', 'failed', 'rejected'])
+
 /** Local volumes and paths stay on their node. Only a task that certainly starts without its data is an error. */
 function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: ProblemContext): readonly PlannedProblem[] {
   const { id, before, after, moves } = effects
@@ -99,7 +123,7 @@ function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: Problem
       ? []
       : [warning('data', `its data at ${formatNames(anonymous.map(({ target }) => target))} is deleted with the tasks`)]
   const persistent = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume' || dataAfterMove === 'path')
-  const placed = findTasksWithData(Object.values(run.copy.initial.tasks).filter(({ serviceId }) => serviceId === id))
+  const placed = findTasksWithData(listInitialTasks(run.copy).get(id) ?? [])
   const dataNodeIds = new Set(placed.map(({ nodeId }) => nodeId))
   if (persistent.length === 0 || dataNodeIds.size === 0) return lost
 

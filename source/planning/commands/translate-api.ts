@@ -22,7 +22,7 @@ const OBJECTS = '(?:nodes|services|networks|secrets|configs)'
 const SWARM_ROUTES = new RegExp(
   `^(?:${[
     '(?:GET|HEAD) /_ping',
-    'GET /(?:version|info|swarm)',
+    'GET /(?:version|info|swarm|swarm/unlockkey)',
     `GET /(?:${OBJECTS}|tasks)(?:/[^/]*)?`,
     `POST /${OBJECTS}/(?:create|[^/]+/update)`,
     'POST /swarm/update',

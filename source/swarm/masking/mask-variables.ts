@@ -1,4 +1,5 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
+import { maskTextStrictly } from './mask-text.ts'
 import { isSecretName, MASK, maskPasswords } from './masking.ts'
 
 /** `variables`: `NAME=value`, as in the spec of a service. `secrets`: texts that must not appear anywhere. */
@@ -63,7 +64,10 @@ export function formatMaskedCommand(words: readonly string[], known: KnownValues
   return formatShellCommand(
     words.map((word, index): ShellWord => {
       const option = words[index - 1] ?? ''
-      if (option === '--password' || (option === '-p' && words.includes('login'))) return { maskedAfter: '' }
+      const isPassword = PASSWORD_OPTION.test(option) || (option === '-p' && words.includes('login'))
+      if (isPassword || (COMMAND_OPTION.test(option) && maskTextStrictly(word) !== word)) return { maskedAfter: '' }
+      const [joined = '', value = ''] = /^--(?:args|entrypoint|health-cmd)=(?=(.*))/s.exec(word) ?? []
+      if (maskTextStrictly(value) !== value) return { maskedAfter: joined }
       const name = (VARIABLE_OPTION.test(option) ? /^[^=]+=(?=.)/s : JOINED_VARIABLE).exec(word)?.[0]
       if (name !== undefined) return { maskedAfter: name }
       const masked = mask(word)
@@ -73,5 +77,7 @@ export function formatMaskedCommand(words: readonly string[], known: KnownValues
   )
 }
 
+const PASSWORD_OPTION = /^--[\w-]*(?:pass|password|token)$/
+const COMMAND_OPTION = /^--(?:args|entrypoint|health-cmd)$/
 const VARIABLE_OPTION = /^(?:-[a-z]*e|--env|--env-add)$/
 const JOINED_VARIABLE = /^(?:-e=?|--env=|--env-add=)[^=]+=(?=.)/s

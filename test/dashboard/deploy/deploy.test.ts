@@ -25,7 +25,12 @@ const GOOD = setImages({ shop_api: 'api:2', shop_web: 'web:2' })
 
 /** The dashboard on a simulated swarm. The test stands in for the processes that it starts. */
 class Session {
-  readonly swarm = simulatedSwarm({ images: { 'api:bad': { exit: { chance: 1, afterMs: [1_000, 1_000], code: 1 } } } })
+  readonly swarm = simulatedSwarm({
+    images: {
+      'api:bad': { exit: { chance: 1, afterMs: [1_000, 1_000], code: 1 } },
+      once: { exit: { chance: 1, afterMs: [1_000, 1_000], code: 0 } },
+    },
+  })
   readonly on: AppOnSwarm
   readonly effects: Effect[] = []
 
@@ -91,6 +96,12 @@ describe(':deploy', () => {
     assert.deepEqual(session.commands('plan-command'), session.commands('run-command'))
     session.run(GOOD).waitForJournal(/^deploy shop: .*2 services run/m)
     assert.ok(session.swarm.services().every(({ UpdateStatus }) => UpdateStatus?.State !== 'updating'))
+  })
+
+  test('ends when a service that runs once has completed', () => {
+    const spec = serviceSpec('shop_migrate', { image: 'once', restart: { Condition: 'on-failure' } })
+    const session = new Session().deploy(({ call }) => call('POST', '/services/create', inShop(spec)))
+    session.waitForJournal(/^deploy shop: 1 service runs as planned/m)
   })
 
   test('plans again for each switch', () => {
@@ -183,6 +194,16 @@ describe('after a failed deploy', () => {
     assert.deepEqual(listImages(session), ['api:1', 'redis:8', 'web:3'])
   })
 
+  test('the same deploy warns that it repairs nothing, and fails again', () => {
+    const bad = setImages({ shop_api: 'api:bad' })
+    const session = new Session().deploy(bad)
+    session.on.pass(60).passUntil('a task is down', () => /▲ [01]\/2/.test(session.screen))
+    session.enter('deploy shop stack.yml').plan(bad)
+    assert.match(session.screen, /only \d of 2 tasks running now[^$]*a rollback can't return to the earlier spec/)
+    session.on.press('y')
+    session.run(bad).waitForJournal(/^deploy shop failed[\s\S]*^deploy shop failed/m)
+  })
+
   test('a task without a place is a failure', () => {
     const session = new Session().deploy(({ call }) =>
       call('POST', '/services/create', inShop(serviceSpec('shop_gpu', { constraints: ['node.labels.gpu==yes'] }))),
@@ -198,7 +219,7 @@ test('Z explains itself if no deploy has failed', () => {
 test(':plan runs any command after a confirmation, and keeps its arguments out of the journal', () => {
   const line = 'docker service update --env-add KEY=hunter2 other'
   const requests: Requests = client => client.changeService('other', withContainer({ Env: ['KEY=hunter2'] }))
-  const session = new Session().enter(`plan ${line}`).plan(requests)
+  const session = new Session().enter(`plan ${line}`).plan(requests, { words: line.split(' ') })
   assert.match(
     session.screen,
     /Run this command on the real swarm\?[^$]*environment KEY added[^$]*\$ docker .* KEY=\S+MASKED/,

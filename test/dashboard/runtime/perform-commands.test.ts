@@ -1,21 +1,33 @@
 import assert from 'node:assert/strict'
-import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { type CommandContext, runUserCommand } from '../../../source/dashboard/runtime/perform-commands.ts'
+import { digestStackFiles } from '../../../source/files/digest-stack-files.ts'
 import { acceptedOutcome, refusedOutcome } from '../../../source/operations/changes/calls.ts'
-import { type DeployCommand, toOperation } from '../../../source/operations/commands/user-command.ts'
+import { toOperation, type UserCommand } from '../../../source/operations/commands/user-command.ts'
 import { temporaryFolder } from '../../helpers/whole-program.ts'
 
-/** Deploys a file that was planned with the content `planned`. The script stands in for the docker CLI. */
-async function deploy(t: TestContext, script: string, content = 'planned') {
+const FILES = {
+  'stack.yml': `x-base: &base { env_file: [api.env] }
+services: { api: { <<: *base, image: api }, db: { env_file: db.env } }
+configs: { settings: { file: ./settings.txt } }`,
+  'api.env': 'A=1',
+  'db.env': 'B=1',
+  'settings.txt': 'c=1',
+}
+
+/** Runs a command after its plan. `script` stands in for docker and for `script.sh`. `edited` changes in between. */
+async function run(t: TestContext, script: string, { edited = '', isScript = false } = {}) {
   const PATH = temporaryFolder(t)
-  const file = join(PATH, 'stack.yml')
-  writeFileSync(join(PATH, 'docker'), `#!/bin/sh\n${script}\n`, { mode: 0o700 })
-  writeFileSync(file, content)
-  const command: DeployCommand = { kind: 'deploy', stack: 'shop', files: [file], switches: [], resolveImage: '' }
-  const filesDigest = createHash('sha256').update('planned\0').digest('hex')
+  for (const name of ['docker', 'script.sh']) writeFileSync(join(PATH, name), `#!/bin/sh\n${script}\n`, { mode: 0o700 })
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(PATH, name), text)
+  const files = isScript ? [] : [join(PATH, 'stack.yml')]
+  const command: UserCommand = isScript
+    ? { kind: 'other', words: ['script.sh'] }
+    : { kind: 'deploy', stack: 'shop', files, switches: [], resolveImage: '' }
+  const filesDigest = await digestStackFiles(files)
+  if (edited !== '') writeFileSync(join(PATH, edited), '\n# edited', { flag: 'a' })
   const context = { engines: { dockerEnvironment: () => ({ PATH }) } } as unknown as CommandContext
   const operation = toOperation(command, null)
   // Nothing else keeps the process alive, since a deploy may outlive it.
@@ -24,15 +36,17 @@ async function deploy(t: TestContext, script: string, content = 'planned') {
   return runUserCommand({ kind: 'run-command', requestId: 1, host: 0, command, operation, filesDigest }, context)
 }
 
-test('a deploy runs only the file that was planned', async t => {
-  assert.deepEqual(await deploy(t, 'exit 0'), acceptedOutcome())
-  const text = 'the stack file changed after the plan; deploy again'
-  assert.deepEqual(await deploy(t, 'exit 0', 'edited'), refusedOutcome({ kind: 'not-run', text }))
+test('a deploy runs only with the files that were planned', async t => {
+  assert.deepEqual(await run(t, 'exit 0'), acceptedOutcome())
+  const text = 'a file of the stack changed after the plan; deploy again'
+  for (const edited of Object.keys(FILES))
+    assert.deepEqual(await run(t, 'exit 0', { edited }), refusedOutcome({ kind: 'not-run', text }), edited)
 })
 
-test('a failed deploy reports the last line of the output, without values of variables', async t => {
-  assert.deepEqual(
-    await deploy(t, 'echo Creating service; echo invalid variable TOKEN=hunter2 >&2; exit 3'),
-    refusedOutcome({ kind: 'command-failed', exitCode: 3, text: 'invalid variable TOKEN=•••' }),
-  )
+test('a failure reports the error of docker, and no other output of a script', async t => {
+  const failure = (text: string) => refusedOutcome({ kind: 'command-failed', exitCode: 3, text })
+  assert.deepEqual(await run(t, 'echo Creating; echo invalid TOKEN=hunter2 >&2; exit 3'), failure('invalid TOKEN=•••'))
+  const error = 'Error response from daemon: no such service'
+  assert.deepEqual(await run(t, `echo ${error}; echo hunter2; exit 3`, { isScript: true }), failure(error))
+  assert.deepEqual(await run(t, 'echo hunter2; exit 3', { isScript: true }), failure(''))
 })

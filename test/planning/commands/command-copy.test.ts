@@ -89,6 +89,16 @@ describe('the plan of a command', () => {
       /port 2377\/tcp is already in use by Swarm itself/,
     ],
     [
+      'an update and its rollback',
+      ({ call, changeService }) => {
+        changeService('api', withContainer({ Image: 'api:2.0' }))
+        const { Version, Spec } = call('GET', '/services/api').value as ApiService
+        call('POST', `/services/api/update?version=${Version?.Index}&rollback=previous`, Spec)
+      },
+      'changes',
+      /^~ api +4 tasks replaced/m,
+    ],
+    [
       'a demotion',
       ({ changeNode }) => changeNode('node3', { Role: 'worker' }),
       'changes',
@@ -200,6 +210,21 @@ describe('the copy', () => {
       const [task] = call('GET', '/tasks?filters={"service":["web"]}', undefined, 30_000).value as readonly object[]
       assert.partialDeepStrictEqual(task, { Status: { State: 'running' } })
     })
+  })
+
+  test('lets a short loop of a script end by itself, and stops a long one', () => {
+    const poll = (call: CopyClient['call'], times: number) =>
+      Array.from({ length: times }, () => call('GET', '/tasks', undefined, 500).status).at(-1)
+    const plan = planRequests(
+      createShop(),
+      ({ call }) => {
+        call('POST', '/services/create', serviceSpec('migrate'))
+        assert.deepEqual([poll(call, 50), poll(call, 20)], [200, 0])
+      },
+      { exitCode: null },
+    )
+    assert.equal(judgePlan(plan), 'harmful')
+    assert.match(printPlan(plan), /^Stopped: the command waits for something that does not happen on the copy/m)
   })
 
   test('settles at once for a CLI that shows progress, and stops one that would wait for ever', () => {
