@@ -23,7 +23,7 @@ function dealOut(files: readonly string[], count: number): readonly Batch[] {
 const ENGINE_ROWS = [
   ['twins', 'operating'],
   ['operations-by-keys', 'elections'],
-  ['dashboard', 'journeys', 'lab'],
+  ['dashboard', 'journeys', 'lab', 'plan'],
 ]
 
 export function planEngines(files: readonly string[]): readonly Batch[] {
