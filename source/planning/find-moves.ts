@@ -1,3 +1,4 @@
+import { memoizePair } from '../basics/memoize.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { Plan, PlannedCount, PlannedFailure, PlannedMove } from '../operations/plan/plan.ts'
 import { isInvalidNode, isLiveTask, slotKey, type Task } from '../simulator/state/objects.ts'
@@ -85,6 +86,7 @@ function createAlternativesFinder(runs: SimulationRuns, changesByRun: readonly S
     }
   }
   const alternativesByKey = new Map<string, Alternatives>()
+  const findPossibleNodes = createNodeFinder(runs, nodeNames)
   return (slot: ComparedSlot, change: Effect): Alternatives => {
     const slots = slotsByKey.get(effectKey(slot, change))
     if (slots === undefined || slots.get(slotKey(slot.sample))?.times === runs.length) return describeSlots([slot])
@@ -106,7 +108,7 @@ function createAlternativesFinder(runs: SimulationRuns, changesByRun: readonly S
       from: sortNodes(
         slots.flatMap(slot => findPreviousTask(slot)?.nodeId ?? []).map(id => toPlannedNode(nodeNames, id)),
       ),
-      to: sortNodes(slots.flatMap(({ sample }) => findPossibleNodes(runs, slotKey(sample), nodeNames) ?? [])),
+      to: findPossibleNodes(slots.map(({ sample }) => slotKey(sample))),
     }
   }
 }
@@ -215,20 +217,29 @@ function sharePossibleNodes(moves: readonly PlannedMove[]): readonly PlannedMove
   )
 }
 
-/** Returns every node that the slot may get, in any of the runs. */
-function findPossibleNodes(runs: SimulationRuns, key: string, nodeNames: NodeNames): PlannedMove['to'] {
-  const nodeIds = new Set<string>()
-  for (const { copy, possibleNodeIds } of runs) {
-    for (const task of tasksOfSlot(copy.swarm, key)) {
-      const isNew = copy.initial.tasks[task.id]?.nodeId !== task.nodeId
-      if (!isNew || task.nodeId === '' || !isLiveTask(task)) continue
-      nodeIds.add(task.nodeId)
-      // A node that was drained later in the run would have lost the task again.
-      for (const nodeId of possibleNodeIds.get(task.id) ?? [])
-        if (!isInvalidNode(copy.swarm.nodes[nodeId])) nodeIds.add(nodeId)
-    }
+/**
+ * Returns a function that finds every node that some slots may get, in any of the runs. Tasks that were placed together
+ * share their list of nodes, so a thousand of them need it sorted only once.
+ */
+function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: readonly string[]) => PlannedMove['to'] {
+  const toSortedNodes = (ids: readonly string[]) => sortNodes(ids.map(id => toPlannedNode(nodeNames, id)))
+  // A node that was drained later in the run would have lost the task again.
+  const sortValidNodes = memoizePair(({ swarm }: SimulationRun['copy'], ids: readonly string[]) =>
+    toSortedNodes(ids.filter(id => !isInvalidNode(swarm.nodes[id]))),
+  )
+  return keys => {
+    const lists = runs.flatMap(({ copy, possibleNodeIds }) =>
+      keys
+        .flatMap(key => tasksOfSlot(copy.swarm, key))
+        .filter(task => task.nodeId !== '' && isLiveTask(task) && copy.initial.tasks[task.id]?.nodeId !== task.nodeId)
+        .flatMap(({ id, nodeId }) => {
+          const possible = sortValidNodes(copy, possibleNodeIds.get(id) ?? [])
+          return possible?.some(node => node.nodeId === nodeId) ? [possible] : [possible, toSortedNodes([nodeId])]
+        }),
+    )
+    const [first = null, ...others] = new Set(lists)
+    return others.length === 0 ? first : sortNodes([first, ...others].flatMap(nodes => nodes ?? []))
   }
-  return sortNodes([...nodeIds].map(id => toPlannedNode(nodeNames, id)))
 }
 
 function sortNodes(nodes: readonly NodeIdentity[]): PlannedMove['to'] {

@@ -16,7 +16,7 @@ import {
 } from './track-services.ts'
 
 /** A running copy of a swarm. It records the effects of the changes that callers make through `simulator`. */
-export type Trial = {
+type Trial = {
   readonly simulator: Simulator
   /** Makes `advanceUntilStable` wait for a service that was already changing when the swarm was read. */
   readonly awaitService: (id: string) => void

@@ -29,7 +29,7 @@ export type PlanWorkerMessage =
 
 export type PlanWorkerAnswer = { readonly number: number; readonly plan: Plan }
 /** One for each message `answer` and `finish`, in their order. */
-export type CopyWorkerAnswer = CopyAnswer | CommandPlan | null
+type CopyWorkerAnswer = CopyAnswer | CommandPlan | null
 
 type ReadingLists = { [List in ReadingList]: ApiReading[List][number][] }
 

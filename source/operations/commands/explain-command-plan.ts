@@ -19,7 +19,7 @@ import {
 } from './command-plan.ts'
 
 /** A plan in words, for the terminal, for Markdown and for the question of the dashboard. Texts are untrusted. */
-export type PlanText = {
+type PlanText = {
   readonly entries: readonly PlanEntry[]
   /** `4 services unchanged`; `''` if the command sends no unchanged object. */
   readonly unchanged: string

@@ -8,7 +8,7 @@ import type { CommandPlan } from './command-plan.ts'
 export type UserCommand = DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }
 
 /** `resolveImage`: `''` for the default of the docker CLI. */
-export type DeployCommand = {
+type DeployCommand = {
   readonly kind: 'deploy'
   readonly stack: string
   readonly files: readonly string[]

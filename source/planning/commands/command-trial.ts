@@ -23,7 +23,7 @@ export type CopyRequest = Omit<Request, 'machine'>
 export type CopyAnswer = { readonly status: number; readonly headers: Headers; readonly body: string }
 
 /** A copy of a swarm that receives the requests of a command. Its time passes only in `wait` and `settle`. */
-export type CommandTrial = {
+type CommandTrial = {
   readonly copy: SwarmCopy
   /** Sends a request to the engine that was read. */
   readonly send: (request: CopyRequest) => CopyAnswer

@@ -30,7 +30,7 @@ export type Write = {
 export const routeOf = ({ path }: Pick<CopyRequest, 'path'>): string => path.replace(/^\/v[\d.]+(?=\/)|\?.*$/gs, '')
 
 /** A simulated swarm that receives writes. `wait`: lets its time pass. */
-export type WriteTarget = {
+type WriteTarget = {
   readonly copy: { readonly world: World; readonly swarm: Swarm }
   readonly send: (request: CopyRequest) => CopyAnswer
   readonly wait: (ms: number) => void

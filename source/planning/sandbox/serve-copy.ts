@@ -11,7 +11,7 @@ import { type CopyAnswer, type CopyRequest, createErrorAnswer } from '../command
 import { canCopyAnswer, createsLocalNetwork } from '../commands/translate-api.ts'
 import { routeOf } from '../commands/writes.ts'
 
-export type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'unconfirmedImages'>
+type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'unconfirmedImages'>
 
 type CopyServer = { readonly requests: () => ServedRequests; readonly close: () => Promise<void> }
 
