@@ -29,9 +29,14 @@ export async function planAndRun(lab: Lab, ...words: readonly string[]): Promise
     (failure: Error) => failure.message,
   )
   assert.equal(error === null, plan.exitCode === 0, `${error}\n${plan.output}`)
-  const after = await waitUntilSettled(lab)
-  assert.deepEqual(listPlannedChanges(plan), listRealChanges(before, after))
-  compareTasks(plan, before, after)
+  // A busy manager may not have reacted yet to a change that looks settled.
+  const compare = async () => {
+    const after = await waitUntilSettled(lab)
+    assert.deepEqual(listPlannedChanges(plan), listRealChanges(before, after))
+    compareTasks(plan, before, after)
+    return true
+  }
+  await waitFor('the swarm to be as planned', compare, { limitMs: 20_000 })
   return { plan, code: planned.code, error }
 }
 
