@@ -11,6 +11,7 @@ import { clusterOptionsOf, failOver, finishReading, withPolling } from './connec
 import { detectSimulation } from './connection/simulation.ts'
 import { concernsAllTasks } from './connection/tasks-to-read.ts'
 import { planAgainIfOutdated } from './deploy/plan-command.ts'
+import { dropRevertedDeploy } from './deploy/revert-deploy.ts'
 import { hasLostSelection, storeSelections } from './navigation/views.ts'
 import { updateRecovery } from './recovery/recovery.ts'
 import { allIds, focusedPanel } from './screens/registry.ts'
@@ -65,10 +66,8 @@ export function onReadingReceived(state: State, received: ReceivedReading): Step
     ? withPolling(finishReading(updated), { needsAllTasks: true })
     : finishReading(updated)
   const recovered = updateRecovery(finished, state.swarm.reading?.cluster ?? null, cluster)
-  const refreshed = andThen(
-    refreshQuestion(followOperations(recovered), state.swarm.operations.running),
-    planAgainIfOutdated,
-  )
+  const followed = refreshQuestion(followOperations(recovered), state.swarm.operations.running)
+  const refreshed = [planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
   return andThen(
     { state: keepPosition(refreshed.state, state), effects: refreshed.effects },
     findHostsIfManagersChanged,

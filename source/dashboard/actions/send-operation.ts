@@ -163,7 +163,7 @@ function finish(state: State, running: RunningOperation, result: OperationResult
   const updated = withSwarm(state, { maintenance: storeOperationResult(state.swarm.maintenance, running.id, result) })
   const { operation, clusterBefore } = running
   const failure = result.kind === 'failed' &&
-    isCommandOperation(operation) && { failedCommand: { operation, clusterBefore } }
+    isCommandOperation(operation) && { failedCommand: { operation, clusterBefore, failedAt: state.now } }
   return addOperationEntry(withOperations(updated, { running: rest, sequences, ...failure }), running, result)
 }
 

@@ -6,6 +6,7 @@ import { createSequence } from '../../operations/sequence.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { askForSequence } from '../actions/ask-question.ts'
+import { withOperations } from '../actions/send-operation.ts'
 import type { Action } from '../state/action.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { FailedCommand } from '../state/operations.ts'
@@ -25,9 +26,24 @@ export const REVERT_DEPLOY: Action = {
   command: { name: 'revert', description: 'roll back the services of a failed deploy' },
 }
 
+/**
+ * Drops a failed deploy that has nothing left to roll back. A later, good deploy starts from the same specs, and would
+ * look like the failed one. Runs after every reading.
+ */
+export function dropRevertedDeploy(state: State): Step {
+  const { operations, reading } = state.swarm
+  const { failedCommand } = operations
+  if (failedCommand === null || reading === null || state.now - failedCommand.failedAt < CATCH_UP_MS) return stay(state)
+  const isReverted = listRollbacks(failedCommand, reading.cluster).length === 0
+  return stay(isReverted ? withOperations(state, { failedCommand: null }) : state)
+}
+
+/** The first readings after a failure may have begun before the last change of the command. */
+const CATCH_UP_MS = 10_000
+
 function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {
   const { failedCommand } = operations
-  if (failedCommand === null || reading === null) return 'No deploy has failed, so there is nothing to roll back'
+  if (failedCommand === null || reading === null) return 'There is no failed deploy to roll back'
   return listRollbacks(failedCommand, reading.cluster).length > 0
     ? null
     : `Nothing to roll back: no service has the settings of the failed ${failedCommand.operation.name}`

@@ -23,13 +23,14 @@ export type OperationsState = {
   readonly quitWarnedAt: number | null
   /** The ID of the request for which a command runs on a copy of the swarm; `null` if none does. */
   readonly commandPlanId: number | null
-  /** The last deploy or command, if it has failed. */
+  /** The last deploy or command that failed, while it has services to roll back. */
   readonly failedCommand: FailedCommand | null
 }
 
 export type FailedCommand = {
   readonly operation: OperationOf<'deploy' | 'run-command'>
   readonly clusterBefore: Cluster
+  readonly failedAt: number
 }
 
 export const NO_OPERATIONS: OperationsState = {

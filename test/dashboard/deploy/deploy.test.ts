@@ -178,6 +178,14 @@ describe('after a failed deploy', () => {
     assert.deepEqual(listImages(session), ['api:1', 'redis:8', 'web:1'])
   })
 
+  test('Z does not offer to undo a good deploy that follows the rollback', () => {
+    const session = new Session().deploy(setImages({ shop_api: 'api:bad' }))
+    session.waitForJournal(/^deploy shop failed/m)
+    session.on.press('Z', 'y').pass(60)
+    session.deploy(GOOD).waitForJournal(/^deploy shop: 2 services run/m)
+    assert.doesNotMatch(session.screen, /Z roll back deploy/)
+  })
+
   test('Z rolls back what a command changed before it failed', () => {
     const session = new Session().enter('deploy shop stack.yml').plan(GOOD)
     session.on.press('y')
@@ -213,7 +221,7 @@ describe('after a failed deploy', () => {
 })
 
 test('Z explains itself if no deploy has failed', () => {
-  assert.match(new Session().on.press('Z').app.notice, /No deploy has failed/)
+  assert.match(new Session().on.press('Z').app.notice, /There is no failed deploy/)
 })
 
 test(':plan runs any command after a confirmation, and keeps its arguments out of the journal', () => {
