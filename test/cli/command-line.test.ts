@@ -234,10 +234,12 @@ test('a usage error names the problem and its solution in one sentence', () => {
       'status --max-bytes-per-second 20',
       '--max-bytes-per-second only works with the dashboard and replay: swarmtop --max-bytes-per-second 2000',
     ],
-    ...['plan', 'plan --', 'plan ./deploy.sh', 'plan docker stack deploy -c a.yml shop'].map(line => [
-      line,
-      'plan needs a command after --: swarmtop plan -- docker stack deploy -c stack.yml shop',
-    ]),
+    ...['plan', 'plan --', 'plan ./deploy.sh', 'plan docker stack deploy -c a.yml shop'].map(
+      (line): [string, string] => [
+        line,
+        'plan needs a command after --: swarmtop plan -- docker stack deploy -c stack.yml shop',
+      ],
+    ),
     ['plan --json --markdown -- docker ps', 'Use either --json or --markdown, not both'],
     ['--record=', '--record needs a file, as in --record night.jsonl'],
     ['--record-size 5', '--record-size only works with --record: swarmtop --record night.jsonl --record-size 64'],

@@ -190,7 +190,8 @@ function summarise(plan: CommandPlan): readonly PlanLine[] {
     return [{ weight: 'danger', text: `Stopped after ${time}: the swarm has not settled${waits}` }, quorumLine]
   }
   if (exitCode === null) {
-    const text = 'Stopped: the command waits for something that does not happen on the copy, so its rest is not planned'
+    const text =
+      'Stopped: the command waits for something that does not happen on the copy. Its later steps are not planned'
     return [{ weight: 'danger', text }, quorumLine]
   }
   if (!objects.some(isAffected)) return [{ weight: 'info', text: 'Nothing changes' }]

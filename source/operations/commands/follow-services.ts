@@ -115,7 +115,7 @@ function hasConverged(entry: ClusterService, after: Cluster): boolean {
   return state.endsWith('completed') && entry.running + entry.slots.filter(hasEnded).length >= entry.desired
 }
 
-/** The restart policy does not replace the task, as for a migration that runs once. A new task that fails is a failure. */
+/** The restart policy does not replace the task, as for a migration that runs once. */
 const hasEnded = ({ downReason }: Slot): boolean => downReason?.kind === 'ended'
 
 function formatState(entry: ClusterService, before: Cluster): string {

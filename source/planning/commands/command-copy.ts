@@ -81,11 +81,10 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
 
   /** Without the status `completed`, the CLI would watch the running tasks for five real seconds or more. */
   function isDone(serviceId: string): boolean {
-    const state = swarm.services[serviceId]?.updateStatus?.state
-    const isRequested = writes.findLast(({ id }) => id === serviceId)?.request.path.includes('rollback=previous')
-    return (
-      !trial.isBehind(serviceId) && (state === undefined || (state === 'rollback_completed' && isRequested === true))
-    )
+    const { updateStatus, previous } = swarm.services[serviceId] ?? {}
+    // Swarm's own rollback drops the previous spec. A requested one keeps it.
+    const isRolledBackAsAsked = updateStatus?.state === 'rollback_completed' && previous !== null
+    return !trial.isBehind(serviceId) && (updateStatus == null || isRolledBackAsAsked)
   }
 
   /**

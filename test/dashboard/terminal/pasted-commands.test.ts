@@ -100,7 +100,10 @@ type Program = readonly (string | ReadonlySet<string>)[]
 /** An argument cannot contain a NUL or half of a surrogate pair. */
 const inArgument = (word: string): string => word.toWellFormed().replaceAll('\0', '␀')
 
-function operationsOn(names: Names): Readonly<Record<OperationKind, readonly [Operation, ...Program[]]>> {
+/** The command of `run-command` is only a name, without its arguments. */
+function operationsOn(
+  names: Names,
+): Readonly<Record<Exclude<OperationKind, 'run-command'>, readonly [Operation, ...Program[]]>> {
   const { host, nodeId, service, serviceId, stack, label, value, image } = names
   const node = new Set([host, nodeId])
   const target = new Set([service, serviceId])
@@ -134,6 +137,10 @@ function operationsOn(names: Names): Readonly<Record<OperationKind, readonly [Op
     'remove-service': [{ kind: 'remove-service', ...onService }, ['docker', 'service', 'rm', target]],
     'label-service': [{ kind: 'label-service', ...onService, ...labels }, [...update, ...labelArguments, target]],
     'remove-stack': [{ kind: 'remove-stack', stack, name: stack }, ['docker', 'stack', 'rm', new Set([stack])]],
+    deploy: [
+      { kind: 'deploy', stack, name: stack, options: ['--compose-file', 'a.yml'], services: [] },
+      ['docker', 'stack', 'deploy', '--compose-file', 'a.yml', new Set([stack])],
+    ],
     'set-history-limit': [
       { kind: 'set-history-limit', limit: 3, name: 'swarm' },
       ['docker', 'swarm', 'update', '--task-history-limit', '3'],
