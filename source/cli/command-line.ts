@@ -44,7 +44,7 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
   if (flags.version || command === 'version') return { kind: 'version' }
   if (command === 'help') return readHelp(operands[0])
   if (command === null && word !== undefined) throw new UsageError(explainUnknown(word))
-  if (command === 'plan' && (operands.length > 0 || planned.length === 0)) throw new UsageError(PLAN_USAGE)
+  if (command === 'plan' && (operands.length > 0 || !planned[0])) throw new UsageError(PLAN_USAGE)
   if (command !== null) checkOperands(command, operands)
   if (command === 'completion') return readCompletion(operands)
   refuseMisplaced(flags, command ?? 'dashboard')
