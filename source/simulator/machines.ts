@@ -2,6 +2,7 @@ import { assertNever } from '../basics/assert-never.ts'
 import { getField } from '../basics/objects.ts'
 import type { MachineAction } from '../swarm/api/simulation.ts'
 import { endAllContainers, finishBoot, resumeAgent } from './agent/agent.ts'
+import { endExec, receiveInput } from './agent/exec.ts'
 import { crashContainer } from './agent/stop-container.ts'
 import { updateLeadership } from './leadership.ts'
 import { updateAllLoads } from './load.ts'
@@ -19,6 +20,8 @@ import { swarmOf, type World } from './state/world.ts'
 export type InjectedFault =
   | { readonly kind: 'machine'; readonly machine: string; readonly action: MachineAction }
   | { readonly kind: 'kill-container'; readonly taskId: string; readonly exitCode: number }
+  /** The client of an upgraded connection has sent this text. `null`: its input has ended. */
+  | { readonly kind: 'input'; readonly stream: string; readonly text: string | null }
   /** The client of this stream or pending call has disconnected. */
   | { readonly kind: 'hang-up'; readonly stream: string }
 
@@ -33,6 +36,9 @@ export function injectFault(world: World, fault: InjectedFault): string | null {
       const hasCrashed = crashContainer(world, machine, fault.taskId, fault.exitCode)
       return hasCrashed ? null : `The container of task ${fault.taskId} is not running`
     }
+    case 'input':
+      receiveInput(world, fault.stream, fault.text)
+      return null
     case 'hang-up':
       disconnectClient(world, fault.stream)
       return null
@@ -237,6 +243,8 @@ export function unlockSwarm(world: World, machine: Machine, key: string): Answer
  */
 function disconnectClient(world: World, id: string): void {
   closeStream(world, id)
+  const exec = world.execs?.[id]
+  if (exec !== undefined) endExec(world, exec, 129)
   for (const [stream, call] of Object.entries(world.callIdByStream)) if (call === id) closeStream(world, stream)
 }
 

@@ -12,6 +12,7 @@ import { setTimer } from '../state/timers.ts'
 import { machineOfNode, swarmOf, type World } from '../state/world.ts'
 import { behaviourOfCommand, NO_OUTPUT } from './behaviour.ts'
 import { createContainer, endContainer, removeContainer, startContainer, stopExitCode } from './containers.ts'
+import { killExecs } from './exec.ts'
 import { repeatReport } from './reports.ts'
 import { cancelStep } from './task-status.ts'
 import { applyDesiredState, continueTask, resumeAttachedTasks, waitForMissingContainer } from './task-steps.ts'
@@ -88,6 +89,7 @@ export function endAllContainers(world: World, machine: Machine, how: 'killed' |
       removeContainer(world, machine, container)
     } else if (container.state === 'running') {
       container.state = 'exited'
+      killExecs(world, container)
       container.pid = 0
       container.bridgeAddress = ''
       container.exitCode = UNKNOWN_EXIT_CODE

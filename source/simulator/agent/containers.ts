@@ -10,6 +10,7 @@ import type { Swarm } from '../state/swarm.ts'
 import { swarmOf, type World } from '../state/world.ts'
 import { planEvents, planLog, readHealthCheck } from './behaviour.ts'
 import { connectToBridge, disconnectFromBridge, hostPortsOf } from './bridge.ts'
+import { killExecs } from './exec.ts'
 import { createVolumes, mountPointsOf, removeAnonymousVolumes } from './volumes.ts'
 
 export function containerOf(machine: Machine, task: AgentTask): Container | undefined {
@@ -91,6 +92,7 @@ export function endContainer(
   container.state = 'exited'
   container.finishedAt = world.now
   container.pid = 0
+  killExecs(world, container)
   disconnectFromBridge(machine, container)
   container.exitCode = exitCode
   container.isOutOfMemory = how === 'exit' && container.plan.isOutOfMemory && container.plan.exitAt === world.now

@@ -5,7 +5,6 @@ import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
-import { formatTime, ZERO_TIME } from '../state/time.ts'
 import { readContainerFilter } from './filter-containers.ts'
 import { renderContainer, renderContainerSummary } from './render-container.ts'
 import { type Call, readLooseBoolean } from './request.ts'
@@ -51,19 +50,6 @@ export function listContainerProcesses(call: Call): RouteResult {
       Processes: [['root', String(pid), String(pid - 1), '0', time, '?', '00:00:00', command.replaceAll("'", '')]],
     })
   })
-}
-
-/**
- * Returns the one measurement of `docker stats --no-stream`: the container's memory. Its CPU time is always 0.
- * Source: moby/moby api/types/container/stats.go
- * Leaves out: the stream of readings that `docker stats` asks for by default.
- */
-export function readContainerStats(call: Call): RouteResult {
-  const { query, machine } = call
-  if (!query.has('stream') || readLooseBoolean(call, 'stream')) {
-    return errorResult(501, 'docker stats is simulated only with --no-stream')
-  }
-  return toResult(findContainer(machine, call.id), container => jsonResult(renderStats(call, container)))
 }
 
 export function postContainerKill(call: Call): RouteResult {
@@ -128,32 +114,4 @@ function readSignal(text: string): number | null {
   if (/^\d{1,2}$/.test(text)) return Number(text)
   const name = text.toUpperCase().replace(/^SIG/, '')
   return getField(SIGNALS, name) ?? null
-}
-
-/** The memory of a container whose image has no `memory` setting. */
-const DEFAULT_MEMORY_BYTES = 2_000_000
-
-function renderStats({ world, machine }: Call, container: Container) {
-  const { id, name, state, taskId } = container
-  const isRunning = state === 'running'
-  const { assigned, behaviour } = machine.tasks[taskId] ?? {}
-  const limit = assigned?.spec.Resources?.Limits?.MemoryBytes || machine.memoryBytes
-  const noCpuUsage = {
-    cpu_usage: { total_usage: 0, usage_in_kernelmode: 0, usage_in_usermode: 0 },
-    throttling_data: {},
-  }
-  return {
-    id,
-    name: `/${name}`,
-    read: isRunning ? formatTime(world, world.now) : ZERO_TIME,
-    preread: ZERO_TIME,
-    num_procs: 0,
-    pids_stats: isRunning ? { current: 1 } : {},
-    cpu_stats: isRunning ? { ...noCpuUsage, online_cpus: machine.nanoCpus / 1e9 } : noCpuUsage,
-    precpu_stats: noCpuUsage,
-    memory_stats: isRunning ? { usage: behaviour?.memoryBytes || DEFAULT_MEMORY_BYTES, limit, stats: {} } : {},
-    blkio_stats: {},
-    storage_stats: {},
-    ...(isRunning && { networks: { eth0: { rx_bytes: 0, tx_bytes: 0 } } }),
-  }
 }

@@ -2,16 +2,17 @@ import { repositoryOf } from '../../swarm/rules/images.ts'
 import type { Filters } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
-import { withTag } from '../state/images.ts'
+import { findBehaviour, withTag } from '../state/images.ts'
 import type { Machine } from '../state/machine.ts'
 import { deriveHexId } from '../state/random.ts'
 import { formatTime } from '../state/time.ts'
+import type { World } from '../state/world.ts'
 import { readBooleanFilter, readFilters } from './filters.ts'
 import { compilePattern } from './patterns.ts'
-import { type Call, isVersionBelow } from './request.ts'
+import { type Call, isVersionBelow, readLooseBoolean } from './request.ts'
 import { errorResult, jsonResult, toResult } from './result.ts'
 
-export const IMAGE_BYTES = 48_000_000
+const DEFAULT_IMAGE_BYTES = 48_000_000
 const IMAGE_AGE_MS = 30 * 86_400_000
 const FILTERS = ['before', 'dangling', 'label', 'reference', 'since', 'until']
 
@@ -23,8 +24,9 @@ const FILTERS = ['before', 'dangling', 'label', 'reference', 'since', 'until']
 export function listImages(call: Call): RouteResult {
   const filters = readFilters(call, FILTERS)
   if (!filters.ok) return toResult(filters)
+  const SharedSize = readLooseBoolean(call, 'shared-size') && !isVersionBelow(call.version, '1.42') ? 0 : -1
   return toResult(filterImages(call.machine, filters.value), images =>
-    jsonResult(images.map(image => renderImage(call, image, { SharedSize: -1, Containers: -1 }))),
+    jsonResult(images.map(image => renderImage(call, image, { SharedSize, Containers: -1 }))),
   )
 }
 
@@ -43,13 +45,34 @@ export function inspectImage({ world, machine, id, version }: Call): RouteResult
     Config: {},
     Architecture: 'amd64',
     Os: 'linux',
-    Size: IMAGE_BYTES,
-    ...renderVirtualSize(version),
+    ...renderSizes(measureImage(world, image), version),
     GraphDriver: { Data: null, Name: 'overlay2' },
     RootFS: { Type: 'layers', Layers: [imageId(`${image} layer`)] },
     Metadata: { LastTagTime: formatTime(world, 0) },
   })
 }
+
+/**
+ * Source: moby/moby daemon/images/image_delete.go (ImageDelete)
+ * Leaves out: `force`, events.
+ */
+export function deleteImage({ machine, id }: Call): RouteResult {
+  const image = findImage(machine, id)
+  if (image === null) return errorResult(404, `No such image: ${withTag(id)}`)
+  const container = Object.values(machine.containers).find(other => withTag(other.image) === image)
+  if (container !== undefined) {
+    const use = `container ${container.id.slice(0, 12)} is using its referenced image ${imageId(image).slice(7, 19)}`
+    return errorResult(409, `conflict: unable to remove repository reference "${id}" (must force) - ${use}`)
+  }
+  delete machine.images[image]
+  return jsonResult([{ Untagged: image }, { Deleted: imageId(image) }])
+}
+
+export const measureAllImages = (world: World, { images }: Machine): number =>
+  Object.keys(images).reduce((bytes, image) => bytes + measureImage(world, image), 0)
+
+export const measureImage = (world: World, image: string): number =>
+  findBehaviour(world.images, image).sizeBytes ?? DEFAULT_IMAGE_BYTES
 
 /** Images with the sizes and counts of `/system/df`. They share no layers. */
 export function listImageUsage(call: Call): readonly object[] {
@@ -111,14 +134,13 @@ function renderImage(
     RepoTags: [image],
     RepoDigests: [],
     Created: Math.floor((world.epochMs - IMAGE_AGE_MS) / 1_000),
-    Size: IMAGE_BYTES,
-    ...renderVirtualSize(version),
+    ...renderSizes(measureImage(world, image), version),
     Labels: null,
     ...usage,
   }
 }
 
-/** Clients up to API 1.43 add up this field instead of `Size`. */
-function renderVirtualSize(version: string): object {
-  return isVersionBelow(version, '1.44') ? { VirtualSize: IMAGE_BYTES } : {}
+/** Clients up to API 1.43 add up `VirtualSize` instead of `Size`. */
+function renderSizes(bytes: number, version: string): object {
+  return { Size: bytes, ...(isVersionBelow(version, '1.44') && { VirtualSize: bytes }) }
 }

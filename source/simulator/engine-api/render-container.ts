@@ -11,7 +11,7 @@ import { deriveHexId } from '../state/random.ts'
 import { formatTime, ZERO_TIME } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { BUILT_IN_NETWORKS } from './engine-networks.ts'
-import { IMAGE_BYTES, imageId } from './images.ts'
+import { imageId, measureImage } from './images.ts'
 import { renderEndpoints } from './render-network.ts'
 import { type Call, readLooseBoolean } from './request.ts'
 
@@ -63,7 +63,7 @@ export function renderContainer(call: Call, container: Container) {
     ExecIDs: null,
     HostConfig: hostConfig,
     GraphDriver: { Data: null, Name: 'overlay2' },
-    ...(readLooseBoolean(call, 'size') && { SizeRw: 0, SizeRootFs: IMAGE_BYTES }),
+    ...(readLooseBoolean(call, 'size') && { SizeRw: 0, SizeRootFs: measureImage(call.world, container.image) }),
     Mounts: mountPointsOf(machine, container),
     Config: {
       Hostname: spec.Hostname || id.slice(0, 12),
@@ -103,7 +103,7 @@ export function renderContainerSummary({ world, machine, version }: Call, contai
     Created: Math.floor((world.epochMs + container.createdAt) / 1_000),
     Ports: renderPorts(container),
     // `SizeRw`, the size of what a container has written, is 0, and Go omits a 0.
-    ...(hasSize && { SizeRootFs: IMAGE_BYTES }),
+    ...(hasSize && { SizeRootFs: measureImage(world, container.image) }),
     Labels: container.labels,
     State: container.state,
     Status: formatStatus(world, container),

@@ -8,11 +8,11 @@ import {
   listContainers,
   postContainerKill,
   postContainerStop,
-  readContainerStats,
 } from './containers.ts'
 import { postNetworkCreate } from './create-network.ts'
 import { streamEvents } from './events.ts'
-import { inspectImage, listImages } from './images.ts'
+import { inspectExec, postExecCreate, postExecResize, postExecStart } from './exec.ts'
+import { deleteImage, inspectImage, listImages } from './images.ts'
 import { askLeader, checkManager } from './leader.ts'
 import { streamContainerLogs, streamServiceLogs, streamTaskLogs } from './logs.ts'
 import { deleteNetwork, inspectNetwork, listNetworks } from './networks.ts'
@@ -22,6 +22,7 @@ import type { Call, ClusterCall } from './request.ts'
 import { errorResult, toResult } from './result.ts'
 import { createSecretHandlers } from './secrets.ts'
 import { deleteService, inspectService, listServices, postServiceCreate, postServiceUpdate } from './services.ts'
+import { readContainerStats } from './stats.ts'
 import {
   getUnlockKey,
   inspectSwarm,
@@ -62,8 +63,13 @@ export const ROUTES: readonly Route[] = [
   route('POST', '/containers/{id}/kill', postContainerKill),
   route('POST', '/containers/{id}/stop', postContainerStop),
   route('DELETE', '/containers/{id}', deleteContainer),
+  route('POST', '/containers/{id}/exec', postExecCreate),
+  route('POST', '/exec/{id}/start', postExecStart),
+  route('POST', '/exec/{id}/resize', postExecResize),
+  route('GET', '/exec/{id}/json', inspectExec),
   route('GET', '/images/json', listImages),
   route('GET', '/images/{image}/json', inspectImage),
+  route('DELETE', '/images/{image}', deleteImage),
   route('GET', '/volumes', listVolumes),
   route('GET', '/volumes/{id}', inspectVolume),
   route('DELETE', '/volumes/{id}', deleteVolume),

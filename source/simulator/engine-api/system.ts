@@ -3,7 +3,7 @@ import { withoutDigest } from '../state/images.ts'
 import { ENGINE_VERSION } from '../state/machine.ts'
 import { ENGINE_PLUGINS_BY_KIND } from '../state/objects.ts'
 import { formatTime } from '../state/time.ts'
-import { IMAGE_BYTES, listImageUsage } from './images.ts'
+import { listImageUsage, measureAllImages } from './images.ts'
 import { askLeader, checkManager, formatSwarmHeader, isManagerReady, type LeaderAnswer } from './leader.ts'
 import { renderContainerSummary } from './render-container.ts'
 import { API_VERSION, type Call, isVersionBelow, MIN_API_VERSION } from './request.ts'
@@ -95,7 +95,8 @@ export function getInfo(call: Call): RouteResult {
     ContainersStopped: containers.length - running,
     Images: Object.keys(machine.images).length,
     ...COMMON_INFO,
-    SystemTime: formatTime(world, world.now),
+    DriverStatus: [...COMMON_INFO.DriverStatus, ...renderDiskSpace(call)],
+    SystemTime: formatTime(world, world.now + (machine.clockOffsetMs ?? 0)),
     NEventsListener: Object.values(world.eventStreams).filter(stream => stream.machine === machine.name).length,
     Architecture: machine.architecture,
     OSType: machine.os,
@@ -119,7 +120,7 @@ export function getDiskUsage(call: Call): RouteResult {
   const images = wanted.has('image') ? listImageUsage(call) : null
   const containers = Object.values(call.machine.containers).toReversed()
   return jsonResult({
-    LayersSize: (images ?? []).length * IMAGE_BYTES,
+    LayersSize: images === null ? 0 : measureAllImages(call.world, call.machine),
     Images: images,
     Containers: wanted.has('container')
       ? containers.map(container => renderContainerSummary(call, container, true))
@@ -128,6 +129,20 @@ export function getDiskUsage(call: Call): RouteResult {
     BuildCache: wanted.has('build-cache') ? [] : null,
     BuilderSize: 0,
   })
+}
+
+/**
+ * The Engine API has no field for free disk space. These are the lines of the storage driver devicemapper.
+ * Source: moby/moby daemon/graphdriver/devmapper/driver.go (Status), v24
+ */
+function renderDiskSpace({ world, machine }: Call): readonly (readonly [string, string])[] {
+  const { diskBytes = 100 * 2 ** 30, diskUsedBytes = diskBytes / 5 } = machine
+  const freeBytes = Math.max(0, diskBytes - diskUsedBytes - measureAllImages(world, machine))
+  const format = (bytes: number) => `${Number((bytes / 1e9).toPrecision(4))}GB`
+  return [
+    ['Data Space Total', format(diskBytes)],
+    ['Data Space Available', format(freeBytes)],
+  ]
 }
 
 /** Returns `null` if this node is not a manager. A manager that is being stopped cannot reach the leader. */

@@ -2,6 +2,7 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { initialiseAllocator } from '../allocator/allocator.ts'
 import { raftAddress } from '../membership/addresses.ts'
 import { scheduleCertificateRenewal } from '../membership/certificates.ts'
+import { withTag } from '../state/images.ts'
 import { describeMachine, type Machine, newManagerState } from '../state/machine.ts'
 import { newSwarm } from '../state/new-swarm.ts'
 import type { Node, NodeSpec } from '../state/objects.ts'
@@ -69,7 +70,8 @@ function buildMachine(scenario: Scenario, machine: ScenarioMachine, random: Rand
     isNetworkCut: false,
     bootsUntil: null,
     membership: null,
-    images: {},
+    ...machine.health,
+    images: Object.fromEntries((machine.images ?? []).map(image => [withTag(image), true])),
     pulls: {},
     containers: {},
     pendingReports: {},

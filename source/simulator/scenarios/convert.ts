@@ -31,7 +31,14 @@ export function toScenario(file: ScenarioFile, defaultName: string): Scenario {
 }
 
 function toMachine({ name, address, entry }: ExpandedMachine): ScenarioMachine {
+  const health = {
+    ...(entry.disk !== undefined && { diskBytes: entry.disk }),
+    ...(entry['disk-used'] !== undefined && { diskUsedBytes: entry['disk-used'] }),
+    ...(entry.clock !== undefined && { clockOffsetMs: entry.clock }),
+  }
   return {
+    ...(Object.keys(health).length > 0 && { health }),
+    ...(entry.images !== undefined && { images: entry.images }),
     name,
     address,
     role: entry.role === 'none' ? null : entry.role,

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { parseDuration } from '../../basics/durations.ts'
 import {
   chance,
   durationMs,
@@ -35,6 +36,13 @@ const machineSchema = mapWithKeys({
   availability: enumOf(['active', 'pause', 'drain']).default('active'),
   cpus: nanoCpus.default(4e9),
   memory: memoryBytes.default(8 * 1024 ** 3),
+  /** The size of the disk, and the space that is taken on it apart from images. */
+  disk: memoryBytes.optional(),
+  'disk-used': memoryBytes.optional(),
+  /** Images that the machine has before the first task. */
+  images: possiblyEmptyListOf(nonEmptyText).optional(),
+  /** The time by which its clock is ahead. */
+  clock: textSchema('a time like 42s, or -3m for a clock that is behind', parseDuration).optional(),
   os: enumOf(['linux', 'windows']).default('linux'),
   arch: nonEmptyText.default('x86_64'),
   /** If missing, one of 10.0.1.0/24 and the networks that follow. */

@@ -1,6 +1,5 @@
-import type { RequestListener } from 'node:http'
 import type { World } from '../state/world.ts'
-import type { SocketBackend, SocketListener } from './unix-sockets.ts'
+import type { SocketListener } from './unix-sockets.ts'
 
 export type MachineSockets = {
   /** Opens the sockets of machines that are on and closes the others. Resolves when all sockets are open or closed. */
@@ -12,13 +11,11 @@ export type MachineSockets = {
 /** A machine has a socket while it is on or booting. Closing the socket also closes its connections. */
 export function createMachineSockets(
   world: World,
-  listen: SocketBackend['listen'],
-  pathOf: (machine: string) => string,
-  serve: (machine: string) => RequestListener,
+  listen: (machine: string) => Promise<SocketListener>,
 ): MachineSockets {
   const sockets = Object.values(world.machines).map(machine => ({
     machine,
-    setListening: createListenerSwitch(() => listen(pathOf(machine.name), serve(machine.name))),
+    setListening: createListenerSwitch(() => listen(machine.name)),
   }))
   let isClosed = false
   const update = () =>

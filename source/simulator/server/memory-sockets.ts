@@ -1,6 +1,6 @@
 import { createServer, type RequestListener } from 'node:http'
 import { Duplex } from 'node:stream'
-import type { SocketBackend, SocketListener } from './unix-sockets.ts'
+import type { SocketBackend, SocketListener, UpgradeListener } from './unix-sockets.ts'
 
 /** Sockets inside this process. They transfer data in the same order in every run. */
 type MemorySockets = {
@@ -21,8 +21,8 @@ export function createMemorySockets(): MemorySockets {
   return {
     backend: {
       prepare: async () => {},
-      listen: async (path, onRequest) => {
-        const { accept, close } = startServer(onRequest)
+      listen: async (path, onRequest, onUpgrade) => {
+        const { accept, close } = startServer(onRequest, onUpgrade)
         listeners.set(path, accept)
         return {
           close: async () => {
@@ -50,8 +50,12 @@ export function createMemorySockets(): MemorySockets {
 /** Timeouts are off because they would follow the real clock instead of the simulated one. */
 const SERVER_OPTIONS = { requestTimeout: 0, headersTimeout: 0, keepAliveTimeout: 0, maxHeaderSize: 1024 * 1024 }
 
-function startServer(onRequest: RequestListener): SocketListener & { readonly accept: (connection: Duplex) => void } {
+function startServer(
+  onRequest: RequestListener,
+  onUpgrade: UpgradeListener | undefined,
+): SocketListener & { readonly accept: (connection: Duplex) => void } {
   const server = createServer(SERVER_OPTIONS, onRequest)
+  if (onUpgrade !== undefined) server.on('upgrade', onUpgrade)
   const connections = new Set<Duplex>()
   return {
     accept: connection => {

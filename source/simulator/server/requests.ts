@@ -5,7 +5,7 @@ import type { Headers, Request } from '../state/call.ts'
 import type { Delivery } from '../state/world.ts'
 
 /** The connection of a client that leaves more unread data than this is closed. */
-const LARGEST_BACKLOG_BYTES = 1024 * 1024
+export const LARGEST_BACKLOG_BYTES = 1024 * 1024
 
 type RequestHandler = {
   readonly serve: (machine: string, incoming: IncomingMessage, response: ServerResponse) => void
@@ -82,7 +82,7 @@ function completeHeaders(status: number, headers: Headers, body: string): Header
   return status === 204 ? headers : { ...headers, 'Content-Length': `${Buffer.byteLength(body)}` }
 }
 
-function toRequest(machine: string, incoming: IncomingMessage, body: string): Request {
+export function toRequest(machine: string, incoming: IncomingMessage, body: string): Request {
   const headers = Object.fromEntries(
     Object.entries(incoming.headers).map(([name, value]) => [name, Array.isArray(value) ? value.join(', ') : value]),
   )

@@ -9,6 +9,7 @@ import { createMachineSockets } from './machine-sockets.ts'
 import { type Pace, startPacing } from './pace.ts'
 import { createRequestHandler } from './requests.ts'
 import { ListenError, type SocketBackend, type SocketListener, UNIX_SOCKETS } from './unix-sockets.ts'
+import { createUpgradeHandler } from './upgrades.ts'
 
 export type Simulation = {
   /**
@@ -53,11 +54,13 @@ export async function serveWorld(
   await backend.prepare(directory, [control, ...Object.keys(world.machines).map(pathOf)])
 
   const requests = createRequestHandler(simulator, () => pace.catchUp())
-  const machines = createMachineSockets(
-    world,
-    backend.listen,
-    pathOf,
-    machine => (incoming, response) => requests.serve(machine, incoming, response),
+  const upgrades = createUpgradeHandler(simulator, () => pace.catchUp())
+  const machines = createMachineSockets(world, machine =>
+    backend.listen(
+      pathOf(machine),
+      (incoming, response) => requests.serve(machine, incoming, response),
+      (incoming, socket, head) => upgrades.serve(machine, incoming, socket, head),
+    ),
   )
   let isServing = false
   const pace: Pace = startPacing(
@@ -65,6 +68,7 @@ export async function serveWorld(
     options.speed,
     deliveries => {
       requests.deliver(deliveries)
+      upgrades.deliver(deliveries)
       if (isServing) machines.update().catch(process.emitWarning)
     },
     clock,

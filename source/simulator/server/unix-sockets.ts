@@ -1,8 +1,9 @@
 import { once } from 'node:events'
 import { lstat, mkdir, rm, stat } from 'node:fs/promises'
-import { createServer, type RequestListener } from 'node:http'
+import { createServer, type IncomingMessage, type RequestListener } from 'node:http'
 import { connect } from 'node:net'
 import { dirname } from 'node:path'
+import type { Duplex } from 'node:stream'
 
 /** Creates the sockets of a simulation. */
 export type SocketBackend = {
@@ -10,8 +11,11 @@ export type SocketBackend = {
    * Prepares the directory for sockets at `paths`, beginning with `control.sock`. Throws a `ListenError` if this fails.
    */
   readonly prepare: (directory: string, paths: readonly string[]) => Promise<void>
-  readonly listen: (path: string, onRequest: RequestListener) => Promise<SocketListener>
+  readonly listen: (path: string, onRequest: RequestListener, onUpgrade?: UpgradeListener) => Promise<SocketListener>
 }
+
+/** Receives a request with the header `Upgrade`, its connection, and the data that has arrived after the headers. */
+export type UpgradeListener = (incoming: IncomingMessage, socket: Duplex, head: Buffer) => void
 
 export type SocketListener = {
   /**
@@ -50,11 +54,22 @@ const MAX_HEADER_BYTES = 1024 * 1024
 const MAX_CONNECTIONS = 512
 
 /** Listens on a unix socket that only its owner can use. Replaces a socket that an ended process has left behind. */
-export async function listenOnSocket(path: string, onRequest: RequestListener): Promise<SocketListener> {
+export async function listenOnSocket(
+  path: string,
+  onRequest: RequestListener,
+  onUpgrade?: UpgradeListener,
+): Promise<SocketListener> {
   checkPathLength(path)
   await removeStaleSocket(path)
   const server = createServer({ ...REQUEST_LIMITS, maxHeaderSize: MAX_HEADER_BYTES }, onRequest)
   server.maxConnections = MAX_CONNECTIONS
+  // The server does not close upgraded connections itself.
+  const upgraded = new Set<Duplex>()
+  if (onUpgrade !== undefined)
+    server.on('upgrade', (incoming, socket, head) => {
+      upgraded.add(socket.once('close', () => upgraded.delete(socket)))
+      onUpgrade(incoming, socket, head)
+    })
   const umask = process.umask(0o177)
   try {
     server.listen(path)
@@ -69,6 +84,7 @@ export async function listenOnSocket(path: string, onRequest: RequestListener): 
       if (!server.listening) return
       server.close()
       server.closeAllConnections()
+      for (const socket of upgraded) socket.destroy()
       await once(server, 'close')
     },
   }

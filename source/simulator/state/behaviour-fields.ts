@@ -1,7 +1,7 @@
-import { parseBoolean, parseChance, parseMemory } from '../../basics/amounts.ts'
+import { parseBoolean, parseChance, parseMemory, parseNumber } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { getField } from '../../basics/objects.ts'
-import { DEFAULT_BEHAVIOUR, type ImageBehaviour, type Range } from './images.ts'
+import { DEFAULT_BEHAVIOUR, type ImageBehaviour, type Range, SHELLS, type Shell } from './images.ts'
 
 /** Prefix of service labels that set how the containers behave: `swarmtop.sim.<field>`. */
 const LABEL_PREFIX = 'swarmtop.sim.'
@@ -73,6 +73,15 @@ export const BEHAVIOUR_FIELDS: Readonly<Record<string, Field>> = {
     ...behaviour,
     memoryBytes,
   })),
+  cpu: defineField('a number of CPUs like 0.25', parseNumber, (behaviour, cpus) => ({
+    ...behaviour,
+    nanoCpus: Math.round(cpus * 1e9),
+  })),
+  size: defineField('an amount with a unit, like 1.2GiB', parseMemory, (behaviour, sizeBytes) => ({
+    ...behaviour,
+    sizeBytes,
+  })),
+  shell: defineField('bash, ash, sh or none', parseShell, (behaviour, shell) => ({ ...behaviour, shell })),
   log: defineField('lines of text', parseLines, (behaviour, lines) => ({
     ...behaviour,
     log: lines.length === 0 ? null : { everyMs: behaviour.log?.everyMs ?? [1_000, 1_000], lines },
@@ -145,6 +154,10 @@ function parseRangeOrNever(text: string): Range | 'never' | null {
 
 function parseExitCode(text: string): number | null {
   return /^\d{1,3}$/.test(text) && Number(text) <= 255 ? Number(text) : null
+}
+
+function parseShell(text: string): Shell | null {
+  return [...SHELLS, 'none' as const].find(shell => shell === text.toLowerCase()) ?? null
 }
 
 function parseText(text: string): string | null {

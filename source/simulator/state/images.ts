@@ -29,6 +29,11 @@ export type ImageBehaviour = {
   readonly unhealthy: { readonly chance: number; readonly afterMs: Range } | null
   /** Memory that a container uses. If its limit is lower, it is killed. */
   readonly memoryBytes: number
+  /** The most CPU that a container uses. This field and the next two are missing unless they are set. */
+  readonly nanoCpus?: number
+  readonly sizeBytes?: number
+  /** The best shell in the image. An image with a shell also has `sh`. */
+  readonly shell?: Shell
   /** Written at the start. In all log fields, lines with the prefix `2> ` go to standard error. */
   readonly firstLines: readonly string[]
   /** Written before the container exits by itself. */
@@ -42,6 +47,15 @@ export type ImageBehaviour = {
   readonly isShell: boolean
   /** The fields that the scenario sets. A container's command does not change them. */
   readonly setByScenario: readonly (keyof ImageBehaviour)[]
+}
+
+export const SHELLS = ['bash', 'ash', 'sh'] as const
+export type Shell = (typeof SHELLS)[number] | 'none'
+
+export function findDefaultShell(image: string): Shell {
+  const name = repositoryOf(image)
+  if (['debian', 'ubuntu', 'nginx', 'postgres', 'redis'].includes(name) && !image.includes('alpine')) return 'bash'
+  return /alpine|busybox|swarmtop-lab/.test(image) ? 'ash' : 'sh'
 }
 
 /** Both ends included. */

@@ -13,7 +13,7 @@ import type {
 import type { Swarm } from './swarm.ts'
 
 /** A machine and its engine. The managers' view of the machine is the node in the swarm's store, and may differ. */
-export type Machine = {
+export type Machine = MachineHealth & {
   readonly name: string
   readonly address: string
   readonly os: string
@@ -58,6 +58,15 @@ export type Machine = {
   bridge?: Bridge
   /** The last 256 events, for clients that ask with `since`. */
   events: ApiEvent[]
+}
+
+/** Each field is missing unless a scenario sets it. */
+export type MachineHealth = {
+  readonly diskBytes?: number
+  /** The space that is taken apart from images. */
+  readonly diskUsedBytes?: number
+  /** The time by which the machine's clock is ahead. Only `/info` and `date` show it. */
+  readonly clockOffsetMs?: number
 }
 
 /** The engine's own bridge network. Addresses are numbers: 2 is 172.17.0.2, and 256 is 172.17.1.0. */

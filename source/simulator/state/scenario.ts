@@ -1,6 +1,7 @@
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { ImageBehaviour } from './images.ts'
+import type { MachineHealth } from './machine.ts'
 import type { NodeAvailability, NodeRole } from './objects.ts'
 
 /** The initial state of a simulation and its scripted changes. Times are in milliseconds from its start. */
@@ -18,6 +19,9 @@ export type Scenario = {
 }
 
 export type ScenarioMachine = {
+  readonly health?: MachineHealth
+  /** Images that the machine has before the first task. */
+  readonly images?: readonly string[]
   readonly name: string
   readonly address: string
   /** `null` if the machine is in no swarm. */

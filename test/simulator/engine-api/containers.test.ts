@@ -59,7 +59,7 @@ test('docker stats --no-stream shows the memory of a container', () => {
   const swarm = twoServices()
   const [{ Id = '' } = {}] = list(swarm, '')
   const stats = swarm.call('GET', `/containers/${Id}/stats?stream=0`).value as Readonly<Record<string, unknown>>
-  assert.deepEqual(stats.memory_stats, { usage: 2_000_000, limit: 8e9, stats: {} })
+  assert.partialDeepStrictEqual(stats.memory_stats, { limit: 8e9, stats: { inactive_file: 524_288 } })
   assert.equal(swarm.call('GET', `/containers/${Id}/stats`).status, 501)
 })
 

@@ -203,7 +203,7 @@ test('endpoints that are not simulated answer 501, and unknown ones 404', () => 
   const { call } = simulatedSwarm()
   const cases: readonly (readonly [status: number, method: string, path: string])[] = [
     [501, 'POST', '/containers/create'],
-    [501, 'POST', '/v1.41/containers/web/exec'],
+    [501, 'POST', '/v1.41/containers/web/pause'],
     [501, 'GET', '/images/library/redis:8/history'],
     [501, 'POST', '/build'],
     [501, 'GET', '/plugins/privileges'],
@@ -215,8 +215,8 @@ test('endpoints that are not simulated answer 501, and unknown ones 404', () => 
     [404, 'GET', '/'],
   ]
   for (const [status, method, path] of cases) assert.equal(call(method, path).status, status, `${method} ${path}`)
-  assert.deepEqual(call('POST', '/v1.41/containers/web/exec').value, {
-    message: 'POST /containers/{id}/exec is not simulated',
+  assert.deepEqual(call('POST', '/v1.41/containers/web/pause').value, {
+    message: 'POST /containers/{id}/pause is not simulated',
   })
 })
 
