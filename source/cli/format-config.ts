@@ -28,6 +28,7 @@ export function formatConfig(options: Options, source: Source): string {
     mouse: hasMouse,
     columns,
     keys: listChangedKeys(options),
+    nodes: Object.fromEntries(options.nodeRules.map(({ pattern, url }) => [pattern, url])),
     record:
       options.record === null ? null : { file: options.record.file, mebibytes: options.record.sizeBytes / 2 ** 20 },
   }

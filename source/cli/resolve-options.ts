@@ -41,6 +41,7 @@ export function resolveOptions(
       columns: columns ?? defaults.columns,
     },
     bindings: configuration.bindings ?? KEY_ACTIONS,
+    nodeRules: configuration.nodeRules ?? [],
   }
 }
 

@@ -1,6 +1,5 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../basics/clock.ts'
 import { withPolling } from '../dashboard/connection/polling.ts'
-import type { Engines } from '../dashboard/runtime/engines.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
 import { haveAllHostsFailed } from '../dashboard/state/hosts.ts'
 import {
@@ -28,7 +27,10 @@ export type WaitOptions = {
   readonly clock?: Clock
 }
 
-type PolledConnection = { readonly program: Pick<Program, 'subscribe'>; readonly engines: Pick<Engines, 'at'> }
+type PolledConnection = {
+  readonly program: Pick<Program, 'subscribe'>
+  readonly engines: { readonly at: (host: number) => Engine }
+}
 
 /**
  * Resolves with the first state that can be reported: a reading, a failure of all hosts, or a swarm without a leader.

@@ -6,6 +6,7 @@ import { KEY_ACTIONS } from './key-actions.ts'
 import { MAINTENANCE_COMMAND } from './maintenance/maintenance-keys.ts'
 import { SORT_COMMAND } from './navigation/sorting.ts'
 import { goTo, goToListedObject } from './navigation/views.ts'
+import { PRUNE_COMMAND } from './nodes/prune-command.ts'
 import { PREFERENCE_COMMANDS } from './preferences.ts'
 import { RECOVERY_COMMAND } from './recovery/recovery.ts'
 import { SCREENS } from './screens/registry.ts'
@@ -45,6 +46,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   ),
   ...OPERATION_COMMANDS,
   ...PLAN_COMMANDS,
+  PRUNE_COMMAND,
   SORT_COMMAND,
   FILTER_COMMAND,
   ...TIME_COMMANDS,

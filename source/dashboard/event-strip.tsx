@@ -4,6 +4,7 @@ import { Line } from './drawing/lines.tsx'
 import { fitRow, joinRows, type Row, rowWidth, span, takeFitting } from './drawing/row.ts'
 import { removeNodeDomain } from './drawing/short-names.ts'
 import { glyphsOf, KEY, type Looks, QUIET, STRONG } from './drawing/theme.ts'
+import { noticeRow } from './key-bar.tsx'
 import { candidatesRow } from './prompt-row.ts'
 import { entryRow } from './screens/events/draw-entry.ts'
 import { LINE_LOOKS, maintenanceReminder } from './screens/maintenance/maintenance-text.ts'
@@ -17,13 +18,15 @@ type Props = { readonly state: State; readonly rows: number; readonly looks: Loo
 
 /**
  * Breadcrumbs, running operations and the latest events. A strip of one row joins several of them; a higher strip has
- * one in each row. While a prompt is open, the last row shows its completions.
+ * one in each row. While a prompt is open, the last row shows its completions. A notice with a command has its text there.
  */
 export function EventStrip({ state, rows, looks }: Props) {
   const width = state.ui.size.columns
-  const candidates = candidatesRow(state, width - 2, looks)
+  const { notice, prompt } = state.ui.navigation
+  const hasCommand = prompt === null && notice?.command !== undefined
+  const lastRow = hasCommand ? noticeRow(notice, looks) : candidatesRow(state, width - 2, looks)
   const strip = stripRows(state, rows, looks)
-  return (candidates === null ? strip : [...strip.slice(0, -1), candidates]).map((row, index) => (
+  return (lastRow === null ? strip : [...strip.slice(0, -1), lastRow]).map((row, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a row of the strip has no identity but its position.
     <Line key={index} row={[span(' '), ...row]} width={width} looks={looks} />
   ))

@@ -12,6 +12,7 @@ import { findTarget } from './navigation/open-item.ts'
 import { openWhy, openWhyOf } from './navigation/open-why.ts'
 import { flipSort, markSelected, sortByNext } from './navigation/sorting.ts'
 import { goBack, goTo, goToPreviousScreen, isHome, leaveScreen, moveFocus, push } from './navigation/views.ts'
+import { readNodesNow } from './nodes/read-nodes.ts'
 import { quit } from './quit.ts'
 import { openRebalance } from './rebalance/rebalance-keys.ts'
 import { findLogSubject } from './screens/logs/find-log-subject.ts'
@@ -177,7 +178,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('mark', ['space'], 'mark several rows, to act on all of them', { run: state => stay(markSelected(state)) }),
   key('copy', ['c'], 'copy the name or line; press again for the ID', { run: copySelected }),
   key('read-now', ['R', 'f5'], 'refresh', {
-    run: state => andThen(readNow(state), fetchNow),
+    run: state => [fetchNow, readNodesNow].reduce(andThen, readNow(state)),
     whyNot: explainReadOnlyPast,
   }),
   key('last-view', ['-'], 'previous screen', { run: state => stay(goToPreviousScreen(state)) }),

@@ -8,6 +8,7 @@ import { INSPECT_KEYS } from './inspect/inspect-keys.ts'
 import { LOG_KEYS } from './logs/log-keys.ts'
 import { MAINTENANCE_KEYS, OPEN_MAINTENANCE } from './maintenance/maintenance-keys.ts'
 import { TASK_KEYS } from './navigation/jump.ts'
+import { SHELL_KEYS } from './nodes/shell.ts'
 import { REBALANCE_KEYS } from './rebalance/rebalance-keys.ts'
 import type { Action } from './state/action.ts'
 import type { KeyBinding } from './state/key-bindings.ts'
@@ -22,6 +23,7 @@ export const KEY_ACTIONS: readonly Action[] = [
   ...NODE_EDIT_KEYS,
   ...SERVICE_KEYS,
   ...STACK_KEYS,
+  ...SHELL_KEYS,
   ...TASK_KEYS,
   ...LOG_KEYS,
   ...INSPECT_KEYS,

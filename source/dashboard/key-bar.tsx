@@ -1,7 +1,8 @@
 import { isTypedInto } from './actions/ask-question.ts'
+import { commandInRow } from './drawing/command-rows.ts'
 import { Line } from './drawing/lines.tsx'
 import { joinRows, type Row, rowWidth, span, takeFitting } from './drawing/row.ts'
-import { glyphsOf, KEY, type Looks, PLAIN, weightLook } from './drawing/theme.ts'
+import { glyphsOf, KEY, type Looks, PLAIN, QUIET, weightLook } from './drawing/theme.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 import { activeKeyGroups } from './navigation/active-keys.ts'
 import { promptRow } from './prompt-row.ts'
@@ -22,12 +23,19 @@ export function KeyBar({ state, looks }: Props) {
     prompt !== null
       ? promptRow(state, prompt, width - 2, looks)
       : notice !== null
-        ? noticeRow(notice, looks)
+        ? lastNoticeRow(notice, width - 2, looks)
         : keysRow(state, looks)
   return <Line row={[span(' '), ...row]} width={width} looks={looks} />
 }
 
-function noticeRow(notice: Notice, looks: Looks): Row {
+/** A command is shown whole or not at all. */
+function lastNoticeRow(notice: Notice, width: number, looks: Looks): Row {
+  if (notice.command === undefined) return noticeRow(notice, looks)
+  const command = commandInRow(notice.command, width - 2, looks)
+  return [command === null ? span('make the window wider to see the command', QUIET) : span(`$ ${command}`)]
+}
+
+export function noticeRow(notice: Notice, looks: Looks): Row {
   const sign = notice.weight === 'info' ? '' : `${glyphsOf(looks).warning} `
   return [span(sign + notice.text, weightLook(notice.weight))]
 }

@@ -6,6 +6,7 @@ import { withdrawAbort } from './maintenance/maintenance-keys.ts'
 import { activeKeyGroups } from './navigation/active-keys.ts'
 import { pageStep } from './navigation/page-step.ts'
 import { storeSelections } from './navigation/views.ts'
+import { pressKeyDuringCall } from './nodes/node-calls.ts'
 import { pressPromptKey, typeIntoPrompt } from './prompt.ts'
 import { quit } from './quit.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from './recovery/recovery.ts'
@@ -30,6 +31,7 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   const state = withNavigation(storeSelections(before), { notice: null, lastSeenEntry })
   const { navigation } = state.ui
   const { operations } = state.swarm
+  if (state.ui.nodeCall !== null) return pressKeyDuringCall(state, state.ui.nodeCall, key)
   if (key === 'ctrl+c' || (key === 'q' && isTerminalTooSmall(state.ui.size))) return quit(state)
   if (isTerminalTooSmall(state.ui.size)) return stay(state)
   if (operations.question !== null) return pressSwitchKey(state, key) ?? answerQuestion(state, key, isBatched)

@@ -18,7 +18,7 @@ import { isTerminalTooSmall } from './state/terminal-size.ts'
  * right button goes back. Clicks never answer a question or change the swarm, because they are often accidental.
  */
 export function onClicked(before: State, target: MouseTarget | null, button: 'left' | 'right'): Step {
-  if (isTerminalTooSmall(before.ui.size)) return stay(before)
+  if (isTerminalTooSmall(before.ui.size) || before.ui.nodeCall !== null) return stay(before)
   if (before.swarm.operations.question !== null)
     return stay(notify(before, 'info', "The mouse can't answer questions. Esc cancels."))
   const state = withNavigation(storeSelections(before), { notice: null })

@@ -26,6 +26,7 @@ import {
 } from './connection/simulation.ts'
 import { cancelUnwantedPlan, onCommandPlanned } from './deploy/plan-command.ts'
 import { dropRevealedValues } from './drop-revealed-values.ts'
+import { readNeededNodes } from './find-node-needs.ts'
 import { freeMemory } from './free-memory.ts'
 import { isPastEvent, onPastTicked, setPastClock, updateLiveState } from './history/live-events.ts'
 import { returnToNow } from './history/present.ts'
@@ -38,10 +39,14 @@ import { advanceMaintenance, onMaintenanceSaved } from './maintenance/advance-ma
 import { onMaintenanceLoaded } from './maintenance/maintenance-file.ts'
 import { onNodePlanned } from './maintenance/plan-maintenance.ts'
 import { onClicked, onWheeled } from './mouse.ts'
+import { onImagesListed } from './nodes/prune-command.ts'
+import { expireAfterPrune, onNodeAnswered } from './nodes/read-nodes.ts'
+import { onShellCommandCopied, onShellEnded } from './nodes/shell.ts'
 import { onReadingReceived } from './receive-reading.ts'
 import { onRecordingStarted, onRecordingStopped } from './recording-status.ts'
 import { onNewClusterAnswered } from './recovery/recovery.ts'
 import { setClock } from './set-clock.ts'
+import { addToJournal } from './state/add-to-journal.ts'
 import { withSwarm, withUi } from './state/change-state.ts'
 import { andThen, type Step, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
@@ -83,7 +88,8 @@ function handleLive(before: State, event: AppEvent): Step {
   const next = dispatch(state, event)
   if (next.state.past !== null) return next
   const advanced = [advanceSequences, advanceMaintenance, cancelUnwantedPlan].reduce(andThen, next)
-  return andThen(advanced, next => ringIfWorse(next, state))
+  const read = andThen(advanced, next => readNeededNodes(next, state, event))
+  return andThen(read, next => ringIfWorse(next, state))
 }
 
 function dispatch(state: State, event: AppEvent): Step {
@@ -119,7 +125,7 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'watch-ended':
       return onWatchEnded(state)
     case 'operation-answered':
-      return onOperationAnswered(state, event.requestId, event.outcome)
+      return onOperationAnswered(expireAfterPrune(state, event.operation), event.requestId, event.outcome)
     case 'operation-failed':
       return onOperationFailed(state, event.requestId, event.problem)
     case 'plan-received':
@@ -146,6 +152,18 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(onResourceFetched(state, event.key, event.requestId, event.value))
     case 'fetch-failed':
       return stay(onFetchFailed(state, event.key, event.requestId, event.problem))
+    case 'node-answered':
+      return onNodeAnswered(state, event.requestId, event.nodeId, event.result)
+    case 'images-listed':
+      return onImagesListed(state, event.requestId, event.result)
+    case 'shell-opened':
+      return stay(
+        addToJournal(state, [{ kind: 'shell', task: event.task, node: event.node, isCommand: event.isCommand }]),
+      )
+    case 'shell-ended':
+      return stay(onShellEnded(state, event.requestId, event.end))
+    case 'shell-command-copied':
+      return stay(onShellCommandCopied(state, event.command, event.runsOn))
     case 'log-received':
       return onLogReceived(state, event)
     case 'log-streams-changed':

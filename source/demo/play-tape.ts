@@ -167,6 +167,8 @@ function createCastBuilder(
   const castTime = () => Math.round((typedMs + program.now() - startAt - hiddenMs) / playbackSpeed)
 
   async function drawCurrentFrame(): Promise<string> {
+    const shell = program.drawShell()
+    if (shell !== null) return shell
     const state = program.state()
     if (drawn?.state !== state) drawn = { state, frame: await drawFrame(state, looks) }
     return drawn.frame

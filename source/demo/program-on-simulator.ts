@@ -101,7 +101,11 @@ const HISTORY_LIMITS = { bytes: 64 * 2 ** 20, ms: 12 * 3_600_000 }
  * the order of events in the demo.
  */
 async function preloadModules(): Promise<void> {
-  await Promise.all([import('../engine/open-control.ts'), import('../engine/force-new-cluster.ts')])
+  await Promise.all([
+    import('../engine/open-control.ts'),
+    import('../engine/force-new-cluster.ts'),
+    import('../dashboard/runtime/perform-nodes.ts'),
+  ])
 }
 
 /** Replaces the worker thread that computes plans. It works in this thread and answers before `postMessage` returns. */

@@ -4,6 +4,7 @@ import type { ProgramTerminal } from '../dashboard/runtime/terminal-port.ts'
 import type { Effect } from '../dashboard/state/effect.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { FILE_EXISTS } from '../files/file-error.ts'
+import { createDemoShell } from './demo-shell.ts'
 import type { VirtualClock } from './virtual-clock.ts'
 
 /**
@@ -23,6 +24,8 @@ export type VirtualTimeProgram = {
   readonly advanceTo: (until: number, onStep: () => Promise<boolean>) => Promise<void>
   /** The text that the dashboard copied last. */
   readonly clipboard: () => string
+  /** The screen of a shell in a task; `null` while the dashboard has the terminal. */
+  readonly drawShell: () => string | null
   readonly hasQuit: () => boolean
   readonly close: () => Promise<void>
 }
@@ -44,12 +47,14 @@ export function startVirtualTimeProgram(options: {
   const { clock, state, activityCount, observe, whenObserverDone, close } = options
   let clipboard = ''
   let hasQuit = false
+  const shell = createDemoShell()
   const terminal = {
     copy: (text: string) => {
       clipboard = text
     },
     ring: () => {},
     open: async () => "A demo can't open other programs",
+    openShell: shell.open,
     quit: () => {
       hasQuit = true
       program.stop()
@@ -74,7 +79,7 @@ export function startVirtualTimeProgram(options: {
     state: program.state,
     now: clock.now,
     dispatch: async event => {
-      program.dispatch(event)
+      if (!shell.receive(event)) program.dispatch(event)
       await settle()
     },
     advanceTo: async (until, onStep) => {
@@ -91,6 +96,7 @@ export function startVirtualTimeProgram(options: {
       await onStep()
     },
     clipboard: () => clipboard,
+    drawShell: () => shell.drawFrame(program.state().ui.size),
     hasQuit: () => hasQuit,
     close: async () => {
       program.stop()
@@ -168,6 +174,11 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'probe',
   'operate',
   'fetch',
+  'read-usage',
+  'read-health',
+  'list-images',
+  'delete-images',
+  'open-shell',
   'force-new-cluster',
   'watch',
 ])

@@ -1,4 +1,5 @@
-import type { IncomingMessage } from 'node:http'
+import { IncomingMessage } from 'node:http'
+import type { Socket } from 'node:net'
 import Docker from 'dockerode'
 import { diagnoseConnectionError } from './connection-problem.ts'
 import { type Endpoint, formatEndpointAddress } from './endpoint.ts'
@@ -15,6 +16,8 @@ export type EngineCall = {
   readonly version?: string
   readonly query?: Readonly<Record<string, string | number | boolean | object>>
   readonly body?: object
+  /** Asks for raw data in both directions. An answer with status 101 carries it on its `socket`. */
+  readonly isUpgrade?: boolean
   readonly signal: AbortSignal
 }
 
@@ -31,7 +34,7 @@ export function createEngineClient(endpoint: Endpoint, agent: EngineAgent): Engi
   const { basePath, headers, proxy } = buildRequestTarget(endpoint)
   const modemOptions = { ...MODEM_OVERRIDES, socketPath: endpoint.name, headers, agent }
   const { modem } = createDocker(modemOptions)
-  const send: EngineClient['send'] = ({ method, path, version = '', query, body, signal }) =>
+  const send: EngineClient['send'] = ({ method, path, version = '', query, body, isUpgrade = false, signal }) =>
     new Promise(resolve => {
       const options = {
         method,
@@ -39,17 +42,23 @@ export function createEngineClient(endpoint: Endpoint, agent: EngineAgent): Engi
         options: { _query: query, _body: body },
         allowEmpty: true,
         isStream: true,
+        hijack: isUpgrade,
         statusCodes: EVERY_STATUS,
         abortSignal: signal,
       }
-      modem.dial(options, (error, answer) => {
-        const failure = error ?? (proxy === null ? null : findProxyError(proxy, answer as IncomingMessage))
-        if (failure === null) resolve(okResult(answer as IncomingMessage))
+      modem.dial(options, (error, result) => {
+        const answer = isUpgrade && error === null ? toUpgradeAnswer(result) : (result as IncomingMessage)
+        const failure = error ?? (proxy === null ? null : findProxyError(proxy, answer))
+        if (failure === null) resolve(okResult(answer))
         else resolve(diagnoseConnectionError(failure, endpoint, path).then(failedResult))
       })
     })
   return { address: formatEndpointAddress(endpoint), send }
 }
+
+/** After an upgrade, docker-modem returns only the connection. */
+const toUpgradeAnswer = (result: unknown): IncomingMessage =>
+  result instanceof IncomingMessage ? result : Object.assign(new IncomingMessage(result as Socket), { statusCode: 101 })
 
 /** docker-modem reads the whole body of a status that is not listed here, without a size limit. */
 const EVERY_STATUS = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [100 + index, true]))

@@ -29,7 +29,11 @@ export type EndpointAddress =
       readonly socketPath: string
       /** The user did not name this host, so ssh must not accept a new host key, whatever its configuration. */
       readonly requiresKnownHostKey?: true
+      /** The host through which ssh connects: `ops@m1:22`. */
+      readonly jump?: string
     }
+
+export type SshEndpoint = Extract<Endpoint, { readonly kind: 'ssh' }>
 
 /** PEM texts. If `ca` is `null`, the certificates that this machine trusts are used. */
 export type TlsMaterial = {

@@ -22,11 +22,14 @@ export type EngineOptions = {
   readonly apiVersion?: string | null
 }
 
+/** `client`: for the calls in `nodes/`, which share the connections of readings. */
+export type OpenEngine = Engine & { readonly client: EngineClient }
+
 /** Creates the client of an engine. The first call connects. Connections stay open between calls until `close`. */
 export function openEngine(
   endpoint: Endpoint,
   { clock = SYSTEM_CLOCK, connect, apiVersion = null }: EngineOptions = {},
-): Engine {
+): OpenEngine {
   const isSsh = endpoint.kind === 'ssh'
   const maxSockets = isSsh ? SSH_CONNECTIONS : Number.POSITIVE_INFINITY
   const callAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect)
@@ -68,6 +71,7 @@ export function openEngine(
     // After `close`, `onEnd` must not be called: the caller would open the log again.
     followLogs: (source, start, signal, listener) =>
       void followLogs(logClient, source, start, AbortSignal.any([signal, closed.signal]), listener),
+    client: callClient,
     close: () => {
       closed.abort()
       for (const agent of [callAgent, pingAgent, eventAgent, logAgent, ...registryAgents.values()]) agent.destroy()

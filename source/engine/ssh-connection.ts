@@ -1,10 +1,9 @@
-import { type ChildProcessByStdio, spawn } from 'node:child_process'
+import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
-import { quoteForShell } from '../basics/shell-command.ts'
-import type { Endpoint } from './endpoint.ts'
+import { formatShellCommand } from '../basics/shell-command.ts'
+import type { SshEndpoint } from './endpoint.ts'
 
-type SshEndpoint = Extract<Endpoint, { readonly kind: 'ssh' }>
 type Ssh = ChildProcessByStdio<Writable, Readable, Readable>
 
 /**
@@ -26,9 +25,12 @@ export class SshError extends Error {
  * Connects to an engine through `ssh … docker system dial-stdio`, using the user's ssh and its configuration. Each
  * connection has its own ssh process, which ends with it.
  */
-export function connectOverSsh(endpoint: SshEndpoint): Duplex {
+export const connectOverSsh = (endpoint: SshEndpoint): Duplex => startSsh(createSshArguments(endpoint))
+
+/** Returns the input and output of the remote command. */
+export function startSsh(words: readonly string[]): Duplex {
   // A new session has no terminal, so ssh can't ask questions there, and Ctrl+C does not end it.
-  const ssh = spawn('ssh', createSshArguments(endpoint), { stdio: ['pipe', 'pipe', 'pipe'], detached: true })
+  const ssh = spawn('ssh', words, { stdio: ['pipe', 'pipe', 'pipe'], detached: true })
   killOnExit(ssh)
   return new SshConnection(ssh)
 }
@@ -52,24 +54,37 @@ function killRunningProcesses(): void {
   for (const ssh of runningProcesses) ssh.kill()
 }
 
-/**
- * Returns the docker CLI's arguments and BatchMode: a question of ssh would appear on the screen of the dashboard.
- * Source: docker/cli cli/connhelper/connhelper.go
- */
-export function createSshArguments({
-  user,
-  host,
-  port,
-  socketPath,
-  requiresKnownHostKey,
-}: SshEndpoint): readonly string[] {
-  const login = user === '' ? [] : ['-l', user]
+/** The remote user's shell runs the last argument. Source: docker/cli cli/connhelper/connhelper.go */
+export const createSshArguments = (endpoint: SshEndpoint): readonly string[] => [
+  ...createLoginArguments(endpoint, '-T'),
+  formatShellCommand(['docker', ...listDockerOptions(endpoint), 'system', 'dial-stdio']),
+]
+
+/** The arguments before the remote command. Without BatchMode, a question of ssh would appear on the dashboard. */
+export function createLoginArguments(
+  { user, host, port, jump, requiresKnownHostKey }: SshEndpoint,
+  terminal: '-T' | '-t',
+): readonly string[] {
   const hostKey = requiresKnownHostKey ? ['-o', 'StrictHostKeyChecking=yes'] : []
-  const onPort = port === null ? [] : ['-p', String(port)]
-  // The remote user's shell runs this command.
-  const hostOption = socketPath === '' ? '' : ` --host ${quoteForShell(`unix://${socketPath}`)}`
-  const command = `docker${hostOption} system dial-stdio`
-  return ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', ...hostKey, '-T', ...login, ...onPort, '--', host, command]
+  const route = [
+    ...(jump === undefined ? [] : ['-J', jump]),
+    ...(user === '' ? [] : ['-l', user]),
+    ...(port === null ? [] : ['-p', String(port)]),
+  ]
+  return ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', ...hostKey, terminal, ...route, '--', host]
+}
+
+/** The options of the docker CLI on the remote host. */
+export const listDockerOptions = ({ socketPath }: SshEndpoint): readonly string[] =>
+  socketPath === '' ? [] : ['--host', `unix://${socketPath}`]
+
+/** The user that the ssh configuration sets for this host; `''` if ssh does not say. `-G` does not connect. */
+export function findSshUser(host: string): Promise<string> {
+  return new Promise(resolve => {
+    execFile('ssh', ['-G', '--', host], { timeout: 5_000 }, (_, output) =>
+      resolve(/^user (\w[\w.@-]*)$/m.exec(output)?.[1] ?? ''),
+    )
+  })
 }
 
 class SshConnection extends Duplex {

@@ -13,6 +13,7 @@ import { type LabelService, labelService } from './label-service.ts'
 import { type Pause, pause } from './pause.ts'
 import { AWAITING_READING, failed, type Progress, type WatchedOperation } from './progress/progress.ts'
 import { type Promote, promote } from './promote.ts'
+import { type Prune, prune } from './prune.ts'
 import { type RemoveNode, removeNode } from './remove-node.ts'
 import { type RemoveService, removeService } from './remove-service.ts'
 import { type RemoveStack, removeStack } from './remove-stack.ts'
@@ -30,6 +31,7 @@ export type Operation =
   | Demote
   | RemoveNode
   | LabelNode
+  | Prune
   | ForceUpdate
   | Scale
   | ChangeImage
@@ -55,6 +57,7 @@ export const OPERATIONS: { readonly [Kind in OperationKind]: OperationDefinition
   demote,
   'remove-node': removeNode,
   'label-node': labelNode,
+  prune,
   'force-update': forceUpdate,
   scale,
   'change-image': changeImage,
@@ -93,6 +96,7 @@ export const formatOperationKind = (kind: OperationKind): string => kind.replace
 
 /** Identifies what the operation changes. A new operation replaces an older one with the same target. */
 export function targetKeyOf(operation: Operation): string {
+  if (operation.kind === 'prune') return `images ${operation.nodeId}`
   if ('nodeId' in operation) return operation.nodeId
   if ('serviceId' in operation) return operation.serviceId
   if (operation.kind === 'run-command') return `command ${operation.name}`

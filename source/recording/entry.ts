@@ -60,6 +60,8 @@ export type RecordedEntry = { readonly at: number } & (
     }
   | { readonly kind: 'sequence'; readonly title: SequenceTitle; readonly result: SequenceResult }
   | ({ readonly kind: 'maintenance' } & MaintenanceEvent)
+  /** `isCommand`: a single command ran instead of a shell. The command and the typed text are never stored. */
+  | { readonly kind: 'shell'; readonly task: string; readonly node: string; readonly isCommand: boolean }
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly name: string; readonly result: NewClusterResult }
   /** `isSimulated`: the engine belongs to a simulation, so the entry names its machine instead of the problem. */

@@ -199,6 +199,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   name: text,
   swarm: text,
   image: text,
+  images: z.array(z.object({ id: text, tags: texts, digests: texts, bytes: count, isUpperBound: z.boolean() })),
   services: texts,
   program: text,
   arguments: texts,
@@ -324,6 +325,7 @@ const currentEntry = unionOf<RecordedEntry>({
     reason: text,
     cause: z.exactOptional(z.object({ name: text.nullable(), detail })),
   },
+  shell: { at: timeSchema, task: text, node: text, isCommand: z.boolean() },
   fault: { at: timeSchema, fault },
   'new-cluster': {
     at: timeSchema,

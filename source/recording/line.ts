@@ -3,6 +3,8 @@ import type { ApiCluster, ApiInfo, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiService, ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTask, ApiTaskSpec } from '../swarm/api/task.ts'
+import type { NodeHealth } from '../swarm/nodes/health.ts'
+import type { NodeUsage } from '../swarm/nodes/usage.ts'
 import type { ConnectionStatus, RecordedEntry } from './entry.ts'
 import type { Patch } from './patch.ts'
 
@@ -38,6 +40,10 @@ export type RecordedLine =
    * operations that the user requested, and their results.
    */
   | { readonly kind: 'told'; readonly at: number; readonly entries: readonly RecordedEntry[] }
+  | ({ readonly kind: 'node'; readonly at: number } & NodeReport)
+
+/** One answer of a node's own engine. It has only numbers and IDs. */
+export type NodeReport = { readonly nodeId: string; readonly usage?: NodeUsage; readonly health?: NodeHealth }
 
 export type HeaderLine = {
   readonly kind: 'header'

@@ -4,6 +4,7 @@ import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 import type { RecordedEntry, RecordedLine } from './line.ts'
 import { entrySchema, headerSchema, linkSchema, readingFactsSchema, timeSchema } from './line-schema.ts'
+import { nodeLineSchema } from './node-line-schema.ts'
 
 /** `skip`: the line has a kind that only a later version knows. */
 type ParseLineResult =
@@ -34,6 +35,10 @@ export function parseLine(text: string): ParseLineResult {
       return asIndependent(readLink(value))
     case 'told':
       return asIndependent(readTold(value))
+    case 'node': {
+      const read = nodeLineSchema.safeParse(value)
+      return read.success ? { kind: 'line', line: read.data } : asIndependent(invalidField(read.error))
+    }
     default:
       return { kind: 'skip' }
   }

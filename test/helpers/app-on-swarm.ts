@@ -126,9 +126,13 @@ export class AppOnSwarm {
     return this.app.state.swarm.maintenance.run?.phase ?? 'none'
   }
 
-  /** Carries out all effects, including those that follow from them. */
+  /** Carries out all effects, including those that follow from them. The engines of nodes cannot be reached. */
   settle(): void {
-    while (this.app.effects.length > 0 && !this.isDead) {
+    while (this.app.effects.length + this.app.nodeReads.length > 0 && !this.isDead) {
+      for (const { requestId, target } of this.app.nodeReads.splice(0)) {
+        const result = { ok: false, problem: { kind: 'no-rule' } } as const
+        this.app.happen({ kind: 'node-answered', requestId, nodeId: target.node.id, result })
+      }
       const [effect, ...rest] = this.app.effects
       this.app.effects = rest
       if (effect !== undefined) this.#perform(effect)

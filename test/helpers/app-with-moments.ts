@@ -52,6 +52,7 @@ export class AppWithMoments extends App {
               pace: paceOf(state.swarm.simulation?.status ?? null),
             },
       link: state.swarm.polling.link,
+      nodeReports: state.swarm.nodeReports,
       statusTimes: state.swarm.statusTimes,
       journal: state.swarm.journal,
       taskHistory: state.swarm.taskHistory,

@@ -27,6 +27,8 @@ export class App {
   now = NOW
   /** The effects since the last call of `asked`. */
   effects: Effect[] = []
+  /** The regular requests to the engines of nodes. They are not in `effects`. */
+  nodeReads: Extract<Effect, { readonly kind: 'read-usage' | 'read-health' }>[] = []
   /** Receives all events, as a recorder does. */
   observe: Observe = () => {}
 
@@ -54,7 +56,10 @@ export class App {
     const step = update(before, happened)
     this.state = step.state
     this.observe(happened, before, step.state)
-    this.effects.push(...step.effects)
+    for (const effect of step.effects) {
+      if (effect.kind === 'read-usage' || effect.kind === 'read-health') this.nodeReads.push(effect)
+      else this.effects.push(effect)
+    }
     return this
   }
 

@@ -6,14 +6,13 @@ import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
 import { type Engines, openEngines } from '../../source/dashboard/runtime/engines.ts'
 import { createPerform } from '../../source/dashboard/runtime/perform.ts'
 import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
+import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
 import { NOW } from './api-builders.ts'
 import { atEnd } from './at-end.ts'
 import { captureOutput } from './capture-output.ts'
 import type { HeldClock } from './held-clock.ts'
-
-const NO_TERMINAL = { copy: () => {}, ring: () => {}, open: async () => null, quit: () => {} }
 
 type ProgramOnEngines = { readonly program: Program; readonly engines: Engines }
 
@@ -29,7 +28,7 @@ export function startOnEngines(
   const program = startProgram({
     state: createInitialState({ settings, now: NOW, columns: 80, rows: 24 }),
     clock,
-    perform: createPerform(engines, NO_TERMINAL, { clock }),
+    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }, { clock }),
   })
   atEnd(context, async () => {
     program.stop()

@@ -7,6 +7,7 @@ import { openEngines } from '../../source/dashboard/runtime/engines.ts'
 import { findSource } from '../../source/dashboard/runtime/find-source.ts'
 import { createPerform } from '../../source/dashboard/runtime/perform.ts'
 import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
+import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../../source/dashboard/state/lost-quorum.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
@@ -54,7 +55,7 @@ async function watch(t: TestContext, lab: Lab, name: string): Promise<Watched> {
   const program = startProgram({
     state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { copy: () => {}, ring: () => {}, open: async () => null, quit: () => {} }),
+    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
     observe: (_, before, after) => {
       if (after.swarm.polling.link.kind === 'live' && after.swarm.reading?.cluster.quorum.hasQuorum === true)
         ledAt = after.now

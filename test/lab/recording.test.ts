@@ -12,6 +12,7 @@ import { openEngines } from '../../source/dashboard/runtime/engines.ts'
 import { findSource } from '../../source/dashboard/runtime/find-source.ts'
 import { createPerform } from '../../source/dashboard/runtime/perform.ts'
 import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
+import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
@@ -101,7 +102,7 @@ async function record(file: string): Promise<typeof recording> {
   const program = startProgram({
     state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { copy: () => {}, ring: () => {}, open: async () => null, quit: () => {} }),
+    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
     observe: (event, was, is) => {
       watch.observe(event, was, is)
       recorder.observe(event, was, is)

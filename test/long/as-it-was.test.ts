@@ -191,8 +191,10 @@ function statesOf(steps: readonly Step[]): readonly State[] {
   return begun.filter((state, index) => begun[index + 1]?.now !== state.now)
 }
 
-const observedIn = ({ swarm: { statusTimes, journal, taskHistory, trends, polling } }: State): DerivedState => ({
-  ...{ statusTimes, journal, taskHistory, trends },
+const observedIn = ({
+  swarm: { statusTimes, journal, taskHistory, trends, nodeReports, polling },
+}: State): DerivedState => ({
+  ...{ statusTimes, journal, taskHistory, trends, nodeReports },
   link: polling.link,
 })
 

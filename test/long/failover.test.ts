@@ -7,6 +7,7 @@ import { openEngines } from '../../source/dashboard/runtime/engines.ts'
 import { findSource, type Source } from '../../source/dashboard/runtime/find-source.ts'
 import { createPerform } from '../../source/dashboard/runtime/perform.ts'
 import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
+import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
@@ -30,7 +31,7 @@ function startOn(context: TestContext, source: Source): Program {
       rows: 36,
     }),
     clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { copy: () => {}, ring: () => {}, open: async () => null, quit: () => {} }),
+    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
   })
   atEnd(context, async () => {
     program.stop()

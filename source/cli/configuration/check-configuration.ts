@@ -1,5 +1,6 @@
 import { KEY_ACTIONS } from '../../dashboard/key-actions.ts'
 import { CONFIGURABLE_TABLES } from '../../dashboard/screens/registry.ts'
+import { explainInvalidRuleUrl } from '../../engine/nodes/node-rules.ts'
 import { formatSuggestion, formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
 import type { ConfigurationText } from './configuration-schema.ts'
@@ -7,7 +8,14 @@ import { findClashes, rebindKeys } from './rebind-keys.ts'
 
 /** Checks the names in the file and conflicts between its keys, which the schema can't check. */
 export function checkConfiguration(text: ConfigurationText): readonly ProblemAtPath[] {
-  return [...checkColumns(text), ...checkKeys(text)]
+  return [...checkColumns(text), ...checkKeys(text), ...checkNodeUrls(text)]
+}
+
+function checkNodeUrls({ nodes }: ConfigurationText): readonly ProblemAtPath[] {
+  return Object.entries(nodes).flatMap(([pattern, url]) => {
+    const text = explainInvalidRuleUrl(url)
+    return text === null ? [] : [{ path: ['nodes', pattern], text }]
+  })
 }
 
 function checkColumns({ columns }: ConfigurationText): readonly ProblemAtPath[] {

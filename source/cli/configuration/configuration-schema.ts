@@ -1,7 +1,9 @@
 import { z } from 'zod'
+import { parseBoolean } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { FIRST_SCREENS } from '../../dashboard/screens/registry.ts'
 import { THEME_NAMES } from '../../dashboard/state/state.ts'
+import { OFF } from '../../engine/nodes/node-rules.ts'
 import {
   booleanText,
   enumOf,
@@ -33,6 +35,12 @@ const columnNames = z.preprocess(
   nonEmptyListOf(nonEmptyText.transform(name => name.toLowerCase())),
 )
 
+/** A single URL applies to all nodes. */
+const nodeUrls = z.preprocess(
+  value => (typeof value === 'string' && value !== '' ? { '*': value } : value),
+  mapByName(nonEmptyText.transform(url => (parseBoolean(url) === false ? OFF : url))),
+)
+
 /** Does not check the names of panels, columns and bindings. */
 export const configurationSchema = mapWithKeys({
   interval: interval.optional(),
@@ -46,6 +54,8 @@ export const configurationSchema = mapWithKeys({
   columns: mapByName(columnNames).default({}),
   /** By `Binding.name`. */
   keys: mapByName(keys).default({}),
+  /** By hostname, or by a pattern for hostnames. */
+  nodes: nodeUrls.default({}),
   'read-only': booleanText.optional(),
   ascii: booleanText.optional(),
   color: booleanText.optional(),

@@ -1,5 +1,6 @@
 import type { KeyBinding } from '../../dashboard/state/key-bindings.ts'
 import type { Preferences } from '../../dashboard/state/state.ts'
+import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 
 /** The settings in a configuration file. Settings that it does not contain are left out. */
 export type Configuration = {
@@ -14,6 +15,7 @@ export type Configuration = {
   readonly columns?: Preferences['columns']
   /** All bindings, if the file changes any. */
   readonly bindings?: readonly KeyBinding[]
+  readonly nodeRules?: readonly NodeRule[]
   readonly isReadOnly?: boolean
   readonly isAscii?: boolean
   readonly hasColour?: boolean

@@ -27,7 +27,8 @@ function fail(problems: readonly YamlProblem[], file: string): ParsedConfigurati
   return { ok: false, text: formatProblems(problems, file) }
 }
 
-function toConfiguration({ keys, columns, ...text }: ConfigurationText): Configuration {
+function toConfiguration({ keys, columns, nodes, ...text }: ConfigurationText): Configuration {
+  const nodeRules = Object.entries(nodes).map(([pattern, url]) => ({ pattern, url }))
   return withoutMissing({
     intervalMs: text.interval,
     theme: text.theme,
@@ -38,6 +39,7 @@ function toConfiguration({ keys, columns, ...text }: ConfigurationText): Configu
     hasMouse: text.mouse,
     columns: Object.keys(columns).length === 0 ? undefined : columns,
     bindings: Object.keys(keys).length === 0 ? undefined : rebindKeys(KEY_ACTIONS, keys),
+    nodeRules: nodeRules.length === 0 ? undefined : nodeRules,
     isReadOnly: text['read-only'],
     isAscii: text.ascii,
     hasColour: text.color,

@@ -1,3 +1,4 @@
+import { getField } from '../../basics/objects.ts'
 import type { KeyBinding } from '../../dashboard/state/key-bindings.ts'
 import { formatKey, formatKeyGroup, GROUPS_ACTIVE_TOGETHER, type KeyGroup } from '../../dashboard/state/key-groups.ts'
 
@@ -6,9 +7,11 @@ export function rebindKeys(
   bindings: readonly KeyBinding[],
   keys: Readonly<Record<string, readonly string[]>>,
 ): readonly KeyBinding[] {
-  const chosenKeys = new Set(Object.values(keys).flat())
+  const findNewKeys = ({ name, keys: defaults }: KeyBinding) =>
+    getField(keys, name)?.filter(key => !defaults.includes(key)) ?? []
+  const chosenKeys = new Set(bindings.flatMap(findNewKeys))
   return bindings.map(binding => {
-    const newKeys = Object.hasOwn(keys, binding.name) ? keys[binding.name] : undefined
+    const newKeys = getField(keys, binding.name)
     if (newKeys !== undefined) return { ...binding, keys: [...new Set(newKeys)] }
     const freeKeys = binding.keys.filter(key => !chosenKeys.has(key))
     return binding.yieldsKeys && freeKeys.length < binding.keys.length ? { ...binding, keys: freeKeys } : binding

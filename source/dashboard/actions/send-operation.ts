@@ -15,6 +15,7 @@ import { readNow } from '../connection/polling.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
 import { withSwarm } from '../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../state/effect.ts'
+import { createNodeTarget } from '../state/hosts.ts'
 import type { MaintenanceState } from '../state/maintenance.ts'
 import type { CommandRequest, OperationsState, RunningOperation } from '../state/operations.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
@@ -25,7 +26,17 @@ import type { State } from '../state/state.ts'
  * The sequence receives the result.
  */
 export function sendOperation(state: State, operation: Operation, sequenceId: number | null = null): Step {
-  return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
+  if (operation.kind !== 'prune')
+    return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
+  const entry = state.swarm.reading?.cluster.nodeById.get(operation.nodeId)
+  if (entry === undefined) return stay(state)
+  const target = createNodeTarget(state, entry)
+  return startTracking(state, operation, sequenceId, ({ requestId }) => ({
+    kind: 'delete-images',
+    requestId,
+    target,
+    operation,
+  }))
 }
 
 /** Runs a planned command on the real swarm, and tracks the operation that stands for it. */

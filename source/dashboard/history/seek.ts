@@ -10,6 +10,7 @@ import { NO_RECOVERY } from '../state/initial-state.ts'
 import { describeEntry } from '../state/journal-text.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { NO_MAINTENANCE } from '../state/maintenance.ts'
+import { NO_NODE_REQUESTS } from '../state/node-requests.ts'
 import type { PastMoment, PastOutline, Reading, Resource, SeekTarget } from '../state/observations.ts'
 import { NO_OPERATIONS } from '../state/operations.ts'
 import type { View } from '../state/screen.ts'
@@ -49,6 +50,7 @@ const initialClock = ({ now }: State) => ({ realNow: now, momentShownAt: now, la
 const NO_ACTIVITY = {
   operations: NO_OPERATIONS,
   maintenance: NO_MAINTENANCE,
+  nodeRequests: NO_NODE_REQUESTS,
   simulation: null,
   log: null,
 } as const satisfies Partial<SwarmState>
@@ -190,7 +192,7 @@ function showPlaybackKeys(state: State): State {
 
 /** Replaces everything observed with the data of the moment. The user's views stay as they are. */
 export function showMoment(state: State, moment: PastMoment, at: number): State {
-  const { link, statusTimes, journal, taskHistory, trends } = moment
+  const { link, statusTimes, journal, taskHistory, trends, nodeReports } = moment
   const reading = restoreReading(state, moment)
   const hosts = reading === null ? state.settings.hosts : replayHosts(state, moment.reading?.host ?? '')
   const hasNoLeader = link.kind === 'no-leader'
@@ -216,6 +218,7 @@ export function showMoment(state: State, moment: PastMoment, at: number): State 
       journal,
       taskHistory,
       trends,
+      nodeReports,
       resources: restoreResources(moment.resources),
     },
   }

@@ -14,8 +14,11 @@ export function sortByNext(state: State): State {
   const names = sortableColumns(focusedPanel(state))
   if (names.length === 0) return notify(state, 'info', 'Nothing to sort here')
   const column = names[names.indexOf(sorts[focus]?.column ?? '') + 1]
-  return sortBy(state, column ?? null, false)
+  return sortBy(state, column ?? null, isLargestFirst(state, column))
 }
+
+const isLargestFirst = (state: State, column: string | undefined): boolean =>
+  focusedPanel(state).columns?.some(({ name, isUsage }) => name === column && isUsage) ?? false
 
 /** Sorts the panel in focus by a column. `null`: restores the default order. */
 function sortBy(state: State, column: string | null, isDescending: boolean): State {
@@ -62,7 +65,7 @@ export const SORT_COMMAND: PromptCommand = {
 
 /** `argument`: `name` or `name desc`. The name may be shortened. */
 function sortByArgument(state: State, argument: string): Step {
-  const [prefix = '', direction = 'asc', ...rest] = argument.trim().toLowerCase().split(/\s+/)
+  const [prefix = '', direction = '', ...rest] = argument.trim().toLowerCase().split(/\s+/)
   const columns = sortableColumns(focusedPanel(state))
   const matching = columns.filter(name => name.startsWith(prefix))
   const column = columns.includes(prefix) ? prefix : matching[0]
@@ -71,10 +74,10 @@ function sortByArgument(state: State, argument: string): Step {
   if (column === undefined || isAmbiguous) {
     return warn(state, `There is no column "${prefix}" here: use ${columns.join(', ')}`)
   }
-  if (rest.length > 0 || !['asc', 'desc'].includes(direction)) {
+  if (rest.length > 0 || !['', 'asc', 'desc'].includes(direction)) {
     return warn(state, `Only asc or desc can follow the column: :sort ${column} desc`)
   }
-  return stay(sortBy(state, column, direction === 'desc'))
+  return stay(sortBy(state, column, direction === '' ? isLargestFirst(state, column) : direction === 'desc'))
 }
 
 const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -48,7 +48,7 @@ export function connect(options: {
   readonly userEnvironment?: NodeJS.ProcessEnv
 }): EngineConnection {
   const { source, columns, rows, terminal = NO_TERMINAL, observe, recorder = null, hasHistory = true } = options
-  const { intervalMs, isReadOnly, preferences, screen, bindings, record } = options.options
+  const { intervalMs, isReadOnly, preferences, screen, bindings, record, nodeRules } = options.options
   const engines = openEngines(source)
   const settings = {
     ...engines.connectionSettings(),
@@ -77,7 +77,7 @@ export function connect(options: {
   const perform = createPerform(
     engines,
     { ...terminal, quit },
-    { timeline: history, environment: options.userEnvironment ?? process.env },
+    { timeline: history, nodeRules, environment: options.userEnvironment ?? process.env },
   )
   const program = startProgram({
     state,

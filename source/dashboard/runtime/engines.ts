@@ -2,7 +2,7 @@ import { homedir } from 'node:os'
 import { withEndpoint } from '../../engine/docker-environment.ts'
 import type { Endpoint } from '../../engine/endpoint.ts'
 import type { Engine } from '../../engine/engine.ts'
-import { type EngineOptions, openEngine } from '../../engine/open-engine.ts'
+import { type EngineOptions, type OpenEngine, openEngine } from '../../engine/open-engine.ts'
 import { getControlSocketPath } from '../../engine/simulation-control.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { ManagerAddress } from '../state/hosts.ts'
@@ -13,7 +13,10 @@ import { deriveManagerEndpoint, isSameEndpoint } from './manager-endpoint.ts'
 /** The engines of the current docker context. */
 export type Engines = {
   /** By host, in the order of the settings. */
-  readonly at: (host: number) => Engine
+  readonly at: (host: number) => OpenEngine
+  readonly endpointAt: (host: number) => Endpoint
+  /** Opens the client of any engine. The caller closes it. */
+  readonly open: (endpoint: Endpoint) => OpenEngine
   /** Opens another client of the same engine, with connections of its own. The caller closes it. */
   readonly openAgain: (host: number) => Engine
   /** The environment in which a docker CLI uses this host. Null if it cannot. */
@@ -54,6 +57,8 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
   }
   return {
     at: host => pickHost(engines, host),
+    endpointAt: host => pickHost(endpoints, host),
+    open,
     openAgain: host => open(pickHost(endpoints, host)),
     dockerEnvironment: (host, environment) =>
       withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),

@@ -50,7 +50,7 @@ function keyOf(endpoint: Endpoint): string {
 const MACHINE_NAME = /^[\w-][\w.-]*$/
 
 /** Removes the port. Null for text that is not the address of a machine. */
-function parseMachineIp(address: string): string | null {
+export function parseMachineIp(address: string): string | null {
   const ip = removePort(address)
   const version = isIP(ip)
   return version === 0 || createSpecialAddressList().check(ip, version === 6 ? 'ipv6' : 'ipv4') ? null : ip
@@ -71,7 +71,7 @@ function createSpecialAddressList(): BlockList {
   return addresses
 }
 
-function isLoopback(host: string): boolean {
+export function isLoopback(host: string): boolean {
   const version = isIP(host)
   if (version === 0) return host === 'localhost' || host.endsWith('.localhost')
   const loopback = new BlockList()

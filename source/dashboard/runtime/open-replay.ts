@@ -113,6 +113,8 @@ function notifyMissingParts(state: State, [first, ...others]: readonly string[])
 /** A recording has no engines, and its program never calls them. */
 export const NO_ENGINES: Engines = {
   at: failWithoutEngine,
+  endpointAt: failWithoutEngine,
+  open: failWithoutEngine,
   openAgain: failWithoutEngine,
   dockerEnvironment: failWithoutEngine,
   connectionSettings: () => ({

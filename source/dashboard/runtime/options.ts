@@ -1,3 +1,4 @@
+import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import type { Preferences } from '../state/state.ts'
 
@@ -18,6 +19,7 @@ export type Options = {
   readonly preferences: Preferences
   /** All actions, each with the keys of this user. */
   readonly bindings: readonly KeyBinding[]
+  readonly nodeRules: readonly NodeRule[]
 }
 
 /** Options from the command line and NO_COLOR. `resolveOptions` adds the configuration and the defaults. */

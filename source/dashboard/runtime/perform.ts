@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { runInSteps } from '../../basics/steps.ts'
 import type { Engine } from '../../engine/engine.ts'
+import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
@@ -11,6 +12,7 @@ import { resourceKey } from '../state/resource.ts'
 import type { Engines } from './engines.ts'
 import { createLogFollower, writeLogFile } from './follow-logs.ts'
 import { performControl } from './perform-control.ts'
+import type { NodePerformer } from './perform-nodes.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
 import { createPlanner, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
@@ -37,6 +39,7 @@ export type PerformDependencies = {
   readonly startPlanWorker?: StartPlanWorker
   /** For the commands that the user runs. */
   readonly environment?: NodeJS.ProcessEnv
+  readonly nodeRules?: readonly NodeRule[]
 }
 
 const NO_TIMELINE: SeekableTimeline = {
@@ -58,6 +61,7 @@ export function createPerform(
     connect,
     startPlanWorker = startWorker,
     environment = process.env,
+    nodeRules: rules = [],
   }: PerformDependencies = {},
 ): Perform {
   const pendingCalls = new Map<number, AbortController>()
@@ -66,6 +70,7 @@ export function createPerform(
   const seek = createSeek(timeline)
   let eventWatch: AbortController | null = null
   let commandPlan: AbortController | null = null
+  let nodes: Promise<NodePerformer> | null = null
   let contextChanges = 0
   const commandContext = { engines, environment, clock, startPlanWorker }
 
@@ -115,6 +120,17 @@ export function createPerform(
         return performControl(effect, dispatch, clock, connect)
       case 'fetch':
         return fetchResource(engineOf(effect.host), effect, dispatch, clock)
+      case 'read-usage':
+      case 'read-health':
+      case 'list-images':
+      case 'delete-images':
+      case 'open-shell':
+      case 'cancel-node-call':
+      case 'copy-shell-command':
+        nodes ??= import('./perform-nodes.ts').then(({ createNodePerformer }) =>
+          createNodePerformer(engines, terminal, { rules, environment }, clock),
+        )
+        return (await nodes).perform(effect, dispatch)
       case 'follow-logs':
         return logs.follow(engineOf(effect.host), effect, dispatch)
       case 'unfollow-logs':
@@ -155,13 +171,19 @@ export function createPerform(
         return dispatch({ kind: 'program-closed', program: effect.program, problem })
       }
       case 'quit':
-        logs.unfollow()
-        planner.reset()
-        commandPlan?.abort()
+        stopWork()
         return terminal.quit()
       default:
         return assertNever(effect)
     }
+  }
+
+  function stopWork(): void {
+    logs.unfollow()
+    planner.reset()
+    commandPlan?.abort()
+    void nodes?.then(({ close }) => close())
+    nodes = null
   }
 
   function engineOf(host: number): Engine {
@@ -188,9 +210,7 @@ export function createPerform(
       pendingCalls.clear()
       eventWatch?.abort()
       eventWatch = null
-      logs.unfollow()
-      planner.reset()
-      commandPlan?.abort()
+      stopWork()
       dispatchAlways({ kind: 'context-changed', requestId, connection: engines.connectionSettings() })
     })
     if (!result.ok) dispatchAlways({ kind: 'context-refused', requestId, text: result.text })

@@ -1,3 +1,15 @@
+import type { Exec } from '../../engine/nodes/exec.ts'
+
+/** A process in a container. `heading`: untrusted text. `program`: the words of a local command that runs it. */
+export type Shell = {
+  readonly heading: string
+  readonly isCommand: boolean
+  readonly process: Exec | { readonly program: readonly string[] }
+}
+
+export const formatCommandEnd = (exitCode: number | null): string =>
+  `${exitCode === null ? 'The connection has ended' : `Exit code ${exitCode}`}. Press a key to return to swarmtop.`
+
 export type OpenedFile = { readonly name: string; readonly text: string }
 
 /** What effects can do with the terminal of this process. */
@@ -9,6 +21,8 @@ export type TerminalPort = {
    * Opens the file in the user's pager or editor. Resolves when that is closed, with a sentence if it could not run.
    */
   readonly open: (program: 'pager' | 'editor', file: OpenedFile) => Promise<string | null>
+  /** Gives the terminal to the shell. Resolves with its exit code; `null` if the connection ended first. */
+  readonly openShell: (shell: Shell) => Promise<number | null>
   readonly close: () => void
 }
 
@@ -17,6 +31,7 @@ export const NO_TERMINAL: TerminalPort = {
   copy: () => {},
   ring: () => {},
   open: async () => 'There is no terminal to open a program in',
+  openShell: () => Promise.reject(new Error('there is no terminal')),
   close: () => {},
 }
 

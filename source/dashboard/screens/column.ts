@@ -17,7 +17,9 @@ export type Column<T> = Omit<DrawnColumn<T>, 'title' | 'cell' | 'nameOf' | 'amon
   readonly title?: string
   readonly narrowTitle?: string
   /** If there is no room for all columns, those with the highest rank are left out first. */
-  readonly rank?: number
+  readonly rank?: number | ((state: State) => number)
+  /** Shows CPU or memory in use, which the nodes report apart from readings. Sorts the largest first. */
+  readonly isUsage?: true
   /** Omitted for a column that only sorts. */
   cell?(row: T, context: CellContext): Span
   /** The value that the rows are sorted by. Omitted if they cannot be sorted by this column. */
@@ -46,12 +48,13 @@ export function toDrawnColumns<T>(columns: readonly Column<T>[], context: CellCo
       narrowTitle = title,
       rank = 0,
       sortBy: _,
+      isUsage: __,
       ...rest
     } = column
     if (cell === undefined || isShown?.(state) === false) return []
     return {
       ...rest,
-      rank,
+      rank: typeof rank === 'number' ? rank : rank(state),
       title: isNarrow ? narrowTitle : title,
       cell: cell.length < 2 ? (cell as DrawnColumn<T>['cell']) : (row: T) => cell(row, context),
       ...(minWidth === undefined ? {} : { minWidth: typeof minWidth === 'number' ? minWidth : minWidth(state) }),

@@ -1,35 +1,38 @@
 import { drawList, type ListProps, listWidth } from '../drawing/list.ts'
 import type { DrawnPanel } from '../drawing/panel.ts'
-import { type DrawnColumn, headerRow, itemRow, placeColumns } from '../drawing/table.ts'
+import { type DrawnColumn, headerRow, itemRow, type PlacedColumn, placeColumns } from '../drawing/table.ts'
 import { glyphsOf, type Looks } from '../drawing/theme.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { type Column, toDrawnColumns } from './column.ts'
-import type { Panel, PanelContext } from './panel.ts'
+import type { Panel, PanelContext, PanelPlace } from './panel.ts'
 import { emptyText, findSelectedId, listRows } from './rows.ts'
 
 /** `emptyText`: if it differs from the panel's. `marks`: if they are not those of the view. */
-type Extras<T> = Partial<Pick<ListProps<T>, 'note' | 'above' | 'below' | 'marks' | 'emptyText'>>
+type Extras<T> = Partial<Pick<ListProps<T>, 'note' | 'showsPosition' | 'above' | 'below' | 'marks' | 'emptyText'>>
 
 /** Draws the panel as a table, with the selection, marks, order and filter of the view. */
 export function drawTable<T>(panel: Panel<T>, context: PanelContext, extras: Extras<T> = {}): DrawnPanel {
-  const { state, area, looks } = context
-  const items = listRows(state, panel)
-  const isNarrow = area.width < MIN_WIDTH_FOR_DOCKER_TITLES
-  const columns = toDrawnColumns(chooseColumns(panel, state), { state, looks, isNarrow })
-  const placed = placeColumns(
-    markSorted(columns, state, panel, looks),
-    items,
-    listWidth(area),
-    looks,
-    panel.rows(state),
-  )
+  const { looks } = context
+  const placed = placeTableColumns(panel, context)
   return drawList({
     ...listProps(panel, context),
     header: headerRow(placed, looks),
     rowOf: item => itemRow(placed, item, looks),
     ...extras,
   })
+}
+
+/** The columns that have room, with their widths. */
+export function placeTableColumns<T>(panel: Panel<T>, { state, area, looks }: PanelPlace): readonly PlacedColumn<T>[] {
+  const isNarrow = area.width < MIN_WIDTH_FOR_DOCKER_TITLES
+  const columns = markSorted(
+    toDrawnColumns(chooseColumns(panel, state), { state, looks, isNarrow }),
+    state,
+    panel,
+    looks,
+  )
+  return placeColumns(columns, listRows(state, panel), listWidth(area), looks, panel.rows(state))
 }
 
 /** From this width on, headings and errors are those of the docker CLI. */

@@ -14,7 +14,9 @@ import type { Panel, PanelContext } from './panel.ts'
 import { findSelectedRow, listRows } from './rows.ts'
 
 type PageOptions<Name extends string> = Pick<Panel<Fact, Name>, 'name' | 'title' | 'empty'> &
-  Partial<Pick<Panel<Fact, Name>, 'longTitle' | 'command' | 'keys' | 'needs' | 'inspects' | 'taskOf' | 'draw'>> & {
+  Partial<
+    Pick<Panel<Fact, Name>, 'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'draw'>
+  > & {
     readonly facts: (state: State) => readonly Fact[]
     /** Shortens the names of nodes. Not for settings, where the domain is part of a value. */
     readonly hasNodeNames?: boolean

@@ -7,17 +7,16 @@ import type { Looks } from '../drawing/theme.ts'
 import type { CommandObjectKind } from '../state/action.ts'
 import type { SearchableFields } from '../state/filter.ts'
 import type { KeyGroup } from '../state/key-groups.ts'
+import type { NodeNeeds } from '../state/node-requests.ts'
 import type { ScreenRef, View } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import type { Column } from './column.ts'
 
-/** `area`: with the border. `title`: the row for the border. */
-export type PanelContext = {
-  readonly state: State
-  readonly area: Area
-  readonly title: Row
-  readonly looks: Looks
-}
+/** `area`: with the border. */
+export type PanelPlace = { readonly state: State; readonly area: Area; readonly looks: Looks }
+
+/** `title`: the row for the border. */
+export type PanelContext = PanelPlace & { readonly title: Row }
 
 /**
  * A part of a screen, with everything that belongs to it. `T`: one of its rows.
@@ -55,6 +54,8 @@ export type Panel<T = unknown, Name extends string = string> = {
   readonly command?: ScreenCommand
   /** Requested while that screen is open, in addition to readings. */
   readonly needs?: readonly ResourceRef[]
+  /** The nodes whose own engines are read while the panel is visible. */
+  readonly nodeNeeds?: (place: PanelPlace) => Partial<NodeNeeds>
   /** Loads the charts when the panel is shown. */
   readonly hasCharts?: boolean
   /** Shown if there are no rows. */

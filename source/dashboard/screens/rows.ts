@@ -1,3 +1,4 @@
+import { memoizePair } from '../../basics/memoize.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { type Filter, NO_FILTER, passesFilter } from '../state/filter.ts'
 import { currentView, type Sort } from '../state/screen.ts'
@@ -39,8 +40,8 @@ function arrangeRows<T>(
   state: State,
 ): readonly T[] {
   if (filter.terms.length === 0 && sort === undefined) return all
-  const cached = ARRANGED.get(all) ?? new Map<string, readonly unknown[]>()
-  ARRANGED.set(all, cached)
+  const isByUsage = panel.columns?.some(({ name, isUsage }) => isUsage && name === sort?.column)
+  const cached = arrangedRowsOf(all, isByUsage ? state.swarm.nodeReports : all)
   const key = JSON.stringify([filter.terms, sort])
   const known = cached.get(key) as readonly T[] | undefined
   if (known !== undefined) return known
@@ -51,8 +52,8 @@ function arrangeRows<T>(
   return arranged
 }
 
-/** Keys are pressed more often than rows change. */
-const ARRANGED = new WeakMap<readonly unknown[], Map<string, readonly unknown[]>>()
+/** Keys are pressed more often than rows change. The second object has the other data that the order depends on. */
+const arrangedRowsOf = memoizePair((_rows: readonly unknown[], _data: object) => new Map<string, readonly unknown[]>())
 const MAX_CACHED = 8
 
 function sortRows<T>({ columns = [] }: Panel<T>, rows: readonly T[], sort: Sort, state: State): readonly T[] {

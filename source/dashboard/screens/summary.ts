@@ -9,6 +9,7 @@ import { type Panel, WITHOUT_ROWS } from './panel.ts'
 import { serviceSummary } from './service/service-summary.ts'
 import { stackSummary } from './stacks/stack-summary.ts'
 import { findStack } from './stacks/stacks.ts'
+import { drawReservedAndUsed } from './usage/node-usage.ts'
 
 /** Three rows about the object of the screen. The panel can't have the focus. */
 export const SUMMARY: Panel<never, 'summary'> = {
@@ -16,19 +17,25 @@ export const SUMMARY: Panel<never, 'summary'> = {
   title: '',
   ...WITHOUT_ROWS,
   draw: ({ state, area, looks }) => {
-    const { title, rows } = summaryOf(state, looks)
-    return drawPanel({ area, title: [span(title, titleLook(false))], rows, looks })
+    const { title, rows, note = [] } = summaryOf(state, looks)
+    return drawPanel({ area, title: [span(title, titleLook(false))], note, rows, looks })
   },
 }
 
-function summaryOf(state: State, looks: Looks): { readonly title: string; readonly rows: readonly Row[] } {
+type Summary = { readonly title: string; readonly rows: readonly Row[]; readonly note?: Row }
+
+function summaryOf(state: State, looks: Looks): Summary {
   const { screen } = currentView(state)
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return NOTHING
   if (screen.ref?.kind === 'node') {
     const entry = cluster.nodeById.get(screen.ref.id)
     if (entry === undefined) return NOTHING
-    return { title: `Node ${entry.name}${formatMachineState(state, entry)}`, rows: nodeSummary(entry, state, looks) }
+    return {
+      title: `Node ${entry.name}${formatMachineState(state, entry)}`,
+      rows: nodeSummary(entry, state, looks),
+      note: drawReservedAndUsed(state, entry),
+    }
   }
   if (screen.kind === 'service' || screen.kind === 'slot') {
     const entry = cluster.serviceById.get(serviceIdOf(screen) ?? '')

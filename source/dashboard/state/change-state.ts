@@ -19,17 +19,21 @@ export function withNavigation(state: State, change: Partial<Navigation>): State
   return withUi(state, { navigation: { ...state.ui.navigation, ...change } })
 }
 
-/** Shows a one-line message until the next key press. */
-export function notify(state: State, weight: Notice['weight'], text: string): State {
-  return withNavigation(state, { notice: { weight, text }, noticeShownAt: realNow(state) })
+/** Shows a one-line message until the next key press. `command`: shown in a line below it. */
+export function notify(state: State, weight: Notice['weight'], text: string, command = ''): State {
+  return withNavigation(state, {
+    notice: { weight, text, ...(command !== '' && { command }) },
+    noticeShownAt: realNow(state),
+  })
 }
 
 const MAX_NOTICE_AGE_MS = 10_000
 
-/** Removes a notice that was visible long enough to be read. */
+/** Removes a notice that was visible long enough to be read. A command stays, because copying it takes longer. */
 export function dropOldNotice(state: State): State {
   const { notice, noticeShownAt } = state.ui.navigation
-  return notice !== null && realNow(state) - noticeShownAt > MAX_NOTICE_AGE_MS
+  const isKept = notice?.command !== undefined || state.ui.nodeCall !== null
+  return notice !== null && !isKept && realNow(state) - noticeShownAt > MAX_NOTICE_AGE_MS
     ? withNavigation(state, { notice: null })
     : state
 }

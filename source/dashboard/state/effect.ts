@@ -1,13 +1,17 @@
 import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
 import type { Operation } from '../../operations/operation.ts'
+import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
 import type { LogSource, ResourceRef } from '../../swarm/api/references.ts'
 import type { ApiClockChange } from '../../swarm/api/simulation.ts'
 import type { ClusterOptions } from '../../swarm/cluster/build-cluster.ts'
+import type { Resources } from '../../swarm/snapshot/node.ts'
 import type { ManagerAddress } from './hosts.ts'
+import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { SeekTarget } from './observations.ts'
 import type { State } from './state.ts'
+import type { TerminalSize } from './terminal-size.ts'
 
 /** A request to the outside world, as data. `perform.ts` carries it out and dispatches an event with the answer. */
 export type Effect =
@@ -114,6 +118,25 @@ export type Effect =
       readonly text: string
     }
   | { readonly kind: 'quit' }
+  | NodeEffect
+
+type NodeRequest = { readonly requestId: number; readonly target: NodeTarget }
+
+/** Effects on the engine of a node. `neededImages`: those that the swarm needs, which never count as unused. */
+export type NodeEffect =
+  | (NodeRequest & {
+      readonly kind: 'read-usage'
+      readonly tasks: readonly { readonly taskId: string; readonly containerId: string }[]
+      readonly capacity: Resources
+    })
+  | (NodeRequest & { readonly kind: 'read-health'; readonly neededImages: readonly string[] })
+  | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })
+  /** Answered like `operate`. */
+  | (NodeRequest & { readonly kind: 'delete-images'; readonly operation: Prune })
+  | (NodeRequest & { readonly kind: 'open-shell'; readonly shell: ShellRequest; readonly size: TerminalSize })
+  /** A shell that is still connecting does not get the terminal. */
+  | { readonly kind: 'cancel-node-call' }
+  | { readonly kind: 'copy-shell-command'; readonly target: NodeTarget; readonly containerId: string }
 
 /** The next state after an event, and the effects to carry out. */
 export type Step = { readonly state: State; readonly effects: readonly Effect[] }

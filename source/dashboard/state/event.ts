@@ -2,15 +2,19 @@ import type { Outcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
+import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
+import type { NodeReport } from '../../recording/line.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { LogLine, LogOrigin } from '../../swarm/logs/line.ts'
+import type { NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { ProcessedReading } from '../../swarm/process-reading.ts'
 import type { FollowedLogStream } from './log.ts'
 import type { StoredMaintenance } from './maintenance.ts'
+import type { ShellEnd } from './node-requests.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
 import type { ConnectionSettings } from './state.ts'
 
@@ -81,6 +85,21 @@ export type AppEvent = { readonly now: number } & (
   /** `key`: the `resourceKey` of the requested object. */
   | { readonly kind: 'fetched'; readonly key: string; readonly requestId: number; readonly value: unknown }
   | { readonly kind: 'fetch-failed'; readonly key: string; readonly requestId: number; readonly problem: EngineProblem }
+  | {
+      readonly kind: 'node-answered'
+      readonly requestId: number
+      readonly nodeId: string
+      readonly result: NodeResult<NodeReport>
+    }
+  | {
+      readonly kind: 'images-listed'
+      readonly requestId: number
+      readonly result: NodeResult<Pick<Prune, 'images' | 'docker'>>
+    }
+  | { readonly kind: 'shell-opened'; readonly task: string; readonly node: string; readonly isCommand: boolean }
+  | { readonly kind: 'shell-ended'; readonly requestId: number; readonly end: ShellEnd }
+  /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
+  | { readonly kind: 'shell-command-copied'; readonly command: string; readonly runsOn: string }
   /**
    * Lines in order of time. `size`: in characters. `origins`: only new ones. `skipped`: how many lines were dropped
    * because too many came at once.

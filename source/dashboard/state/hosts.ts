@@ -1,3 +1,7 @@
+import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { removePort } from '../../swarm/rules/subnets.ts'
+import { isReadFromSimulation } from './clock.ts'
+import type { NodeTarget } from './node-requests.ts'
 import type { ConnectionSettings, State } from './state.ts'
 
 /** A manager in the swarm's node list. `address`: with the raft port, `10.0.0.2:2377`. */
@@ -91,4 +95,15 @@ export function isOtherSwarm({ settings, swarm: { reading } }: State, host: numb
   const knownId = reading?.cluster.snapshot.clusterId ?? ''
   if (isDiscoveredHost(settings, host)) return clusterId === '' || clusterId !== knownId
   return reading?.host !== host && knownId !== '' && clusterId !== '' && clusterId !== knownId
+}
+
+/** Some engines list a manager at `0.0.0.0`. Its raft address is right then. */
+export function createNodeTarget(state: State, { node, name, isSelf }: ClusterNode): NodeTarget {
+  const { id, hostname, engineVersion, manager } = node
+  const address = ['', '0.0.0.0'].includes(node.address) ? removePort(manager?.address ?? '') : node.address
+  return {
+    host: state.swarm.reading?.host ?? 0,
+    node: { id, name, hostname, address, engineVersion, isSelf },
+    isSimulated: isReadFromSimulation(state),
+  }
 }

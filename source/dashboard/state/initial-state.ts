@@ -1,4 +1,6 @@
 import { NO_MAINTENANCE } from './maintenance.ts'
+import { NO_NODE_REPORTS } from './node-reports.ts'
+import { NO_NODE_REQUESTS } from './node-requests.ts'
 import { NO_OPERATIONS } from './operations.ts'
 import { OVERVIEW, screenKey, type View } from './screen.ts'
 import type { Preferences, RecoveryState, Settings, SimulationState, State } from './state.ts'
@@ -36,6 +38,7 @@ export function createInitialState(options: {
       },
       contexts: null,
       contextChange: null,
+      nodeCall: null,
       preferences,
       lastBellAt: 0,
       isQuitting: false,
@@ -73,6 +76,8 @@ export function createInitialState(options: {
       resources: {},
       taskHistory: NO_TASK_HISTORY,
       trends: [],
+      nodeReports: NO_NODE_REPORTS,
+      nodeRequests: NO_NODE_REQUESTS,
       log: null,
       inspectBaseline: null,
     },

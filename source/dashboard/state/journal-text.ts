@@ -29,6 +29,8 @@ export function describeEntry(entry: DescribedEntry): EntryText {
       return describeSequence(entry)
     case 'maintenance':
       return describeMaintenance(entry)
+    case 'shell':
+      return info(`${entry.isCommand ? 'ran a command' : 'opened a shell'} in ${entry.task} on ${entry.node}`)
     case 'fault':
       return describeFault(entry.fault)
     case 'new-cluster':

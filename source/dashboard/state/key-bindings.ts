@@ -7,6 +7,8 @@ export type KeyBinding = {
   /** As in `key-pressed` events: `d`, `ctrl+d`, `enter`, `pageup`. */
   readonly keys: readonly string[]
   readonly group: KeyGroup
+  /** A second group in which the keys work. */
+  readonly alsoIn?: KeyGroup
   /** For the help: `drain: move its tasks to other nodes`. */
   readonly description: string
   /** One word for the key bar. Omitted if the key is not shown there. */
@@ -21,6 +23,6 @@ export function findKeyBinding(
   key: string,
   groups: readonly KeyGroup[],
 ): KeyBinding | null {
-  const candidates = bindings.filter(binding => binding.keys.includes(key) && groups.includes(binding.group))
-  return candidates.toSorted((one, other) => groups.indexOf(one.group) - groups.indexOf(other.group))[0] ?? null
+  const candidates = bindings.filter(binding => binding.keys.includes(key))
+  return groups.flatMap(group => candidates.filter(one => one.group === group || one.alsoIn === group))[0] ?? null
 }

@@ -3,6 +3,8 @@ import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ResourceRef } from '../../swarm/api/references.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
+import type { NodeHealth } from '../../swarm/nodes/health.ts'
+import type { NodeUsage } from '../../swarm/nodes/usage.ts'
 import type { DisplayClock } from './display-clock.ts'
 import type { TaskHistory } from './task-history.ts'
 
@@ -22,6 +24,7 @@ export type PastMoment = {
   readonly journal: readonly JournalEntry[]
   readonly taskHistory: TaskHistory
   readonly trends: readonly TrendSample[]
+  readonly nodeReports: NodeReports
   /** Objects that screens need in addition to the reading, by `resourceKey`, if they were recorded. */
   readonly resources: Readonly<Record<string, { readonly value: unknown; readonly receivedAt: number }>>
 }
@@ -132,7 +135,19 @@ export type TrendSample = {
   /** Tasks that failed since the previous sample. */
   readonly failures: number
   readonly roundTripMs: number
+  /** The share of the measured nodes that their tasks use. Omitted if no node reports it. */
+  readonly usedCpu?: number
+  readonly usedMemory?: number
 }
+
+/** The data that the engines of nodes have reported in the last minutes, by node ID. `usage`: oldest first. */
+export type NodeReports = {
+  readonly usage: ReadonlyMap<string, readonly Reported<NodeUsage>[]>
+  readonly health: ReadonlyMap<string, Reported<NodeHealth>>
+}
+
+/** `at`: by this machine's clock. */
+export type Reported<T> = { readonly at: number; readonly value: T }
 
 /**
  * An object, or a list of objects, that screens need in addition to the nodes, services and tasks of a reading. It is

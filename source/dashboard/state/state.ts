@@ -6,8 +6,10 @@ import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import type { OpenLog } from './log.ts'
 import type { MaintenanceState } from './maintenance.ts'
+import type { NodeCall, NodeRequests } from './node-requests.ts'
 import type {
   JournalEntry,
+  NodeReports,
   PastMoment,
   PastOutline,
   Reading,
@@ -52,6 +54,8 @@ export type SwarmState = {
   /** Tasks that Swarm has deleted, and earlier states of the tasks that it still lists. */
   readonly taskHistory: TaskHistory
   readonly trends: readonly TrendSample[]
+  readonly nodeReports: NodeReports
+  readonly nodeRequests: NodeRequests
   /** The log on the screen; `null` on all other screens. */
   readonly log: OpenLog | null
   /** The inspected object as it was when its screen was opened; `null` on all other screens. */
@@ -65,6 +69,8 @@ export type UiState = {
   /** The docker contexts. `null` until a screen or a command needs them. */
   readonly contexts: DockerContexts | null
   readonly contextChange: ContextChange | null
+  /** While a shell starts or runs, or while the images of a node are listed. */
+  readonly nodeCall: NodeCall | null
   readonly preferences: Preferences
   readonly lastBellAt: number
   readonly isQuitting: boolean
@@ -275,7 +281,12 @@ export type Prompt = {
   readonly recalledCommand?: { readonly stepsBack: number; readonly typedText: string }
 }
 
-export type Notice = { readonly weight: 'info' | 'warning' | 'danger'; readonly text: string }
+/** `command`: a shell command, which takes the last line. The text is then above it. */
+export type Notice = {
+  readonly weight: 'info' | 'warning' | 'danger'
+  readonly text: string
+  readonly command?: string
+}
 
 /** The control socket of a simulation, and what the simulation last reported there. */
 export type SimulationState = {

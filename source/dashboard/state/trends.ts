@@ -2,6 +2,7 @@ import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { withSwarm } from './change-state.ts'
 import { displayNow } from './clock.ts'
+import { measureUsedShares } from './node-reports.ts'
 import type { Reading, TrendSample } from './observations.ts'
 import type { State } from './state.ts'
 
@@ -15,7 +16,13 @@ export function addReadingToTrends(state: State, next: Reading, events: readonly
     at: displayNow(withSwarm(state, { reading: next })),
     isSameSwarm: state.swarm.reading?.cluster.snapshot.clusterId === cluster.snapshot.clusterId,
     link: state.swarm.polling.link,
-    counts: { running: cluster.running, desired: cluster.desired, failures: countEndedTasks(events), roundTripMs },
+    counts: {
+      running: cluster.running,
+      desired: cluster.desired,
+      failures: countEndedTasks(events),
+      roundTripMs,
+      ...measureUsedShares(state.swarm.nodeReports, state.now),
+    },
   })
 }
 
@@ -32,7 +39,7 @@ export function addCountsToTrends(
     readonly at: number
     readonly isSameSwarm: boolean
     readonly link: ConnectionStatus
-    readonly counts: Pick<TrendSample, 'running' | 'desired' | 'failures' | 'roundTripMs'>
+    readonly counts: Omit<TrendSample, 'from' | 'at'>
   },
 ): readonly TrendSample[] {
   const { at, isSameSwarm, link, counts } = next
@@ -85,5 +92,14 @@ export function mergeTrendSamples(one: TrendSample, other: TrendSample): TrendSa
     desired,
     failures: one.failures + other.failures,
     roundTripMs: Math.max(one.roundTripMs, other.roundTripMs),
+    ...findPeakUse([one, other]),
   }
+}
+
+export function findPeakUse(samples: readonly TrendSample[]): Pick<TrendSample, 'usedCpu' | 'usedMemory'> {
+  const peaks = (['usedCpu', 'usedMemory'] as const).flatMap(name => {
+    const shares = samples.flatMap(sample => sample[name] ?? [])
+    return shares.length === 0 ? [] : [[name, Math.max(...shares)]]
+  })
+  return Object.fromEntries(peaks)
 }

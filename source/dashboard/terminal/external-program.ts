@@ -4,7 +4,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import type { OpenedFile } from '../runtime/terminal-port.ts'
+import type { OpenedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
 
 /** Releases the terminal while `run` is pending, and restores the dashboard afterwards, also after an error. */
 export type SuspendTerminal = (run: () => Promise<void>) => Promise<void>
@@ -12,6 +12,7 @@ export type SuspendTerminal = (run: () => Promise<void>) => Promise<void>
 export type ExternalPrograms = {
   /** Resolves when the program is closed: with null, or with a sentence that says why it could not run. */
   readonly open: (program: 'pager' | 'editor', file: OpenedFile) => Promise<string | null>
+  readonly openShell: TerminalPort['openShell']
   /** Stops this process, as Ctrl+Z does, until the shell continues it. */
   readonly suspendProcess: () => Promise<void>
   /** Whether this process was stopped and is not in the foreground again. It can still receive a signal to end. */
@@ -26,7 +27,7 @@ export type ExternalPrograms = {
   readonly close: () => void
 }
 
-/** Opens texts in the user's pager or editor, as temporary files that only the user can read. */
+/** Lends the terminal to a pager, an editor or a shell. Texts are temporary files that only the user can read. */
 export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.env): ExternalPrograms {
   let suspendTerminal: SuspendTerminal | null = null
   let isOpen = false
@@ -34,19 +35,24 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
   let terminalRestored: PromiseWithResolvers<void> | null = null
   let isSuspending = false
   let isInBackground = false
-  let isClosed = false
+  const closed = new AbortController()
   let child: ChildProcess | null = null
   let removeFile = () => {}
 
-  async function open(program: 'pager' | 'editor', file: OpenedFile): Promise<string | null> {
-    if (suspendTerminal === null || isOpen) return "Can't open another program now"
-    const command = chooseCommand(program, environment)
+  /** Runs `work` while the dashboard neither draws nor reads keys. Resolves with `null` if it was closed before. */
+  async function lendTerminal<T>(work: () => Promise<T>): Promise<T | null> {
+    if (suspendTerminal === null || isOpen) throw new Error('the terminal is in use')
+    let result: T | null = null
     isOpen = true
     try {
-      const exitCode = await openWithFile(command, file, suspendTerminal)
-      return exitCode === NOT_FOUND || exitCode === NOT_EXECUTABLE ? explainMissingProgram(program, command) : null
-    } catch (error) {
-      return `Can't open the ${program}: ${error instanceof Error ? error.message : String(error)}`
+      await suspendTerminal(async () => {
+        await stopReading(process.stdin)
+        await waitForOutput()
+        if (!closed.signal.aborted) result = await work()
+        await waitForSignals()
+        terminalRestored = Promise.withResolvers()
+      })
+      return result
     } finally {
       isOpen = false
       terminalRestored?.resolve()
@@ -54,31 +60,34 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     }
   }
 
-  async function openWithFile(
-    command: string,
-    { name, text }: OpenedFile,
-    suspendTerminal: SuspendTerminal,
-  ): Promise<number | null> {
+  async function open(program: 'pager' | 'editor', file: OpenedFile): Promise<string | null> {
+    if (suspendTerminal === null || isOpen) return "Can't open another program now"
+    const command = chooseCommand(program, environment)
+    try {
+      const exitCode = await lendTerminal(() => openWithFile(command, file))
+      return exitCode === NOT_FOUND || exitCode === NOT_EXECUTABLE ? explainMissingProgram(program, command) : null
+    } catch (error) {
+      return `Can't open the ${program}: ${error instanceof Error ? error.message : String(error)}`
+    }
+  }
+
+  async function openWithFile(command: string, { name, text }: OpenedFile): Promise<number | null> {
     const directory = await mkdtemp(join(tmpdir(), 'swarmtop-'))
     removeFile = () => rmSync(directory, { recursive: true, force: true })
     process.once('exit', removeFile)
-    let exitCode: number | null = 0
     try {
       const path = join(directory, name)
       await writeFile(path, text, { mode: 0o600 })
-      await suspendTerminal(async () => {
-        await stopReading(process.stdin)
-        await waitForOutput()
-        if (!isClosed) exitCode = await runCommand(command, path)
-        removeFile()
-        await waitForSignals()
-        terminalRestored = Promise.withResolvers()
-      })
-      return exitCode
+      return closed.signal.aborted ? null : await runCommand(command, path)
     } finally {
       process.off('exit', removeFile)
       removeFile()
     }
+  }
+
+  async function openShell(shell: Shell): Promise<number | null> {
+    const { runShell } = await import('./run-shell.ts')
+    return lendTerminal(() => runShell(shell, AbortSignal.any([closed.signal])))
   }
 
   /**
@@ -102,7 +111,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     if (isSuspending) return
     isSuspending = true
     await terminalRestored?.promise
-    if (isClosed) return
+    if (closed.signal.aborted) return
     // The program that uses the terminal received the signal too.
     if (suspendTerminal === null || isOpen) return stopUntilContinued(process.pid)
     isOpen = true
@@ -129,6 +138,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
 
   return {
     open,
+    openShell,
     suspendProcess,
     setSuspendTerminal: suspend => {
       suspendTerminal = suspend
@@ -136,7 +146,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     isOpen: () => isOpen,
     isInBackground: () => isInBackground,
     close: () => {
-      isClosed = true
+      closed.abort()
       child?.kill()
       removeFile()
     },

@@ -4,7 +4,6 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacles } from '../../swarm/cluster/placement.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import type { CommandRemedy } from '../consequences/consequence.ts'
 import { countRoom, findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceNow, toleranceWithoutHosts } from '../consequences/tolerance.ts'
@@ -15,20 +14,9 @@ import type { Plan } from '../plan/plan.ts'
 import { isStuck } from '../progress/slot-state.ts'
 import { explainOldApiVersion } from '../questions/api-version-consequences.ts'
 import { gracefulDrain } from '../questions/graceful-drain.ts'
+import { type CheckedHealth, checkHealth } from './check-health.ts'
 import { findForeignLock, formatLock } from './lock.ts'
-import type { CheckKind, Maintenance } from './maintenance.ts'
-
-/**
- * `waits`: the check will probably pass by itself soon. `bad`: the user may skip it. `refused`: it cannot be skipped.
- * `text` may contain names from the cluster: untrusted.
- */
-export type NodeCheck = {
-  readonly kind: CheckKind
-  readonly verdict: 'good' | 'waits' | 'bad' | 'refused'
-  readonly text: string
-  /** Shell commands that prevent the problem if they are run first. */
-  readonly remedies?: readonly CommandRemedy[]
-}
+import type { Maintenance, NodeCheck } from './maintenance.ts'
 
 export type CheckInput = {
   /** Number of other managers that swarmtop can use while the connected one is off. */
@@ -37,6 +25,8 @@ export type CheckInput = {
   readonly apiVersion?: string | undefined
   /** The plan for taking a node down; `null` if none was requested. */
   readonly nodePlan: NodePlan | null
+  /** Left out if the engines of the nodes are not read. */
+  readonly health?: CheckedHealth
 }
 
 /** `plan`: `awaited` while it is being computed; `null` if that has failed or takes too long. */
@@ -47,10 +37,11 @@ export function checkNode(
   entry: ClusterNode,
   maintenance: Maintenance,
   cluster: Cluster,
-  { nodePlan, otherHostCount, apiVersion }: CheckInput,
+  { nodePlan, otherHostCount, apiVersion, health }: CheckInput,
 ): readonly NodeCheck[] {
   const plan = nodePlan?.nodeId === entry.node.id ? nodePlan.plan : null
-  return listChecks(entry, maintenance, cluster, plan, otherHostCount, apiVersion)
+  const checks = listChecks(entry, maintenance, cluster, plan, otherHostCount, apiVersion)
+  return health === undefined ? checks : [...checks, ...checkHealth(entry, cluster, health)]
 }
 
 /** Cached, because the list of a maintenance shows the checks of each node in each frame. */

@@ -1,5 +1,6 @@
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/snapshot/node.ts'
+import type { CommandRemedy } from '../consequences/consequence.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
 
 /**
@@ -110,6 +111,20 @@ export function formatHoldCause({ name, detail }: HoldCause): string {
   return name === null || isNamed ? text : `${name}: ${text}`
 }
 
+/**
+ * `waits`: the check will probably pass by itself soon. `bad`: the user may skip it. `refused`: it cannot be skipped.
+ * `text` may contain names from the cluster: untrusted.
+ */
+export type NodeCheck = {
+  readonly kind: CheckKind
+  readonly verdict: 'good' | 'waits' | 'bad' | 'refused'
+  readonly text: string
+  /** The check passes only because its data could not be read. */
+  readonly isUnchecked?: true
+  /** Shell commands that prevent the problem if they are run first. */
+  readonly remedies?: readonly CommandRemedy[]
+}
+
 /** `way`: swarmtop is connected to the swarm through this node. `graceful`: services can move before the drain. */
 export type CheckKind = (typeof CHECK_KINDS)[number]
 
@@ -124,6 +139,8 @@ export const CHECK_KINDS = [
   'jobs',
   'data',
   'api-version',
+  'disk',
+  'clock',
 ] as const
 
 /** Creates a maintenance that has not started: workers first, then managers, the leader last. */

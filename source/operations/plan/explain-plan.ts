@@ -35,12 +35,13 @@ function chooseConfirmation(plan: Plan, { confirmation, action }: Question): Con
 
 /**
  * Lists the operations that swarmtop sends to the swarm, in order. Faults and new clusters have none, because they
- * change machines. Commands have a plan of their own.
+ * change machines. Commands have a plan of their own. Images are deleted on the engine of their node.
  */
 export function listOperations(action: RequestedAction): readonly Operation[] {
   switch (action.kind) {
     case 'fault':
     case 'new-cluster':
+    case 'prune':
       return []
     case 'sequence':
       return action.operations

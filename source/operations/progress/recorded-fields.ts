@@ -1,6 +1,7 @@
 import type { NameCount } from '../../basics/name-lists.ts'
 import type { DownReason, UpdateStop } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
+import type { NodeImage } from '../../swarm/nodes/unused-images.ts'
 import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/snapshot/node.ts'
 
@@ -22,6 +23,7 @@ export type RecordedTypes = {
   /** A constant text, because a swarm has no name. */
   swarm: string
   image: string
+  images: readonly NodeImage[]
   /** The name of a program that the user has run, and its arguments. */
   program: string
   arguments: readonly string[]

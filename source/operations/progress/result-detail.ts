@@ -23,6 +23,7 @@ export const RESULT_DETAILS = {
   'gets-tasks': detail({ node: 'node' }, ({ node }) => `${node} gets new tasks`),
   'gets-no-tasks': detail({ node: 'node' }, ({ node }) => `${node} gets no new tasks`),
   'labels-changed': detail({}, () => 'labels changed'),
+  'images-deleted': detail({ images: 'count' }, ({ images }) => `${formatCount(images, 'image')} deleted`),
   'history-limit': detail({ limit: 'count' }, ({ limit }) => `${formatCount(limit, 'task')} kept per slot`),
   running: detail({ running: 'count' }, ({ running }) =>
     running === 0 ? 'no tasks left' : `${running} of ${running} running`,
@@ -104,6 +105,11 @@ export const RESULT_DETAILS = {
     explainRefusal(
       `${removed} of ${total} removed; ${refusals.map(({ kind, name, reason }) => `${kind} ${name}: ${formatCallRefusal(reason)}`).join('; ')}`,
     ),
+  ),
+  'images-kept': detail(
+    { deleted: 'count', total: 'count', reason: 'call-refusal' },
+    ({ deleted, total, reason }) =>
+      `${deleted} of ${formatCount(total, 'image')} deleted; ${formatCallRefusal(reason)}`,
   ),
   'command-failed': detail(
     { exitCode: 'count', text: 'engine-text' },

@@ -86,6 +86,15 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [
         manualRemedy(`Bring back ${formatManagerCount(finding.majority - finding.reachable)} of the missing managers`),
       ]
+    case 'low-disk':
+      return [
+        manualRemedy(`Delete ${its} unused images with :prune ${finding.subjects.length > 1 ? 'NODE' : name}`),
+        manualRemedy(`On ${it}, see what else takes the space`, 'docker system df --verbose'),
+      ]
+    case 'unused-images':
+      return [manualRemedy(`Delete them with :prune ${finding.subjects.length > 1 ? 'NODE' : name}`)]
+    case 'clock-off':
+      return [manualRemedy(`On ${it}, turn on time synchronisation`, 'sudo timedatectl set-ntp true')]
     case 'root-ends':
       return remediesForRootCertificate(cluster)
     case 'down-but-answers':

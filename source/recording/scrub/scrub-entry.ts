@@ -36,6 +36,13 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     name: replaceName,
     swarm: () => 'the swarm',
     image: names.replaceImage,
+    images: images =>
+      images.map(image => ({
+        ...image,
+        id: names.ids.replace('item', image.id),
+        tags: image.tags.map(names.replaceImage),
+        digests: image.digests.map(names.replaceImage),
+      })),
     services: all => all.map(replaceService),
     program: () => 'a command',
     arguments: () => [],
@@ -94,6 +101,8 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
         const replacedCause = { name: replaceNullable(replaceName, cause.name), detail: replaceDetail(cause.detail) }
         return { ...replaced, reason: formatHoldCause(replacedCause), cause: replacedCause }
       }
+      case 'shell':
+        return { ...entry, task: replaceTask(entry.task), node: replaceNode(entry.node) }
       case 'fault':
         return {
           ...entry,

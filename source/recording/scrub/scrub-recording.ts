@@ -44,6 +44,12 @@ export function createRecordingScrubber(createRoot: (at: number) => string): Rec
           link: entryScrubber.scrubLink(line.link),
           host: names.replaceHost(line.host),
         }
+      case 'node': {
+        const { usage, nodeId } = line
+        const tasks = Object.entries(usage?.tasks ?? {}).map(([id, used]) => [names.ids.replace('task', id), used])
+        const scrubbed = usage !== undefined && { usage: { ...usage, tasks: Object.fromEntries(tasks) } }
+        return { ...line, nodeId: names.ids.replace('node', nodeId), ...scrubbed }
+      }
       case 'told': {
         const cluster = lazy(buildScrubbedCluster)
         return {

@@ -1,5 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa } from './check-managers.ts'
 import { checkNodes } from './check-nodes.ts'
 import { checkRedundancy } from './check-redundancy.ts'
@@ -12,6 +13,7 @@ export const EMPTY_CONTEXT: DiagnosisContext = {
   availabilitySince: new Map(),
   maintainedBy: new Map(),
   addressUse: new Map(),
+  health: new Map(),
 }
 
 /**
@@ -24,6 +26,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
     ...CLUSTER_CHECKS.flatMap(check => check(cluster)),
     ...checkNodes(cluster, context),
     ...checkFreeAddresses(context),
+    ...checkHealth(cluster, context),
   ]
   return results
     .flatMap(result => separateMaintained(result, context))
@@ -84,6 +87,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'node-down': 9,
   'agent-stuck': 10,
   'data-left': 10,
+  'low-disk': 10,
   'no-tolerance': 11,
   'single-manager': 12,
   'one-zone': 13,
@@ -92,6 +96,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'no-raft-member': 16,
   'node-unready': 17,
   'few-addresses': 17,
+  'clock-off': 17,
   'no-spare-node': 18,
   'all-on-one-node': 19,
   'single-replica': 20,
@@ -105,12 +110,14 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'drained-with-tasks': 28,
   'node-paused': 29,
   'mixed-engines': 30,
+  'unused-images': 31,
 }
 
 /** Shown as the list of checks if a swarm has no findings. */
 export const CHECKED_TOPICS: readonly string[] = [
   'managers: their number, their zones, how many can fail',
   'nodes: down, drained, paused, duplicates, different Engine versions',
+  'free disk, unused images and clocks of the nodes that can be reached',
   'services: pending, failing, stopped updates, lost data, spare nodes',
   'free addresses of overlay networks, changed image tags',
   'reservations on managers, expiry of the root CA',

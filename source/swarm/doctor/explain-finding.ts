@@ -1,4 +1,5 @@
 import { formatCount } from '../../basics/text.ts'
+import { HEALTH_EXPLANATIONS } from './check-health.ts'
 import { MANAGER_EXPLANATIONS } from './check-managers.ts'
 import { NODE_EXPLANATIONS } from './check-nodes.ts'
 import { REDUNDANCY_EXPLANATIONS } from './check-redundancy.ts'
@@ -17,6 +18,7 @@ export function explainFinding(finding: Finding, now: number): Explanation {
 const EXPLANATIONS: Explanations = {
   ...MANAGER_EXPLANATIONS,
   ...NODE_EXPLANATIONS,
+  ...HEALTH_EXPLANATIONS,
   ...SLOT_EXPLANATIONS,
   ...SERVICE_EXPLANATIONS,
   ...REDUNDANCY_EXPLANATIONS,

@@ -2,6 +2,7 @@ import type { AddressUse } from '../cluster/address-use.ts'
 import type { StartupState, SwarmProblem } from '../cluster/cluster.ts'
 import type { MissingData } from '../cluster/local-data.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
+import type { NodeHealth } from '../nodes/health.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Subject, Subjects } from './subject.ts'
@@ -107,6 +108,10 @@ type FindingData =
   | { readonly kind: 'drained-with-tasks' }
   | { readonly kind: 'node-paused' }
   | { readonly kind: 'mixed-engines'; readonly usualVersion: string }
+  /** The `detail` of each node has its numbers as text. */
+  | { readonly kind: 'low-disk' }
+  | { readonly kind: 'clock-off' }
+  | { readonly kind: 'unused-images' }
   /** The subjects are overlay networks. `isFull`: they have no free address. */
   | { readonly kind: 'few-addresses'; readonly isFull: boolean }
 
@@ -141,4 +146,6 @@ export type DiagnosisContext = {
   readonly maintainedBy: ReadonlyMap<string, string>
   /** The address use of overlay networks, by network ID. Empty if the networks were not read. */
   readonly addressUse: ReadonlyMap<string, AddressUse>
+  /** By node ID. Only nodes whose own engine was read. */
+  readonly health: ReadonlyMap<string, NodeHealth>
 }

@@ -99,8 +99,12 @@ function readManagerStatus(raw: ApiNode['ManagerStatus']): ManagerStatus | null 
 
 export function readResources(raw: ApiResources | undefined): Resources {
   const resources = asObject(raw)
-  return { nanoCpus: asCount(resources.NanoCPUs), memoryBytes: asCount(resources.MemoryBytes) }
+  const [nanoCpus, memoryBytes] = [asCount(resources.NanoCPUs), asCount(resources.MemoryBytes)]
+  return nanoCpus === 0 && memoryBytes === 0 ? ZERO_RESOURCES : { nanoCpus, memoryBytes }
 }
+
+/** Most tasks share this object. */
+const ZERO_RESOURCES: Resources = { nanoCpus: 0, memoryBytes: 0 }
 
 export const readGenericResources = (
   raw: readonly ApiGenericResource[] | null | undefined,

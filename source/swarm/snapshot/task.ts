@@ -28,6 +28,10 @@ export type Task = {
   readonly forceUpdate: number
   readonly jobIteration: number
   readonly reservation: Resources
+  /** 0 for a resource without a limit. */
+  readonly limit: Resources
+  /** `''` until the node has created the container. */
+  readonly containerId: string
   /** Host-mode ports that the task holds on its node. */
   readonly ports: readonly Port[]
   /** The networks in which the task has an address. */
@@ -56,6 +60,8 @@ export function readTask(raw: ApiTask): Task {
     forceUpdate: asCount(spec.ForceUpdate),
     jobIteration: asCount(asObject(task.JobIteration).Index),
     reservation: readResources(asObject(spec.Resources).Reservations),
+    limit: readResources(asObject(spec.Resources).Limits),
+    containerId: asText(container.ContainerID),
     ports: readPorts(asObject(status.PortStatus).Ports),
     networkIds: readNetworkIds(task.NetworksAttachments),
     createdAt: parseTime(asText(task.CreatedAt)),

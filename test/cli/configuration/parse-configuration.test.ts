@@ -86,7 +86,7 @@ color: false
 })
 
 describe('keys', () => {
-  test('can be changed for single actions', () => {
+  test('can be changed for single actions, and take x from the shell', () => {
     const { bindings = [] } = parse('keys: { drain: x, page-down: [ctrl+v, PgDn] }')
     const changed = bindings.filter((binding, index) => binding !== KEY_ACTIONS[index])
     assert.deepEqual(
@@ -94,6 +94,7 @@ describe('keys', () => {
       [
         ['page-down', ['ctrl+v', 'pagedown']],
         ['drain', ['x']],
+        ['shell', []],
       ],
     )
   })

@@ -136,7 +136,7 @@ test('a key that does nothing here shows where it works', () => {
   const app = appWith(reading)
   assert.equal(app.press('y').notice, 'y only works in YAML; i opens it')
   assert.equal(app.press('&').notice, '& only works in logs; l opens them')
-  assert.equal(app.press('x').notice, 'x only works on the maintenance screen and on an operation')
+  assert.equal(app.press('2', 'x').notice, 'x opens a shell in a task. Select a task first.')
   assert.equal(app.press('3', 'd').notice, 'd drains a node. Select a node first.')
 })
 

@@ -6,6 +6,7 @@ import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
 import { findEngines } from '../../../source/dashboard/runtime/find-source.ts'
 import { createPerform } from '../../../source/dashboard/runtime/perform.ts'
 import { type Program, startProgram } from '../../../source/dashboard/runtime/program.ts'
+import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { atEnd } from '../../helpers/at-end.ts'
@@ -35,7 +36,7 @@ async function startWithContexts(context: TestContext) {
   const program = startProgram({
     state: createInitialState({ settings, now: Date.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { copy: () => {}, ring: () => {}, open: async () => null, quit: () => {} }),
+    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
   })
   atEnd(context, async () => {
     program.stop()

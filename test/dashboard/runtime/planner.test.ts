@@ -4,6 +4,7 @@ import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
 import { createPerform } from '../../../source/dashboard/runtime/perform.ts'
 import { createPlanner, type ReadExistingIds } from '../../../source/dashboard/runtime/planner.ts'
 import type { Event } from '../../../source/dashboard/runtime/program.ts'
+import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { atEnd } from '../../helpers/at-end.ts'
@@ -91,7 +92,7 @@ test('the plan of a service change lists the networks of an engine with API 1.52
     '/networks': (_request, response) => response.setHeader('Api-Version', '1.52').end(networks),
   })
   const engines = openEngines({ kind: 'engine', name: 'm1', endpoints: [endpoint], close: async () => {} })
-  const perform = createPerform(engines, { copy: () => {}, ring: () => {}, open: async () => null, quit: () => {} })
+  const perform = createPerform(engines, { ...NO_TERMINAL, quit: () => {} })
   atEnd(context, engines.close)
   atEnd(context, () => perform({ kind: 'quit' }, () => {}))
   await perform({ kind: 'read', requestId: 1, host: 0, tasksOfServices: null, clusterOptions: {} }, () => {})

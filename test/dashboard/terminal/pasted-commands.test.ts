@@ -126,6 +126,15 @@ function operationsOn(
       ['docker', 'node', 'rm', '--force', node],
     ],
     'label-node': [{ kind: 'label-node', ...onNode, ...labels }, ['docker', 'node', 'update', ...labelArguments, node]],
+    prune: [
+      {
+        kind: 'prune',
+        ...onNode,
+        docker: [],
+        images: [{ id: '', tags: [image], digests: [], bytes: 1, isUpperBound: false }],
+      },
+      ['docker', 'image', 'rm', image],
+    ],
     'force-update': [{ kind: 'force-update', ...onService }, [...update, '--force', target]],
     scale: [{ kind: 'scale', ...onService, replicas: 2 }, ['docker', 'service', 'scale', scaled]],
     'change-image': [

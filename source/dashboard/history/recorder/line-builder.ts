@@ -66,7 +66,7 @@ export function createLineBuilder(options: {
     processing = null
   }
 
-  async function makeLines({ at, reading, resource, entries, link }: StepObservation): Promise<LineBatch> {
+  async function makeLines({ at, reading, resource, node, entries, link }: StepObservation): Promise<LineBatch> {
     const fromReading = reading === null ? null : await makeReadingLines(at, reading)
     const lines: RecordedLine[] = [...(fromReading?.lines ?? [])]
     if (resource !== null) {
@@ -74,6 +74,7 @@ export function createLineBuilder(options: {
       state = change.state
       lines.push({ kind: 'difference', at, patch: change.patch, reading: null })
     }
+    if (node !== null) lines.push({ kind: 'node', at, ...node })
     if (entries.length > 0) lines.push({ kind: 'told', at, entries })
     if (link !== null) lines.push({ kind: 'link', at, ...link })
     if (header === null) heldLines.push(...lines.splice(0))

@@ -1,6 +1,12 @@
 import { isJsonObject } from '../../../basics/objects.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
-import { type HeaderLine, MAX_TEXT_LENGTH, type ReadingFacts, type RecordedEntry } from '../../../recording/line.ts'
+import {
+  type HeaderLine,
+  MAX_TEXT_LENGTH,
+  type NodeReport,
+  type ReadingFacts,
+  type RecordedEntry,
+} from '../../../recording/line.ts'
 import { diffJson } from '../../../recording/patch.ts'
 import { RECORDED_RESOURCES, type RecordedResource } from '../../../recording/record-state.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
@@ -20,6 +26,7 @@ export type StepObservation = {
   readonly at: number
   readonly reading: ObservedReading | null
   readonly resource: { readonly name: RecordedResource; readonly answer: unknown } | null
+  readonly node: NodeReport | null
   /** New journal entries. */
   readonly entries: readonly RecordedEntry[]
   /** The connection to the swarm, if it has changed or has to be repeated. */
@@ -41,11 +48,12 @@ export function observeStep(event: AppEvent, before: State, after: State): StepO
     at: event.now,
     reading: readingIn(event, before, after),
     resource: resourceIn(event, before),
+    node: nodeReportIn(event, before, after),
     entries: after.newJournalEntries === before.newJournalEntries ? [] : after.newJournalEntries.map(maskEntry),
     link: linkIn(before, after),
   }
-  const { reading, resource, entries, link } = observation
-  return reading === null && resource === null && entries.length === 0 && link === null ? null : observation
+  const { reading, resource, node, entries, link } = observation
+  return (reading ?? resource ?? node ?? link) === null && entries.length === 0 ? null : observation
 }
 
 /** The event's reading; `null` if the state has not accepted it, for example because a newer one arrived first. */
@@ -74,6 +82,11 @@ export const readingFactsOf = (state: State, { cluster, roundTripMs, host }: Rea
   desired: cluster.desired,
   short: cluster.services.filter(({ isBelowTarget }) => isBelowTarget).length,
 })
+
+function nodeReportIn(event: AppEvent, before: State, after: State): NodeReport | null {
+  const isStored = event.kind === 'node-answered' && after.swarm.nodeReports !== before.swarm.nodeReports
+  return isStored && event.result.ok ? event.result.value : null
+}
 
 function resourceIn(event: AppEvent, before: State): StepObservation['resource'] {
   if (event.kind !== 'fetched' || before.swarm.resources[event.key]?.requestId !== event.requestId) return null

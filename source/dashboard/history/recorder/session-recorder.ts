@@ -56,10 +56,13 @@ export function createSessionRecorder(limits: TimelineLimits): SessionRecorder {
   }
 }
 
-const derivedStateOf = ({ swarm: { statusTimes, journal, taskHistory, trends, polling } }: State): DerivedState => ({
+const derivedStateOf = ({
+  swarm: { statusTimes, journal, taskHistory, trends, nodeReports, polling },
+}: State): DerivedState => ({
   statusTimes,
   journal,
   taskHistory,
   trends,
+  nodeReports,
   link: polling.link,
 })

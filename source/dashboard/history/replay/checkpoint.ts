@@ -58,6 +58,7 @@ export class Checkpoint {
     this.#lines?.push(stored)
     if (typeof stored === 'string') this.#characters += stored.length
     if (isStep(line)) this.stepTimes.push(at)
+    if (line.kind === 'node') this.#entryBytes += Object.keys(line.usage?.tasks ?? {}).length * BYTES_PER_ENTRY
     if (line.kind !== 'told') return
     for (const entry of line.entries) {
       const indexed = indexEntry(entry, at)
@@ -95,6 +96,7 @@ const MIN_CHARACTERS_PER_OBJECT = 200
 const MAX_LINES = 512
 /** An estimate for one object of the start state. It is too high for objects that checkpoints share. */
 const BYTES_PER_OBJECT = 400
+/** For a journal entry, and for the use of a task, which the start state of a later checkpoint keeps. */
 const BYTES_PER_ENTRY = 100
 
 type CompressedLines = { readonly bytes: Buffer; readonly fullLines: ReadonlyMap<number, RecordedLine> }

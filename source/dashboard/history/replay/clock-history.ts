@@ -46,6 +46,7 @@ export class ClockHistory {
         for (const entry of line.entries) if (entry.kind !== 'happening') this.#addEntry(at, entry.at)
         break
       case 'link':
+      case 'node':
         break
     }
     this.#lastAt = at

@@ -6,6 +6,7 @@ import { diffJson, type Patch } from '../../../recording/patch.ts'
 import type { Node } from '../../../swarm/snapshot/node.ts'
 import { moveLinkBack } from '../../state/clock.ts'
 import { appendEntries } from '../../state/journal.ts'
+import { addNodeReport, measureUsedShares, NO_NODE_REPORTS } from '../../state/node-reports.ts'
 import type { PastMoment, PastReading, TrendSample } from '../../state/observations.ts'
 import type { SwarmState } from '../../state/state.ts'
 import { type ClusterStatus, updateStatusTimes } from '../../state/status-times.ts'
@@ -15,7 +16,7 @@ import { clockSetBackMs } from './clock-history.ts'
 import { type OtherResources, RecordedSwarm, restoreResources, type SwarmDifference } from './recorded-swarm.ts'
 
 /** The parts of the dashboard's state that depend on all earlier readings and events, not only on the last reading. */
-export type DerivedState = Pick<SwarmState, 'statusTimes' | 'journal' | 'taskHistory' | 'trends'> &
+export type DerivedState = Pick<SwarmState, 'statusTimes' | 'journal' | 'taskHistory' | 'trends' | 'nodeReports'> &
   Pick<SwarmState['polling'], 'link'>
 
 /** The state of a dashboard that has just started. */
@@ -24,6 +25,7 @@ export const initialDerivedState = (at: number): DerivedState => ({
   journal: [],
   taskHistory: NO_TASK_HISTORY,
   trends: [],
+  nodeReports: NO_NODE_REPORTS,
   link: { kind: 'connecting', since: at },
 })
 
@@ -114,6 +116,10 @@ export class ReplayState {
         return
       case 'told':
         if (!isDerivedElsewhere) this.#addEntries(line.entries)
+        return
+      case 'node':
+        if (!isDerivedElsewhere)
+          this.#setDerived({ nodeReports: addNodeReport(this.#derived.nodeReports, line.at, line) })
         return
       default:
         assertNever(line)
@@ -230,7 +236,7 @@ export class ReplayState {
         at,
         isSameSwarm: before?.snapshot.clusterId === clusterId,
         link: derived.link,
-        counts: { running, desired, failures: 0, roundTripMs },
+        counts: { running, desired, failures: 0, roundTripMs, ...measureUsedShares(derived.nodeReports, this.at) },
       }),
       taskHistory: nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections),
       ...(nodes === null ? {} : { statusTimes: updateStatusTimes(derived.statusTimes, toClusterStatus(nodes), at) }),

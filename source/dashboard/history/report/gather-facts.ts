@@ -84,6 +84,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
         addJournalEntries(line.entries, at)
         break
       case 'link':
+      case 'node':
         break
     }
     lastLineAt = at

@@ -4,6 +4,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
 import { addressUseOf } from '../../state/address-use.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
+import { findAllHealth } from '../../state/node-reports.ts'
 import type { StatusTimes } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 
@@ -16,6 +17,7 @@ export function diagnosisOf(state: State): readonly Finding[] {
     statusTimes,
     isReadFromSimulation(state) ? 0 : reading.clockOffsetMs,
     addressUseOf(state),
+    findAllHealth(state),
   )
 }
 
@@ -23,9 +25,16 @@ const NO_FINDINGS: readonly Finding[] = []
 
 /** Converts the times that swarmtop observed to the swarm's clock, which all times in a reading use. */
 const diagnoseCached = memoizeLast(
-  (cluster: Cluster, { nodes }: StatusTimes, clockOffsetMs: number, addressUse: DiagnosisContext['addressUse']) =>
+  (
+    cluster: Cluster,
+    { nodes }: StatusTimes,
+    clockOffsetMs: number,
+    addressUse: DiagnosisContext['addressUse'],
+    health: DiagnosisContext['health'],
+  ) =>
     diagnoseWithMaintenance(cluster, {
       addressUse,
+      health,
       availabilitySince: new Map(
         Object.entries(nodes).map(([id, { availabilitySince }]) => [id, availabilitySince - clockOffsetMs]),
       ),

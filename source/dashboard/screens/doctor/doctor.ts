@@ -15,12 +15,14 @@ import { type Row, rowWidth, type Span, span, wrapRow } from '../../drawing/row.
 import { DANGER, glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { keyHint } from '../../state/key-hints.ts'
+import { findAllHealth } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
 import { findSelectedRow, listRows } from '../rows.ts'
+import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
 
 /** A finding, or one of its subjects. */
@@ -85,6 +87,7 @@ export const DOCTOR: Panel<DoctorRow, 'doctor'> = {
     return { kind: subject.kind, id: subject.id }
   },
   taskOf: ({ subject }, state) => (subject?.kind === 'slot' ? findSlotTask(subject, state) : null),
+  nodeNeeds: ({ state }) => ({ health: listAllNodes(state) }),
   empty: 'No tips',
   draw: drawDoctor,
 }
@@ -128,7 +131,15 @@ function drawDoctor(context: PanelContext): DrawnPanel {
     selected === null || cluster === undefined
       ? drawCheckedTopics(area, looks)
       : drawExplanation(context, cluster, selected)
-  return drawTable(DOCTOR, context, { below })
+  return drawTable(DOCTOR, context, { below, note: drawUnreadNodes(state), showsPosition: true })
+}
+
+/** No finding about a disk must not look like a good disk. The page of a node says why it was not read. */
+function drawUnreadNodes(state: State): Row {
+  const [nodeIds, health] = [listAllNodes(state), findAllHealth(state)]
+  const readCount = nodeIds.filter(id => health.has(id)).length
+  const isComplete = readCount === nodeIds.length || state.past !== null
+  return isComplete ? [] : [span(`disk and clock read on ${readCount} of ${nodeIds.length} nodes`, QUIET)]
 }
 
 const SEVERITIES: readonly Finding['severity'][] = ['critical', 'degraded', 'advice']

@@ -1,9 +1,12 @@
 import { memoize } from '../../../basics/memoize.ts'
+import type { CheckedHealth } from '../../../operations/maintenance/check-health.ts'
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
 import type { MaintenanceInput } from '../../../operations/maintenance/next-action.ts'
 import { planRebalance } from '../../../operations/rebalance/plan-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
+import { findAllHealth, findNodeProblem } from '../../state/node-reports.ts'
+import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 
@@ -16,6 +19,7 @@ export function maintenanceInputOf(state: State, { cluster, receivedAt }: Readin
     otherHostCount: listReachableHosts(state).length - 1,
     apiVersion: state.settings.apiVersion ?? undefined,
     nodePlan: findNodePlan(state),
+    health: findCheckedHealth(state),
     unevenServices: isSpreading ? findUnevenServices(cluster) : [],
   }
 }
@@ -34,4 +38,25 @@ function findNodePlan({ swarm: { maintenance }, now }: State): NodePlan | null {
   const { nodeId, requestId, plan, requestedAt } = request
   const isAwaited = plan === null && requestId !== null && now < requestedAt + MAX_PLAN_WAIT_MS
   return { nodeId, plan: isAwaited ? 'awaited' : plan }
+}
+
+/** The nodes whose health the checks use: those that wait for their maintenance, then those that may get their tasks. */
+export function listNodesToCheck({ swarm: { reading, maintenance } }: State): readonly string[] {
+  const nodes = maintenance.run?.maintenance.nodes ?? []
+  const waiting = nodes.flatMap(({ nodeId, step }) => (step === 'checks' || step === 'waiting' ? nodeId : []))
+  if (reading === null || waiting.length === 0) return []
+  const { cluster } = reading
+  const active = cluster.nodes.flatMap(({ node }) => (node.availability === 'active' ? node.id : []))
+  const isUp = (id: string) => (cluster.nodeById.get(id)?.node.state ?? 'down') !== 'down'
+  return [...new Set([...waiting, ...active])].filter(isUp).slice(0, MAX_READ_NODES)
+}
+
+/** After this time the maintenance continues without the nodes that have not answered. */
+const MAX_HEALTH_WAIT_MS = 8_000
+
+function findCheckedHealth(state: State): CheckedHealth {
+  const byNode = findAllHealth(state)
+  const isUnread = (id: string) => !byNode.has(id) && findNodeProblem(state, id, 'health') === null
+  const isEarly = state.now < (state.swarm.maintenance.run?.changedAt ?? 0) + MAX_HEALTH_WAIT_MS
+  return { byNode, isAwaited: isEarly && listNodesToCheck(state).some(isUnread) }
 }

@@ -1,5 +1,5 @@
 import { capitalise } from '../../../basics/text.ts'
-import type { NodeCheck } from '../../../operations/maintenance/check-node.ts'
+import type { NodeCheck } from '../../../operations/maintenance/maintenance.ts'
 import { type CheckKind, findCurrentNode, isNodeUp } from '../../../operations/maintenance/maintenance.ts'
 import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
 import type { Area } from '../../drawing/area.ts'
@@ -28,6 +28,7 @@ import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
 import { findSelectedRow, listRows } from '../rows.ts'
+import { listNodesToCheck } from './maintenance-inputs.ts'
 import { listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
 import {
   findMaintenanceChecks,
@@ -113,6 +114,7 @@ export const MAINTENANCE: Panel<MaintenanceRow, 'maintenance'> = {
   ],
   opens: ({ nodeId }) => screenOf({ kind: 'node', id: nodeId }),
   inspects: ({ nodeId }) => ({ kind: 'node', id: nodeId }),
+  nodeNeeds: ({ state }) => ({ health: listNodesToCheck(state) }),
   empty: 'No maintenance running',
   draw: drawMaintenance,
 }
@@ -217,10 +219,14 @@ function stepRows({ swarm: { maintenance } }: State, { node, name }: Maintenance
   return [[span(`${name}: `, STRONG), ...parts]]
 }
 
-function checkRows({ kind, verdict, text, remedies = [] }: NodeCheck, width: number, looks: Looks): readonly Row[] {
+function checkRows(
+  { kind, verdict, text, isUnchecked, remedies = [] }: NodeCheck,
+  width: number,
+  looks: Looks,
+): readonly Row[] {
   const { done, warning, waiting } = glyphsOf(looks)
-  const sign = verdict === 'good' ? done : verdict === 'waits' ? waiting : warning
-  const look = { good: PLAIN, waits: WARNING, bad: WARNING, refused: DANGER }[verdict]
+  const sign = isUnchecked ? '?' : verdict === 'good' ? done : verdict === 'waits' ? waiting : warning
+  const look = { good: isUnchecked ? QUIET : PLAIN, waits: WARNING, bad: WARNING, refused: DANGER }[verdict]
   return [
     ...paragraph(text, width, looks, look, `${sign} ${formatCheckName(kind).padEnd(9)} `),
     ...remedies.flatMap(remedy => [

@@ -7,20 +7,25 @@ import { isNodeAbsent } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatManagerStatus, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
+import type { NodeHealth } from '../../../swarm/nodes/health.ts'
+import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
+import { type NodeUsage, sumUsage } from '../../../swarm/nodes/usage.ts'
 import { parseConstraints } from '../../../swarm/rules/constraints.ts'
 import { holdsResources, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { type GenericResource, readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import { explainEngineState } from '../../../swarm/snapshot/snapshot.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
+import { findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { bar, type Fact, fact, factList, heading, type Piece, type PieceWeight, piece } from '../fact.ts'
+import { healthFacts } from './health-facts.ts'
 import { measureNodeStateAgeMs } from './node-state-age.ts'
 
-/** The page about a node: status, tasks, resources, labels and engine. */
+/** The page about a node: status, health, tasks, resources, labels and engine. */
 export function nodeFacts(state: State): readonly Fact[] {
   const { ref } = currentView(state).screen
   const cluster = state.swarm.reading?.cluster
@@ -36,6 +41,10 @@ export function nodeFacts(state: State): readonly Fact[] {
     roundToSeconds(displayNow(state)),
     roundToSeconds(swarmNow(state)),
     findResource(state, ref),
+    findNodeUsage(state, ref.id),
+    findAllHealth(state).get(ref.id),
+    findNodeProblem(state, ref.id, 'health'),
+    state.past === null,
   )
 }
 
@@ -52,11 +61,16 @@ const factsOf = memoizeLast(
     displayTime: number,
     now: number,
     resource: Resource | null,
+    usage: NodeUsage | null,
+    health: NodeHealth | undefined,
+    problem: NodeProblem | null,
+    isLive: boolean,
   ): readonly Fact[] => [
     ...statusFacts(entry, statusTimes, stateAgeMs, leader, displayTime),
     ...engineStateFact(entry, cluster),
+    ...healthFacts(entry, health, problem, isLive),
     ...taskFacts(entry, cluster),
-    ...resourceFacts(entry, cluster, resource),
+    ...resourceFacts(entry, cluster, resource, usage),
     ...labelFacts('Labels', 'label', entry.node.labels),
     ...engineFacts(entry, resource),
     ...ageFacts(entry, now),
@@ -174,13 +188,21 @@ function nodeConstraints({ service }: ClusterService) {
     .filter(({ key, operator }) => operator === '==' && (key === 'node.id' || key === 'node.hostname'))
 }
 
-function resourceFacts(entry: ClusterNode, cluster: Cluster, resource: Resource | null): readonly Fact[] {
+function resourceFacts(
+  entry: ClusterNode,
+  cluster: Cluster,
+  resource: Resource | null,
+  usage: NodeUsage | null,
+): readonly Fact[] {
   const { capacity } = entry.node
+  const used = usage === null ? null : sumUsage(usage)
   const details = detailsOf(resource)
   return [
-    heading('Resources', piece("  reserved by tasks; Swarm doesn't report what they use", 'quiet')),
+    heading('Resources', piece(`  reserved${used === null ? '' : ' and used'} by tasks`, 'quiet')),
     amountFact('CPU', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
+    ...(used === null ? [] : [usedFact('CPU used', used.nanoCpus, capacity.nanoCpus, formatCores)]),
     amountFact('memory', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
+    ...(used === null ? [] : [usedFact('memory used', used.memoryBytes, capacity.memoryBytes, formatMemory)]),
     ...genericResourceFacts(details?.genericResources ?? [], entry, cluster),
   ]
 }
@@ -196,6 +218,17 @@ function amountFact(label: string, reserved: number, capacity: number, format: (
     piece(`${formatPercent(share).padStart(4)}  `, share > 0.9 ? 'warning' : 'plain'),
     piece(`${format(reserved)} of ${format(capacity)} reserved, `),
     piece(`${format(Math.abs(capacity - reserved))} ${free}`, 'strong'),
+  )
+}
+
+function usedFact(label: string, used: number | null, capacity: number, format: (amount: number) => string): Fact {
+  if (used === null) return fact(label, piece('not reported', 'quiet'))
+  if (capacity === 0) return fact(label, piece(`${format(used)} used`))
+  const share = used / capacity
+  return fact(
+    label,
+    bar(share, share > 0.9 ? 'warning' : 'good'),
+    piece(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)} used`),
   )
 }
 

@@ -12,6 +12,10 @@ const NODE_DETAILS: Panel<Fact, 'node-facts'> = factsPanel({
   name: 'node-facts',
   title: 'Details',
   facts: nodeFacts,
+  nodeNeeds: ({ state }) => {
+    const { ref } = currentView(state).screen
+    return ref?.kind === 'node' ? { usage: [ref.id], health: [ref.id] } : {}
+  },
   empty: 'No details yet',
 })
 

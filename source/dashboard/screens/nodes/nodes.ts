@@ -9,14 +9,21 @@ import {
   formatPlatform,
   formatRunningTasks,
 } from '../../../swarm/cluster/docker-format.ts'
+import type { Usage } from '../../../swarm/nodes/usage.ts'
+import { cutRows } from '../../drawing/command-rows.ts'
+import type { DrawnPanel } from '../../drawing/panel.ts'
 import { type Span, span } from '../../drawing/row.ts'
 import { MEASURED_ROWS } from '../../drawing/table.ts'
 import { availabilityLook, DANGER, nodeStateLook, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
+import { canShowUsage } from '../../state/node-reports.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import type { CellContext } from '../column.ts'
-import type { Panel } from '../panel.ts'
-import { labelField, listRows } from '../rows.ts'
+import type { CellContext, Column } from '../column.ts'
+import { drawTable } from '../draw-table.ts'
+import type { Panel, PanelContext } from '../panel.ts'
+import { findSelectedRow, labelField, listRows } from '../rows.ts'
+import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node-usage.ts'
+import { drawNodeProblem, drawPartialNote, isSortedByUsage, listMeasuredNodes } from '../usage/usage-table.ts'
 
 /** The nodes as `docker node ls` lists them. */
 export const NODES: Panel<ClusterNode, 'nodes'> = {
@@ -93,6 +100,8 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       sortBy: ({ reservedShare }) => reservedShare ?? -1,
       cell: drawReserved,
     },
+    usageColumn('cpu', 'nanoCpus'),
+    usageColumn('mem', 'memoryBytes'),
     {
       name: 'engine',
       title: 'ENGINE',
@@ -130,8 +139,45 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
   ],
   opens: ({ node }) => screenOf({ kind: 'node', id: node.id }),
   inspects: ({ node }) => ({ kind: 'node', id: node.id }),
+  nodeNeeds: place => ({
+    usage: listMeasuredNodes(NODES, place, ({ node }) => (node.state === 'down' ? '' : node.id)),
+  }),
   empty: 'No nodes yet',
+  draw: drawNodes,
 }
+
+function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
+  return {
+    name,
+    title: `${name.toUpperCase()} USED`,
+    narrowTitle: name.toUpperCase(),
+    rank: state => (isSortedByUsage(state, NODES) ? 0.5 : 5.5),
+    isUsage: true,
+    isRight: true,
+    isShown: state => isOwnScreen(state) && canShowUsage(state),
+    sortBy: (entry, state) => findUsedShare(state, entry, resource) ?? -1,
+    cell: (entry, { state }) => drawUsedShare(state, entry, resource),
+  }
+}
+
+/** Below the table: what the selected node reserves and uses, and why a node reports nothing. */
+function drawNodes(context: PanelContext): DrawnPanel {
+  const { state, area, looks } = context
+  const selected = isOwnScreen(state) && area.height >= MIN_HEIGHT_WITH_USAGE ? findSelectedRow(state, NODES) : null
+  if (selected === null) return drawTable(NODES, context)
+  const used = drawReservedAndUsed(state, selected)
+  const rows = [
+    ...(used.length === 0 ? [] : [[span(`${selected.name}  `, STRONG), ...used]]),
+    ...drawNodeProblem(state, selected.node.id, area.width - 2, looks),
+  ]
+  const below = cutRows(rows, MAX_USAGE_ROWS).map(row => [span(' '), ...row])
+  const extras = { note: drawPartialNote(state, NODES), showsPosition: true }
+  const table = drawTable(NODES, { ...context, area: { ...area, height: area.height - below.length } }, extras)
+  return { ...table, rows: [...table.rows, ...below] }
+}
+
+const MIN_HEIGHT_WITH_USAGE = 10
+const MAX_USAGE_ROWS = 5
 
 const NONE: readonly ClusterNode[] = []
 

@@ -11,10 +11,12 @@ import {
   formatFailureTiming,
 } from '../../../swarm/cluster/failures.ts'
 import { hasFailedOrWasLost, toObservedTask } from '../../../swarm/cluster/task-life.ts'
+import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { Area } from '../../drawing/area.ts'
+import { cutRows } from '../../drawing/command-rows.ts'
 import type { DrawnPanel } from '../../drawing/panel.ts'
 import { type Row, type Span, span, wrapText } from '../../drawing/row.ts'
 import { nodeNames } from '../../drawing/short-names.ts'
@@ -29,13 +31,16 @@ import {
   WARNING,
 } from '../../drawing/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
+import { canShowUsage, findTaskUsage } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
-import type { CellContext } from '../column.ts'
+import type { CellContext, Column } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
 import { findSelectedRow } from '../rows.ts'
+import { drawTaskTrend, drawTaskUsage } from '../usage/task-usage.ts'
+import { drawNodeProblem, drawPartialNote, isSortedByUsage, listMeasuredNodes } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
 import { listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
 
@@ -96,6 +101,8 @@ export const TASKS: Panel<TaskRow, 'tasks'> = {
     },
     { name: 'current', title: 'CURRENT STATE', rank: 1, sortBy: ({ task }) => task.state, cell: drawCurrentState },
     { name: 'age', sortBy: ({ task }) => -task.stateAt },
+    usageColumn('cpu', 'nanoCpus'),
+    usageColumn('mem', 'memoryBytes'),
     // 13 columns fit `exit code 137`. The lines below the table have the error of the selected task in full.
     { name: 'error', title: 'ERROR', rank: 3, minWidth: 13, sortBy: ({ task }) => task.error || '~', cell: drawError },
     {
@@ -109,8 +116,30 @@ export const TASKS: Panel<TaskRow, 'tasks'> = {
   ],
   opens: openTask,
   taskOf: ({ task }) => task,
+  nodeNeeds: place => ({
+    usage: listMeasuredNodes(TASKS, place, ({ task }) => (task.state === 'running' ? task.nodeId : '')),
+  }),
   empty: 'No tasks',
   draw: drawTasks,
+}
+
+function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
+  return {
+    name,
+    title: name.toUpperCase(),
+    rank: rankUsage,
+    isUsage: true,
+    isRight: true,
+    isShown: canShowUsage,
+    sortBy: ({ task }, state) => findTaskUsage(state, task)[resource] ?? -1,
+    cell: ({ task }, { state }) => drawTaskUsage(state, task, resource),
+  }
+}
+
+/** On the pages of a service, the image shows how far an update is, so it comes first. */
+function rankUsage(state: State): number {
+  if (isSortedByUsage(state, TASKS)) return 0.5
+  return ['tasks', 'node'].includes(currentView(state).screen.kind) ? 3.5 : 5.5
 }
 
 /** The slot of a task. Tasks without a service have no slot, and are inspected. */
@@ -151,9 +180,21 @@ const shortenError = ({ error }: Task): string => error.replace(/^task: non-zero
 
 function drawTasks(context: PanelContext): DrawnPanel {
   const { state, area, looks } = context
-  const reasons = drawReasons(state, findSelectedRow(state, TASKS), area, looks)
-  const table = drawTable(TASKS, { ...context, area: { ...area, height: area.height - reasons.length } })
-  return { ...table, rows: [...table.rows, ...reasons] }
+  const selected = findSelectedRow(state, TASKS)
+  const reasons = drawReasons(state, selected, area, looks)
+  const below = reasons.length > 0 ? reasons : drawUsageRows(state, selected, area, looks)
+  const extras = { note: drawPartialNote(state, TASKS), showsPosition: true }
+  const table = drawTable(TASKS, { ...context, area: { ...area, height: area.height - below.length } }, extras)
+  return { ...table, rows: [...table.rows, ...below] }
+}
+
+/** The trend of the selected task, and why a node reports nothing. */
+function drawUsageRows(state: State, selected: TaskRow | null, area: Area, looks: Looks): readonly Row[] {
+  if (selected === null || area.height < MIN_HEIGHT_WITH_REASONS) return []
+  const { task } = selected
+  const width = area.width - 2
+  const rows = [...drawTaskTrend(state, task, width, looks), ...drawNodeProblem(state, task.nodeId, width, looks)]
+  return cutRows(rows, MAX_REASON_ROWS + 1).map(row => [span(' '), ...row])
 }
 
 /** Explains why the selected task failed, how often that happened, and why its slot is not running. */

@@ -1,7 +1,8 @@
 import type { TrendSample } from '../../state/observations.ts'
+import { findPeakUse } from '../../state/trends.ts'
 
 /** The values of one part of the time. `null` if the engine could not be read. */
-export type TrendPoint = Pick<TrendSample, 'running' | 'desired' | 'failures' | 'roundTripMs'> | null
+export type TrendPoint = Omit<TrendSample, 'from' | 'at'> | null
 
 /** Milliseconds since 1970, after `from` and up to `to`. */
 export type TimeRange = { readonly from: number; readonly to: number }
@@ -52,6 +53,7 @@ function mergeSamples(samples: readonly TrendSample[], to: number): TrendPoint {
     desired: worstSample.desired,
     failures: samples.reduce((sum, { at, failures }) => sum + (at <= to ? failures : 0), 0),
     roundTripMs: Math.max(...samples.map(({ roundTripMs }) => roundTripMs)),
+    ...findPeakUse(samples),
   }
 }
 

@@ -20,13 +20,15 @@ const WIDE_COLUMNS = 150
 
 const GAP = 3
 
-/** `nodes`: the number of nodes in the swarm. */
-export function layoutTrends({ width, height }: Area, nodes: number): TrendsLayout {
+/** `nodes`: the number of nodes in the swarm. `usageRows`: the rows for CPU and memory in use. */
+export function layoutTrends({ width, height }: Area, nodes: number, usageRows: number): TrendsLayout {
   const hasTwoColumns = width >= SIDE_BY_SIDE_COLUMNS
   const isWide = width >= WIDE_COLUMNS
   const barsRows = hasTwoColumns ? BARS_ROWS + 1 : 2 * BARS_ROWS
-  const reservedRows = height < MIN_ROWS_WITH_RESERVED ? 0 : measureReservedRows(height, nodes, hasTwoColumns)
-  const chartHeight = height - barsRows - reservedRows - 1
+  const sharedRows = height - barsRows - usageRows - 1
+  const wantedRows = height < MIN_ROWS_WITH_RESERVED ? 0 : measureReservedRows(height, nodes, hasTwoColumns)
+  const reservedRows = Math.min(wantedRows, Math.max(0, sharedRows - MIN_CHART_ROWS))
+  const chartHeight = sharedRows - reservedRows
   const halfWidth = Math.floor((width - GAP) / 2)
   return {
     running: { width: isWide ? halfWidth : width, height: chartHeight },
@@ -41,6 +43,7 @@ export function layoutTrends({ width, height }: Area, nodes: number): TrendsLayo
 /** A title and the bars. */
 const BARS_ROWS = 2
 const MIN_ROWS_WITH_RESERVED = 15
+const MIN_CHART_ROWS = 6
 const MIN_RING_ROWS = 7
 const MAX_RING_ROWS = 12
 

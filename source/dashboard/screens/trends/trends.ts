@@ -6,22 +6,26 @@ import { type Charts, loadedCharts } from '../../drawing/charts/load-charts.ts'
 import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel } from '../../drawing/panel.ts'
 import { fitRow, type Row, span } from '../../drawing/row.ts'
 import { DANGER, type Looks, QUIET } from '../../drawing/theme.ts'
+import { canShowUsage } from '../../state/node-reports.ts'
 import type { TrendSample } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
+import { listAllNodes } from '../usage/usage-table.ts'
 import { nodeGauges, reservedTitle, ringRows, sharePercents } from './reserved-block.ts'
 import { failureBars, roundTripBars, roundTripBlock, runningBlock, type TrendContext } from './trend-blocks.ts'
 import { type TimeRange, trendRange } from './trend-points.ts'
 import { CHART_GAP, layoutTrends, type TrendsLayout } from './trends-layout.ts'
+import { usageBars } from './usage-bars.ts'
 
-/** Charts of running tasks, failures and response times, and the reserved resources. */
+/** Charts of running tasks, failures and response times, and the used and the reserved resources. */
 export const TRENDS: Panel<never, 'trends'> = {
   name: 'trends',
   title: 'Trends',
   hasCharts: true,
   command: { aliases: ['trend', 'charts'], argument: null, description: 'trends' },
   ...WITHOUT_ROWS,
+  nodeNeeds: ({ state }) => ({ usage: listAllNodes(state) }),
   draw: drawTrends,
 }
 
@@ -38,7 +42,8 @@ function drawTrends({ state, area, title, looks }: PanelContext): DrawnPanel {
   })
 }
 
-function chartRows({ swarm }: State, range: TimeRange | null, area: Area, looks: Looks): readonly Row[] {
+function chartRows(state: State, range: TimeRange | null, area: Area, looks: Looks): readonly Row[] {
+  const { swarm } = state
   const loaded = loadedCharts()
   if (loaded === null) return [[span('Loading charts…', QUIET)]]
   if ('problem' in loaded) return [[span(`Can't load the charts: ${loaded.problem}`, DANGER)]]
@@ -46,11 +51,15 @@ function chartRows({ swarm }: State, range: TimeRange | null, area: Area, looks:
   const cluster = swarm.reading?.cluster ?? null
   const { isAscii, hasConsoleFont = false } = looks
   const plain = plainLooks(isAscii, hasConsoleFont)
-  const layout = layoutOf(area.width - BORDER_COLUMNS, area.height - BORDER_ROWS, cluster?.nodes.length ?? 0)
+  const width = area.width - BORDER_COLUMNS
+  const usage = canShowUsage(state) && area.height >= MIN_HEIGHT_WITH_USAGE ? usageBars(state, range, width, plain) : []
+  const layout = layoutOf(width, area.height - BORDER_ROWS, cluster?.nodes.length ?? 0, usage.length)
   const { from, to } = range ?? { from: 0, to: 0 }
   const overTime = drawOverTime(swarm.trends, charts, from, to, layout, plain)
-  return cluster === null ? overTime : [...overTime, ...drawReserved(cluster, charts, layout, plain)]
+  return cluster === null ? overTime : [...overTime, ...usage, ...drawReserved(cluster, charts, layout, plain)]
 }
+
+const MIN_HEIGHT_WITH_USAGE = 14
 
 /** Charts are drawn again only if their data or their size changes. */
 const drawOverTime = memoizeLast(
@@ -70,8 +79,8 @@ const drawRings = memoizeLast((charts: Charts, cpu: number, memory: number, heig
 )
 
 /** The same objects for the same values, because charts are cached by them. */
-const layoutOf = memoizeArguments((width: number, height: number, nodes: number) =>
-  layoutTrends({ width, height }, nodes),
+const layoutOf = memoizeArguments((width: number, height: number, nodes: number, usageRows: number) =>
+  layoutTrends({ width, height }, nodes, usageRows),
 )
 const plainLooks = memoizeArguments(
   (isAscii: boolean, hasConsoleFont: boolean): Looks => ({ isAscii, hasConsoleFont, theme: 'safe', depth: 1 }),

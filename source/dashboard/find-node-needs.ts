@@ -1,0 +1,46 @@
+import type { Looks } from './drawing/theme.ts'
+import { layoutDashboard } from './layout-dashboard.ts'
+import { readNodesIfDue } from './nodes/read-nodes.ts'
+import { placePanels } from './place-panels.ts'
+import { listNodesToCheck } from './screens/maintenance/maintenance-inputs.ts'
+import { findScreen } from './screens/registry.ts'
+import { type Step, stay } from './state/effect.ts'
+import type { AppEvent } from './state/event.ts'
+import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from './state/node-requests.ts'
+import { currentView } from './state/screen.ts'
+import type { State } from './state/state.ts'
+import { isTerminalTooSmall } from './state/terminal-size.ts'
+
+/**
+ * Reads the nodes that the screen and a maintenance need. Runs with each tick, and at once when another screen opens.
+ * So a held key does not open a connection for each row that it passes.
+ */
+export function readNeededNodes(state: State, before: State, event: AppEvent): Step {
+  const [view, earlier] = [currentView(state), currentView(before)]
+  const hasChanged =
+    view.screen !== earlier.screen ||
+    view.focus !== earlier.focus ||
+    view.sorts !== earlier.sorts ||
+    state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
+  return event.kind === 'ticked' || hasChanged ? readNodesIfDue(state, findNodeNeeds(state)) : stay(state)
+}
+
+function findNodeNeeds(state: State): NodeNeeds {
+  const { run } = state.swarm.maintenance
+  const isChecking = run?.phase === 'going' && run.maintenance.nodes.some(({ step }) => step === 'checks')
+  const all = [...(isChecking ? [{ health: listNodesToCheck(state) }] : []), ...findNeedsOfPanels(state)]
+  const merge = (topic: NodeTopic) =>
+    [...new Set(all.flatMap((needs: Partial<NodeNeeds>) => needs[topic] ?? []))].slice(0, MAX_READ_NODES)
+  return { usage: merge('usage'), health: merge('health') }
+}
+
+/** Colours and glyphs do not change the size of a panel. */
+const ANY_LOOKS: Looks = { isAscii: false, theme: 'safe', depth: 1 }
+
+function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
+  const { screen } = currentView(state)
+  if (state.swarm.reading === null || screen.kind === 'overview' || isTerminalTooSmall(state.ui.size)) return []
+  if (findScreen(screen).panels.every(({ nodeNeeds }) => nodeNeeds === undefined)) return []
+  const placed = placePanels(state, layoutDashboard(state, ANY_LOOKS).body, ANY_LOOKS).flat()
+  return placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area, looks: ANY_LOOKS }) ?? [])
+}

@@ -1,0 +1,86 @@
+import { isIP } from 'node:net'
+import { homedir } from 'node:os'
+import { type Endpoint, formatHostAndPort, type SshEndpoint } from '../../engine/endpoint.ts'
+import { findEndpoints } from '../../engine/find-endpoints.ts'
+import { findNodeRule, type NodeRule, OFF, PLACEHOLDERS } from '../../engine/nodes/node-rules.ts'
+import { findSshUser, listDockerOptions } from '../../engine/ssh-connection.ts'
+import type { NodeAddress, NodeCommandLine, NodeResult } from '../../swarm/nodes/node-problem.ts'
+import { deriveManagerEndpoint, isLoopback, parseMachineIp } from './manager-endpoint.ts'
+
+export type NodeAccess = { readonly rules: readonly NodeRule[]; readonly environment: NodeJS.ProcessEnv }
+
+/** Finds the endpoint of a node other than the `connected` engine. Does not connect to it. */
+export async function findNodeEndpoint(
+  connected: Endpoint,
+  node: NodeAddress,
+  isSimulated: boolean,
+  { rules, environment }: NodeAccess,
+): Promise<NodeResult<Endpoint>> {
+  const rule = findNodeRule(rules, node)
+  if (rule?.url === OFF && !isSimulated) return { ok: false, problem: { kind: 'off' } }
+  const ruled = rule === null || rule.url === OFF ? null : await applyRule(rule, node, connected, environment)
+  // The names and addresses of simulated machines may belong to real ones.
+  if (ruled !== null && (!isSimulated || (ruled.ok && isOnThisMachine(ruled.value)))) return ruled
+  const machine = isSimulated ? deriveManagerEndpoint(connected, node, true) : null
+  if (machine !== null) return { ok: true, value: machine }
+  if (connected.kind !== 'ssh' || isSimulated) return { ok: false, problem: { kind: 'no-rule' } }
+  const host = parseMachineIp(node.address)
+  return host === null ? refuseName('address') : { ok: true, value: await jumpTo(host, connected) }
+}
+
+const isOnThisMachine = (endpoint: Endpoint): boolean => endpoint.kind === 'unix' || isLoopback(endpoint.host)
+
+const refuseName = (field: 'hostname' | 'address'): NodeResult<never> => ({
+  ok: false,
+  problem: { kind: 'bad-name', field },
+})
+
+/** A TCP connection uses the certificates of the connected engine. Headers go only to hosts that the user named. */
+async function applyRule(
+  { url }: NodeRule,
+  { hostname, address }: NodeAddress,
+  connected: Endpoint,
+  env: NodeJS.ProcessEnv,
+): Promise<NodeResult<Endpoint>> {
+  const ip = parseMachineIp(address)
+  if (url.includes('{hostname}') && !isUsableHostname(hostname)) return refuseName('hostname')
+  if (url.includes('{address}') && ip === null) return refuseName('address')
+  const urlIp = ip !== null && isIP(ip) === 6 ? `[${ip}]` : (ip ?? '')
+  const host = url.replace(PLACEHOLDERS, (_, name) => (name === 'hostname' ? hostname : urlIp))
+  const found = await findEndpoints({ hosts: [host], context: null, env, home: homedir() })
+  const [endpoint] = found.ok ? found.value.endpoints : []
+  if (!found.ok || endpoint === undefined) {
+    const problem = found.ok ? ({ kind: 'host-not-found', host } as const) : found.problem
+    return { ok: false, problem: { kind: 'engine', problem, commandLine: { login: [], docker: ['--host', host] } } }
+  }
+  const tls = endpoint.kind === 'tcp' && connected.kind === 'tcp' && connected.tls !== null && { tls: connected.tls }
+  return { ok: true, value: { ...endpoint, ...tls, ...(host !== url && { headers: {} }) } }
+}
+
+/** A node chooses its own hostname. Resolvers read numbers such as `0xa9fea9fe` as addresses. */
+function isUsableHostname(hostname: string): boolean {
+  const isNumeric = hostname.split('.').every(part => /^(?:0x[\da-f]*|\d*)$/i.test(part))
+  return isNumeric ? parseMachineIp(hostname) !== null : /^\w[\w.-]*$/.test(hostname)
+}
+
+/** The manager's port may be a forwarded one, so the node gets the default port. */
+async function jumpTo(host: string, manager: SshEndpoint): Promise<SshEndpoint> {
+  const user = manager.user || (await findSshUser(manager.host))
+  const jumpHost = manager.port === null ? manager.host : formatHostAndPort(manager.host, manager.port)
+  const name = `ssh://${addUser(user, isIP(host) === 6 ? `[${host}]` : host)}${manager.socketPath}`
+  const { socketPath } = manager
+  return { kind: 'ssh', name, context: '', user, host, port: null, socketPath, jump: addUser(manager.user, jumpHost) }
+}
+
+const addUser = (user: string, host: string): string => (user === '' ? host : `${user}@${host}`)
+
+/** `isNamed`: the user has named this endpoint, so its context leads there. */
+export function describeCommandLine(endpoint: Endpoint, isNamed: boolean): NodeCommandLine {
+  if (endpoint.kind !== 'ssh') {
+    const hasContext = isNamed && endpoint.context !== ''
+    return { login: [], docker: hasContext ? ['--context', endpoint.context] : ['--host', endpoint.name] }
+  }
+  const { jump, port, user, host } = endpoint
+  const options = [...(jump === undefined ? [] : ['-J', jump]), ...(port === null ? [] : ['-p', String(port)])]
+  return { login: [...options, addUser(user, host)], docker: listDockerOptions(endpoint) }
+}

@@ -1,0 +1,126 @@
+import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { compareNaturally } from '../../basics/text.ts'
+import type { Endpoint } from '../../engine/endpoint.ts'
+import type { EngineResult } from '../../engine/engine.ts'
+import { createApiLink, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
+import { MIN_NODE_VERSION, type NodeCommandLine, type NodeResult } from '../../swarm/nodes/node-problem.ts'
+import type { NodeTarget } from '../state/node-requests.ts'
+import type { Engines } from './engines.ts'
+import { describeCommandLine, findNodeEndpoint, type NodeAccess } from './node-endpoint.ts'
+
+export type NodeRoute = { readonly endpoint: Endpoint; readonly commandLine: NodeCommandLine }
+
+/** The connections to the engines of nodes: at most one for each node, opened on first use. */
+export type NodeLinks = {
+  readonly findRoute: (target: NodeTarget) => Promise<NodeResult<NodeRoute>>
+  /** Calls `work` after the engine has confirmed that it is this node. The link stays open until `work` ends. */
+  readonly use: <T>(
+    target: NodeTarget,
+    work: (link: NodeLink, route: NodeRoute) => Promise<EngineResult<T>>,
+  ) => Promise<NodeResult<T>>
+  readonly close: () => void
+}
+
+const IDLE_MS = 3 * 60_000
+const MAX_LINKS = 64
+/** ssh gives up after 30 s without a connection, and reports the reason. */
+const MAX_LOGIN_MS = 45_000
+
+type OpenLink = {
+  readonly link: NodeLink
+  readonly route: NodeRoute
+  readonly whenVerified: Promise<NodeResult<null>>
+  userCount: number
+  idleTimer: { readonly cancel: () => void } | null
+}
+
+export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clock): NodeLinks {
+  /** The least recently used link comes first. */
+  const links = new Map<string, OpenLink>()
+  let isClosed = false
+
+  async function findRoute({ host, node, isSimulated }: NodeTarget): Promise<NodeResult<NodeRoute>> {
+    const connected = engines.endpointAt(host)
+    const found = node.isSelf
+      ? ({ ok: true, value: connected } as const)
+      : await findNodeEndpoint(connected, node, isSimulated, access)
+    if (!found.ok) return found
+    const isNamed = node.isSelf && host < engines.connectionSettings().namedHostCount
+    return { ok: true, value: { endpoint: found.value, commandLine: describeCommandLine(found.value, isNamed) } }
+  }
+
+  function openLink({ host, node }: NodeTarget, { endpoint }: NodeRoute): NodeLink {
+    if (node.isSelf) return createApiLink(endpoint, engines.at(host).client, clock, () => {})
+    if (endpoint.kind === 'ssh') return openSshLink(endpoint)
+    const { client, close } = engines.open(endpoint)
+    return createApiLink(endpoint, client, clock, close)
+  }
+
+  async function verify(link: NodeLink, { node }: NodeTarget, route: NodeRoute): Promise<NodeResult<null>> {
+    if (node.isSelf) return { ok: true, value: null }
+    const identity = toNodeResult(await withTimeout(clock, MAX_LOGIN_MS, link.identify), route)
+    if (!identity.ok) return identity
+    if (identity.value.nodeId === node.id) return { ok: true, value: null }
+    return { ok: false, problem: { kind: 'other-node', url: route.endpoint.name } }
+  }
+
+  async function acquire(key: string, target: NodeTarget): Promise<NodeResult<OpenLink>> {
+    const known = links.get(key)
+    const route = known === undefined ? await findRoute(target) : ({ ok: true, value: known.route } as const)
+    if (!route.ok) return route
+    if (isClosed) return { ok: false, problem: { kind: 'off' } }
+    const open = links.get(key) ?? createOpenLink(target, route.value)
+    open.idleTimer?.cancel()
+    open.userCount += 1
+    links.delete(key)
+    links.set(key, open)
+    const [oldest] = links
+    if (oldest !== undefined && links.size > MAX_LINKS) drop(...oldest)
+    return { ok: true, value: open }
+  }
+
+  function createOpenLink(target: NodeTarget, route: NodeRoute): OpenLink {
+    const link = openLink(target, route)
+    return { link, route, whenVerified: verify(link, target, route), userCount: 0, idleTimer: null }
+  }
+
+  /** The last user closes a link that is dropped while it is in use. */
+  function drop(key: string, open: OpenLink): void {
+    if (links.get(key) === open) links.delete(key)
+    open.idleTimer?.cancel()
+    if (open.userCount === 0) open.link.close()
+  }
+
+  return {
+    findRoute,
+    use: async (target, work) => {
+      const { id, engineVersion: version } = target.node
+      if (isTooOld(version)) return { ok: false, problem: { kind: 'too-old', version } }
+      const key = `${target.host} ${id}`
+      const acquired = await acquire(key, target)
+      if (!acquired.ok) return acquired
+      const open = acquired.value
+      const verified = await open.whenVerified
+      const result = verified.ok ? toNodeResult(await work(open.link, open.route), open.route) : verified
+      open.userCount -= 1
+      if (!result.ok || links.get(key) !== open) drop(key, open)
+      else if (open.userCount === 0) open.idleTimer = clock.after(IDLE_MS, () => drop(key, open))
+      return result
+    },
+    close: () => {
+      isClosed = true
+      for (const { link, idleTimer } of links.values()) {
+        idleTimer?.cancel()
+        link.close()
+      }
+      links.clear()
+    },
+  }
+}
+
+/** Builds from source have versions such as `dev` and `0.0.0`. */
+const isTooOld = (version: string): boolean =>
+  /^[1-9]\d*\.\d/.test(version) && compareNaturally(version, MIN_NODE_VERSION) < 0
+
+const toNodeResult = <T>(result: EngineResult<T>, { commandLine }: NodeRoute): NodeResult<T> =>
+  result.ok ? result : { ok: false, problem: { kind: 'engine', problem: result.problem, commandLine } }

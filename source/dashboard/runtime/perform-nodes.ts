@@ -1,0 +1,125 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { okResult } from '../../engine/engine.ts'
+import { listUnusedImages, readHealth } from '../../engine/nodes/read-health.ts'
+import { performOperation } from '../../engine/perform-operation.ts'
+import { refusedOutcome } from '../../operations/changes/calls.ts'
+import type { NodeReport } from '../../recording/line.ts'
+import { explainNodeProblem, listDockerWords, type NodeResult } from '../../swarm/nodes/node-problem.ts'
+import { NOT_REPORTED } from '../../swarm/nodes/usage.ts'
+import type { NodeEffect } from '../state/effect.ts'
+import type { Engines } from './engines.ts'
+import type { NodeAccess } from './node-endpoint.ts'
+import { createNodeLinks } from './node-links.ts'
+import { openShell } from './open-shell.ts'
+import type { Event } from './program.ts'
+import type { ProgramTerminal } from './terminal-port.ts'
+
+export type NodePerformer = {
+  readonly perform: (effect: NodeEffect, dispatch: (event: Event) => void) => Promise<void>
+  readonly close: () => void
+}
+
+type EffectOf<Kind extends NodeEffect['kind']> = Extract<NodeEffect, { readonly kind: Kind }>
+
+const MAX_READ_MS = 45_000
+/** Measurements on the connected engine wait for the readings of the swarm. */
+const MAX_SHARED_READ_MS = 300_000
+const MAX_PRUNE_MS = 600_000
+
+/** Performs the effects that need the engine of a node. */
+export function createNodePerformer(
+  engines: Engines,
+  terminal: ProgramTerminal,
+  access: NodeAccess,
+  clock: Clock,
+): NodePerformer {
+  const links = createNodeLinks(engines, access, clock)
+  const closed = new AbortController()
+  let awaitedCall = new AbortController()
+
+  const within = <T>(limitMs: number, call: (signal: AbortSignal) => Promise<T>): Promise<T> =>
+    withTimeout(clock, limitMs, limit => call(AbortSignal.any([limit, closed.signal])))
+
+  /** A node without running tasks uses nothing, so it needs no connection. */
+  async function readUsage({ target, tasks, capacity }: EffectOf<'read-usage'>): Promise<NodeResult<NodeReport>> {
+    const { id: nodeId, isSelf } = target.node
+    if (tasks.length === 0) return { ok: true, value: { nodeId, usage: { capacity, tasks: {} } } }
+    const limitMs = isSelf ? MAX_SHARED_READ_MS : MAX_READ_MS
+    const read = await links.use(target, link => within(limitMs, signal => link.readUsage(tasks, signal)))
+    if (!read.ok) return read
+    const byTask = tasks.map(({ taskId }) => [taskId, read.value.get(taskId) ?? NOT_REPORTED])
+    return { ok: true, value: { nodeId, usage: { capacity, tasks: Object.fromEntries(byTask) } } }
+  }
+
+  async function readNodeHealth({ target, neededImages }: EffectOf<'read-health'>): Promise<NodeResult<NodeReport>> {
+    const { host, node } = target
+    const manager = node.isSelf ? null : engines.at(host).client
+    const read = await links.use(target, link =>
+      within(MAX_READ_MS, signal => readHealth(link, manager, neededImages, signal)),
+    )
+    return read.ok ? { ok: true, value: { nodeId: node.id, health: read.value } } : read
+  }
+
+  const listImages = ({ target, neededImages }: EffectOf<'list-images'>) =>
+    links.use(target, async ({ client }, { commandLine }) => {
+      const images = await within(MAX_READ_MS, signal => listUnusedImages(client, neededImages, signal))
+      return images.ok ? okResult({ images: images.value, docker: listDockerWords(commandLine) }) : images
+    })
+
+  async function deleteImages({ requestId, target, operation }: EffectOf<'delete-images'>): Promise<Event> {
+    const used = await links.use(target, async ({ client }) =>
+      okResult(await within(MAX_PRUNE_MS, signal => performOperation(client, operation, signal, clock))),
+    )
+    if (!used.ok) {
+      const { text } = explainNodeProblem(target.node.name, used.problem)
+      return { kind: 'operation-answered', requestId, operation, outcome: refusedOutcome({ kind: 'not-run', text }) }
+    }
+    const answer = used.value
+    return answer.ok
+      ? { kind: 'operation-answered', requestId, operation, outcome: answer.value }
+      : { kind: 'operation-failed', requestId, operation, problem: answer.problem }
+  }
+
+  /** Without a way to the node, the command has to run on the node itself. */
+  async function copyShellCommand({ target, containerId }: EffectOf<'copy-shell-command'>): Promise<Event> {
+    const route = await links.findRoute(target)
+    const docker = route.ok ? listDockerWords(route.value.commandLine, ['-t']) : ['docker']
+    const command = formatShellCommand([...docker, 'exec', '-it', containerId.slice(0, 12), 'sh'])
+    terminal.copy(command)
+    return { kind: 'shell-command-copied', command, runsOn: route.ok ? '' : target.node.name }
+  }
+
+  return {
+    perform: async (effect, dispatch) => {
+      switch (effect.kind) {
+        case 'read-usage':
+        case 'read-health': {
+          const result = await (effect.kind === 'read-usage' ? readUsage(effect) : readNodeHealth(effect))
+          return dispatch({ kind: 'node-answered', requestId: effect.requestId, nodeId: effect.target.node.id, result })
+        }
+        case 'list-images':
+          return dispatch({ kind: 'images-listed', requestId: effect.requestId, result: await listImages(effect) })
+        case 'delete-images':
+          return dispatch(await deleteImages(effect))
+        case 'open-shell': {
+          awaitedCall = new AbortController()
+          const cancelled = AbortSignal.any([awaitedCall.signal, closed.signal])
+          const end = await openShell(effect, { links, terminal, clock, cancelled, dispatch })
+          return dispatch({ kind: 'shell-ended', requestId: effect.requestId, end })
+        }
+        case 'cancel-node-call':
+          return awaitedCall.abort()
+        case 'copy-shell-command':
+          return dispatch(await copyShellCommand(effect))
+        default:
+          return assertNever(effect)
+      }
+    },
+    close: () => {
+      closed.abort()
+      links.close()
+    },
+  }
+}

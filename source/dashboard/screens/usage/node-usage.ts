@@ -1,0 +1,31 @@
+import { formatPercent } from '../../../basics/amounts.ts'
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { measureUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
+import { type Row, type Span, span } from '../../drawing/row.ts'
+import { PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
+import { findNodeUsage } from '../../state/node-reports.ts'
+import type { State } from '../../state/state.ts'
+
+/** The share of the node that its tasks use: 1 is all of it. `null` if it is not reported. */
+export function findUsedShare(state: State, { node }: ClusterNode, name: keyof Usage): number | null {
+  const usage = findNodeUsage(state, node.id)
+  return usage === null ? null : measureUsedShare([usage], name)
+}
+
+export function drawUsedShare(state: State, entry: ClusterNode, name: keyof Usage): Span {
+  const share = findUsedShare(state, entry, name)
+  return share === null ? span('?', QUIET) : span(formatPercent(share), share > 0.9 ? WARNING : PLAIN)
+}
+
+/** `CPU reserved 80%, used 12%   memory reserved 50%, used 31%`. Empty if the node was not measured. */
+export function drawReservedAndUsed(state: State, entry: ClusterNode): Row {
+  const { node, reserved } = entry
+  if (findNodeUsage(state, node.id) === null) return []
+  const drawPart = (label: string, name: keyof Usage): Row => [
+    span(
+      `${label} reserved ${node.capacity[name] === 0 ? '?' : formatPercent(reserved[name] / node.capacity[name])}, used `,
+    ),
+    drawUsedShare(state, entry, name),
+  ]
+  return [...drawPart('CPU', 'nanoCpus'), span('   '), ...drawPart('memory', 'memoryBytes')]
+}

@@ -1,0 +1,60 @@
+import { formatMemory } from '../../../basics/amounts.ts'
+import { formatShortDuration } from '../../../basics/durations.ts'
+import type { Usage } from '../../../swarm/nodes/usage.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import { drawBars } from '../../drawing/bars.ts'
+import { type Row, type Span, span } from '../../drawing/row.ts'
+import { type Looks, PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
+import { findTaskUsage, readTaskUsage } from '../../state/node-reports.ts'
+import type { State } from '../../state/state.ts'
+
+/** As in `docker stats`, 100% is one core. */
+function formatCpu(nanoCpus: number): string {
+  const percent = nanoCpus / 1e7
+  return `${percent < 9.95 ? percent.toFixed(1) : Math.round(percent)}%`
+}
+
+/** `212M`, `1.5G`. */
+const formatShortMemory = (bytes: number): string => formatMemory(bytes).replace(/ (.)(?:iB)?$/, '$1')
+
+const FORMATS = { nanoCpus: formatCpu, memoryBytes: formatShortMemory } as const
+
+/** `212M/256M`. A running task without a number has `?`, and other tasks have nothing. */
+export function drawTaskUsage(state: State, task: Task, name: keyof Usage): Span {
+  if (task.state !== 'running') return span('')
+  const [used, limit] = [findTaskUsage(state, task)[name], task.limit[name]]
+  const text = `${used === null ? '?' : FORMATS[name](used)}${limit === 0 ? '' : `/${FORMATS[name](limit)}`}`
+  return used !== null && limit > 0 && used >= 0.9 * limit ? span(`! ${text}`, WARNING) : span(text, PLAIN)
+}
+
+/** One row with the CPU and memory of the last minutes. The top of the bars is the limit, or else the peak. */
+export function drawTaskTrend(state: State, task: Task, width: number, looks: Looks): readonly Row[] {
+  const { nodeReports, nodeRequests } = state.swarm
+  const isShown = state.past !== null || nodeRequests.needs.usage.includes(task.nodeId)
+  const all = (isShown && nodeReports.usage.get(task.nodeId)) || []
+  const measured = all.filter(({ value }) => readTaskUsage(value, task).memoryBytes !== null)
+  const [first, last] = [measured[0], measured.at(-1)]
+  if (first === undefined || last === undefined) return []
+  const cellCount = Math.max(1, Math.floor((width - TEXT_COLUMNS) / 2))
+  const cellMs = Math.max(MIN_CELL_MS, (last.at - first.at + 1) / cellCount)
+  const cells = Map.groupBy(measured, ({ at }) => Math.min(cellCount - 1, Math.floor((at - first.at) / cellMs)))
+  const drawPart = (label: string, name: keyof Usage): Row => {
+    const values = Array.from({ length: Math.max(...cells.keys()) + 1 }, (_, index) => {
+      const numbers = (cells.get(index) ?? []).flatMap(({ value }) => readTaskUsage(value, task)[name] ?? [])
+      return numbers.length === 0 ? null : Math.max(...numbers)
+    })
+    const known = values.filter(value => value !== null)
+    const peak = Math.max(0, ...known)
+    const top = Math.max(peak, task.limit[name], name === 'nanoCpus' ? MIN_CPU_TOP : 0)
+    const text = known.length === 0 ? '?' : ` peak ${FORMATS[name](peak)}`
+    return [span(`${label} `, QUIET), span(drawBars(values, top, looks)), span(`${text}   `)]
+  }
+  const during = last.at === first.at ? '' : `in ${formatShortDuration(last.at - first.at)}`
+  return [[...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)]]
+}
+
+const TEXT_COLUMNS = 46
+/** Longer than the time between two measurements, so that a late one leaves no gap. */
+const MIN_CELL_MS = 15_000
+/** The noise of an idle task must not fill the bars. */
+const MIN_CPU_TOP = 1e8

@@ -1,0 +1,74 @@
+import { explainNodeProblem } from '../../../swarm/nodes/node-problem.ts'
+import { commandRows } from '../../drawing/command-rows.ts'
+import { visibleWindow } from '../../drawing/list.ts'
+import { BORDER_ROWS } from '../../drawing/panel.ts'
+import { type Row, span, wrapText } from '../../drawing/row.ts'
+import { type Looks, PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
+import { findNodeProblem } from '../../state/node-reports.ts'
+import { MAX_READ_NODES } from '../../state/node-requests.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { placeTableColumns } from '../draw-table.ts'
+import type { Panel, PanelPlace } from '../panel.ts'
+import { findSelectedId, listRows } from '../rows.ts'
+
+/**
+ * The nodes to measure for a table: those of the visible rows, if a column with CPU or memory has room. An order by
+ * such a column needs the other rows too. `nodeIdOf`: `''` for a row without numbers.
+ */
+export function listMeasuredNodes<T>(
+  panel: Panel<T>,
+  place: PanelPlace,
+  nodeIdOf: (row: T) => string,
+): readonly string[] {
+  const { state, area } = place
+  const isSorted = isSortedByUsage(state, panel)
+  const isUsage = (name: string) => panel.columns?.some(column => column.name === name && column.isUsage)
+  if (!isSorted && !placeTableColumns(panel, place).some(({ column }) => isUsage(column.name))) return []
+  const rows = listRows(state, panel)
+  const selectedId = findSelectedId(state, panel)
+  const selected = Math.max(
+    0,
+    rows.findIndex(row => panel.idOf(row) === selectedId),
+  )
+  const { first, end } = visibleWindow(rows.length, area.height - BORDER_ROWS - 1, selected)
+  const nodeIds = new Set<string>()
+  // Lines below the table can shift its window by a few rows.
+  for (const row of [...rows.slice(Math.max(0, first - 4), end + 4), ...(isSorted ? rows : [])]) {
+    if (nodeIds.size < MAX_READ_NODES && nodeIdOf(row) !== '') nodeIds.add(nodeIdOf(row))
+  }
+  return [...nodeIds]
+}
+
+/** The IDs of the nodes that are not down. */
+export const listAllNodes = ({ swarm: { reading } }: State): readonly string[] =>
+  reading?.cluster.nodes.flatMap(({ node }) => (node.state === 'down' ? [] : node.id)) ?? []
+
+export function isSortedByUsage<T>(state: State, { name, columns = [] }: Panel<T>): boolean {
+  const sort = currentView(state).sorts[name]
+  return columns.some(column => column.isUsage && column.name === sort?.column)
+}
+
+/** Says why the selected row has no numbers. If it has some, says it for the first node that has none. */
+export function drawNodeProblem(state: State, selectedNodeId: string, width: number, looks: Looks): readonly Row[] {
+  const { usage: measured } = state.swarm.nodeRequests.needs
+  const failing = measured.filter(id => findNodeProblem(state, id, 'usage') !== null)
+  const nodeId = failing.includes(selectedNodeId) ? selectedNodeId : (failing[0] ?? '')
+  const problem = findNodeProblem(state, nodeId, 'usage')
+  const name = state.swarm.reading?.cluster.nodeById.get(nodeId)?.name
+  if (problem === null || name === undefined) return []
+  const { text, command } = explainNodeProblem(name, problem)
+  const look = problem.kind === 'no-rule' || problem.kind === 'off' ? QUIET : WARNING
+  return [
+    ...wrapText(text, width, looks)
+      .slice(0, 3)
+      .map(line => [span(line, look)]),
+    ...(command === '' ? [] : commandRows(command, width, looks, PLAIN)),
+  ]
+}
+
+/** Warns that an order by CPU or memory covers only a part of a large swarm. */
+export function drawPartialNote<T>(state: State, panel: Panel<T>): Row {
+  const isPartial = state.swarm.nodeRequests.needs.usage.length >= MAX_READ_NODES && isSortedByUsage(state, panel)
+  return isPartial ? [span(`only ${MAX_READ_NODES} nodes are measured`, WARNING)] : []
+}

@@ -1,0 +1,76 @@
+import { memoizeLast } from '../../basics/memoize.ts'
+import type { NodeReport } from '../../recording/line.ts'
+import type { NodeHealth } from '../../swarm/nodes/health.ts'
+import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
+import { measureUsedShare, NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
+import type { NodeReports, Reported, TrendSample } from './observations.ts'
+import type { State } from './state.ts'
+
+export const NO_NODE_REPORTS: NodeReports = { usage: new Map(), health: new Map() }
+
+/** Older numbers are not shown as the present use. */
+const USAGE_VALID_MS = 60_000
+const KEPT_MS = 15 * 60_000
+
+/** `at`: by this machine's clock. */
+export function addNodeReport(reports: NodeReports, at: number, { nodeId, usage, health }: NodeReport): NodeReports {
+  const isKept = (report: Reported<unknown> | undefined) => isRecent(report, at, KEPT_MS)
+  const earlier = reports.usage.get(nodeId)?.filter(isKept) ?? []
+  return {
+    usage:
+      usage === undefined
+        ? reports.usage
+        : new Map([...reports.usage].filter(([, all]) => isKept(all.at(-1)))).set(nodeId, [
+            ...earlier,
+            { at, value: usage },
+          ]),
+    health:
+      health === undefined
+        ? reports.health
+        : new Map([...reports.health].filter(([, last]) => isKept(last))).set(nodeId, { at, value: health }),
+  }
+}
+
+/** A report seems to be from the future after the clock was set back. */
+const isRecent = <T>(report: Reported<T> | undefined, now: number, limitMs: number): report is Reported<T> =>
+  report !== undefined && Math.abs(now - report.at) < limitMs
+
+/** Replays of recordings without these numbers have no columns for them. */
+export const canShowUsage = ({ past, swarm }: State): boolean => past?.live !== null || swarm.nodeReports.usage.size > 0
+
+/** `null` if the node was not measured in the last minute, if that has failed since, or if it is down. */
+export function findNodeUsage(state: State, nodeId: string): NodeUsage | null {
+  const { nodeReports, nodeRequests, reading } = state.swarm
+  const last = nodeReports.usage.get(nodeId)?.at(-1)
+  if (!isRecent(last, state.now, USAGE_VALID_MS) || nodeRequests.byNode.get(nodeId)?.usage?.problem != null) return null
+  return reading?.cluster.nodeById.get(nodeId)?.node.state === 'down' ? null : last.value
+}
+
+export const findTaskUsage = (state: State, task: Task): Usage =>
+  readTaskUsage(task.state === 'running' ? findNodeUsage(state, task.nodeId) : null, task)
+
+export const readTaskUsage = (usage: NodeUsage | null, { id }: Task): Usage =>
+  usage !== null && Object.hasOwn(usage.tasks, id) ? (usage.tasks[id] ?? NOT_REPORTED) : NOT_REPORTED
+
+/** The health of all nodes that were read in the last minutes, by node ID. */
+export const findAllHealth = ({ swarm, now }: State): ReadonlyMap<string, NodeHealth> =>
+  listValidHealth(swarm.nodeReports.health, swarm.nodeReports.health.size === 0 ? 0 : now - (now % 60_000))
+
+const listValidHealth = memoizeLast(
+  (health: NodeReports['health'], now: number): ReadonlyMap<string, NodeHealth> =>
+    new Map([...health].flatMap(([id, report]) => (isRecent(report, now, KEPT_MS) ? [[id, report.value]] : []))),
+)
+
+/** Why the last request to the node's own engine failed; `null` if it did not. */
+export const findNodeProblem = ({ swarm }: State, nodeId: string, topic: 'usage' | 'health'): NodeProblem | null =>
+  swarm.nodeRequests.byNode.get(nodeId)?.[topic]?.problem ?? null
+
+/** The use on all nodes that were measured in the last minute, for the trends. Empty if there are none. */
+export function measureUsedShares({ usage }: NodeReports, now: number): Pick<TrendSample, 'usedCpu' | 'usedMemory'> {
+  if (usage.size === 0) return {}
+  const recent = [...usage.values()].flatMap(all => all.slice(-1).filter(last => isRecent(last, now, USAGE_VALID_MS)))
+  const usages = recent.map(({ value }) => value)
+  const [usedCpu, usedMemory] = [measureUsedShare(usages, 'nanoCpus'), measureUsedShare(usages, 'memoryBytes')]
+  return { ...(usedCpu !== null && { usedCpu }), ...(usedMemory !== null && { usedMemory }) }
+}

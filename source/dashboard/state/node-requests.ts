@@ -1,0 +1,65 @@
+import type { NodeAddress, NodeProblem } from '../../swarm/nodes/node-problem.ts'
+
+/** A node whose own engine is called. `host`: the connected engine, from which the way to the node follows. */
+export type NodeTarget = { readonly host: number; readonly node: NodeAddress; readonly isSimulated: boolean }
+
+/** `usage`: CPU and memory of the node's tasks. `health`: its disk, images and clock. */
+export type NodeTopic = 'usage' | 'health'
+
+/** The IDs of the nodes that are read for each topic, the most important first. */
+export type NodeNeeds = { readonly [Topic in NodeTopic]: readonly string[] }
+
+/** The regular requests to the engines of nodes. */
+export type NodeRequests = {
+  readonly needs: NodeNeeds
+  readonly byNode: ReadonlyMap<string, RequestsToNode>
+}
+
+export type RequestsToNode = { readonly [Topic in NodeTopic]?: NodeAttempt } & {
+  /** A node gets one request at a time. `isLimited`: it logs in or reads the health, which few nodes do at once. */
+  readonly pending: {
+    readonly requestId: number
+    readonly topic: NodeTopic
+    readonly sentAt: number
+    readonly isLimited: boolean
+  } | null
+}
+
+/** The last answered request. `failureCount`: failed logins in a row. */
+export type NodeAttempt = {
+  readonly answeredAt: number
+  readonly dueAt: number
+  readonly problem: NodeProblem | null
+  readonly failureCount: number
+}
+
+export const NO_NODE_NEEDS: NodeNeeds = { usage: [], health: [] }
+export const NO_NODE_REQUESTS: NodeRequests = { needs: NO_NODE_NEEDS, byNode: new Map() }
+
+/** The most nodes that are read for one screen. */
+export const MAX_READ_NODES = 48
+
+/** A call to a node that the user waits for. `task`: the name of the task of a shell; `''` for other calls. */
+export type NodeCall = {
+  readonly requestId: number
+  readonly nodeId: string
+  readonly name: string
+  readonly task: string
+  /** The notice during the wait. */
+  readonly text: string
+}
+
+/** A process in the container of a task. `words` run without a shell. A `script` of `''` opens an interactive shell. */
+export type ShellRequest = {
+  readonly task: string
+  readonly service: string
+  readonly containerId: string
+  readonly command: { readonly words: readonly string[] } | { readonly script: string }
+}
+
+/** `exitCode`: `null` if the connection ended first. `text`: why the terminal could not be used. */
+export type ShellEnd =
+  | { readonly kind: 'exited'; readonly exitCode: number | null }
+  | { readonly kind: 'no-shell' | 'stopped' }
+  | { readonly kind: 'unreachable'; readonly problem: NodeProblem }
+  | { readonly kind: 'failed'; readonly text: string }

@@ -1,0 +1,119 @@
+import { Duplex, PassThrough, type Readable } from 'node:stream'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import type { SshEndpoint } from '../endpoint.ts'
+import { createLoginArguments, listDockerOptions, SshError, startSsh } from '../ssh-connection.ts'
+
+/**
+ * The only commands that a session can run. `stats` prints the task ID, which ends the name of a task's container.
+ * `api` serves one HTTP request: the engine then closes the connection, which ends `dial-stdio`.
+ */
+const COMMANDS = {
+  info: 'docker "$@" version 2>&1 >/dev/null && docker "$@" info --format "{{.Swarm.NodeID}} {{.SystemTime}}" 2>&1',
+  stats: [
+    'lines=$(docker "$@" stats --no-stream --format "{{.Name}} {{.CPUPerc}} {{.MemUsage}}" 2>&1)',
+    '&& echo "$lines" | while read -r name cpu memory rest; do',
+    `case $name in *.*.${'?'.repeat(25)}) echo "\${name##*.} $cpu $memory";; esac; done`,
+    '|| { echo "$lines"; false; }',
+  ].join(' '),
+  disk: 'df -Pk "$(docker "$@" info --format "{{.DockerRootDir}}")" 2>&1',
+  api: 'docker "$@" system dial-stdio 2>/dev/null',
+} as const
+
+/** One line without single quotes and backslashes, so that every login shell passes it on unchanged. */
+const SCRIPT = [
+  'while read -r word; do case $word in',
+  ...Object.entries(COMMANDS).map(([word, command]) => `${word}) ${command};;`),
+  '*) continue;; esac; code=$?; echo; echo "#$code#"; done',
+].join(' ')
+
+const END_MARK = /\n#(\d{1,3})#\n$/
+const MAX_OUTPUT_BYTES = 32 * 2 ** 20
+
+/** The node needs neither the user's agent nor forwarded ports, and its address comes from the swarm. */
+export const NO_FORWARDING = ['-a', '-x', '-o', 'ClearAllForwardings=yes']
+
+/** One ssh connection to a node, which runs commands one after another. The first command opens it. */
+export class NodeSession {
+  readonly #endpoint: SshEndpoint
+  #ssh: Duplex | null = null
+  #queue: Promise<unknown> = Promise.resolve()
+
+  constructor(endpoint: SshEndpoint) {
+    this.#endpoint = endpoint
+  }
+
+  /** Resolves with the output. Rejects with an `SshError` if ssh or the command fails, or if `signal` aborts. */
+  run(word: keyof typeof COMMANDS, signal: AbortSignal, input?: Readable): Promise<Buffer> {
+    const output = this.#queue.then(() => this.#runNow(word, signal, input))
+    this.#queue = output.catch(() => {})
+    return output
+  }
+
+  /** A connection to the node's engine for one HTTP request with `Connection: close`. */
+  connect(): Duplex {
+    const request = new PassThrough()
+    const destroyed = new AbortController()
+    const connection = new Duplex({
+      read: () => {},
+      write: (chunk, _encoding, done) => request.write(chunk, done),
+      destroy: (error, done) => {
+        destroyed.abort()
+        done(error)
+      },
+    })
+    this.run('api', destroyed.signal, request).then(
+      answer => {
+        connection.push(answer)
+        connection.push(null)
+      },
+      error => connection.destroy(error),
+    )
+    return connection
+  }
+
+  close(): void {
+    this.#ssh?.destroy()
+  }
+
+  #open(): Duplex {
+    if (this.#ssh?.destroyed === false) return this.#ssh
+    const command = formatShellCommand(['sh', '-c', SCRIPT, 'sh', ...listDockerOptions(this.#endpoint)])
+    this.#ssh = startSsh([...NO_FORWARDING, ...createLoginArguments(this.#endpoint, '-T'), command])
+    return this.#ssh.on('error', () => {}).resume()
+  }
+
+  async #runNow(word: string, signal: AbortSignal, input: Readable | undefined): Promise<Buffer> {
+    if (signal.aborted) throw NO_ANSWER
+    const ssh = this.#open()
+    const { promise, resolve, reject } = Promise.withResolvers<Buffer>()
+    const chunks: Buffer[] = []
+    let [sizeBytes, tail] = [0, '']
+    const onData = (chunk: Buffer) => {
+      chunks.push(chunk)
+      sizeBytes += chunk.length
+      tail = (tail + chunk.subarray(-8).toString('latin1')).slice(-8)
+      const [mark, exitCode] = END_MARK.exec(tail) ?? []
+      if (sizeBytes > MAX_OUTPUT_BYTES) ssh.destroy(new SshError('it prints too much', 1))
+      if (mark === undefined) return
+      const output = Buffer.concat(chunks).subarray(0, -mark.length)
+      if (exitCode === '0') resolve(output)
+      else reject(new SshError(output.subarray(-1024).toString().trim(), Number(exitCode)))
+    }
+    const onClose = () => reject(new SshError('it ended without running the command of swarmtop', 1))
+    const onAbort = () => ssh.destroy(NO_ANSWER)
+    ssh.on('data', onData).on('error', reject).on('close', onClose)
+    signal.addEventListener('abort', onAbort)
+    // The first line break ends the rest of a request that a failed `api` has not read.
+    ssh.write(`\n${word}\n`)
+    input?.pipe(ssh, { end: false })
+    try {
+      return await promise
+    } finally {
+      input?.unpipe(ssh)
+      signal.removeEventListener('abort', onAbort)
+      ssh.off('data', onData).off('error', reject).off('close', onClose)
+    }
+  }
+}
+
+const NO_ANSWER = new SshError('timed out', 255)

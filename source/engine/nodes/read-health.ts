@@ -1,0 +1,71 @@
+import type { ClockDifference, NodeHealth } from '../../swarm/nodes/health.ts'
+import { findUnusedImages, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
+import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import type { EngineCall, EngineClient } from '../client.ts'
+import { type EngineResult, failedResult, okResult } from '../engine.ts'
+import { requestJson } from '../request.ts'
+import { identifyEngine, type NodeLink } from './node-link.ts'
+
+/** `manager`: the connected engine; `null` if it is this node. `neededImages`: as in `findUnusedImages`. */
+export async function readHealth(
+  link: NodeLink,
+  manager: EngineClient | null,
+  neededImages: readonly string[],
+  signal: AbortSignal,
+): Promise<EngineResult<NodeHealth>> {
+  const clock = manager === null ? okResult({ offsetMs: 0, errorMs: 0 }) : await compareClocks(link, manager, signal)
+  if (!clock.ok) return clock
+  const disk = await link.readDisk(signal)
+  const images = await listUnusedImages(link.client, neededImages, signal)
+  return okResult({ clock: clock.value, disk, images: images.ok ? summarizeImages(images.value) : null })
+}
+
+/** The node reads its clock between two readings of the manager's. The clock of this machine does not matter. */
+async function compareClocks(
+  link: NodeLink,
+  manager: EngineClient,
+  signal: AbortSignal,
+): Promise<EngineResult<ClockDifference | null>> {
+  const before = await identifyEngine(manager, signal)
+  const node = await link.identify(signal)
+  if (!node.ok) return node
+  const after = await identifyEngine(manager, signal)
+  if (!before.ok || !after.ok || [before, node, after].some(({ value }) => value.time === 0)) return okResult(null)
+  const [from, to] = [before.value.time, after.value.time]
+  return okResult({
+    offsetMs: Math.round(node.value.time - (from + to) / 2),
+    errorMs: Math.ceil(Math.abs(to - from) / 2),
+  })
+}
+
+/** Does not use `/system/df`: before API 1.42 it measures all volumes too, which can take minutes. */
+export async function listUnusedImages(
+  client: EngineClient,
+  neededImages: readonly string[],
+  signal: AbortSignal,
+): Promise<EngineResult<readonly NodeImage[]>> {
+  const images = await requestArray(client, {
+    method: 'GET',
+    path: '/images/json',
+    query: { 'shared-size': true },
+    signal,
+  })
+  if (!images.ok) return images
+  const containers = await requestArray(client, {
+    method: 'GET',
+    path: '/containers/json',
+    query: { all: true },
+    signal,
+  })
+  if (!containers.ok) return containers
+  const usedIds = containers.value.map(entry => asText(asObject(entry as { readonly ImageID?: string }).ImageID))
+  return okResult(findUnusedImages(images.value, usedIds, neededImages))
+}
+
+async function requestArray(client: EngineClient, call: EngineCall): Promise<EngineResult<readonly object[]>> {
+  const answer = await requestJson(client, call)
+  if (!answer.ok) return answer
+  return Array.isArray(answer.value)
+    ? okResult(answer.value)
+    : failedResult({ kind: 'bad-answer', path: call.path, detail: 'not a list' })
+}

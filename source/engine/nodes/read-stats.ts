@@ -1,0 +1,69 @@
+import { type Clock, sleep } from '../../basics/clock.ts'
+import { type ApiCpuStats, type ApiStats, calculateUsage, readSystemTime, type Usage } from '../../swarm/nodes/usage.ts'
+import type { EngineClient } from '../client.ts'
+import { type EngineResult, okResult } from '../engine.ts'
+import { requestObject } from '../request.ts'
+
+export type TaskContainer = { readonly taskId: string; readonly containerId: string }
+
+type Measurement = { readonly at: number; readonly cpu: ApiCpuStats | undefined; readonly usage: Usage }
+
+const PARALLEL_CALLS = 16
+/** An older measurement would give the average of a long time. */
+const MAX_AGE_MS = 120_000
+
+/**
+ * Creates the function that measures containers through the Engine API. `one-shot` answers at once, and the CPU use
+ * follows from two such answers. The first call for a container waits for the engine's own two measurements instead.
+ *
+ * `isShared`: readings of the swarm use the same single connection. Engines before version 25 take up to a second even
+ * for `one-shot`. So no call waits for two measurements, and each one is followed by a pause of its own length.
+ */
+export function createStatsReader(client: EngineClient, clock: Clock, { isShared }: { readonly isShared: boolean }) {
+  let earlier: ReadonlyMap<string, Measurement> = new Map()
+
+  async function measure(containerId: string, signal: AbortSignal): Promise<EngineResult<Measurement>> {
+    const at = clock.monotonicNow()
+    const known = earlier.get(containerId)
+    const before = known !== undefined && at - known.at < MAX_AGE_MS ? known : undefined
+    const path = `/containers/${encodeURIComponent(containerId)}/stats`
+    const query = { stream: false, 'one-shot': isShared || before !== undefined }
+    const answer = await requestObject<ApiStats>(client, { method: 'GET', path, query, signal })
+    if (isShared) await sleep(clock, clock.monotonicNow() - at, signal)
+    if (!answer.ok) return answer
+    const cpu = answer.value.cpu_stats
+    // No time has passed in a paused simulation.
+    if (before !== undefined && readSystemTime(cpu) === readSystemTime(before.cpu) && readSystemTime(cpu) > 0)
+      return okResult({ ...before, at })
+    return okResult({ at, cpu, usage: calculateUsage(answer.value, before?.cpu) })
+  }
+
+  return async (
+    tasks: readonly TaskContainer[],
+    signal: AbortSignal,
+  ): Promise<EngineResult<ReadonlyMap<string, Usage>>> => {
+    const measured = new Map<string, Measurement>()
+    const waiting = tasks.values()
+    let failure: (EngineResult<never> & { readonly ok: false }) | undefined
+    const measureWaiting = async () => {
+      for (const { containerId } of waiting) {
+        const result = await measure(containerId, signal)
+        if (result.ok) measured.set(containerId, result.value)
+        // The engine refuses the call for a container that has just stopped.
+        else if (result.problem.kind !== 'http' || ![404, 409].includes(result.problem.status)) failure = result
+        if (failure !== undefined) return
+      }
+    }
+    await Promise.all(Array.from({ length: isShared ? 1 : PARALLEL_CALLS }, measureWaiting))
+    earlier = measured
+    if (failure !== undefined && measured.size === 0) return failure
+    return okResult(
+      new Map(
+        tasks.flatMap(({ taskId, containerId }) => {
+          const usage = measured.get(containerId)?.usage
+          return usage === undefined ? [] : [[taskId, usage]]
+        }),
+      ),
+    )
+  }
+}

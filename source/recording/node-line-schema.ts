@@ -1,0 +1,24 @@
+import { z } from 'zod'
+import type { RecordedLine } from './line.ts'
+import { timeSchema } from './line-schema.ts'
+
+const amount = z.number().min(0).max(Number.MAX_SAFE_INTEGER)
+
+const usage = z.object({
+  capacity: z.object({ nanoCpus: amount, memoryBytes: amount }),
+  tasks: z.record(z.string(), z.object({ nanoCpus: amount.nullable(), memoryBytes: amount.nullable() })),
+})
+
+const health = z.object({
+  disk: z.object({ freeBytes: amount, totalBytes: amount }).nullable(),
+  images: z.object({ count: amount, bytes: amount, isUpperBound: z.boolean() }).nullable(),
+  clock: z.object({ offsetMs: z.number(), errorMs: amount }).nullable(),
+})
+
+export const nodeLineSchema: z.ZodType<RecordedLine & { readonly kind: 'node' }> = z.object({
+  kind: z.literal('node'),
+  at: timeSchema,
+  nodeId: z.string(),
+  usage: z.exactOptional(usage),
+  health: z.exactOptional(health),
+})

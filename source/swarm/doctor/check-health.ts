@@ -1,0 +1,50 @@
+import type { Cluster } from '../cluster/cluster.ts'
+import {
+  formatClockOffset,
+  formatDiskSpace,
+  formatUnusedImages,
+  isClockOff,
+  isDiskLow,
+  isWorthPruning,
+  type NodeHealth,
+} from '../nodes/health.ts'
+import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
+import { formatSubjects, nodeSubject, type Subject } from './subject.ts'
+
+/** Finds problems in the data that the engines of the nodes have reported themselves. */
+export function checkHealth({ nodeById }: Cluster, context: DiagnosisContext): readonly CheckResult[] {
+  const findSubjects = (findDetail: (health: NodeHealth) => string | false): readonly Subject[] =>
+    [...context.health].flatMap(([id, health]) => {
+      const [entry, detail] = [nodeById.get(id), findDetail(health)]
+      return entry === undefined || detail === false ? [] : [nodeSubject(entry, { detail })]
+    })
+  return [
+    ...groupIntoFinding(
+      findSubjects(({ disk }) => disk !== null && isDiskLow(disk) && formatDiskSpace(disk)),
+      { kind: 'low-disk', severity: 'degraded' },
+    ),
+    ...groupIntoFinding(
+      findSubjects(({ clock }) => clock !== null && isClockOff(clock) && formatClockOffset(clock)),
+      { kind: 'clock-off', severity: 'advice' },
+    ),
+    ...groupIntoFinding(
+      findSubjects(({ images }) => images !== null && isWorthPruning(images) && formatUnusedImages(images)),
+      { kind: 'unused-images', severity: 'advice' },
+    ),
+  ]
+}
+
+export const HEALTH_EXPLANATIONS = {
+  'low-disk': ({ subjects }) => ({
+    text: formatSubjects(subjects, 'node', `is low on disk: ${subjects[0].detail}`, 'are low on disk'),
+    why: "With a full disk, a node can't pull images or start tasks, and a manager can't write the raft log",
+  }),
+  'clock-off': ({ subjects }) => ({
+    text: formatSubjects(subjects, 'node', `has a clock that is ${subjects[0].detail}`, 'have clocks that are off'),
+    why: 'Its clock differs from that of the connected manager. Times of tasks and log lines are then wrong, and a node whose clock is behind rejects new certificates',
+  }),
+  'unused-images': ({ subjects }) => ({
+    text: formatSubjects(subjects, 'node', `has ${subjects[0].detail}`, 'have many unused images'),
+    why: 'Swarm never deletes images, so each update takes more of the disk',
+  }),
+} satisfies Partial<Explanations>

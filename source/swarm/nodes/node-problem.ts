@@ -1,0 +1,114 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { type EngineProblem, explainEngineProblem } from '../connection/engine-problem.ts'
+
+/** The data of a node that is needed to reach its own engine. All of it comes from the swarm: untrusted. */
+export type NodeAddress = {
+  readonly id: string
+  readonly name: string
+  readonly hostname: string
+  readonly address: string
+  readonly engineVersion: string
+  /** swarmtop is connected to this engine. */
+  readonly isSelf: boolean
+}
+
+/** The way to a node in a shell. `login`: the arguments of ssh; empty without ssh. `docker`: the options of docker. */
+export type NodeCommandLine = { readonly login: readonly string[]; readonly docker: readonly string[] }
+
+/** Why the engine of a node cannot be used. */
+export type NodeProblem =
+  | { readonly kind: 'no-rule' }
+  /** The configuration forbids connections to this node. */
+  | { readonly kind: 'off' }
+  /** The hostname or address of the node is not safe to use in a URL. */
+  | { readonly kind: 'bad-name'; readonly field: 'hostname' | 'address' }
+  | { readonly kind: 'too-old'; readonly version: string }
+  | { readonly kind: 'other-node'; readonly url: string }
+  | { readonly kind: 'engine'; readonly problem: EngineProblem; readonly commandLine: NodeCommandLine }
+
+export type NodeResult<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly problem: NodeProblem }
+
+/** `docker system dial-stdio` exists since this version. */
+export const MIN_NODE_VERSION = '18.09'
+
+/** `text`: one sentence, with untrusted parts. `command`: fixes the problem or shows its cause; `''` if none does. */
+export type NodeAdvice = { readonly text: string; readonly command: string }
+
+export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvice {
+  const advise = (text: string): NodeAdvice => ({ text, command: '' })
+  switch (problem.kind) {
+    case 'no-rule':
+      return advise(`Can't reach ${name}: add "nodes: ssh://USER@{address}" to the configuration`)
+    case 'off':
+      return advise(`Access to ${name} is off: see "nodes:" in the configuration`)
+    case 'bad-name':
+      return advise(`The ${problem.field} of ${name} is not usable: give it a URL under "nodes:" in the configuration`)
+    case 'too-old':
+      return advise(
+        `The engine of ${name} is too old: update it from ${problem.version} to ${MIN_NODE_VERSION} or later`,
+      )
+    case 'other-node':
+      return advise(`${problem.url} is not the engine of ${name}: correct "nodes:" in the configuration`)
+    case 'engine':
+      return explainEngineFailure(name, problem.problem, problem.commandLine)
+    default:
+      return assertNever(problem)
+  }
+}
+
+/** True if ssh could not log in. Servers block addresses that repeat this often. */
+export const isLoginFailure = (problem: NodeProblem): boolean =>
+  problem.kind === 'engine' && problem.problem.kind === 'ssh' && problem.problem.exitCode === 255
+
+/** The words of a docker command on a node. With ssh, the node's shell reads them again, so they must be plain. */
+export const listDockerWords = (
+  { login, docker }: NodeCommandLine,
+  sshOptions: readonly string[] = [],
+): readonly string[] => [...(login.length === 0 ? [] : ['ssh', ...sshOptions, ...login]), 'docker', ...docker]
+
+function explainEngineFailure(name: string, problem: EngineProblem, commandLine: NodeCommandLine): NodeAdvice {
+  const known = problem.kind === 'ssh' ? explainSshFailure(name, problem, commandLine.login) : null
+  if (known !== null) return known
+  const command = formatShellCommand([...listDockerWords(commandLine), 'version'])
+  if (['no-socket', 'refused', 'unreachable'].includes(problem.kind))
+    return { text: `The engine of ${name} does not answer: start it, or check the way to it`, command }
+  return { text: `Can't read ${name}: ${explainEngineProblem(problem)}`, command }
+}
+
+function explainSshFailure(
+  name: string,
+  { stderr, target }: EngineProblem & { readonly kind: 'ssh' },
+  login: readonly string[],
+): NodeAdvice | null {
+  const advise = (text: string, ...words: readonly string[]) => ({ text, command: formatShellCommand(words) })
+  const asRoot = ['ssh', '-t', ...login, 'sudo']
+  if (/remote host identification has changed/i.test(stderr)) {
+    const host = /host key for (\S+) has changed/i.exec(stderr)?.[1] ?? target.replace(/^.*@/, '')
+    const file = /^Offending \S+ key in (.+):\d+/m.exec(stderr)?.[1]
+    const text = `The host key of ${name} has changed; if you are sure that this is no attack:`
+    return advise(text, 'ssh-keygen', ...(file === undefined ? [] : ['-f', file]), '-R', host)
+  }
+  if (/revoked host key/i.test(stderr)) return null
+  if (/host key verification failed/i.test(stderr))
+    return advise(`The host key of ${name} is not known: connect once, and compare it`, 'ssh', ...login)
+  if (/permission denied \(/i.test(stderr)) {
+    const options = login.map((word, index) =>
+      word === '-J' ? '-o' : login[index - 1] === '-J' ? `ProxyJump=${word}` : word,
+    )
+    return advise(`${name} refuses your ssh key: load it with ssh-add, or copy it there`, 'ssh-copy-id', ...options)
+  }
+  if (/permission denied.* docker (?:daemon|api)|dial unix .*permission denied/i.test(stderr)) {
+    const text = `Your user can't use Docker on ${name}; the group docker controls the machine:`
+    return advise(text, ...asRoot, 'usermod', '-aG', 'docker', '$USER')
+  }
+  if (/cannot connect to the docker daemon|failed to connect to the docker api/i.test(stderr))
+    return advise(`Docker does not run on ${name}: start it`, ...asRoot, 'systemctl', 'start', 'docker')
+  const [, reason] = /(?:connect failed|connect to host \S+ port \d+): (.+)/.exec(stderr) ?? []
+  if (reason === undefined) return null
+  return /refused/i.test(reason)
+    ? advise(`${name} refuses ssh connections: start sshd there, then check with`, 'ssh', ...login)
+    : advise(`Can't reach ${name} with ssh (${reason.trim()}): check the network, then`, 'ssh', ...login)
+}
