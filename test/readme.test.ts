@@ -50,6 +50,14 @@ test('the configuration in media/configuration.md can be read, and says somethin
   for (const name of [...THEME_NAMES, ...FIRST_SCREENS]) assert.ok(text.includes(name), name)
 })
 
+test('the rules in media/nodes.md can be read', () => {
+  const examples = Array.from(readPage('media/nodes.md').matchAll(/```yaml\n([\s\S]*?)```/g), ([, text = '']) => text)
+  assert.deepEqual(
+    examples.map(text => parseConfiguration(text, 'nodes.md').ok),
+    [true, true],
+  )
+})
+
 test('source/readme.md draws every folder of the source', () => {
   const [, drawing = ''] = /```\n(source\/\n[\s\S]*?)```/.exec(readPage('source/readme.md')) ?? []
   const source = join(ROOT, 'source')

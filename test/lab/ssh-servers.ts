@@ -1,5 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process'
-import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { COMMAND_ENV } from './commands.ts'
 import type { Machine } from './machine.ts'
@@ -41,16 +41,20 @@ export async function startSshServers(machines: readonly Machine[], directory: s
   )
   return {
     path: `${within('bin')}:${process.env.PATH}`,
-    countLogins: name => read(`${name}.log`).match(/Accepted publickey/g)?.length ?? 0,
+    countLogins: name =>
+      servers
+        .get(name)
+        ?.readLog()
+        .match(/Accepted publickey/g)?.length ?? 0,
     listCommands: () => read('commands').split('\n').slice(0, -1),
     setKnownKey: (name, key) => {
       if (key === 'none') knownKeys.delete(name)
       else knownKeys.set(name, read(`${key === 'own' ? name : 'client'}.pub`))
       writeKnownKeys()
     },
-    stop: name => void servers.get(name)?.kill(),
+    stop: name => void servers.get(name)?.sshd.kill(),
     stopAll: () => {
-      for (const server of servers.values()) server.kill()
+      for (const { sshd } of servers.values()) sshd.kill()
     },
   }
 }
@@ -84,12 +88,13 @@ async function startSshd({ name, namespace, socket }: Machine, directory: string
   writeFileSync(file, config.join('\n'))
   const words = [`--net=/run/netns/${namespace}`, '/usr/sbin/sshd', '-D', '-e', '-f', file]
   const sshd = spawn('nsenter', words, { stdio: ['ignore', 'ignore', 'pipe'] })
+  let log = ''
   await new Promise<void>((resolve, reject) => {
     sshd.stderr.setEncoding('utf8').on('data', (text: string) => {
-      appendFileSync(join(directory, `${name}.log`), text)
-      if (text.includes('Server listening')) resolve()
+      log += text
+      if (log.includes('Server listening')) resolve()
     })
-    sshd.once('exit', () => reject(new Error(`The sshd of ${name} did not start`)))
+    sshd.once('exit', () => reject(new Error(`The sshd of ${name} did not start: ${log}`)))
   })
-  return sshd
+  return { sshd, readLog: () => log }
 }

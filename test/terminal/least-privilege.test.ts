@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { READ_ONLY } from '../../source/operations/guard-operation.ts'
+import { focusOn } from '../helpers/dashboard-screen.ts'
 import { EVERY_KEY } from '../helpers/every-screen.ts'
 import { type ProxiedRequest, startSocketProxy } from '../helpers/socket-proxy.ts'
 import type { Terminal } from '../helpers/terminal.ts'
@@ -18,8 +19,8 @@ const NEEDED = endpointsIn(TABLE.split('\n').find(line => line.includes('nothing
 
 /** The endpoint as the page writes it. A single object belongs to the endpoint of its list. */
 const endpointOf = ({ path }: ProxiedRequest): string =>
-  withoutVersion(path).replace(/^(\/\w+)\/[^/]+(\/logs)?$/, (_, list: string, logs = '') =>
-    logs === '' ? list : `${list}/{id}${logs}`,
+  withoutVersion(path).replace(/^(\/\w+)\/(?!json$)[^/]+(\/logs|\/stats)?$/, (_, list: string, part = '') =>
+    part === '' ? list : `${list}/{id}${part}`,
   )
 
 /** Screens with requests of their own: the command, a text on the screen, and the endpoint that it needs. */
@@ -59,6 +60,9 @@ describe('access to the Docker API', () => {
       for (const key of EVERY_KEY.filter(key => key !== 'l')) terminal.press(`${key} enter y end ${screen}`)
     }
     for (const [name, shown] of SCREENS) await openScreen(terminal, name, shown)
+    await openScreen(terminal, 'node node1', /memory reserved \S+, used [<\d]/)
+    await focusOn(terminal, 'Details')
+    await terminal.waitForScreen(/unused images/)
     for (const machine of ['node2', 'node3']) await runProgram('machine', 'kill', machine, '--listen', simulation)
     await terminal.waitForScreen(/no quorum/i)
     terminal.press('enter y c j enter y esc')

@@ -151,6 +151,12 @@ describe('a rendered tape', () => {
     )
   })
 
+  test('shows a shell in a task, and then the dashboard again', async () => {
+    const events = await castOf('Sleep 1s\nType "4x"\nSleep 1s\nType "whoami" Enter\nType "exit" Enter\nSleep 1s')
+    const shown = events.map(([, , data]) => stripSequences(data)).join('')
+    assert.match(shown, /exit returns to swarmtop.*root.*opened a shell in/s)
+  })
+
   test('skips the time of hidden commands, and shows their result', async () => {
     const events = await castOf('Sleep 1s\nHide\nType "?"\nSleep 30s\nShow\nSleep 1s')
     assert.equal(events.at(-1)?.[0], 2)

@@ -3,24 +3,25 @@ import type { Exec } from '../state/exec.ts'
 import type { World } from '../state/world.ts'
 import { type ExecContext, findProgram, isShell, runLine, runWords } from './exec-commands.ts'
 
-/** Starts the process. Returns false if the image lacks its program. */
-export function startExec(context: ExecContext): boolean {
+/** Starts the process. If the image lacks its program, the error is both returned and written as its output. */
+export function startExec(context: ExecContext): string | null {
   const { world, exec } = context
   const [program = '', ...words] = exec.command
-  if (findProgram(context, program) === null) {
-    Object.assign(exec, { state: 'ended', exitCode: 126 })
-    return false
-  }
   exec.state = 'running'
-  if (isShell(program) && words[0] !== '-c') {
-    if (exec.hasInput) prompt(context)
-    else endExec(world, exec, 0)
-    return true
+  if (findProgram(context, program) === null) {
+    const cause = `exec: ${JSON.stringify(program)}: executable file not found in $PATH`
+    const error = `OCI runtime exec failed: exec failed: unable to start container process: ${cause}: unknown`
+    write(world, exec, `${error}\n`)
+    endExec(world, exec, 126)
+    return error
   }
-  const { output, exitCode } = runWords(context, exec.command)
-  write(world, exec, output)
-  endExec(world, exec, exitCode)
-  return true
+  if (!isShell(program) || words[0] === '-c') {
+    const { output, exitCode } = runWords(context, exec.command)
+    write(world, exec, output)
+    endExec(world, exec, exitCode)
+  } else if (exec.hasInput) prompt(context)
+  else endExec(world, exec, 0)
+  return null
 }
 
 /** Passes input to a shell. `text`: null at the end of the input. */

@@ -55,14 +55,8 @@ export function postExecStart(call: Call): RouteResult {
     const container = machine.containers[exec.containerId]
     if (container?.state !== 'running') return refuseStopped(exec.containerId)
     if (exec.state !== 'created') return errorResult(409, `exec command ${exec.id} has already run`)
-    if (!startExec({ world, machine, container, exec })) {
-      const cause = `exec: ${JSON.stringify(exec.command[0])}: executable file not found in $PATH`
-      return errorResult(
-        400,
-        `OCI runtime exec failed: exec failed: unable to start container process: ${cause}: unknown`,
-      )
-    }
-    if (body.value.Detach) return EMPTY_RESULT
+    const error = startExec({ world, machine, container, exec })
+    if (body.value.Detach) return error === null ? EMPTY_RESULT : errorResult(400, error)
     const isUpgrade = request.headers.upgrade !== undefined
     const headers = {
       'Content-Type': `application/vnd.docker.${exec.isTty ? 'raw' : 'multiplexed'}-stream`,

@@ -57,6 +57,14 @@ color: false
     })
   })
 
+  test('has one rule for all nodes, or rules in their order', () => {
+    assert.deepEqual(parse('nodes: ssh://{address}').nodeRules, [{ pattern: '*', url: 'ssh://{address}' }])
+    assert.deepEqual(parse('nodes:\n  w*: No\n  db1: tcp://db1:2376').nodeRules, [
+      { pattern: 'w*', url: 'off' },
+      { pattern: 'db1', url: 'tcp://db1:2376' },
+    ])
+  })
+
   test('accepts an interval with a unit, or in seconds', () => {
     const table = [
       ['2s', 2000],
@@ -233,6 +241,18 @@ const WRONG: Readonly<Record<string, readonly [text: string, ...errors: string[]
   'one key for two global actions': [
     'keys: { filter: z, command: z }',
     'config.yaml:1:9: z is the key of both filter and command everywhere: give one of them another key',
+  ],
+  'an unknown placeholder': [
+    'nodes: ssh://ops@{host}',
+    'config.yaml:1:1: There is no placeholder {host} in nodes: use {hostname} or {address}',
+  ],
+  'a misspelled placeholder': [
+    'nodes:\n  w1: ssh://ops@{adress}',
+    'config.yaml:2:3: There is no placeholder {adress} in nodes: did you mean {address}?',
+  ],
+  'a node without a URL': [
+    'nodes: { w1: ops@w1 }',
+    'config.yaml:1:10: A URL in nodes needs ssh://, tcp:// or unix:// at its start, as in ssh://ops@{hostname}',
   ],
   'several problems': [
     'bell: loud\nmouse: grey',

@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { READ_ONLY } from '../../../source/operations/guard-operation.ts'
+import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+
+describe('disk, images and clock', () => {
+  test('are on the page of a node', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':node node4')
+    await program.press('tab')
+    assert.match(program.screen(), /disk +low: 1\.9 GiB free of 40 GiB \(5%\)/)
+    assert.match(program.screen(), /images +5 unused images, 6\.5 GiB/)
+    assert.match(program.screen(), /clock +within 0\.1 s of the connected manager/)
+  })
+
+  test('are findings of the doctor', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':doctor')
+    assert.match(program.screen(), /▲ +node4 is low on disk: 1\.9 GiB free/)
+    assert.match(program.screen(), /node5 has a clock that is 42 s ahead/)
+    assert.match(program.screen(), /node4 has 5 unused images, 6\.5 GiB/)
+    assert.match(program.screen(), /:prune node4/)
+  })
+
+  test('are checks of a maintenance, which include the nodes that get the tasks', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':maintenance node5')
+    assert.match(program.screen(), /▲ disk +node4 may get tasks and is low on disk/)
+    assert.match(program.screen(), /▲ clock +The clock of node5 is 42 s ahead of the connected manager/)
+  })
+})
+
+describe(':prune', () => {
+  const listImages = (screen: string) => Array.from(screen.matchAll(/GiB +(shop\/\S+)/g), ([, name]) => name)
+
+  test('lists the images without those of the current and the previous spec, and deletes them', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':prune node4')
+    assert.deepEqual(
+      listImages(program.screen()),
+      [4, 5, 6, 7, 8].map(minor => `shop/api:1.${minor}`),
+    )
+    await program.enter('node4')
+    assert.match(program.screen(), /prune node4: 5 images deleted/)
+    await program.enter(':doctor')
+    assert.doesNotMatch(program.screen(), /low on disk|node4 has/)
+    await program.enter(':prune node4')
+    assert.match(program.screen(), /Nothing to delete/)
+  })
+
+  test('keeps an image that only a previous spec names', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':scale api 0')
+    await program.press('y')
+    await program.pass(20_000)
+    for (const tag of ['1.4', '1.5']) {
+      await program.enter(`:image api :${tag}`)
+      await program.press('y')
+    }
+    await program.enter(':prune node4')
+    assert.deepEqual(
+      listImages(program.screen()),
+      ['1.6', '1.7', '1.8', '1.9', '2.0'].map(tag => `shop/api:${tag}`),
+    )
+  })
+
+  test('deletes nothing without the name of the node, or with --read-only', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':prune node4')
+    await program.press('y enter esc')
+    await program.enter(':prune node4')
+    assert.equal(listImages(program.screen()).length, 5)
+    const reader = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
+    await reader.enter(':prune node4')
+    assert.ok(reader.screen().includes(READ_ONLY))
+  })
+})
