@@ -144,7 +144,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('quit', ['ctrl+c'], 'quit', {
     run: quit,
-    command: { name: 'quit', aliases: ['q', 'q!', 'exit'], description: 'quit' },
+    command: { name: 'quit', aliases: ['q', 'q!', 'exit', 'ex'], description: 'quit' },
   }),
   key('next-panel', ['tab'], 'next panel', {
     barLabel: 'panel',

@@ -40,7 +40,7 @@ import { onMaintenanceLoaded } from './maintenance/maintenance-file.ts'
 import { onNodePlanned } from './maintenance/plan-maintenance.ts'
 import { onClicked, onWheeled } from './mouse.ts'
 import { onImagesListed } from './nodes/prune-command.ts'
-import { expireAfterPrune, onNodeAnswered } from './nodes/read-nodes.ts'
+import { onNodeAnswered, readAfterPrune } from './nodes/read-nodes.ts'
 import { onShellCommandCopied, onShellEnded } from './nodes/shell.ts'
 import { onReadingReceived } from './receive-reading.ts'
 import { onRecordingStarted, onRecordingStopped } from './recording-status.ts'
@@ -125,7 +125,9 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'watch-ended':
       return onWatchEnded(state)
     case 'operation-answered':
-      return onOperationAnswered(expireAfterPrune(state, event.operation), event.requestId, event.outcome)
+      return andThen(onOperationAnswered(state, event.requestId, event.outcome), next =>
+        readAfterPrune(next, event.operation),
+      )
     case 'operation-failed':
       return onOperationFailed(state, event.requestId, event.problem)
     case 'plan-received':

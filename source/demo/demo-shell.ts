@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { visibleText } from '../dashboard/drawing/visible-text.ts'
 import type { Event } from '../dashboard/runtime/program.ts'
-import { formatCommandEnd, type Shell } from '../dashboard/runtime/terminal-port.ts'
+import { findEndPrompt, type Shell } from '../dashboard/runtime/terminal-port.ts'
 import type { TerminalSize } from '../dashboard/state/terminal-size.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 
@@ -27,10 +27,11 @@ export function createDemoShell(): DemoShell {
       })
       await once(shell.stream, 'end').catch(() => {})
       const exitCode = await shell.readExitCode()
-      if (isCommand) {
-        output += `\n${formatCommandEnd(exitCode)}`
-        await new Promise(resolve => {
-          onKeys = resolve
+      const prompt = findEndPrompt(isCommand, exitCode)
+      if (prompt !== null) {
+        output += `\n${prompt.text}`
+        await new Promise<void>(resolve => {
+          onKeys = keys => prompt.isAnswer(keys) && resolve()
         })
       }
       onKeys = null

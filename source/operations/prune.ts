@@ -41,19 +41,22 @@ function explainNeededImage({ name, images }: Prune, { snapshot }: Cluster): str
   return needed === undefined ? null : `A service now needs ${formatImageName(needed)}: run :prune ${name} again`
 }
 
-function explainDeletion({ images }: Prune): readonly Consequence[] {
-  const localCount = images.filter(({ digests }) => digests.length === 0).length
+export function explainDeletion({ images }: Prune): readonly Consequence[] {
+  const localCount = images.filter(mayBeLocal).length
   const which = localCount === images.length ? 'These images' : 'Images marked "local"'
   return [
-    ...(localCount === 0 ? [] : [danger(`${which} did not come from a registry, so you may not get them back`)]),
+    ...(localCount === 0 ? [] : [danger(`${which} may be in no registry, so you may not get them back`)]),
     info(`Deletes ${formatUnusedImages(summarizeImages(images))}`),
     info('Keeps the images of all containers, and of all current and previous service specs'),
     ...images.map(image => ({
-      ...info(`${formatImageName(image)}${image.digests.length === 0 && localCount < images.length ? '  local' : ''}`),
+      ...info(`${formatImageName(image)}${mayBeLocal(image) && localCount < images.length ? '  local' : ''}`),
       label: `${formatMemory(image.bytes).padStart(10)}  `,
     })),
   ]
 }
+
+/** The image store of containerd uses the ID as the digest, even for an image that was built on the node. */
+const mayBeLocal = ({ id, digests }: NodeImage): boolean => digests.every(digest => digest.endsWith(`@${id}`))
 
 /** An image with several tags can be deleted by its ID only with force, which would also ignore stopped containers. */
 const listReferences = ({ id, tags, digests }: NodeImage): readonly string[] =>

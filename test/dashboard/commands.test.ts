@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { PROMPT_COMMAND_NAMES, PROMPT_COMMANDS } from '../../source/dashboard/commands.ts'
+import { findCommands, PROMPT_COMMAND_NAMES, PROMPT_COMMANDS } from '../../source/dashboard/commands.ts'
 import { findCompletion } from '../../source/dashboard/complete-prompt.ts'
 import { ghostText } from '../../source/dashboard/prompt.ts'
 import { FIRST_SCREENS, selectedId } from '../../source/dashboard/screens/registry.ts'
@@ -21,6 +21,17 @@ const enter = (app: App, line: string): App => app.press(':').type(line).press('
 describe('commands', () => {
   test('have unique names and aliases', () => {
     assert.deepEqual([...new Set(PROMPT_COMMAND_NAMES)], PROMPT_COMMAND_NAMES)
+  })
+
+  test('keep the short forms of promote and exit, although prune and exec begin with them', () => {
+    assert.deepEqual(
+      ['pr', 'pru', 'ex', 'exe'].map(word =>
+        findCommands(word)
+          .map(({ name }) => name)
+          .join(),
+      ),
+      ['promote', 'prune', 'quit', 'exec'],
+    )
   })
 
   test('exist for every screen, with its name', () => {

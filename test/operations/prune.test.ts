@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
-import type { Prune } from '../../source/operations/prune.ts'
+import { explainDeletion, type Prune } from '../../source/operations/prune.ts'
 import { buildWorld } from '../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../source/simulator/simulator.ts'
 import { type ApiImage, findUnusedImages } from '../../source/swarm/nodes/unused-images.ts'
@@ -44,4 +44,17 @@ test('nothing is deleted if a service has begun to need a listed image', () => {
     guardOperation(listImages().operation, cluster, { isReadOnly: false }),
     'A service now needs api:2: run :prune m1 again',
   )
+})
+
+test('the question warns unless each image has the digest of a registry', () => {
+  const { operation } = listImages()
+  const hasWarning = (digestOf: (id: string) => readonly string[]) => {
+    const images = operation.images.map(image => ({ ...image, digests: digestOf(image.id) }))
+    return JSON.stringify(explainDeletion({ ...operation, images })).includes('may be in no registry')
+  }
+  assert.deepEqual([() => [], (id: string) => [`api@${id}`], () => [`api@sha256:${'0'.repeat(64)}`]].map(hasWarning), [
+    true,
+    true,
+    false,
+  ])
 })

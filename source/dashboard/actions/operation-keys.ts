@@ -52,7 +52,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
     description: 'promote to manager',
     barLabel: 'promote',
     effect: 'promotes a node',
-    command: { description: 'promote a node to a manager' },
+    command: { aliases: ['pr'], description: 'promote a node to a manager' },
   }),
   nodeKey(target => ({ kind: 'demote', ...target }), {
     name: 'demote',

@@ -1,7 +1,7 @@
 import type { Operation } from '../../operations/operation.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { isLoginFailure, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
+import { isSshFailure, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../swarm/nodes/unused-images.ts'
 import { withPolling } from '../connection/polling.ts'
 import { withSwarm } from '../state/change-state.ts'
@@ -97,7 +97,7 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
     problem,
     failureCount,
   })
-  if (problem.kind === 'other-node' || isLoginFailure(problem)) {
+  if (problem.kind === 'other-node' || isSshFailure(problem)) {
     const failureCount = requests[topic]?.failureCount ?? 0
     const attempt = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
     return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt })
@@ -111,8 +111,12 @@ export function readNodesNow(state: State): Step {
   return readNodesIfDue(expireNodeRequests(state, [...needs.usage, ...needs.health]), needs)
 }
 
-export const expireAfterPrune = (state: State, operation: Operation): State =>
-  operation.kind === 'prune' ? expireNodeRequests(state, [operation.nodeId]) : state
+/** Without this, the doctor and a recording would keep the disk and images from before. */
+export function readAfterPrune(state: State, operation: Operation): Step {
+  const { reading } = state.swarm
+  if (operation.kind !== 'prune' || reading === null) return stay(state)
+  return readIfDue(expireNodeRequests(state, [operation.nodeId]), reading, operation.nodeId, 'health')
+}
 
 function expireNodeRequests(state: State, nodeIds: readonly string[]): State {
   return nodeIds.reduce((next, nodeId) => {

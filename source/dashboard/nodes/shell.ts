@@ -12,7 +12,7 @@ import type { Action, NamedRef } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { createNodeTarget } from '../state/hosts.ts'
-import type { NodeCall, ShellEnd, ShellRequest } from '../state/node-requests.ts'
+import { KILLED, type NodeCall, type ShellEnd, type ShellRequest } from '../state/node-requests.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from './node-calls.ts'
@@ -156,7 +156,7 @@ function explainEnd({ task, name }: NodeCall, end: Exclude<ShellEnd, { readonly 
   switch (end.kind) {
     case 'exited':
       if (end.exitCode === null) return `The connection to ${name} ended before the process in ${task} did`
-      return end.exitCode === 137 ? `The process in ${task} was killed: the task may have stopped` : null
+      return end.exitCode === KILLED ? `The process in ${task} was killed: the task may have stopped` : null
     case 'no-shell':
       return `${task} has no bash, ash or sh: run a program with :exec ${task} -- PROGRAM`
     case 'stopped':

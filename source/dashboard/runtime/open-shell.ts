@@ -53,7 +53,9 @@ async function runShell(
   const started =
     endpoint.kind === 'ssh'
       ? okResult({ program: createSshExecCommand(endpoint, containerId, words) })
-      : await withTimeout(clock, MAX_START_MS, signal => startExec(client, { containerId, words, size }, clock, signal))
+      : await withTimeout(clock, MAX_START_MS, signal =>
+          startExec(client, { containerId, words, size }, clock, AbortSignal.any([signal, cancelled])),
+        )
   if (!started.ok) return started
   const isCommand = 'words' in command || command.script !== ''
   const node = target.node.name

@@ -1,4 +1,5 @@
 import type { Exec } from '../../engine/nodes/exec.ts'
+import { KILLED } from '../state/node-requests.ts'
 
 /** A process in a container. `heading`: untrusted text. `program`: the words of a local command that runs it. */
 export type Shell = {
@@ -7,8 +8,19 @@ export type Shell = {
   readonly process: Exec | { readonly program: readonly string[] }
 }
 
-export const formatCommandEnd = (exitCode: number | null): string =>
-  `${exitCode === null ? 'The connection has ended' : `Exit code ${exitCode}`}. Press a key to return to swarmtop.`
+/** The line that keeps the output on the screen until the user presses a key that `isAnswer` accepts. */
+export type EndPrompt = { readonly text: string; readonly isAnswer: (keys: string) => boolean }
+
+/**
+ * `null` if the user has ended the shell. If it ends by itself, the user may be typing a line, which must not reach the
+ * dashboard. `exitCode`: `null` if the connection ended first.
+ */
+export function findEndPrompt(isCommand: boolean, exitCode: number | null): EndPrompt | null {
+  const reason = exitCode === null ? 'The connection has ended' : `Exit code ${exitCode}`
+  if (exitCode === null || exitCode === KILLED)
+    return { text: `${reason}. Press Enter to return to swarmtop.`, isAnswer: keys => /[\r\n\u0003]/.test(keys) }
+  return isCommand ? { text: `${reason}. Press a key to return to swarmtop.`, isAnswer: () => true } : null
+}
 
 export type OpenedFile = { readonly name: string; readonly text: string }
 

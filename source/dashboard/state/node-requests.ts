@@ -57,6 +57,9 @@ export type ShellRequest = {
   readonly command: { readonly words: readonly string[] } | { readonly script: string }
 }
 
+/** The exit code of a process that was killed, as when its container stops. */
+export const KILLED = 137
+
 /** `exitCode`: `null` if the connection ended first. `text`: why the terminal could not be used. */
 export type ShellEnd =
   | { readonly kind: 'exited'; readonly exitCode: number | null }

@@ -87,6 +87,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
 
   async function openShell(shell: Shell): Promise<number | null> {
     const { runShell } = await import('./run-shell.ts')
+    // The listeners of each shell go on a signal of its own, so that they do not pile up.
     return lendTerminal(() => runShell(shell, AbortSignal.any([closed.signal])))
   }
 

@@ -3,11 +3,11 @@ import { once } from 'node:events'
 import { constants } from 'node:os'
 import type { Exec } from '../../engine/nodes/exec.ts'
 import { visibleText } from '../drawing/visible-text.ts'
-import { formatCommandEnd, type Shell } from '../runtime/terminal-port.ts'
+import { findEndPrompt, type Shell } from '../runtime/terminal-port.ts'
 
 /**
- * Gives this terminal to a process in a container until it exits. The output of a command stays until the user presses
- * a key. Resolves with the exit code, or with `null` if the connection ended first. `signal` ends the connection.
+ * Gives this terminal to a process in a container until it exits. Resolves with the exit code, or with `null` if the
+ * connection ended first. `signal` ends the connection.
  */
 export async function runShell(
   { heading, isCommand, process: shell }: Shell,
@@ -17,11 +17,13 @@ export async function runShell(
   await new Promise(resolve => process.stdout.write('', resolve))
   const exitCode = await ('program' in shell ? runSsh(shell.program, signal) : attach(shell, signal))
   process.stdout.write(RESET_MODES)
-  if (isCommand && !signal.aborted) {
-    process.stdout.write(`\r\n${formatCommandEnd(exitCode)}`)
+  if (exitCode === 'left') return 0
+  const prompt = findEndPrompt(isCommand, exitCode)
+  if (prompt !== null && !signal.aborted) {
+    process.stdout.write(`\r\n${prompt.text}`)
     const pressed = Promise.withResolvers<void>()
     signal.addEventListener('abort', () => pressed.resolve())
-    await readKeysDuring(pressed.promise, () => pressed.resolve())
+    await readKeysDuring(pressed.promise, keys => prompt.isAnswer(keys) && pressed.resolve())
     process.stdout.write('\r\n')
   }
   return exitCode
@@ -44,7 +46,7 @@ async function runSsh([program = '', ...words]: readonly string[], signal: Abort
 /** Ctrl+], as in telnet. It works even if the engine no longer answers. */
 const LEAVE_KEY = '\u001d'
 
-async function attach({ stream, resize, readExitCode }: Exec, signal: AbortSignal): Promise<number | null> {
+async function attach({ stream, resize, readExitCode }: Exec, signal: AbortSignal): Promise<number | 'left' | null> {
   const { stdout } = process
   const sendSize = () => void resize({ columns: stdout.columns || 80, rows: stdout.rows || 24 })
   const ended = new Promise<void>(resolve => stream.once('end', resolve).once('close', resolve))
@@ -67,7 +69,7 @@ async function attach({ stream, resize, readExitCode }: Exec, signal: AbortSigna
   )
   stream.unpipe(stdout)
   stdout.off('resize', sendSize)
-  return hasLeft ? null : readExitCode()
+  return hasLeft ? 'left' : readExitCode()
 }
 
 /** In raw mode, Ctrl+C and Ctrl+Z are keys like all others. */

@@ -9,6 +9,7 @@ export type NodeRule = { readonly pattern: string; readonly url: string }
 export const OFF = 'off'
 
 export const PLACEHOLDERS = /\{(hostname|address)\}/g
+const PLACEHOLDER_NAMES = ['{hostname}', '{address}']
 
 /** An exact name comes before patterns. Among patterns, the first match counts. */
 export function findNodeRule(rules: readonly NodeRule[], { id, hostname }: NodeAddress): NodeRule | null {
@@ -24,14 +25,13 @@ function compileGlob(pattern: string): RegExp {
 /** Returns the mistake in the URL of a rule as a sentence; `null` if it has none. */
 export function explainInvalidRuleUrl(url: string): string | null {
   if (url === OFF) return null
-  const example = url.replace(PLACEHOLDERS, '10.0.0.1')
-  const [unknown] = /\{[^{}]*\}+|\{\w*|\w*\}/.exec(example) ?? []
+  const unknown = url.match(/\{+[^{}]*\}+|\{+\w*|\w*\}+/g)?.find(word => !PLACEHOLDER_NAMES.includes(word))
   if (unknown !== undefined) {
-    const advice = suggestWord(unknown, ['{hostname}', '{address}'], 'use {hostname} or {address}')
+    const advice = suggestWord(unknown, PLACEHOLDER_NAMES, 'use {hostname} or {address}')
     return `There is no placeholder ${unknown} in nodes: ${advice}`
   }
   if (!url.includes('://'))
     return 'A URL in nodes needs ssh://, tcp:// or unix:// at its start, as in ssh://ops@{hostname}'
-  const parsed = parseHost(example, null)
+  const parsed = parseHost(url.replace(PLACEHOLDERS, '10.0.0.1'), null)
   return parsed.ok ? null : `This URL in nodes can't be used: ${parsed.reason}`
 }

@@ -45,6 +45,9 @@ function checkDisks(entry: ClusterNode, cluster: Cluster, { byNode }: CheckedHea
     }
   }
   const { disk = null } = byNode.get(entry.node.id) ?? {}
-  const text = disk === null ? `The disk of ${entry.name} was not checked: its page says why` : formatDiskSpace(disk)
+  const text =
+    disk === null
+      ? `The disk of ${entry.name} was not checked: its page says why`
+      : `${entry.name} has ${formatDiskSpace(disk)}`
   return { kind: 'disk', verdict: 'good', text, ...(disk === null && { isUnchecked: true }) }
 }

@@ -59,9 +59,9 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
   }
 }
 
-/** True if ssh could not log in. Servers block addresses that repeat this often. */
-export const isLoginFailure = (problem: NodeProblem): boolean =>
-  problem.kind === 'engine' && problem.problem.kind === 'ssh' && problem.problem.exitCode === 255
+/** True if the next attempt needs a new ssh login. Servers block addresses that repeat this often. */
+export const isSshFailure = (problem: NodeProblem): boolean =>
+  problem.kind === 'engine' && problem.problem.kind === 'ssh'
 
 /** The words of a docker command on a node. With ssh, the node's shell reads them again, so they must be plain. */
 export const listDockerWords = (

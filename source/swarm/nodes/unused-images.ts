@@ -7,7 +7,7 @@ import { asCount, asObject, asText, asTexts } from '../snapshot/read-field.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { UnusedImages } from './health.ts'
 
-/** An image on a node. `digests`: as in `api@sha256:…`; only images from a registry have one. */
+/** An image on a node. `digests`: as in `api@sha256:…`. */
 export type NodeImage = {
   readonly id: string
   readonly tags: readonly string[]

@@ -250,6 +250,10 @@ const WRONG: Readonly<Record<string, readonly [text: string, ...errors: string[]
     'nodes:\n  w1: ssh://ops@{adress}',
     'config.yaml:2:3: There is no placeholder {adress} in nodes: did you mean {address}?',
   ],
+  'a template of Swarm as a placeholder': [
+    'nodes: ssh://ops@{{.Node.Hostname}}',
+    'config.yaml:1:1: There is no placeholder {{.Node.Hostname}} in nodes: use {hostname} or {address}',
+  ],
   'a node without a URL': [
     'nodes: { w1: ops@w1 }',
     'config.yaml:1:10: A URL in nodes needs ssh://, tcp:// or unix:// at its start, as in ssh://ops@{hostname}',

@@ -28,6 +28,15 @@ describe('disk, images and clock', () => {
     assert.match(program.screen(), /▲ disk +node4 may get tasks and is low on disk/)
     assert.match(program.screen(), /▲ clock +The clock of node5 is 42 s ahead of the connected manager/)
   })
+
+  test('do not count in a maintenance after the node has stopped answering', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':doctor')
+    await program.press('2 end up K y')
+    await program.enter(':maintenance node4')
+    await program.press('R')
+    assert.match(program.screen(), /\? disk +The disk of node4 was not checked/)
+  })
 })
 
 describe(':prune', () => {
@@ -35,6 +44,8 @@ describe(':prune', () => {
 
   test('lists the images without those of the current and the previous spec, and deletes them', async t => {
     const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':doctor')
+    await program.press('1')
     await program.enter(':prune node4')
     assert.deepEqual(
       listImages(program.screen()),
@@ -42,8 +53,7 @@ describe(':prune', () => {
     )
     await program.enter('node4')
     assert.match(program.screen(), /prune node4: 5 images deleted/)
-    await program.enter(':doctor')
-    assert.doesNotMatch(program.screen(), /low on disk|node4 has/)
+    assert.match(program.screen(), /\b2 tips/)
     await program.enter(':prune node4')
     assert.match(program.screen(), /Nothing to delete/)
   })

@@ -9,7 +9,7 @@ const readingOf = (nodes: ReturnType<typeof workers>) => ({ nodes: [apiManager('
 
 const REFUSED: NodeProblem = {
   kind: 'engine',
-  problem: { kind: 'ssh', target: 'ops@w1', exitCode: 255, stderr: 'Permission denied (publickey).' },
+  problem: { kind: 'ssh', target: 'ops@w1', exitCode: 1, stderr: 'permission denied' },
   commandLine: { login: ['ops@w1'], docker: [] },
 }
 
@@ -46,7 +46,7 @@ test('a node is measured every 10 s, until another screen opens', () => {
   assert.deepEqual(watchW1(app.press('1'), 25), [])
 })
 
-test('failed logins are repeated more and more rarely, and R repeats them at once', () => {
+test('failures over ssh are repeated more and more rarely, and R repeats them at once', () => {
   const app = appWith(readingOf(workers(1))).press('2')
   assert.deepEqual(watchW1(app, 800, 'w1'), [0, 60, 240, 780])
   assert.deepEqual(watchW1(app.press('R'), 15), [0, 10])
@@ -57,4 +57,11 @@ test('nodes that are down or not on the screen are not asked', () => {
   const asked = Array.from({ length: 60 }, () => answerNodes(app)).flat()
   assert.ok(asked.length > 20 && asked.length < 36, `${asked.length} nodes`)
   assert.ok(!asked.includes('dead'))
+})
+
+test('an order by CPU keeps its 48 nodes, although their numbers move other rows into view', () => {
+  const reading = readingOf(workers(200))
+  const app = appWith(reading).press('2', ':').type('sort cpu').press('enter')
+  const asked = Array.from({ length: 40 }, () => answerNodes(app.readNext(reading))).flat()
+  assert.equal(new Set(asked).size, 48)
 })

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { exportRecording } from '../../../source/cli/run-export.ts'
+import { runReport } from '../../../source/cli/run-report.ts'
 import { openFlightRecorder } from '../../../source/dashboard/history/recorder/flight-recorder.ts'
 import { loadTimeline } from '../../../source/dashboard/history/replay/load-timeline.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
@@ -39,6 +40,9 @@ test('a recording has the numbers of the nodes and says that a shell was opened,
   const text = readFileSync(file, 'utf8')
   assert.match(text, /"shell".*"api\.3"/)
   assert.doesNotMatch(text, /typed-in-private/)
+
+  const reported = await runReport(file, { from: null, to: null }, 'utc')
+  assert.match(reported.ok ? reported.markdown : '', /opened a shell in .*api\.3/)
 
   const output = `${file}.scrubbed`
   assert.equal(await exportRecording(file, { isScrubbed: true, output }), 0)

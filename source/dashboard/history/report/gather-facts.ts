@@ -115,4 +115,10 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
 const isChange = (event: SwarmEvent): boolean => event.kind !== 'task-ended' && !('count' in event)
 
 /** The other entries are left out: readings and links already contain the same facts. */
-const OWN_ACTIONS: ReadonlySet<RecordedEntry['kind']> = new Set(['sequence', 'maintenance', 'fault', 'new-cluster'])
+const OWN_ACTIONS: ReadonlySet<RecordedEntry['kind']> = new Set([
+  'sequence',
+  'maintenance',
+  'shell',
+  'fault',
+  'new-cluster',
+])

@@ -5,7 +5,7 @@ import type { MaintenanceInput } from '../../../operations/maintenance/next-acti
 import { planRebalance } from '../../../operations/rebalance/plan-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { listReachableHosts } from '../../state/hosts.ts'
-import { findAllHealth, findNodeProblem } from '../../state/node-reports.ts'
+import { findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
@@ -54,8 +54,15 @@ export function listNodesToCheck({ swarm: { reading, maintenance } }: State): re
 /** After this time the maintenance continues without the nodes that have not answered. */
 const MAX_HEALTH_WAIT_MS = 8_000
 
+/** The nodes are read every two minutes while a check needs them. */
+const MAX_HEALTH_AGE_MS = 180_000
+
 function findCheckedHealth(state: State): CheckedHealth {
-  const byNode = findAllHealth(state)
+  const byNode = new Map(
+    [...state.swarm.nodeReports.health].flatMap(([id, { at, value }]) =>
+      state.now - at < MAX_HEALTH_AGE_MS && findNodeProblem(state, id, 'health') === null ? [[id, value] as const] : [],
+    ),
+  )
   const isUnread = (id: string) => !byNode.has(id) && findNodeProblem(state, id, 'health') === null
   const isEarly = state.now < (state.swarm.maintenance.run?.changedAt ?? 0) + MAX_HEALTH_WAIT_MS
   return { byNode, isAwaited: isEarly && listNodesToCheck(state).some(isUnread) }

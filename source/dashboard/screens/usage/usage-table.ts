@@ -14,7 +14,8 @@ import { findSelectedId, listRows } from '../rows.ts'
 
 /**
  * The nodes to measure for a table: those of the visible rows, if a column with CPU or memory has room. An order by
- * such a column needs the other rows too. `nodeIdOf`: `''` for a row without numbers.
+ * such a column needs the other rows too. It keeps the nodes that it has: each measurement changes the order, which
+ * would bring more and more nodes into view. `nodeIdOf`: `''` for a row without numbers.
  */
 export function listMeasuredNodes<T>(
   panel: Panel<T>,
@@ -32,12 +33,11 @@ export function listMeasuredNodes<T>(
     rows.findIndex(row => panel.idOf(row) === selectedId),
   )
   const { first, end } = visibleWindow(rows.length, area.height - BORDER_ROWS - 1, selected)
-  const nodeIds = new Set<string>()
   // Lines below the table can shift its window by a few rows.
-  for (const row of [...rows.slice(Math.max(0, first - 4), end + 4), ...(isSorted ? rows : [])]) {
-    if (nodeIds.size < MAX_READ_NODES && nodeIdOf(row) !== '') nodeIds.add(nodeIdOf(row))
-  }
-  return [...nodeIds]
+  const visible = rows.slice(Math.max(0, first - 4), end + 4).map(nodeIdOf)
+  const listed = new Set(isSorted ? rows.map(nodeIdOf) : [])
+  const kept = state.swarm.nodeRequests.needs.usage.filter(id => listed.has(id))
+  return [...new Set([...kept, ...visible, ...listed])].filter(Boolean).slice(0, MAX_READ_NODES)
 }
 
 /** The IDs of the nodes that are not down. */
