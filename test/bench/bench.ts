@@ -3,6 +3,7 @@ import { benchDashboard } from './bench-dashboard.ts'
 import { benchDay } from './bench-day.ts'
 import { benchFaults } from './bench-faults.ts'
 import { benchLogs } from './bench-logs.ts'
+import { benchNodes } from './bench-nodes.ts'
 import { benchOthers } from './bench-others.ts'
 import { benchPlan } from './bench-plan.ts'
 import { benchRecording } from './bench-recording.ts'
@@ -31,6 +32,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
   plan: benchPlan,
   screens: benchScreens,
   logs: benchLogs,
+  nodes: benchNodes,
   faults: benchFaults,
   others: benchOthers,
   day: benchDay,
