@@ -56,7 +56,7 @@ describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
     }
   })
 
-  test('two hours leave nobody behind who listens to what is long over', async () => {
+  test('hours leave nobody behind who listens to what is long over', async () => {
     const countListeners = trackListeners()
     const program = await startProgramOnSimulator({
       scenario: await dayScenario(),
@@ -75,14 +75,16 @@ describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
         await pass(program, 300)
       }
       for (const key of HOME) await program.dispatch({ kind: 'key-pressed', key })
-      await pass(program, 10_000)
+      // Connections to nodes close after three idle minutes.
+      const isCounted = round % 3 === 2
+      await pass(program, isCounted ? 190_000 : 10_000)
       const { all, ofOne } = countListeners()
       assert.ok(ofOne <= 5, `one has ${ofOne} listeners`)
-      counts.push(all)
+      if (isCounted) counts.push(all)
     }
     await program.close()
-    // How many there are depends on the managers that have a connection. A listener that stays after each reading makes 75 more.
-    const [first, second] = [Math.max(...counts.slice(0, 3)), Math.max(...counts.slice(3))]
+    // How many there are depends on the managers that have a connection. A listener that stays after each reading makes hundreds more.
+    const [first, second] = counts as [number, number]
     assert.ok(second < first + 50, `${counts.join(', ')} listeners`)
   })
 })

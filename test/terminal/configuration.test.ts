@@ -36,7 +36,8 @@ describe('the configuration', () => {
       bell: true,
       mouse: true,
       columns: { nodes: ['hostname'] },
-      keys: { drain: ['x'] },
+      keys: { drain: ['x'], shell: [] },
+      nodes: {},
       record: null,
     })
   })

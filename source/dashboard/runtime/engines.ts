@@ -17,6 +17,8 @@ export type Engines = {
   readonly endpointAt: (host: number) => Endpoint
   /** Opens the client of any engine. The caller closes it. */
   readonly open: (endpoint: Endpoint) => OpenEngine
+  /** Calls `listener` once, when the engines of this context close. */
+  readonly onClose: (listener: () => void) => void
   /** Opens another client of the same engine, with connections of its own. The caller closes it. */
   readonly openAgain: (host: number) => Engine
   /** The environment in which a docker CLI uses this host. Null if it cannot. */
@@ -51,7 +53,9 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     engines = [...engines, open(endpoint)]
     return endpoints.length - 1
   }
+  const closeListeners: (() => void)[] = []
   const close = async () => {
+    for (const listener of closeListeners.splice(0)) listener()
     for (const engine of engines) engine.close()
     await source.close()
   }
@@ -59,6 +63,7 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     at: host => pickHost(engines, host),
     endpointAt: host => pickHost(endpoints, host),
     open,
+    onClose: listener => void closeListeners.push(listener),
     openAgain: host => open(pickHost(endpoints, host)),
     dockerEnvironment: (host, environment) =>
       withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),

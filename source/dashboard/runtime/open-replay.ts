@@ -115,6 +115,7 @@ export const NO_ENGINES: Engines = {
   at: failWithoutEngine,
   endpointAt: failWithoutEngine,
   open: failWithoutEngine,
+  onClose: () => {},
   openAgain: failWithoutEngine,
   dockerEnvironment: failWithoutEngine,
   connectionSettings: () => ({

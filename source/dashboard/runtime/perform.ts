@@ -127,9 +127,7 @@ export function createPerform(
       case 'open-shell':
       case 'cancel-node-call':
       case 'copy-shell-command':
-        nodes ??= import('./perform-nodes.ts').then(({ createNodePerformer }) =>
-          createNodePerformer(engines, terminal, { rules, environment }, clock),
-        )
+        nodes ??= loadNodePerformer()
         return (await nodes).perform(effect, dispatch)
       case 'follow-logs':
         return logs.follow(engineOf(effect.host), effect, dispatch)
@@ -182,8 +180,15 @@ export function createPerform(
     logs.unfollow()
     planner.reset()
     commandPlan?.abort()
-    void nodes?.then(({ close }) => close())
-    nodes = null
+  }
+
+  async function loadNodePerformer(): Promise<NodePerformer> {
+    engines.onClose(() => {
+      void nodes?.then(({ close }) => close())
+      nodes = null
+    })
+    const { createNodePerformer } = await import('./perform-nodes.ts')
+    return createNodePerformer(engines, terminal, { rules, environment }, clock)
   }
 
   function engineOf(host: number): Engine {

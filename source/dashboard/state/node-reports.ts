@@ -36,9 +36,6 @@ export function addNodeReport(reports: NodeReports, at: number, { nodeId, usage,
 const isRecent = <T>(report: Reported<T> | undefined, now: number, limitMs: number): report is Reported<T> =>
   report !== undefined && Math.abs(now - report.at) < limitMs
 
-/** Replays of recordings without these numbers have no columns for them. */
-export const canShowUsage = ({ past, swarm }: State): boolean => past?.live !== null || swarm.nodeReports.usage.size > 0
-
 /** `null` if the node was not measured in the last minute, if that has failed since, or if it is down. */
 export function findNodeUsage(state: State, nodeId: string): NodeUsage | null {
   const { nodeReports, nodeRequests, reading } = state.swarm

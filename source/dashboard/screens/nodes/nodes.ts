@@ -15,7 +15,6 @@ import type { DrawnPanel } from '../../drawing/panel.ts'
 import { type Span, span } from '../../drawing/row.ts'
 import { MEASURED_ROWS } from '../../drawing/table.ts'
 import { availabilityLook, DANGER, nodeStateLook, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
-import { canShowUsage } from '../../state/node-reports.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../column.ts'
@@ -154,7 +153,7 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
     rank: state => (isSortedByUsage(state, NODES) ? 0.5 : 5.5),
     isUsage: true,
     isRight: true,
-    isShown: state => isOwnScreen(state) && canShowUsage(state),
+    isShown: isOwnScreen,
     sortBy: (entry, state) => findUsedShare(state, entry, resource) ?? -1,
     cell: (entry, { state }) => drawUsedShare(state, entry, resource),
   }

@@ -31,7 +31,7 @@ import {
   WARNING,
 } from '../../drawing/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
-import { canShowUsage, findTaskUsage } from '../../state/node-reports.ts'
+import { findTaskUsage } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
@@ -130,7 +130,6 @@ function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
     rank: rankUsage,
     isUsage: true,
     isRight: true,
-    isShown: canShowUsage,
     sortBy: ({ task }, state) => findTaskUsage(state, task)[resource] ?? -1,
     cell: ({ task }, { state }) => drawTaskUsage(state, task, resource),
   }

@@ -6,7 +6,6 @@ import { type Charts, loadedCharts } from '../../drawing/charts/load-charts.ts'
 import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel } from '../../drawing/panel.ts'
 import { fitRow, type Row, span } from '../../drawing/row.ts'
 import { DANGER, type Looks, QUIET } from '../../drawing/theme.ts'
-import { canShowUsage } from '../../state/node-reports.ts'
 import type { TrendSample } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -52,7 +51,7 @@ function chartRows(state: State, range: TimeRange | null, area: Area, looks: Loo
   const { isAscii, hasConsoleFont = false } = looks
   const plain = plainLooks(isAscii, hasConsoleFont)
   const width = area.width - BORDER_COLUMNS
-  const usage = canShowUsage(state) && area.height >= MIN_HEIGHT_WITH_USAGE ? usageBars(state, range, width, plain) : []
+  const usage = area.height >= MIN_HEIGHT_WITH_USAGE ? usageBars(state, range, width, plain) : []
   const layout = layoutOf(width, area.height - BORDER_ROWS, cluster?.nodes.length ?? 0, usage.length)
   const { from, to } = range ?? { from: 0, to: 0 }
   const overTime = drawOverTime(swarm.trends, charts, from, to, layout, plain)
