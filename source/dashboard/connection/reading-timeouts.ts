@@ -1,5 +1,6 @@
 import { listUsableHosts } from '../state/hosts.ts'
-import type { HostTimeouts, ReadingInFlight, State } from '../state/state.ts'
+import type { ReadingInFlight } from '../state/polling.ts'
+import type { HostTimeouts, State } from '../state/state.ts'
 
 /**
  * A reading without an answer is followed by a ping after `pingAfterMs`. If the ping has no answer after

@@ -1,7 +1,8 @@
 import type { ApiMachine } from '../../swarm/api/simulation.ts'
 import { majorityOf } from '../../swarm/rules/quorum.ts'
 import { displayNow, swarmPace } from './clock.ts'
-import type { LeaderlessTime, State } from './state.ts'
+import type { LeaderlessTime } from './polling.ts'
+import type { State } from './state.ts'
 
 /** Whether a majority of the managers is known to be lost, and not only their leader. */
 export function isQuorumLost({ swarm: { polling, reading } }: State): boolean {
