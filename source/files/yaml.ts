@@ -67,12 +67,13 @@ const MESSAGES: Readonly<Record<string, string>> = {
 }
 
 /**
- * Suggests quotes for a value of one special character, as in `help: ?`. Without quotes YAML reports a syntax error.
+ * Suggests quotes for a value of one special character, as in `help: ?`, and for a key that begins with `*`. Without
+ * quotes YAML reports a syntax error.
  */
 function suggestQuotes(text: string, offset: number): string | null {
   const [line = ''] = text.slice(text.lastIndexOf('\n', offset - 1) + 1).split('\n', 1)
-  const character = /:\s+([^\w\s"'[{])\s*$/.exec(line)?.[1]
-  return character === undefined ? null : `Put ${character} in quotes: "${character}"`
+  const word = (/:\s+([^\w\s"'[{])\s*$/.exec(line) ?? /(?:^|[{,])\s*(\*[\w.*-]{0,80}):\s/.exec(line))?.[1]
+  return word === undefined ? null : `Put ${word} in quotes: "${word}"`
 }
 
 /** Stores the offset of each part in `offsets`: the position of a map's key, or of a list entry's value. */

@@ -10,6 +10,7 @@ export const OFF = 'off'
 
 export const PLACEHOLDERS = /\{(hostname|address)\}/g
 const PLACEHOLDER_NAMES = ['{hostname}', '{address}']
+const EXAMPLE_HOST = '10.0.0.1'
 
 /** An exact name comes before patterns. Among patterns, the first match counts. */
 export function findNodeRule(rules: readonly NodeRule[], { id, hostname }: NodeAddress): NodeRule | null {
@@ -32,6 +33,7 @@ export function explainInvalidRuleUrl(url: string): string | null {
   }
   if (!url.includes('://'))
     return 'A URL in nodes needs ssh://, tcp:// or unix:// at its start, as in ssh://ops@{hostname}'
-  const parsed = parseHost(url.replace(PLACEHOLDERS, '10.0.0.1'), null)
-  return parsed.ok ? null : `This URL in nodes can't be used: ${parsed.reason}`
+  const parsed = parseHost(url.replace(PLACEHOLDERS, EXAMPLE_HOST), null)
+  const placeholder = url.match(PLACEHOLDERS)?.[0] ?? EXAMPLE_HOST
+  return parsed.ok ? null : `This URL in nodes can't be used: ${parsed.reason.replaceAll(EXAMPLE_HOST, placeholder)}`
 }

@@ -254,6 +254,7 @@ const WRONG: Readonly<Record<string, readonly [text: string, ...errors: string[]
     'nodes: ssh://ops@{{.Node.Hostname}}',
     'config.yaml:1:1: There is no placeholder {{.Node.Hostname}} in nodes: use {hostname} or {address}',
   ],
+  'a pattern without quotes': ['nodes:\n  *.prod: off', 'config.yaml:2:11: Put *.prod in quotes: "*.prod"'],
   'a node without a URL': [
     'nodes: { w1: ops@w1 }',
     'config.yaml:1:10: A URL in nodes needs ssh://, tcp:// or unix:// at its start, as in ssh://ops@{hostname}',
