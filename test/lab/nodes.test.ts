@@ -19,6 +19,8 @@ const directory = mkdtempSync(join(tmpdir(), 'swarmtop-lab-ssh-'))
 
 before(async () => {
   lab = await newSwarm({ managers: 1 })
+  // Containers of earlier tests would keep their images.
+  await lab.docker('node3', 'container', 'prune', '--force')
   const create = ['service', 'create', '--no-resolve-image', '--detach', '--name']
   await lab.docker('node1', ...create, 'agent', '--mode', 'global', '--limit-memory', '64M', 'swarmtop-lab:1')
   await lab.docker('node1', ...create, 'idle', '--replicas', '0', 'swarmtop-lab:2')

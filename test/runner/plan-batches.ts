@@ -21,9 +21,9 @@ function dealOut(files: readonly string[], count: number): readonly Batch[] {
 
 /** The files of a row share the engines of a process. A row takes about as long as the others; the last one has all other files. */
 const ENGINE_ROWS = [
-  ['twins', 'operating'],
-  ['operations-by-keys', 'elections', 'nodes'],
-  ['dashboard', 'journeys', 'lab', 'plan'],
+  ['twins', 'operating', 'journeys', 'nodes'],
+  ['operations-by-keys', 'elections'],
+  ['dashboard', 'lab', 'plan'],
 ]
 
 export function planEngines(files: readonly string[]): readonly Batch[] {

@@ -11,6 +11,8 @@ import { apiSimulation, simulatedReading } from '../../helpers/simulation-builde
 /** The effects that change a swarm, a simulation, or a saved maintenance. */
 const CHANGES: ReadonlySet<Effect['kind']> = new Set([
   'operate',
+  'delete-images',
+  'open-shell',
   'strike',
   'change-clock',
   'force-new-cluster',

@@ -22,8 +22,11 @@ function lookBack(reading = wellReading): AppWithMoments {
   return app.go(',')
 }
 
+/** Back in the present, a screen may read its nodes. */
 const forbiddenEffects = (app: AppWithMoments) =>
-  app.effects.map(({ kind }) => kind).filter(kind => !HARMLESS.has(kind))
+  [...app.effects, ...(app.state.past === null ? [] : app.nodeReads)]
+    .map(({ kind }) => kind)
+    .filter(kind => !HARMLESS.has(kind))
 
 for (const [name, open] of [
   ['a replay', openReplay],
