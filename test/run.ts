@@ -105,7 +105,7 @@ function settleEnvironment(): void {
 }
 
 function build(): boolean {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['node_modules/.bin/rolldown', '-c'])
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['source/cli/package-hooks.js', 'prepare'])
   if (status !== 0) process.stdout.write(`${stdout}${stderr}`)
   return status === 0
 }
