@@ -14,10 +14,10 @@ export function sortByNext(state: State): State {
   const names = sortableColumns(focusedPanel(state))
   if (names.length === 0) return notify(state, 'info', 'Nothing to sort here')
   const column = names[names.indexOf(sorts[focus]?.column ?? '') + 1]
-  return sortBy(state, column ?? null, isLargestFirst(state, column))
+  return sortBy(state, column ?? null, isUsageColumn(state, column))
 }
 
-const isLargestFirst = (state: State, column: string | undefined): boolean =>
+const isUsageColumn = (state: State, column: string | undefined): boolean =>
   focusedPanel(state).columns?.some(({ name, isUsage }) => name === column && isUsage) ?? false
 
 /** Sorts the panel in focus by a column. `null`: restores the default order. */
@@ -67,7 +67,10 @@ export const SORT_COMMAND: PromptCommand = {
 function sortByArgument(state: State, argument: string): Step {
   const [prefix = '', direction = '', ...rest] = argument.trim().toLowerCase().split(/\s+/)
   const columns = sortableColumns(focusedPanel(state))
-  const matching = columns.filter(name => name.startsWith(prefix))
+  const prefixed = columns.filter(name => name.startsWith(prefix))
+  // `c` is short for `current`, although `cpu` begins with it too.
+  const withoutUsage = prefixed.filter(name => !isUsageColumn(state, name))
+  const matching = withoutUsage.length > 0 ? withoutUsage : prefixed
   const column = columns.includes(prefix) ? prefix : matching[0]
   const isAmbiguous = column !== prefix && matching.length > 1
   if (columns.length === 0) return warn(state, 'Nothing to sort here')
@@ -77,7 +80,7 @@ function sortByArgument(state: State, argument: string): Step {
   if (rest.length > 0 || !['', 'asc', 'desc'].includes(direction)) {
     return warn(state, `Only asc or desc can follow the column: :sort ${column} desc`)
   }
-  return stay(sortBy(state, column, direction === '' ? isLargestFirst(state, column) : direction === 'desc'))
+  return stay(sortBy(state, column, direction === '' ? isUsageColumn(state, column) : direction === 'desc'))
 }
 
 const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

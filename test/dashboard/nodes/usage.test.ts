@@ -30,6 +30,15 @@ test('tasks are sorted by their use, and tasks without a number come last', asyn
   assert.deepEqual([...new Set(services)], ['NAME', 'search', 'api', 'edge', '\\_'])
 })
 
+test(':sort c means the current state, and :sort cp the CPU', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('4')
+  await program.enter(':sort c')
+  assert.match(program.screen(), /CURRENT STATE↑/)
+  await program.enter(':sort cp')
+  assert.match(program.screen(), /CPU↓/)
+})
+
 test('the selected task has a trend after a few measurements', async t => {
   const program = await startSimulatedProgram(t, 'full-disk')
   await program.press('4')
