@@ -17,7 +17,7 @@ type Options = {
   readonly afterStep?: () => Promise<unknown>
 }
 
-/** Runs the whole program on a built-in scenario, with virtual time. Resolves after the first reading. */
+/** Runs the whole program on a built-in scenario or a file, with virtual time. Resolves after the first reading. */
 export async function startSimulatedProgram(test: TestScope, name: string, options: Options = {}) {
   const loaded = await loadScenario(name)
   assert.ok(loaded.ok)

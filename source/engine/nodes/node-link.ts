@@ -103,7 +103,7 @@ function readDriverSpace({ DriverStatus }: StorageInfo): DiskSpace | null {
   const [freeBytes, totalBytes] = ['Data Space Available', 'Data Space Total'].map(name => {
     const pair = asList(DriverStatus).find(entry => Array.isArray(entry) && entry[0] === name)
     const [, amount, unit = ''] =
-      /^(\d{1,4}(?:\.\d{1,9})?) ?([kMGT]?)B$/.exec(asText(asList(pair as string[])[1])) ?? []
+      /^(\d{1,7}(?:\.\d{1,9})?) ?([kMGT]?)B$/.exec(asText(asList(pair as string[])[1])) ?? []
     return amount === undefined ? null : Math.round(Number(amount) * 1000 ** ['', 'k', 'M', 'G', 'T'].indexOf(unit))
   })
   return freeBytes == null || totalBytes == null ? null : { freeBytes, totalBytes }

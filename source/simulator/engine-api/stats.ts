@@ -28,7 +28,10 @@ function renderStats(call: Call, container: Container): object {
     return { ...empty, ...first, read: ZERO_TIME, pids_stats: {}, cpu_stats: NO_CPU_STATS, memory_stats: {} }
   const load = findLoad(machine, container)
   const renderCpu = (at: number) => ({
-    cpu_usage: { ...NO_CPU_STATS.cpu_usage, total_usage: measureCpuNs(load, at - (container.startedAt ?? at)) },
+    cpu_usage: {
+      ...NO_CPU_STATS.cpu_usage,
+      total_usage: START_CPU_NS + measureCpuNs(load, at - (container.startedAt ?? at)),
+    },
     system_cpu_usage: Math.round(((at - (container.startedAt ?? at) + UPTIME_MS) * machine.nanoCpus) / 1000),
     online_cpus: machine.nanoCpus / 1e9,
     throttling_data: {},
@@ -57,6 +60,8 @@ const NO_CPU_STATS = {
 }
 /** The uptime of a machine at the start of a container. */
 const UPTIME_MS = 60_000
+/** Every process needs some time to start. A total of 0 would mean an engine without control groups. */
+const START_CPU_NS = 1e7
 const CACHE_BYTES = 512 * 1024
 
 /** The use of a container swings between its peak and a lower value. `phase`: from 0 to 2π. */

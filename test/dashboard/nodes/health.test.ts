@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { READ_ONLY } from '../../../source/operations/guard-operation.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { temporaryFolder } from '../../helpers/whole-program.ts'
 
 describe('disk, images and clock', () => {
   test('are on the page of a node', async t => {
@@ -11,6 +14,20 @@ describe('disk, images and clock', () => {
     assert.match(program.screen(), /disk +low: 1\.9 GiB free of 40 GiB \(5%\)/)
     assert.match(program.screen(), /images +5 unused images, 6\.5 GiB/)
     assert.match(program.screen(), /clock +within 0\.1 s of the connected manager/)
+  })
+
+  test('are reported for a very large disk and for idle tasks', async t => {
+    const file = join(temporaryFolder(t), 'idle.yaml')
+    const machines = [{ name: 'm1', role: 'manager', disk: '20000GiB' }]
+    writeFileSync(
+      file,
+      JSON.stringify({ machines, images: { api: { cpu: 0 } }, services: { api: { image: 'api:1' } } }),
+    )
+    const program = await startSimulatedProgram(t, file)
+    await program.enter(':node m1')
+    await program.press('tab')
+    assert.match(program.screen(), /disk +.* free of .* \(80%\)/)
+    assert.match(program.screen(), /CPU reserved 0%, used 0%/)
   })
 
   test('are findings of the doctor', async t => {
