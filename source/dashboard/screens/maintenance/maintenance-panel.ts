@@ -1,6 +1,10 @@
 import { capitalise } from '../../../basics/text.ts'
-import type { NodeCheck } from '../../../operations/maintenance/maintenance.ts'
-import { type CheckKind, findCurrentNode, isNodeUp } from '../../../operations/maintenance/maintenance.ts'
+import {
+  type CheckKind,
+  findCurrentNode,
+  isNodeUp,
+  type NodeCheck,
+} from '../../../operations/maintenance/maintenance.ts'
 import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
 import type { Area } from '../../drawing/area.ts'
 import { paragraph } from '../../drawing/card-text.ts'

@@ -5,8 +5,12 @@ import { formatCount } from '../../../basics/text.ts'
 import { checkNode, checkQuorumWithoutNode } from '../../../operations/maintenance/check-node.ts'
 import { findChanges } from '../../../operations/maintenance/find-changes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
-import type { NodeCheck } from '../../../operations/maintenance/maintenance.ts'
-import { findCurrentNode, type MaintainedNode, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
+import {
+  findCurrentNode,
+  type MaintainedNode,
+  type Maintenance,
+  type NodeCheck,
+} from '../../../operations/maintenance/maintenance.ts'
 import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
