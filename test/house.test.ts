@@ -68,6 +68,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'maintenance',
     'rebalance',
     'deploy',
+    'forms',
     'recovery',
     '.',
     'runtime',

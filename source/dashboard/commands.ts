@@ -77,9 +77,12 @@ type CommandLine = { readonly word: string; readonly argument: string }
 
 /** `argumentAt`: the index at which the argument begins; `null` while the command name is being typed. */
 export function splitCommandLine(text: string): CommandLine & { readonly argumentAt: number | null } {
-  const [lead = '', word = '', gap = ''] = /^\s*(\S*)(\s*)/.exec(text) ?? []
+  const [lead = '', word = '', gap = ''] = PASTED_CREATE.exec(text) ?? /^\s*(\S*)(\s*)/.exec(text) ?? []
   return { word, argument: text.slice(lead.length), argumentAt: gap === '' ? null : lead.length }
 }
+
+/** A whole `docker service create …` is the same as `:create …`. */
+const PASTED_CREATE = /^\s*(?:\$ +)?(?:sudo +)?docker +service +(create)(\s+|$)/
 
 /** The command with this name or alias. If there is none, all commands with a name that begins with the text. */
 export function findCommands(word: string): readonly PromptCommand[] {

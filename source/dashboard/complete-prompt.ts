@@ -30,6 +30,7 @@ export function findCompletion(
     case 'search':
     case 'find':
     case 'save':
+    case 'form':
       return NOTHING
     default:
       return assertNever(kind)

@@ -9,6 +9,8 @@ import { type Row, span } from './drawing/row.ts'
 import { nodeDomain } from './drawing/short-names.ts'
 import { asOld, type Looks, PLAIN, STRONG, type TerminalLooks } from './drawing/theme.ts'
 import { EventStrip } from './event-strip.tsx'
+import { isFormPrompt } from './forms/form.ts'
+import { FormCard } from './forms/form-card.tsx'
 import { Header } from './header.tsx'
 import { Help } from './help.tsx'
 import { PastBar } from './history/past-bar.tsx'
@@ -61,15 +63,18 @@ function Body({ state, body, looks }: BodyProps) {
   if (navigation.isHelpOpen && operations.question === null) {
     return <Help state={state} body={body} looks={looks} />
   }
-  if (state.swarm.reading === null && currentView(state).screen.kind !== 'contexts') {
+  const { prompt } = navigation
+  const hasScreen = state.swarm.reading !== null || currentView(state).screen.kind === 'contexts'
+  if (!hasScreen && operations.question === null && !isFormPrompt(prompt)) {
     return <NoDataCard state={state} body={body} looks={looks} />
   }
   const isLive = state.swarm.polling.link.kind === 'live'
   const recovery = visibleRecoveryCard(state)
   return (
     <>
-      <Panels state={state} body={body} looks={isLive ? looks : asOld(looks)} />
+      {hasScreen && <Panels state={state} body={body} looks={isLive ? looks : asOld(looks)} />}
       {recovery !== null && <RecoveryCard state={state} card={recovery} body={body} looks={looks} />}
+      {isFormPrompt(prompt) && <FormCard state={state} prompt={prompt} body={body} looks={looks} />}
       {operations.question !== null && (
         <QuestionCard
           openQuestion={operations.question}

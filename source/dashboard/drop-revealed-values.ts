@@ -1,4 +1,4 @@
-import { dropResourceValue, resourcesOfView } from './connection/fetch-resources.ts'
+import { dropResourceValue, resourcesOnScreen } from './connection/fetch-resources.ts'
 import { objectOf } from './screens/inspect/inspected-document.ts'
 import { withSwarm, withUi } from './state/change-state.ts'
 import type { Resource } from './state/observations.ts'
@@ -32,7 +32,7 @@ function hasValueToDrop(resource: Resource | undefined, { settings }: State): bo
 /** Does nothing in history, because recordings contain no tokens. */
 function dropTokens(state: State): State {
   if (state.past?.moment != null) return state
-  const needed = resourcesOfView(currentView(state)).map(resourceKey)
+  const needed = resourcesOnScreen(state).map(resourceKey)
   const dropped = WITH_TOKENS.filter(key => !needed.includes(key) && hasValueToDrop(state.swarm.resources[key], state))
   if (dropped.length === 0) return state
   const { recording } = state.settings

@@ -1,7 +1,11 @@
+import { LEAVE_SWARM } from './actions/leave-swarm.ts'
 import { MACHINE_KEYS } from './actions/machine-keys.ts'
 import { NODE_EDIT_KEYS, NODE_STATE_KEYS, SERVICE_KEYS, STACK_KEYS, SWARM_KEYS } from './actions/operation-keys.ts'
 import { OPERATION_LIST_KEYS } from './actions/stop-tracking.ts'
 import { REVERT_DEPLOY } from './deploy/revert-deploy.ts'
+import { INIT_SWARM } from './forms/init-form.ts'
+import { JOIN_SWARM } from './forms/join-form.ts'
+import { CREATE_SERVICE } from './forms/service-form.ts'
 import { GENERAL_KEYS } from './general-keys.ts'
 import { PAST_KEYS, TIME_KEYS } from './history/past-keys.ts'
 import { INSPECT_KEYS } from './inspect/inspect-keys.ts'
@@ -18,9 +22,13 @@ import type { State } from './state/state.ts'
 export const KEY_ACTIONS: readonly Action[] = [
   ...GENERAL_KEYS,
   REVERT_DEPLOY,
+  INIT_SWARM,
+  CREATE_SERVICE,
   ...NODE_STATE_KEYS,
   OPEN_MAINTENANCE,
   ...NODE_EDIT_KEYS,
+  JOIN_SWARM,
+  LEAVE_SWARM,
   ...SERVICE_KEYS,
   ...STACK_KEYS,
   ...SHELL_KEYS,

@@ -4,6 +4,8 @@ import { filterHint } from './complete-prompt.ts'
 import { cutStart, fitRow, joinRows, type Row, rowWidth, span, textWidth } from './drawing/row.ts'
 import { glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG } from './drawing/theme.ts'
 import { visibleText } from './drawing/visible-text.ts'
+import { isFormPrompt } from './forms/form.ts'
+import { listFormKeys } from './forms/form-keys.ts'
 import { caretOf, ghostText, listCompletions } from './prompt.ts'
 import type { Prompt, State } from './state/state.ts'
 
@@ -12,6 +14,10 @@ import type { Prompt, State } from './state/state.ts'
  * visible.
  */
 export function promptRow(state: State, prompt: Prompt, width: number, looks: Looks): Row {
+  if (isFormPrompt(prompt)) {
+    const keys = listFormKeys(state, prompt).map(([key, label]) => [span(key, KEY), span(` ${label}`)])
+    return joinRows(keys, GAP)
+  }
   const { text } = prompt
   const caret = caretOf(prompt)
   const sign = cutStart(promptLabel(prompt, looks), Math.floor(width / 2), looks)
@@ -48,6 +54,7 @@ const LABELS: Readonly<Record<PlainPrompt, string>> = {
   find: 'find event: ',
   command: ':',
   save: 'save to ',
+  form: '',
 }
 
 /** May contain names from the cluster. */
@@ -73,6 +80,7 @@ const HINTS = {
   search: 'Enter keep, then n and N jump to hits   Esc clear',
   find: 'Enter find, then n and N   Esc cancel',
   save: 'Enter save  Esc cancel',
+  form: '',
 } as const satisfies Record<PlainPrompt, string>
 
 /** The description of the typed command, as soon as the text matches only one. */
@@ -89,7 +97,7 @@ function commandHint(text: string): string {
  */
 export function candidatesRow(state: State, width: number, looks: Looks): Row | null {
   const { prompt } = state.ui.navigation
-  if (prompt === null) return null
+  if (prompt === null || prompt.kind === 'form') return null
   if (prompt.error !== undefined) return [span(prompt.error, ERROR)]
   const { texts, chosen } = listCompletions(state, prompt)
   if (texts.length === 0) return null

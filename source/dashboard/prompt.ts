@@ -1,6 +1,8 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { enterValue } from './actions/ask-value.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
+import { isFormPrompt } from './forms/form.ts'
+import { fillForm, pressFormKey } from './forms/form-keys.ts'
 import { findEvent } from './history/past-keys.ts'
 import { saveLog } from './logs/log-keys.ts'
 import { type EditLine, editLine, insertText } from './navigation/line-edit.ts'
@@ -12,6 +14,7 @@ import type { Prompt, State } from './state/state.ts'
 
 /** Handles a key while a prompt is open. Filters and searches apply while the user types, commands on Enter. */
 export function pressPromptKey(state: State, prompt: Prompt, key: string): Step {
+  if (isFormPrompt(prompt)) return pressFormKey(state, prompt, key) ?? stay(editPrompt(state, prompt, key))
   switch (key) {
     case 'enter':
       return enterPrompt(state, prompt)
@@ -30,9 +33,11 @@ export function pressPromptKey(state: State, prompt: Prompt, key: string): Step 
   }
 }
 
-/** Pastes text. Its line breaks become blanks. */
+/** Pastes text. Its line breaks become blanks. A line of a command that ends with `\` continues, as in a shell. */
 export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
-  const pasted = text.replace(/[\r\n\t]+/g, ' ').trimEnd()
+  if (isFormPrompt(prompt) && fillForm(state, prompt).focused?.choices !== undefined) return stay(state)
+  const joined = prompt.kind === 'command' ? text.replace(/\\(?:\r\n?|\n)/g, '') : text
+  const pasted = joined.replace(/[\r\n\t]+/g, ' ').trimEnd()
   return stay(setLine(state, prompt, insertText(removeSelection(prompt), pasted)))
 }
 
@@ -88,7 +93,7 @@ function editSelection(state: State, prompt: Prompt, key: string): State {
 /** Changes the text. Filters and searches apply at once. */
 function setLine(
   state: State,
-  { kind, text: before, valueRequest }: Prompt,
+  { kind, text: before, valueRequest, form }: Prompt,
   { text, caret }: EditLine,
   more: Partial<Prompt> = {},
 ): State {
@@ -96,6 +101,7 @@ function setLine(
     kind,
     text,
     ...(valueRequest !== undefined && { valueRequest }),
+    ...(form !== undefined && { form: { kind: form.kind, focus: form.focus, values: form.values } }),
     ...(caret === text.length ? {} : { caret }),
     ...more,
   }
@@ -153,6 +159,7 @@ function enterPrompt(state: State, prompt: Prompt): Step {
       return enterValue(state, prompt)
     case 'filter':
     case 'search':
+    case 'form':
       return stay(closed)
     default:
       return assertNever(kind)

@@ -1,4 +1,5 @@
 import { runToEnd } from '../basics/steps.ts'
+import { findCreatedService } from '../operations/create-service.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { Cluster, SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../swarm/cluster/events.ts'
@@ -12,12 +13,12 @@ import { detectSimulation } from './connection/simulation.ts'
 import { concernsAllTasks } from './connection/tasks-to-read.ts'
 import { planAgainIfOutdated } from './deploy/plan-command.ts'
 import { dropRevertedDeploy } from './deploy/revert-deploy.ts'
-import { hasLostSelection, storeSelections } from './navigation/views.ts'
+import { hasLostSelection, selectRow, storeSelections } from './navigation/views.ts'
 import { updateRecovery } from './recovery/recovery.ts'
 import { allIds, focusedPanel } from './screens/registry.ts'
 import { findSelectedRow } from './screens/rows.ts'
 import { addToJournal } from './state/add-to-journal.ts'
-import { notify, withSwarm, withView } from './state/change-state.ts'
+import { notify, withNavigation, withSwarm, withView } from './state/change-state.ts'
 import { displayNow, isReadFromSimulation } from './state/clock.ts'
 import { andThen, type Step, stay } from './state/effect.ts'
 import { isOtherSwarm } from './state/hosts.ts'
@@ -69,7 +70,7 @@ export function onReadingReceived(state: State, received: ReceivedReading): Step
   const followed = refreshQuestion(followOperations(recovered), state.swarm.operations.running)
   const refreshed = [planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
   return andThen(
-    { state: keepPosition(refreshed.state, state), effects: refreshed.effects },
+    { state: selectNewService(keepPosition(refreshed.state, state), state), effects: refreshed.effects },
     findHostsIfManagersChanged,
   )
 }
@@ -90,6 +91,20 @@ function keepPosition(state: State, before: State): State {
   if (before.swarm.reading === null || !hasLostSelection(state, before)) return kept
   if (before.swarm.operations.question !== null && state.swarm.operations.question === null) return kept
   return notify(kept, 'warning', `The selected item is gone${formatSelected(kept)}`)
+}
+
+/** Selects a service that the user has just created, in the first reading that has it. */
+function selectNewService(state: State, previous: State): State {
+  const [before, after] = [previous.swarm.reading?.cluster, state.swarm.reading?.cluster]
+  if (before === undefined || after === undefined) return state
+  const [created] = previous.swarm.operations.running.flatMap(({ operation }) => {
+    if (operation.kind === 'create-service') return findCreatedService(operation, { before, after }) ?? []
+    const isCreation = operation.kind === 'run-command' && operation.name === 'docker service create'
+    return isCreation ? after.services.filter(({ service }) => !before.serviceById.has(service.id)) : []
+  })
+  if (created === undefined) return state
+  const done = withNavigation(state, { serviceDraft: null })
+  return state.ui.navigation.prompt === null ? selectRow(done, 'services', created.service.id) : done
 }
 
 /** `. Now selected: web`, or `''` if nothing is left to select. */

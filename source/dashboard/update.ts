@@ -1,5 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { onPlanFailed, onPlanReceived } from './actions/ask-question.ts'
+import { onMembershipAnswered } from './actions/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './actions/send-operation.ts'
 import { advanceSequences } from './actions/sequences.ts'
 import { ringIfWorse } from './bell.ts'
@@ -27,6 +28,7 @@ import {
 import { cancelUnwantedPlan, onCommandPlanned } from './deploy/plan-command.ts'
 import { dropRevealedValues } from './drop-revealed-values.ts'
 import { readNeededNodes } from './find-node-needs.ts'
+import { askForAddressAgain } from './forms/init-form.ts'
 import { freeMemory } from './free-memory.ts'
 import { isPastEvent, onPastTicked, setPastClock, updateLiveState } from './history/live-events.ts'
 import { returnToNow } from './history/present.ts'
@@ -150,6 +152,10 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(onFaultRefused(state, event.text))
     case 'new-cluster-answered':
       return onNewClusterAnswered(state, event.newCluster, event.error)
+    case 'membership-answered':
+      return andThen(onMembershipAnswered(state, event.change, event.error), next =>
+        askForAddressAgain(next, event.change, event.error),
+      )
     case 'fetched':
       return stay(onResourceFetched(state, event.key, event.requestId, event.value))
     case 'fetch-failed':

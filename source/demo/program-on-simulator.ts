@@ -104,6 +104,7 @@ async function preloadModules(): Promise<void> {
   await Promise.all([
     import('../engine/open-control.ts'),
     import('../engine/force-new-cluster.ts'),
+    import('../dashboard/runtime/perform-membership.ts'),
     import('../dashboard/runtime/perform-nodes.ts'),
   ])
 }

@@ -180,6 +180,8 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'delete-images',
   'open-shell',
   'force-new-cluster',
+  'change-membership',
+  'leave-swarm',
   'watch',
 ])
 

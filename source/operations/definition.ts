@@ -44,6 +44,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   /** The kind of spec that the operation sends back as a whole. Left out if it sends none. */
   readonly replaces?: 'service' | 'other'
   readonly follow: (operation: Operation, watch: WatchedOperation) => Progress
+  /** Returns the operation for the journal and recordings. Left out if it has no secrets. */
+  readonly removeSecrets?: (operation: Operation) => Operation
   /** The removed object can't be restored, so the user has to type its name. */
   readonly isRemoval?: true
   /** The node takes no new tasks afterwards. */

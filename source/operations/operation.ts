@@ -2,6 +2,7 @@ import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/clus
 import { type Activate, activate } from './activate.ts'
 import { type ChangeImage, changeImage } from './change-image.ts'
 import type { Calls } from './changes/calls.ts'
+import { type CreateService, createService } from './create-service.ts'
 import type { OperationDefinition } from './definition.ts'
 import { type Demote, demote } from './demote.ts'
 import { type Deploy, deploy } from './deploy.ts'
@@ -32,6 +33,7 @@ export type Operation =
   | RemoveNode
   | LabelNode
   | Prune
+  | CreateService
   | ForceUpdate
   | Scale
   | ChangeImage
@@ -58,6 +60,7 @@ export const OPERATIONS: { readonly [Kind in OperationKind]: OperationDefinition
   'remove-node': removeNode,
   'label-node': labelNode,
   prune,
+  'create-service': createService,
   'force-update': forceUpdate,
   scale,
   'change-image': changeImage,
@@ -99,6 +102,7 @@ export function targetKeyOf(operation: Operation): string {
   if (operation.kind === 'prune') return `images ${operation.nodeId}`
   if ('nodeId' in operation) return operation.nodeId
   if ('serviceId' in operation) return operation.serviceId
+  if (operation.kind === 'create-service') return `new ${operation.name || operation.image}`
   if (operation.kind === 'run-command') return `command ${operation.name}`
   return 'stack' in operation ? `stack ${operation.stack}` : 'swarm'
 }

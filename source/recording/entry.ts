@@ -1,4 +1,5 @@
 import type { HoldCause } from '../operations/maintenance/maintenance.ts'
+import type { MembershipChange } from '../operations/membership/membership-change.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { Fault } from '../operations/questions/question.ts'
@@ -64,6 +65,12 @@ export type RecordedEntry = { readonly at: number } & (
   | { readonly kind: 'shell'; readonly task: string; readonly node: string; readonly isCommand: boolean }
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly name: string; readonly result: NewClusterResult }
+  | {
+      readonly kind: 'membership'
+      readonly action: MembershipChange['action']
+      readonly name: string
+      readonly result: MembershipResult
+    }
   /** `isSimulated`: the engine belongs to a simulation, so the entry names its machine instead of the problem. */
   | {
       readonly kind: 'no-answer'
@@ -90,3 +97,8 @@ export type NewClusterResult =
   | { readonly kind: 'failed'; readonly text: string }
   | { readonly kind: 'seen' }
   | { readonly kind: 'made-good' }
+
+export type MembershipResult =
+  | { readonly kind: 'asked' }
+  | { readonly kind: 'done' }
+  | { readonly kind: 'failed'; readonly text: string }

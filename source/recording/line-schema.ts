@@ -17,7 +17,14 @@ import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { TASK_STATES } from '../swarm/rules/task-states.ts'
 import type { NodeAvailability, NodeRole, NodeState } from '../swarm/snapshot/node.ts'
 import type { UpdateState } from '../swarm/snapshot/service.ts'
-import type { ConnectionStatus, MaintenanceEvent, NewClusterResult, OperationResult, SequenceResult } from './entry.ts'
+import type {
+  ConnectionStatus,
+  MaintenanceEvent,
+  MembershipResult,
+  NewClusterResult,
+  OperationResult,
+  SequenceResult,
+} from './entry.ts'
 import { type HeaderLine, MAX_TEXT_LENGTH, type ReadingFacts, type RecordedEntry } from './line.ts'
 import { upgradeEntry } from './upgrade-entry.ts'
 
@@ -331,6 +338,12 @@ const currentEntry = unionOf<RecordedEntry>({
     at: timeSchema,
     name: text,
     result: unionOf<NewClusterResult>({ asked: {}, failed: { text }, seen: {}, 'made-good': {} }),
+  },
+  membership: {
+    at: timeSchema,
+    action: oneOf({ init: true, join: true, leave: true }),
+    name: text,
+    result: unionOf<MembershipResult>({ asked: {}, done: {}, failed: { text } }),
   },
   'no-answer': { at: timeSchema, host: text, problem, isSimulated: z.boolean() },
   'host-changed': { at: timeSchema, from: text, to: text },

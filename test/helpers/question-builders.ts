@@ -28,6 +28,8 @@ function requestOf(wish: Question['action']): OpenQuestion['request'] {
       return { kind: 'fault', fault: wish }
     case 'new-cluster':
       return { kind: 'new-cluster', newCluster: wish }
+    case 'membership':
+      return { kind: 'membership', change: wish }
     case 'sequence':
       return { kind: 'sequence', sequence: wish, extraConsequences: [] }
     default:

@@ -2,6 +2,7 @@ import type { Outcome } from '../../operations/changes/calls.ts'
 import { toOperation } from '../../operations/commands/user-command.ts'
 import { guardOperation } from '../../operations/guard-operation.ts'
 import {
+  definitionOf,
   followOperation,
   formatDockerCommand,
   formatOperation,
@@ -55,11 +56,11 @@ function startTracking(
 ): Step {
   if (state.swarm.reading === null) return stay(state)
   const id = state.swarm.operations.lastId + 1
-  const command = formatDockerCommand(operation, state.swarm.reading.cluster)
+  const stored = definitionOf(operation).removeSecrets?.(operation) ?? operation
   const running: RunningOperation = {
     id,
-    operation,
-    command,
+    operation: stored,
+    command: formatDockerCommand(stored, state.swarm.reading.cluster),
     startedAt: state.now,
     clusterBefore: state.swarm.reading.cluster,
     phase: 'sent',

@@ -5,7 +5,7 @@ import { withSwarm } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { Resource } from '../state/observations.ts'
 import { findResource, resourceKey } from '../state/resource.ts'
-import { currentView, type View } from '../state/screen.ts'
+import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 
 /** How often the resources on the screen are fetched. */
@@ -23,8 +23,13 @@ const REQUEST_TIMEOUT_MS = 30_000
 /** The latest resources are kept for when their screens are opened again. */
 const MAX_KEPT = 20
 
-/** The resources that a view needs in addition to the reading. */
-export const resourcesOfView = (view: View): readonly ResourceRef[] => findScreen(view.screen).needs?.(view) ?? []
+/** The resources that the screen needs in addition to the reading. The join form needs the swarm's tokens. */
+export function resourcesOnScreen(state: State): readonly ResourceRef[] {
+  const view = currentView(state)
+  const ofView = findScreen(view.screen).needs?.(view) ?? []
+  const lacksTokens = state.ui.navigation.prompt?.form?.kind === 'join' && !ofView.some(({ kind }) => kind === 'swarm')
+  return lacksTokens ? [...ofView, { kind: 'swarm' }] : ofView
+}
 
 /** Fetches needed resources that are missing or old. Each has one request at a time. */
 export function fetchIfDue(state: State): Step {
@@ -42,7 +47,7 @@ export function fetchDueAt(state: State): number {
 
 /** The resources for the screen, and those for the doctor and the flight recorder. */
 function neededResources(state: State): readonly ResourceRef[] {
-  const needed = resourcesOfView(currentView(state))
+  const needed = resourcesOnScreen(state)
   const background = isRecording(state) ? RECORDED_RESOURCES : DOCTOR_RESOURCES
   return [...needed, ...background.filter(ref => !needed.some(({ kind }) => kind === ref.kind))]
 }
@@ -58,9 +63,7 @@ const RECORDED_RESOURCES = (['swarm', 'networks', 'volumes', 'secrets', 'configs
 
 /** Fetches the resources on the screen at once, when the user asks for it. */
 export function fetchNow(state: State): Step {
-  const resources = resourcesOfView(currentView(state)).filter(
-    ref => (findResource(state, ref)?.requestId ?? null) === null,
-  )
+  const resources = resourcesOnScreen(state).filter(ref => (findResource(state, ref)?.requestId ?? null) === null)
   const expired = resources.reduce((rest, ref) => {
     const resource = findResource(rest, ref)
     return resource === null ? rest : withResource(rest, { ...resource, requestedAt: Number.NEGATIVE_INFINITY })
@@ -95,7 +98,7 @@ function dueAt(state: State, ref: ResourceRef): number {
 }
 
 const isOnScreen = (state: State, ref: ResourceRef): boolean =>
-  resourcesOfView(currentView(state)).some(needed => resourceKey(needed) === resourceKey(ref))
+  resourcesOnScreen(state).some(needed => resourceKey(needed) === resourceKey(ref))
 
 /** Whether the value was fetched only for the flight recorder, and dropped afterwards. */
 const isValueDropped = ({ receivedAt, problem }: Resource): boolean => receivedAt === null && problem === null

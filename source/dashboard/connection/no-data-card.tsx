@@ -32,10 +32,17 @@ export function NoDataCard({ state, body, looks }: Props) {
       ...(command === undefined ? [] : commandRows(command, width, looks)),
     ]),
     [],
-    [...keySpans(state, 'read-now', ' retry now   '), ...keySpans(state, 'leave', ' quit')],
+    [
+      ...(canInit(state) ? keySpans(state, 'init', ' create a swarm   ') : []),
+      ...keySpans(state, 'read-now', ' retry now   '),
+      ...keySpans(state, 'leave', ' quit'),
+    ],
   ]
   return <Card body={body} title={state.settings.source.name} rows={rows} looks={looks} />
 }
+
+const canInit = ({ settings, swarm: { polling } }: State): boolean =>
+  !settings.isReadOnly && polling.link.kind === 'failed' && polling.link.problem.kind === 'not-a-swarm'
 
 const explainNoMoment = (state: State): string =>
   state.past?.moment == null

@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { leaveSwarm } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
 import { listUnusedImages, readHealth } from '../../engine/nodes/read-health.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
@@ -13,6 +14,7 @@ import type { Engines } from './engines.ts'
 import type { NodeAccess } from './node-endpoint.ts'
 import { createNodeLinks } from './node-links.ts'
 import { openShell } from './open-shell.ts'
+import { explainMembershipProblem, MAX_MEMBERSHIP_MS } from './perform-membership.ts'
 import type { Event } from './program.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
 
@@ -82,6 +84,14 @@ export function createNodePerformer(
       : { kind: 'operation-failed', requestId, operation, problem: answer.problem }
   }
 
+  async function leave({ target, change }: EffectOf<'leave-swarm'>): Promise<string | null> {
+    const used = await links.use(target, async ({ client }) =>
+      okResult(await within(MAX_MEMBERSHIP_MS, signal => leaveSwarm(client, change.isForced, signal))),
+    )
+    if (!used.ok) return explainNodeProblem(target.node.name, used.problem).text
+    return used.value.ok ? null : explainMembershipProblem(used.value.problem)
+  }
+
   /** Without a way to the node, the command has to run on the node itself. */
   async function copyShellCommand({ target, containerId }: EffectOf<'copy-shell-command'>): Promise<Event> {
     const route = await links.findRoute(target)
@@ -103,6 +113,8 @@ export function createNodePerformer(
           return dispatch({ kind: 'images-listed', requestId: effect.requestId, result: await listImages(effect) })
         case 'delete-images':
           return dispatch(await deleteImages(effect))
+        case 'leave-swarm':
+          return dispatch({ kind: 'membership-answered', change: effect.change, error: await leave(effect) })
         case 'open-shell': {
           awaitedCall = new AbortController()
           const cancelled = AbortSignal.any([awaitedCall.signal, closed.signal])

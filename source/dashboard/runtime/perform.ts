@@ -105,6 +105,11 @@ export function createPerform(
         const outcome = await runUserCommand(effect, commandContext)
         return dispatch({ kind: 'operation-answered', requestId, operation, outcome })
       }
+      case 'change-membership': {
+        const { changeMembership } = await import('./perform-membership.ts')
+        const { change } = effect
+        return dispatch({ kind: 'membership-answered', change, error: await changeMembership(change, engines, clock) })
+      }
       case 'watch':
         eventWatch?.abort()
         eventWatch = new AbortController()
@@ -124,6 +129,7 @@ export function createPerform(
       case 'read-health':
       case 'list-images':
       case 'delete-images':
+      case 'leave-swarm':
       case 'open-shell':
       case 'cancel-node-call':
       case 'copy-shell-command':

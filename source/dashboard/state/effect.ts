@@ -1,5 +1,6 @@
 import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Maintenance } from '../../operations/maintenance/maintenance.ts'
+import type { LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
@@ -60,6 +61,8 @@ export type Effect =
       readonly command: UserCommand
       readonly filesDigest: string
     }
+  /** On a host, or on a machine of a simulation. */
+  | { readonly kind: 'change-membership'; readonly change: MembershipChange }
   | { readonly kind: 'look-at-simulation'; readonly requestId: number; readonly controlSocket: string }
   | {
       readonly kind: 'change-clock'
@@ -133,6 +136,8 @@ export type NodeEffect =
   | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })
   /** Answered like `operate`. */
   | (NodeRequest & { readonly kind: 'delete-images'; readonly operation: Prune })
+  /** Answered like `change-membership`. */
+  | { readonly kind: 'leave-swarm'; readonly target: NodeTarget; readonly change: LeaveSwarm }
   | (NodeRequest & { readonly kind: 'open-shell'; readonly shell: ShellRequest; readonly size: TerminalSize })
   /** A shell that is still connecting does not get the terminal. */
   | { readonly kind: 'cancel-node-call' }

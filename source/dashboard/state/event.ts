@@ -1,5 +1,6 @@
 import type { Outcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
+import type { MembershipChange } from '../../operations/membership/membership-change.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Prune } from '../../operations/prune.ts'
@@ -82,6 +83,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'fault-refused'; readonly fault: Fault; readonly text: string }
   /** `error`: `null` on success. */
   | { readonly kind: 'new-cluster-answered'; readonly newCluster: NewCluster; readonly error: string | null }
+  | { readonly kind: 'membership-answered'; readonly change: MembershipChange; readonly error: string | null }
   /** `key`: the `resourceKey` of the requested object. */
   | { readonly kind: 'fetched'; readonly key: string; readonly requestId: number; readonly value: unknown }
   | { readonly kind: 'fetch-failed'; readonly key: string; readonly requestId: number; readonly problem: EngineProblem }

@@ -30,6 +30,7 @@ export function createInitialState(options: {
         helpOffset: 0,
         prompt: null,
         commandHistory: [],
+        serviceDraft: null,
         notice: null,
         lastSeenEntry: 0,
         noticeShownAt: now,

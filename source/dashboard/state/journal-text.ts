@@ -35,6 +35,8 @@ export function describeEntry(entry: DescribedEntry): EntryText {
       return describeFault(entry.fault)
     case 'new-cluster':
       return describeNewCluster(entry)
+    case 'membership':
+      return describeMembership(entry)
     case 'no-answer':
       if (entry.isSimulated) return danger(`${machineOfSocket(entry.host)} stopped responding`)
       return danger(`lost the connection to ${entry.host}: ${explainEngineProblem(entry.problem)}`)
@@ -126,6 +128,23 @@ const FAULT_TEXTS: Readonly<Record<MachineAction, string>> = {
   cut: ': network cut',
   heal: ': network healed',
 }
+
+/** `w1 left the swarm` */
+export function describeMembership({
+  action,
+  name,
+  result,
+}: Omit<RecordedEntry & { kind: 'membership' }, 'at'>): EntryText {
+  if (result.kind === 'failed') return danger(`docker swarm ${action} failed on ${name}: ${result.text}`)
+  const [running, done] = MEMBERSHIP_TEXTS[action]
+  return result.kind === 'asked' ? info(`${name} ${running}`) : good(`${name} ${done}`)
+}
+
+const MEMBERSHIP_TEXTS = {
+  init: ['is creating a swarm', 'created a swarm'],
+  join: ['is joining the swarm', 'joined the swarm'],
+  leave: ['is leaving the swarm', 'left the swarm'],
+} as const
 
 function describeNewCluster({ name, result }: RecordedEntry & { kind: 'new-cluster' }): EntryText {
   switch (result.kind) {

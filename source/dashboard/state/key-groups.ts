@@ -1,11 +1,13 @@
 /**
  * The place where a key works.
+ * `overview`: on the overview and in the list of services, but not in the past, where `n` goes to the next hit.
  * `machine`: on a node of a simulation, in addition to the keys of all nodes.
  * `time`: everywhere, but few of these keys have a use on a real swarm in the present.
  * `past`: everywhere while the user looks at the past. These keys take precedence over `everywhere`.
  */
 export type KeyGroup =
   | 'everywhere'
+  | 'overview'
   | 'node'
   | 'service'
   | 'stack'
@@ -22,6 +24,7 @@ export type KeyGroup =
 
 export const KEY_GROUP_TITLES: Readonly<Record<KeyGroup, string>> = {
   everywhere: 'Everywhere',
+  overview: 'On the overview and the services',
   node: 'On a node',
   service: 'On a service',
   stack: 'On a stack',
@@ -42,8 +45,8 @@ export const formatKeyGroup = (group: KeyGroup): string =>
   KEY_GROUP_TITLES[group].replace(/^./, first => first.toLowerCase())
 
 const ALSO_ACTIVE: Readonly<Partial<Record<KeyGroup, readonly KeyGroup[]>>> = {
-  node: ['task', 'machine'],
-  service: ['task'],
+  node: ['task', 'machine', 'overview'],
+  service: ['task', 'overview'],
 }
 
 /**

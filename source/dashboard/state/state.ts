@@ -2,6 +2,7 @@ import type { RecordedEntry } from '../../recording/entry.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
+import type { FormValues, OpenForm } from './form.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import type { OpenLog } from './log.ts'
 import type { MaintenanceState } from './maintenance.ts'
@@ -182,6 +183,8 @@ export type Navigation = {
   readonly prompt: Prompt | null
   /** The commands that the user entered, without duplicates, newest last. */
   readonly commandHistory: readonly string[]
+  /** The values of the form for a new service, until the service exists. A refused one can then be corrected. */
+  readonly serviceDraft: FormValues | null
   /** A one-line message, often why a key did nothing. Removed by the next key, or after some time. */
   readonly notice: Notice | null
   readonly noticeShownAt: number
@@ -195,11 +198,13 @@ export type Navigation = {
 
 /**
  * `search`: text in logs and in inspect. `find`: an event in the past. `save`: the file name for a log. `value`: the
- * new value for an operation.
+ * new value for an operation. `form`: a field of a form.
  */
 export type Prompt = {
-  readonly kind: 'filter' | 'command' | 'search' | 'find' | 'save' | 'value'
+  readonly kind: 'filter' | 'command' | 'search' | 'find' | 'save' | 'value' | 'form'
   readonly text: string
+  /** For the kind `form`. */
+  readonly form?: OpenForm
   /** For the kind `value`: the operation that needs the value. */
   readonly valueRequest?: ValueRequest
   /** Why the entered value is invalid. */

@@ -119,6 +119,13 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
           result:
             'text' in entry.result ? { ...entry.result, text: replaceSentences(entry.result.text) } : entry.result,
         }
+      // The error can contain the addresses and interfaces of a machine that no reading has.
+      case 'membership':
+        return {
+          ...entry,
+          name: replaceNode(entry.name),
+          result: 'text' in entry.result ? { ...entry.result, text: TEXT_LEFT_OUT } : entry.result,
+        }
       case 'no-answer':
         return { ...entry, host: names.replaceHost(entry.host), problem: replaceProblem(entry.problem) }
       case 'host-changed':

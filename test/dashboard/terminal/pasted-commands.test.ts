@@ -135,6 +135,17 @@ function operationsOn(
       },
       ['docker', 'image', 'rm', image],
     ],
+    'create-service': [
+      {
+        kind: 'create-service',
+        name: 'web',
+        image: 'nginx',
+        options: ['--user', value],
+        args: [label],
+        isPartial: false,
+      },
+      ['docker', 'service', 'create', '--no-resolve-image', '--name', 'web', '--user', value, 'nginx', label],
+    ],
     'force-update': [{ kind: 'force-update', ...onService }, [...update, '--force', target]],
     scale: [{ kind: 'scale', ...onService, replicas: 2 }, ['docker', 'service', 'scale', scaled]],
     'change-image': [

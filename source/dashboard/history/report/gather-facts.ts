@@ -121,4 +121,5 @@ const OWN_ACTIONS: ReadonlySet<RecordedEntry['kind']> = new Set([
   'shell',
   'fault',
   'new-cluster',
+  'membership',
 ])

@@ -31,6 +31,7 @@ export function findOperationScreen(operation: Operation, cluster: Cluster): Scr
   }
   if (operation.kind === 'set-history-limit') return { kind: 'swarm' }
   if (operation.kind === 'run-command') return null
+  if (operation.kind === 'create-service') return findServiceScreen(operation.name, cluster)
   const { stack } = operation
   return cluster.services.some(({ service }) => stackOf(service) === stack)
     ? screenOf({ kind: 'stack', id: stack })

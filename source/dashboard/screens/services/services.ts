@@ -12,6 +12,7 @@ import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { type Row, type Span, span } from '../../drawing/row.ts'
 import { DANGER, glyphsOf, PLAIN, STRONG, updateLook, WARNING } from '../../drawing/theme.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
@@ -101,7 +102,8 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
   ],
   opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
   inspects: ({ service }) => ({ kind: 'service', id: service.id }),
-  empty: 'No services yet: docker service create makes one',
+  empty: state =>
+    `No services yet${state.past === null && !state.settings.isReadOnly ? keyHint(state, 'create-service', key => `: ${key} creates one`) : ''}`,
   draw: context => drawTable(SERVICES, context, { note: drawShortageNote(context) }),
 }
 

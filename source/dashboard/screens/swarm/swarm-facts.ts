@@ -1,7 +1,8 @@
 import { formatDockerDuration } from '../../../basics/durations.ts'
 import { memoize } from '../../../basics/memoize.ts'
-import { formatShellCommand, wrapCommand } from '../../../basics/shell-command.ts'
+import { wrapCommand } from '../../../basics/shell-command.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { findJoinAddress, formatJoinCommand } from '../../../operations/membership/membership-change.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import { type RootCertificate, readSwarmSettings, type SwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
@@ -219,8 +220,7 @@ const UNRECORDED_JOIN_FACTS: readonly Fact[] = [
  * width for a command with its token, `null` while tokens are hidden.
  */
 function joinFacts({ tokens }: SwarmSettings, cluster: Cluster, columns: number | null): readonly Fact[] {
-  const connectedNode = cluster.nodeById.get(cluster.snapshot.self.nodeId)
-  const address = connectedNode?.node.manager?.address || cluster.quorum.leader?.address || 'ADDRESS'
+  const address = findJoinAddress(cluster)
   return [
     heading('Join commands'),
     ...joinFact('worker', tokens.worker, address, columns),
@@ -246,10 +246,7 @@ function joinHintFact(state: State): Fact {
 function joinFact(role: 'worker' | 'manager', token: string, address: string, columns: number | null): readonly Fact[] {
   const label = `as a ${role}`
   if (token === '') return [fact(`join ${role}`, label, piece('token unknown', 'quiet'))]
-  const command = formatShellCommand(
-    ['docker', 'swarm', 'join', '--token', columns === null ? { maskedAfter: '' } : token],
-    [address],
-  )
+  const command = formatJoinCommand(columns === null ? { maskedAfter: '' } : token, address)
   if (columns === null) return [{ id: `join ${role} 0`, label, ...commandLine('', command) }]
   const lines = wrapCommand(command, { width: columns, cellsOf: text => text.length, breaksWords: true })
   return lines.map((text, index) => ({

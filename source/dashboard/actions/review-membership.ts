@@ -1,0 +1,87 @@
+import { READ_ONLY } from '../../operations/guard-operation.ts'
+import { askBeforeInit, askBeforeJoin, askBeforeLeave } from '../../operations/membership/ask-membership.ts'
+import type { JoinSwarm, LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
+import type { Question } from '../../operations/questions/question.ts'
+import type { ApiMachine } from '../../swarm/api/simulation.ts'
+import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { hostName } from '../connection/explain-failure.ts'
+import { socketFolderOf } from '../connection/simulation.ts'
+import { keyHint } from '../state/key-hints.ts'
+import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import type { State } from '../state/state.ts'
+import { NO_DATA_YET } from './send-operation.ts'
+
+/** The question before an engine creates, joins or leaves a swarm, or the reason why it can't. */
+export function reviewMembership(state: State, change: MembershipChange): Question | string {
+  const reason = change.action === 'init' ? explainNoInit(state) : explainNoChange(state)
+  if (reason !== null) return reason
+  if (change.action === 'init')
+    return askBeforeInit(change, formatHost(state, change.host), state.swarm.reading !== null)
+  return change.action === 'join' ? reviewJoin(state, change) : reviewLeave(state, change)
+}
+
+/** Why no engine can create, join or leave a swarm now; `null` if one can. */
+export function explainNoChange(state: State): string | null {
+  const { pendingMembership: pending } = state.swarm.operations
+  const busy = pending === null ? null : `docker swarm ${pending.action} on ${pending.name} is still running`
+  return explainReadOnlyPast(state) ?? (state.settings.isReadOnly ? READ_ONLY : busy)
+}
+
+export function explainNoInit(state: State): string | null {
+  const reason = explainNoChange(state)
+  const problem = findLinkProblem(state)?.kind
+  if (reason !== null || problem === 'not-a-swarm') return reason
+  if (problem === 'worker') return 'This engine is a worker of a swarm: :leave takes it out first'
+  const { kind } = state.swarm.polling.link
+  return kind === 'live' || kind === 'no-leader' ? 'This engine is already in a swarm' : "The engine isn't responding"
+}
+
+/** Why the last host gave no reading. */
+export const findLinkProblem = ({ swarm: { polling } }: State): EngineProblem | null =>
+  polling.link.kind === 'failed' ? polling.link.problem : null
+
+/** The simulated machines that run and are in no swarm. */
+export const listFreeMachines = ({ swarm: { simulation } }: State): readonly ApiMachine[] =>
+  (simulation?.status?.machines ?? []).filter(({ power, swarm }) => power === 'on' && swarm === 'inactive')
+
+function reviewJoin(state: State, change: JoinSwarm): Question | string {
+  const { reading, polling } = state.swarm
+  if (reading === null || polling.link.kind !== 'live') return "The swarm isn't responding, so no node can join it now"
+  if (!listFreeMachines(state).some(({ name }) => name === change.name)) return `${change.name} is off or in a swarm`
+  return askBeforeJoin(change, formatMachineHost(state, change.name), reading.cluster)
+}
+
+function reviewLeave(state: State, change: LeaveSwarm): Question | string {
+  const { reading } = state.swarm
+  if (reading === null) {
+    const isWorker = findLinkProblem(state)?.kind === 'worker'
+    return isWorker ? askBeforeLeave(change, formatHost(state, change.host), null) : NO_DATA_YET
+  }
+  const { cluster } = reading
+  const entry = cluster.nodeById.get(change.nodeId ?? cluster.snapshot.self.nodeId)
+  if (entry === undefined) return `Node ${change.name} is no longer in the swarm`
+  if (change.nodeId === null && change.host !== reading.host)
+    return 'The connection changed to another manager: try again'
+  const engine = entry.isSelf
+    ? formatHost(state, change.host)
+    : formatMachineHost(state, entry.node.hostname) || `ssh://${entry.node.hostname}`
+  return explainNoLeave(state, entry) ?? askBeforeLeave(change, engine, { entry, cluster })
+}
+
+export function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode): string | null {
+  const machine = state.swarm.simulation?.status?.machines.find(one => one.name === node.hostname)
+  const remove = keyHint(state, 'remove-node', key => `: ${key} removes it from the list`)
+  if (machine?.swarm === 'inactive' && machine.power === 'on') return `${name} has already left the swarm${remove}`
+  if (machine !== undefined && machine.power !== 'on') return `${name} isn't running, so it can't leave${remove}`
+  if (isSelf && findLinkProblem(state)?.kind === 'not-a-swarm') return `${name} has already left the swarm`
+  return node.state === 'down' && !isSelf ? `${name} is down, so it can't leave${remove}` : null
+}
+
+/** The value of `docker -H`. A command for the only engine needs none. */
+export const formatHost = (state: State, host: number): string =>
+  state.settings.hosts.length === 1 && state.swarm.simulation === null ? '' : hostName(state, host)
+
+/** `''` on a real swarm. */
+const formatMachineHost = ({ swarm: { simulation } }: State, machine: string): string =>
+  simulation === null ? '' : `unix://${socketFolderOf(simulation)}/${machine}.sock`

@@ -1,0 +1,50 @@
+import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { initSwarm, joinSwarm, leaveSwarm } from '../../engine/change-membership.ts'
+import type { EngineClient } from '../../engine/client.ts'
+import type { EngineResult } from '../../engine/engine.ts'
+import type { MembershipChange } from '../../operations/membership/membership-change.ts'
+import { type EngineProblem, explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import type { Engines } from './engines.ts'
+import { deriveManagerEndpoint } from './manager-endpoint.ts'
+
+/** An engine that leaves first stops its tasks. */
+export const MAX_MEMBERSHIP_MS = 120_000
+
+/**
+ * Changes the membership of a host or of a simulated machine. Returns the error, or `null`. The call gets a connection
+ * of its own: over ssh, it would block the readings.
+ */
+export async function changeMembership(
+  change: MembershipChange,
+  engines: Engines,
+  clock: Clock,
+): Promise<string | null> {
+  const connected = engines.endpointAt(change.host)
+  const endpoint =
+    change.action === 'join'
+      ? deriveManagerEndpoint(connected, { hostname: change.name, address: '' }, true)
+      : connected
+  if (endpoint === null) return `${change.name} is not a machine of this simulation`
+  const engine = engines.open(endpoint)
+  try {
+    const answer = await withTimeout(clock, MAX_MEMBERSHIP_MS, signal => send(change, engine.client, engines, signal))
+    return answer.ok ? null : explainMembershipProblem(answer.problem)
+  } finally {
+    engine.close()
+  }
+}
+
+function send(
+  change: MembershipChange,
+  client: EngineClient,
+  engines: Engines,
+  signal: AbortSignal,
+): Promise<EngineResult<string>> {
+  if (change.action === 'init') return initSwarm(client, change.address, signal)
+  if (change.action === 'leave') return leaveSwarm(client, change.isForced, signal)
+  return joinSwarm(client, { client: engines.at(change.host).client, address: change.address }, change.role, signal)
+}
+
+/** The engine's own messages say what to do. */
+export const explainMembershipProblem = (problem: EngineProblem): string =>
+  problem.kind === 'http' ? problem.message : explainEngineProblem(problem)

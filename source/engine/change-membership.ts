@@ -1,0 +1,37 @@
+import type { NodeRole } from '../swarm/snapshot/node.ts'
+import { readSwarmSettings } from '../swarm/snapshot/swarm-settings.ts'
+import type { EngineClient } from './client.ts'
+import type { EngineResult } from './engine.ts'
+import { requestObject, requestText } from './request.ts'
+
+/* Source: docker/cli cli/command/swarm/{init,join,leave}.go */
+
+const LISTEN_ADDRESS = '0.0.0.0:2377'
+
+/** `address`: `''` lets the engine choose, which it refuses if it has several addresses. */
+export function initSwarm(client: EngineClient, address: string, signal: AbortSignal): Promise<EngineResult<string>> {
+  const body = { ListenAddr: LISTEN_ADDRESS, AdvertiseAddr: address }
+  return requestText(client, { method: 'POST', path: '/swarm/init', body, signal })
+}
+
+/** Passes the token from the manager to the engine, so that it is stored nowhere. */
+export async function joinSwarm(
+  client: EngineClient,
+  manager: { readonly client: EngineClient; readonly address: string },
+  role: NodeRole,
+  signal: AbortSignal,
+): Promise<EngineResult<string>> {
+  const swarm = await requestObject(manager.client, { method: 'GET', path: '/swarm', signal })
+  if (!swarm.ok) return swarm
+  const JoinToken = readSwarmSettings(swarm.value)?.tokens[role] ?? ''
+  const body = { ListenAddr: LISTEN_ADDRESS, RemoteAddrs: [manager.address], JoinToken }
+  return requestText(client, { method: 'POST', path: '/swarm/join', body, signal })
+}
+
+export function leaveSwarm(
+  client: EngineClient,
+  isForced: boolean,
+  signal: AbortSignal,
+): Promise<EngineResult<string>> {
+  return requestText(client, { method: 'POST', path: '/swarm/leave', query: { force: isForced }, signal })
+}

@@ -1,0 +1,114 @@
+import { getField } from '../basics/objects.ts'
+import { MASKED_VALUE } from '../basics/shell-command.ts'
+import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { formatMaskedCommand } from '../swarm/masking/mask-variables.ts'
+import { repositoryOf } from '../swarm/rules/images.ts'
+import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
+import { RUNS_COMMAND } from './commands/follow-services.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
+import type { OperationDefinition } from './definition.ts'
+import { buildServiceSpec, pairOptions, SERVICE_OPTIONS, type ServiceArguments } from './new-service/service-options.ts'
+import { AWAITING_READING, converged, failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+
+/** `name`: `''` lets the engine choose one. `isPartial`: arguments that can contain secrets were removed. */
+export type CreateService = { readonly kind: 'create-service'; readonly isPartial: boolean } & ServiceArguments
+
+export const createService: OperationDefinition<CreateService> = {
+  fields: { name: 'service', image: 'image', options: 'arguments', args: 'arguments', isPartial: 'flag' },
+  format: ({ name, image }) => (name === '' ? `create a service from ${image}` : `create ${name}`),
+  title: ({ name, image }) => (name === '' ? `Create a service from ${image}?` : `Create the service ${name}?`),
+  guard: (operation, _, cluster) => findConflict(operation, cluster)?.text ?? null,
+  consequences: explainCreation,
+  mayStopTasks: () => false,
+  command: operation =>
+    `${formatMaskedCommand(listCreateWords(operation))}${operation.isPartial ? ` ${MASKED_VALUE}` : ''}`,
+  calls,
+  follow: followCreation,
+  removeSecrets,
+}
+
+/** The image is sent as it is. The docker CLI would first ask the registry for the present digest of the tag. */
+export const listCreateWords = ({ name, image, options, args }: ServiceArguments): readonly string[] => [
+  ...['docker', 'service', 'create', '--no-resolve-image'],
+  ...(name === '' ? [] : ['--name', name]),
+  ...options,
+  image,
+  ...args,
+]
+
+/** A name or an ingress port that another service has. `option`: the one to correct. */
+export function findConflict(
+  operation: CreateService,
+  { services }: Cluster,
+): { readonly option: string; readonly text: string } | null {
+  const twin = services.find(({ service }) => service.name.toLowerCase() === operation.name.toLowerCase())
+  if (twin !== undefined) {
+    return { option: '--name', text: `The service ${twin.service.name} already exists: choose another name` }
+  }
+  for (const { PublishedPort: port, Protocol, PublishMode } of buildServiceSpec(operation).EndpointSpec?.Ports ?? []) {
+    const owner = services.find(({ service }) =>
+      service.ports.some(
+        ({ published, protocol, mode }) =>
+          port !== 0 && published === port && protocol === Protocol && [mode, PublishMode].includes('ingress'),
+      ),
+    )
+    if (owner !== undefined) {
+      return { option: '--publish', text: `${owner.service.name} already publishes port ${port}: choose another one` }
+    }
+  }
+  return null
+}
+
+/** The plan shows where the tasks start. */
+function explainCreation(operation: CreateService): readonly Consequence[] {
+  const ports = buildServiceSpec(operation).EndpointSpec?.Ports ?? []
+  return [
+    ...(operation.name === '' ? [info('Docker chooses a name')] : []),
+    ...ports.map(({ PublishedPort, TargetPort, PublishMode }) => {
+      const nodes = PublishMode === 'host' ? 'the nodes of its tasks' : 'every node'
+      return info(`${PublishedPort ? `Port ${PublishedPort}` : 'A free port'} of ${nodes} leads to port ${TargetPort}`)
+    }),
+  ]
+}
+
+function* calls(operation: CreateService): Calls {
+  const created = yield {
+    kind: 'call',
+    method: 'POST',
+    path: '/services/create',
+    query: {},
+    body: buildServiceSpec(operation),
+  }
+  return created.ok ? acceptedOutcome() : refusedBy(created)
+}
+
+/** The new service in a reading. Without a name, it is recognised by its image. */
+export const findCreatedService = (
+  { name, image }: CreateService,
+  { before, after }: Pick<WatchedOperation, 'before' | 'after'>,
+): ClusterService | undefined =>
+  after.services.find(
+    ({ service }) =>
+      !before.serviceById.has(service.id) &&
+      (name === '' ? repositoryOf(service.image) === repositoryOf(image) : service.name === name),
+  )
+
+function followCreation(operation: CreateService, watch: WatchedOperation): Progress {
+  const entry = findCreatedService(operation, watch)
+  if (entry === undefined) {
+    const { previous } = watch
+    const wasSeen = previous !== AWAITING_READING && previous?.kind === 'running' && previous.total > 0
+    return wasSeen ? failed({ kind: 'service-removed', service: operation.name }) : AWAITING_READING
+  }
+  const progress = RUNS_COMMAND.follow({ services: [entry.service.name] }, watch)
+  return progress.kind === 'converged' ? converged({ kind: 'running', running: entry.running }) : progress
+}
+
+/** Recordings have no commands of services and no values of variables. */
+function removeSecrets(operation: CreateService): CreateService {
+  const options = pairOptions(operation.options)
+    .filter(([name]) => getField(SERVICE_OPTIONS, name)?.isPrivate !== true)
+    .flat()
+  const isPartial = options.length < operation.options.length || operation.args.length > 0
+  return { ...operation, options, args: [], isPartial }
+}

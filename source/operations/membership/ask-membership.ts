@@ -1,0 +1,102 @@
+import { formatRepeatedNames } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { type Consequence, compareBySeverity, danger, info, warning } from '../consequences/consequence.ts'
+import { listAllTasks, tasksOnNode } from '../consequences/tasks-on-node.ts'
+import {
+  explainManagerCount,
+  formatTolerance,
+  toleranceWithNewMember,
+  toleranceWithoutHosts,
+} from '../consequences/tolerance.ts'
+import { explainDataEffects } from '../data/explain-data-effects.ts'
+import type { Question } from '../questions/question.ts'
+import { formatMembershipCommand, type InitSwarm, type JoinSwarm, type LeaveSwarm } from './membership-change.ts'
+
+/** `engine`: as in `formatMembershipCommand`. `hadSwarm`: the dashboard has shown a swarm, which no longer answers. */
+export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boolean): Question {
+  return {
+    action,
+    title: `Create a swarm on ${action.name}?`,
+    consequences: [
+      ...(hadSwarm
+        ? [warning("The new swarm is empty. It doesn't bring back the nodes and services of the old one.")]
+        : []),
+      info(`${action.name} becomes the only manager. Its containers keep running.`),
+      info('Opens the ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp for other nodes'),
+    ],
+    commands: [formatMembershipCommand(action, engine)],
+    confirmation: { kind: hadSwarm ? 'default-no' : 'enter' },
+  }
+}
+
+export function askBeforeJoin(action: JoinSwarm, engine: string, { quorum }: Cluster): Question {
+  const { name, role } = action
+  const asManager = [
+    ...explainManagerCount(toleranceWithNewMember(quorum)),
+    info(`${name} gets full control of the swarm, including its secrets`),
+  ]
+  return {
+    action,
+    title: `Join ${name} as a ${role}?`,
+    consequences: [...(role === 'manager' ? asManager : []), info(`${name} gets new tasks. Running tasks don't move.`)],
+    commands: [formatMembershipCommand(action, engine)],
+    confirmation: { kind: 'enter' },
+  }
+}
+
+/** `known`: `null` for a worker that the dashboard is connected to, because a worker can't see its swarm. */
+export function askBeforeLeave(
+  action: LeaveSwarm,
+  engine: string,
+  known: { readonly entry: ClusterNode; readonly cluster: Cluster } | null,
+): Question {
+  const { name } = action
+  const consequences =
+    known === null
+      ? [warning(`Stops all tasks on ${name}`), explainReturn(name)]
+      : explainLeave(known.entry, known.cluster)
+  return {
+    action,
+    title: `Let ${name} leave the swarm?`,
+    consequences: consequences.toSorted(compareBySeverity),
+    commands: [formatMembershipCommand(action, engine)],
+    confirmation: { kind: 'type', name: /^[!-~]{1,64}$/.test(name) ? name : 'leave' },
+  }
+}
+
+/** The managers are not informed. Source: moby/moby daemon/cluster/swarm.go (Leave) */
+function explainLeave(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
+  const { name, node } = entry
+  const { members } = cluster.quorum
+  const member = members.find(({ nodeId }) => nodeId === node.id)
+  if (member !== undefined && members.length === 1) return explainLastManager(name, cluster)
+  const services = listAllTasks(tasksOnNode(entry, cluster)).map(({ service }) => service.service.name)
+  const stopped = `Stops ${formatCount(services.length, 'task')} at once (${formatRepeatedNames(services)})`
+  const after = member === undefined ? null : toleranceWithoutHosts(cluster.quorum, [member])
+  return [
+    ...(after === null
+      ? []
+      : after.canLose < 0
+        ? [
+            danger(
+              `Loses the quorum (${formatTolerance(after)}): you can't change the swarm any more. Demote ${name} first.`,
+            ),
+          ]
+        : [warning(`${name} still counts as a manager (${formatTolerance(after)}). Demote it first.`)]),
+    services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. Drain ${name} first to move them.`),
+    ...explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster),
+    explainReturn(name),
+  ]
+}
+
+function explainLastManager(name: string, { services, nodes }: Cluster): readonly Consequence[] {
+  const lost = `${formatCount(services.length, 'service')}, all secrets, configs and networks`
+  return [
+    danger(`${name} is the last manager. Deletes the swarm: ${lost}. You can't undo this.`),
+    ...(nodes.length > 1 ? [warning(`Leaves ${formatCount(nodes.length - 1, 'worker')} without a manager`)] : []),
+  ]
+}
+
+const explainReturn = (name: string): Consequence =>
+  info(`${name} stays in the list as Down until you remove it. To return, it must join again.`)

@@ -1,0 +1,53 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { NodeRole } from '../../swarm/snapshot/node.ts'
+
+/**
+ * An engine creates a swarm, joins one or leaves one. Unlike an operation, the call goes to that engine itself, and no
+ * swarm has to answer. `name`: of the engine or its node, for texts. `host`: the index of a host in the settings.
+ */
+export type MembershipChange = InitSwarm | JoinSwarm | LeaveSwarm
+
+type OnEngine<Action> = {
+  readonly kind: 'membership'
+  readonly action: Action
+  readonly name: string
+  readonly host: number
+}
+
+/** `address`: for the other nodes; `''` lets the engine choose. */
+export type InitSwarm = OnEngine<'init'> & { readonly address: string }
+
+/** The simulated machine `name` joins the manager `host`, which has this `address`. */
+export type JoinSwarm = OnEngine<'join'> & { readonly role: NodeRole; readonly address: string }
+
+/** `nodeId`: `null` for the engine `host` itself. A manager leaves only by force. */
+export type LeaveSwarm = OnEngine<'leave'> & { readonly nodeId: string | null; readonly isForced: boolean }
+
+/** `engine`: the value of `docker -H`; `''` for the default engine. The token of a join is masked. */
+export function formatMembershipCommand(change: MembershipChange, engine = ''): string {
+  const docker = ['docker', ...(engine === '' ? [] : ['-H', engine]), 'swarm']
+  switch (change.action) {
+    case 'init':
+      return formatShellCommand([
+        ...docker,
+        'init',
+        ...(change.address === '' ? [] : ['--advertise-addr', change.address]),
+      ])
+    case 'join':
+      return formatJoinCommand({ maskedAfter: '' }, change.address, docker)
+    case 'leave':
+      return formatShellCommand([...docker, 'leave', ...(change.isForced ? ['--force'] : [])])
+    default:
+      return assertNever(change)
+  }
+}
+
+/** The command that `docker swarm join-token` prints. */
+export const formatJoinCommand = (token: ShellWord, address: string, docker = ['docker', 'swarm']): string =>
+  formatShellCommand([...docker, 'join', '--token', token], [address])
+
+/** The address of the connected manager. */
+export const findJoinAddress = ({ nodeById, snapshot, quorum }: Cluster): string =>
+  nodeById.get(snapshot.self.nodeId)?.node.manager?.address || quorum.leader?.address || 'ADDRESS'

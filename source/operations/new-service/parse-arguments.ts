@@ -1,0 +1,94 @@
+import { getField } from '../../basics/objects.ts'
+import { splitShellCommand } from '../../basics/shell-command.ts'
+import { isImageReference } from '../../swarm/rules/images.ts'
+import type { CreateService } from '../create-service.ts'
+import { buildServiceSpec, pairOptions, SERVICE_OPTIONS, type ServiceArguments } from './service-options.ts'
+
+/**
+ * `invalid`: `text` is the rest of a sentence that begins with `argument`, which is an option or `IMAGE`.
+ * `needs-cli`: only the docker CLI or a shell can read `argument`.
+ */
+export type ParsedCreation =
+  | { readonly kind: 'valid'; readonly operation: CreateService }
+  | { readonly kind: 'invalid'; readonly argument: string; readonly text: string }
+  | { readonly kind: 'needs-cli'; readonly argument: string }
+
+/** Reads the text after `docker service create`. As for the docker CLI, the options end at the image. */
+export function parseCreateArguments(text: string): ParsedCreation {
+  const words = splitArguments(text)
+  if (!Array.isArray(words)) return words
+  const options: string[] = []
+  let name = ''
+  while (words[0]?.startsWith('-')) {
+    const word = words.shift() ?? ''
+    if (word === '--') break
+    if (IMPLIED_OPTIONS.includes(word)) continue
+    const [, typed = word, joined] = /^(--[^=]+|-[a-zA-Z])(?:=?(.+)|=)?$/s.exec(word) ?? []
+    const option = getField(LONG_NAMES, typed) ?? typed
+    if (option !== '--name' && getField(SERVICE_OPTIONS, option) === undefined) return needsCli(typed)
+    const value = joined ?? (word.endsWith('=') ? '' : (words.shift() ?? ''))
+    if (value !== '' && getField(SERVICE_OPTIONS, option)?.needsCli?.test(value)) return needsCli(`this ${typed}`)
+    if (option === '--name') name = value
+    else options.push(option, value)
+  }
+  const [image = '', ...args] = words
+  return checkServiceArguments({ name, image, options, args })
+}
+
+/** swarmtop always works like this: it tracks the progress itself, and asks no registry. */
+const IMPLIED_OPTIONS = ['-d', '--detach', '--detach=true', '--detach=false', '-q', '--quiet', '--no-resolve-image']
+
+const LONG_NAMES = { '-p': '--publish', '-e': '--env', '-l': '--label', '-u': '--user', '-w': '--workdir' }
+
+export function checkServiceArguments({
+  name,
+  image,
+  options,
+  args,
+}: ServiceArguments): Exclude<ParsedCreation, { readonly kind: 'needs-cli' }> {
+  const checked: string[] = []
+  for (const [key, value] of pairOptions(options)) {
+    const option = getField(SERVICE_OPTIONS, key)
+    if (option === undefined) return invalid(key, 'is not an option')
+    if (value === '' || option.toSpec(value) === null) {
+      return invalid(key, `needs ${option.expects}${value === '' || option.isPrivate ? '' : `, not "${value}"`}`)
+    }
+    checked.push(key, option.normalise?.(value) ?? value)
+  }
+  if (image === '') return invalid('IMAGE', 'is missing: name one, such as nginx:1.27')
+  if (!isImageReference(image)) return invalid('IMAGE', `"${image}" is not valid: write name:tag, in lower case`)
+  if (name !== '' && !SERVICE_NAME.test(name)) {
+    return invalid('--name', 'needs up to 63 letters, digits, - and _, with a letter or digit at each end')
+  }
+  const operation = { kind: 'create-service', name, image, options: checked, args, isPartial: false } as const
+  const { Global, Replicated } = buildServiceSpec(operation).Mode ?? {}
+  return Global !== undefined && Replicated !== undefined
+    ? invalid('--replicas', "can't be used with --mode global, which runs one task on each node")
+    : { kind: 'valid', operation }
+}
+
+/** Source: moby/swarmkit manager/controlapi/common.go (isValidDNSName) */
+const SERVICE_NAME = /^[a-z\d](?:[\w-]{0,61}[a-z\d])?$/i
+
+/** Splits a line into words as a shell does. Variables, pipes and other syntax need a real shell. */
+export function splitArguments(text: string): string[] | Exclude<ParsedCreation, { readonly kind: 'valid' }> {
+  const line = text.trim()
+  const unquoted = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\.|[^$`]/gs, '') : '_'))
+  if (/['"]/.test(unquoted)) return invalid('A quote', 'is not closed')
+  const [syntax] = /[$`;&|<>()]|(?<!\S)[#~]/.exec(unquoted) ?? []
+  if (syntax !== undefined) return needsCli(`the shell's ${syntax}`)
+  const singleQuoted = line.replace(QUOTED, part =>
+    part.startsWith('"')
+      ? `'${part
+          .slice(1, -1)
+          .replace(/\\(["\\$`])/g, '$1')
+          .replaceAll("'", "'\\''")}'`
+      : part,
+  )
+  return line === '' ? [] : splitShellCommand(singleQuoted).map(({ value }) => value)
+}
+
+const QUOTED = /\\.|\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"/gs
+
+const invalid = (argument: string, text: string) => ({ kind: 'invalid', argument, text }) as const
+const needsCli = (argument: string) => ({ kind: 'needs-cli', argument }) as const
