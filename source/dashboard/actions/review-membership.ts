@@ -1,6 +1,6 @@
 import { READ_ONLY } from '../../operations/guard-operation.ts'
-import { askBeforeInit, askBeforeJoin, askBeforeLeave } from '../../operations/membership/ask-membership.ts'
-import type { JoinSwarm, LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
+import { askBeforeInit, askBeforeLeave } from '../../operations/membership/ask-membership.ts'
+import type { InitSwarm, LeaveSwarm } from '../../operations/membership/membership-change.ts'
 import type { Question } from '../../operations/questions/question.ts'
 import type { ApiMachine } from '../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
@@ -12,13 +12,10 @@ import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { NO_DATA_YET } from './send-operation.ts'
 
-/** The question before an engine creates, joins or leaves a swarm, or the reason why it can't. */
-export function reviewMembership(state: State, change: MembershipChange): Question | string {
-  const reason = change.action === 'init' ? explainNoInit(state) : explainNoChange(state)
-  if (reason !== null) return reason
-  if (change.action === 'init')
-    return askBeforeInit(change, formatHost(state, change.host), state.swarm.reading !== null)
-  return change.action === 'join' ? reviewJoin(state, change) : reviewLeave(state, change)
+/** The question before an engine creates or leaves a swarm, or the reason why it can't. */
+export function reviewMembership(state: State, change: InitSwarm | LeaveSwarm): Question | string {
+  if (change.action === 'leave') return explainNoChange(state) ?? reviewLeave(state, change)
+  return explainNoInit(state) ?? askBeforeInit(change, formatHost(state, change.host), state.swarm.reading !== null)
 }
 
 /** Why no engine can create, join or leave a swarm now; `null` if one can. */
@@ -45,13 +42,6 @@ export const findLinkProblem = ({ swarm: { polling } }: State): EngineProblem | 
 export const listFreeMachines = ({ swarm: { simulation } }: State): readonly ApiMachine[] =>
   (simulation?.status?.machines ?? []).filter(({ power, swarm }) => power === 'on' && swarm === 'inactive')
 
-function reviewJoin(state: State, change: JoinSwarm): Question | string {
-  const { reading, polling } = state.swarm
-  if (reading === null || polling.link.kind !== 'live') return "The swarm isn't responding, so no node can join it now"
-  if (!listFreeMachines(state).some(({ name }) => name === change.name)) return `${change.name} is off or in a swarm`
-  return askBeforeJoin(change, formatMachineHost(state, change.name), reading.cluster)
-}
-
 function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   const { reading } = state.swarm
   if (reading === null) {
@@ -63,13 +53,11 @@ function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   if (entry === undefined) return `Node ${change.name} is no longer in the swarm`
   if (change.nodeId === null && change.host !== reading.host)
     return 'The connection changed to another manager: try again'
-  const engine = entry.isSelf
-    ? formatHost(state, change.host)
-    : formatMachineHost(state, entry.node.hostname) || `ssh://${entry.node.hostname}`
+  const engine = entry.isSelf ? formatHost(state, change.host) : formatNodeHost(state, entry.node.hostname)
   return explainNoLeave(state, entry) ?? askBeforeLeave(change, engine, { entry, cluster })
 }
 
-export function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode): string | null {
+function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode): string | null {
   const machine = state.swarm.simulation?.status?.machines.find(one => one.name === node.hostname)
   const remove = keyHint(state, 'remove-node', key => `: ${key} removes it from the list`)
   if (machine?.swarm === 'inactive' && machine.power === 'on') return `${name} has already left the swarm${remove}`
@@ -82,6 +70,6 @@ export function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode
 export const formatHost = (state: State, host: number): string =>
   state.settings.hosts.length === 1 && state.swarm.simulation === null ? '' : hostName(state, host)
 
-/** `''` on a real swarm. */
-const formatMachineHost = ({ swarm: { simulation } }: State, machine: string): string =>
-  simulation === null ? '' : `unix://${socketFolderOf(simulation)}/${machine}.sock`
+/** Without `-H`, a pasted command would take the wrong node out of the swarm. */
+const formatNodeHost = ({ swarm: { simulation } }: State, hostname: string): string =>
+  simulation === null ? `ssh://${hostname}` : `unix://${socketFolderOf(simulation)}/${hostname}.sock`

@@ -45,7 +45,9 @@ function report(state: State, { action, name }: MembershipChange, result: Member
     keyHint(state, 'create-service', key => `. ${key} creates a service`),
   ]
   const hint = action === 'init' && result.kind === 'done' && hints.some(Boolean) ? `${hints.join('')}.` : ''
-  return notify(addToJournal(state, [entry]), result.kind === 'failed' ? 'danger' : 'info', text + hint)
+  // The next reading reports a new node.
+  const entries = action === 'join' && result.kind === 'done' ? [] : [entry]
+  return notify(addToJournal(state, entries), result.kind === 'failed' ? 'danger' : 'info', text + hint)
 }
 
 /** Whether the connected engine has left, and no other manager can be asked instead. */

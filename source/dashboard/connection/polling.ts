@@ -148,9 +148,11 @@ export function failOver(state: State, problem: EngineProblem): Step {
     nextProbeAt: state.now + PROBE_INTERVAL_MS,
   })
   const host = settings.hosts[polling.host] ?? ''
-  const logged = isAnswering(polling.link)
-    ? addToJournal(failed, [{ kind: 'no-answer', host, problem, isSimulated: isReadFromSimulation(state) }])
-    : failed
+  const isExpected = problem.kind === 'not-a-swarm' && state.swarm.operations.pendingMembership?.action === 'leave'
+  const logged =
+    isAnswering(polling.link) && !isExpected
+      ? addToJournal(failed, [{ kind: 'no-answer', host, problem, isSimulated: isReadFromSimulation(state) }])
+      : failed
   return andThen(stopWatching(logged), readIfDue)
 }
 

@@ -73,12 +73,12 @@ function copyCommand(state: State, form: OpenForm, { definition, values }: Fille
 
 /** The keys for the last line of the screen. */
 export function listFormKeys(state: State, prompt: FormPrompt): readonly (readonly [key: string, label: string])[] {
-  const { fields, focused, isCopyOnly } = fillForm(state, prompt)
+  const { definition, fields, focused, isCopyOnly } = fillForm(state, prompt)
   return [
-    ['Enter', isCopyOnly ? 'copy' : 'continue'],
+    ['Enter', isCopyOnly ? 'copy' : (definition.submitLabel ?? 'continue')],
     ...((focused?.choices?.length ?? 0) > 1 ? [['← →', 'choose'] as const] : []),
     ...(fields.length > 1 ? [['Tab', 'next field'] as const] : []),
-    ...(isCopyOnly ? [] : [['Ctrl+Y', 'copy the command'] as const]),
+    ...(isCopyOnly ? [] : [['Ctrl+Y', 'copy'] as const]),
     ['Esc', isCopyOnly ? 'close' : 'cancel'],
   ]
 }

@@ -6,6 +6,8 @@ import type { Prompt, State } from '../state/state.ts'
 /** Defines a form: its fields, the docker command for their values, and what Enter does. */
 export type FormDefinition = {
   readonly title: string
+  /** What Enter does. Omitted if a question follows. */
+  readonly submitLabel?: string
   readonly listFields: (state: State) => readonly FormField[]
   /** The command that does the same, or a sentence that says why there is none yet. */
   readonly preview: (state: State, values: FormValues) => { readonly command: string } | string

@@ -2,8 +2,8 @@ import { findJoinAddress, formatJoinCommand } from '../../operations/membership/
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeRole } from '../../swarm/snapshot/node.ts'
 import { readSwarmSettings } from '../../swarm/snapshot/swarm-settings.ts'
-import { requestChange } from '../actions/ask-question.ts'
-import { listFreeMachines } from '../actions/review-membership.ts'
+import { explainNoChange, listFreeMachines } from '../actions/review-membership.ts'
+import { sendMembership } from '../actions/send-membership.ts'
 import { NO_DATA_YET } from '../actions/send-operation.ts'
 import { objectOf } from '../screens/inspect/inspected-document.ts'
 import type { Action } from '../state/action.ts'
@@ -43,6 +43,7 @@ function openJoinForm(state: State, role: string): Step {
 
 export const JOIN_FORM: FormDefinition = {
   title: 'Add a node',
+  submitLabel: 'join',
   listFields: state => {
     const choices = listJoinable(state)
     return [
@@ -70,11 +71,13 @@ export const JOIN_FORM: FormDefinition = {
   },
   isCopyOnly: state => listJoinable(state).length === 0,
   submit: (state, values) => {
-    const { reading } = state.swarm
-    if (reading === null) return { error: NO_DATA_YET }
+    const { reading, polling } = state.swarm
+    const error = explainNoChange(state)
+    if (error !== null) return { error }
+    if (reading === null || polling.link.kind !== 'live')
+      return { error: "The swarm isn't responding, so no node can join it now" }
     const target = { name: values.machine ?? '', host: reading.host, address: findJoinAddress(reading.cluster) }
-    const change = { kind: 'membership', action: 'join', role: roleOf(values), ...target } as const
-    return requestChange(state, { kind: 'membership', change })
+    return sendMembership(state, { kind: 'membership', action: 'join', role: roleOf(values), ...target })
   },
 }
 

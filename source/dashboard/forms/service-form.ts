@@ -24,7 +24,7 @@ export const CREATE_SERVICE: Action = {
   yieldsKeys: true,
   group: 'overview',
   description: 'new service',
-  barLabel: 'new',
+  barLabel: 'new service',
   run: state =>
     stay(showForm(state, { kind: 'service', focus: 'IMAGE', values: state.ui.navigation.serviceDraft ?? {} })),
   whyNot: state => findObstacle(state, ANY_SERVICE),

@@ -1,17 +1,12 @@
-import { formatRepeatedNames } from '../../basics/name-lists.ts'
+import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { type Consequence, compareBySeverity, danger, info, warning } from '../consequences/consequence.ts'
 import { listAllTasks, tasksOnNode } from '../consequences/tasks-on-node.ts'
-import {
-  explainManagerCount,
-  formatTolerance,
-  toleranceWithNewMember,
-  toleranceWithoutHosts,
-} from '../consequences/tolerance.ts'
+import { formatTolerance, toleranceWithoutHosts } from '../consequences/tolerance.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import type { Question } from '../questions/question.ts'
-import { formatMembershipCommand, type InitSwarm, type JoinSwarm, type LeaveSwarm } from './membership-change.ts'
+import { formatMembershipCommand, type InitSwarm, type LeaveSwarm } from './membership-change.ts'
 
 /** `engine`: as in `formatMembershipCommand`. `hadSwarm`: the dashboard has shown a swarm, which no longer answers. */
 export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boolean): Question {
@@ -30,21 +25,6 @@ export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boole
   }
 }
 
-export function askBeforeJoin(action: JoinSwarm, engine: string, { quorum }: Cluster): Question {
-  const { name, role } = action
-  const asManager = [
-    ...explainManagerCount(toleranceWithNewMember(quorum)),
-    info(`${name} gets full control of the swarm, including its secrets`),
-  ]
-  return {
-    action,
-    title: `Join ${name} as a ${role}?`,
-    consequences: [...(role === 'manager' ? asManager : []), info(`${name} gets new tasks. Running tasks don't move.`)],
-    commands: [formatMembershipCommand(action, engine)],
-    confirmation: { kind: 'enter' },
-  }
-}
-
 /** `known`: `null` for a worker that the dashboard is connected to, because a worker can't see its swarm. */
 export function askBeforeLeave(
   action: LeaveSwarm,
@@ -54,7 +34,7 @@ export function askBeforeLeave(
   const { name } = action
   const consequences =
     known === null
-      ? [warning(`Stops all tasks on ${name}`), explainReturn(name)]
+      ? [warning(`Stops all tasks on ${name}`), explainListing(name)]
       : explainLeave(known.entry, known.cluster)
   return {
     action,
@@ -72,7 +52,7 @@ function explainLeave(entry: ClusterNode, cluster: Cluster): readonly Consequenc
   const member = members.find(({ nodeId }) => nodeId === node.id)
   if (member !== undefined && members.length === 1) return explainLastManager(name, cluster)
   const services = listAllTasks(tasksOnNode(entry, cluster)).map(({ service }) => service.service.name)
-  const stopped = `Stops ${formatCount(services.length, 'task')} at once (${formatRepeatedNames(services)})`
+  const stopped = `Stops ${formatCount(services.length, 'task')} of ${formatNames(services)} at once`
   const after = member === undefined ? null : toleranceWithoutHosts(cluster.quorum, [member])
   return [
     ...(after === null
@@ -86,17 +66,17 @@ function explainLeave(entry: ClusterNode, cluster: Cluster): readonly Consequenc
         : [warning(`${name} still counts as a manager (${formatTolerance(after)}). Demote it first.`)]),
     services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. Drain ${name} first to move them.`),
     ...explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster),
-    explainReturn(name),
+    explainListing(name),
   ]
 }
 
 function explainLastManager(name: string, { services, nodes }: Cluster): readonly Consequence[] {
+  const workers = nodes.filter(({ node }) => node.state === 'ready' && node.manager === null).length
   const lost = `${formatCount(services.length, 'service')}, all secrets, configs and networks`
   return [
     danger(`${name} is the last manager. Deletes the swarm: ${lost}. You can't undo this.`),
-    ...(nodes.length > 1 ? [warning(`Leaves ${formatCount(nodes.length - 1, 'worker')} without a manager`)] : []),
+    ...(workers > 0 ? [warning(`Leaves ${formatCount(workers, 'worker')} without a manager`)] : []),
   ]
 }
 
-const explainReturn = (name: string): Consequence =>
-  info(`${name} stays in the list as Down until you remove it. To return, it must join again.`)
+const explainListing = (name: string): Consequence => info(`${name} stays listed as Down until you remove it`)

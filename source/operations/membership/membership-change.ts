@@ -1,4 +1,3 @@
-import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { NodeRole } from '../../swarm/snapshot/node.ts'
@@ -25,28 +24,16 @@ export type JoinSwarm = OnEngine<'join'> & { readonly role: NodeRole; readonly a
 /** `nodeId`: `null` for the engine `host` itself. A manager leaves only by force. */
 export type LeaveSwarm = OnEngine<'leave'> & { readonly nodeId: string | null; readonly isForced: boolean }
 
-/** `engine`: the value of `docker -H`; `''` for the default engine. The token of a join is masked. */
-export function formatMembershipCommand(change: MembershipChange, engine = ''): string {
-  const docker = ['docker', ...(engine === '' ? [] : ['-H', engine]), 'swarm']
-  switch (change.action) {
-    case 'init':
-      return formatShellCommand([
-        ...docker,
-        'init',
-        ...(change.address === '' ? [] : ['--advertise-addr', change.address]),
-      ])
-    case 'join':
-      return formatJoinCommand({ maskedAfter: '' }, change.address, docker)
-    case 'leave':
-      return formatShellCommand([...docker, 'leave', ...(change.isForced ? ['--force'] : [])])
-    default:
-      return assertNever(change)
-  }
+/** `engine`: the value of `docker -H`; `''` for the default engine. */
+export function formatMembershipCommand(change: InitSwarm | LeaveSwarm, engine = ''): string {
+  const docker = ['docker', ...(engine === '' ? [] : ['-H', engine]), 'swarm', change.action]
+  if (change.action === 'leave') return formatShellCommand([...docker, ...(change.isForced ? ['--force'] : [])])
+  return formatShellCommand([...docker, ...(change.address === '' ? [] : ['--advertise-addr', change.address])])
 }
 
 /** The command that `docker swarm join-token` prints. */
-export const formatJoinCommand = (token: ShellWord, address: string, docker = ['docker', 'swarm']): string =>
-  formatShellCommand([...docker, 'join', '--token', token], [address])
+export const formatJoinCommand = (token: ShellWord, address: string): string =>
+  formatShellCommand(['docker', 'swarm', 'join', '--token', token], [address])
 
 /** The address of the connected manager. */
 export const findJoinAddress = ({ nodeById, snapshot, quorum }: Cluster): string =>
