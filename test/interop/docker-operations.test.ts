@@ -3,12 +3,15 @@ import { execFile } from 'node:child_process'
 import { delimiter, dirname } from 'node:path'
 import { describe, test } from 'node:test'
 import { promisify } from 'node:util'
+import { listCreateWords } from '../../source/operations/create-service.ts'
+import { parseCreateArguments } from '../../source/operations/new-service/parse-arguments.ts'
 import { formatDockerCommand, type Operation } from '../../source/operations/operation.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
+import type { ApiService } from '../../source/swarm/api/service.ts'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { carryOut } from '../helpers/carry-out.ts'
-import { dockerClis } from '../helpers/docker-clis.ts'
+import { dockerClis, runDocker } from '../helpers/docker-clis.ts'
 import { servedWorld } from '../helpers/served-world.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
@@ -76,6 +79,41 @@ describe('the command of an operation', { concurrency: 6 }, () => {
     }
   }
 })
+
+const ALL_OPTIONS = `--replicas 2 -p 8080:80 -p published=53,target=53,protocol=udp,mode=host -l a=b --container-label c
+  -e A=1 --hostname h -u 1 -w /w --stop-grace-period 3s --constraint node.role==worker --replicas-max-per-node 1
+  --limit-cpu 0.5 --limit-memory 64M --reserve-cpu 0.1 --reserve-memory 8M --restart-condition on-failure
+  --restart-delay 2s --restart-max-attempts 3 --update-delay 1m30s --update-monitor 1s --update-parallelism 2
+  --update-order start-first --update-failure-action rollback --health-cmd true --health-interval 5s
+  --health-timeout 1s --health-start-period 9s --health-retries 2`.replace(/\s+/g, ' ')
+
+for (const cli of clis) {
+  test(`docker ${cli.version} creates the same service from the same arguments`, { skip }, async context => {
+    const [ours, theirs] = [changedSwarm(), changedSwarm()]
+    const { pathOf } = await servedWorld(context, theirs.simulator, 20)
+    for (const typed of [
+      `--name all ${ALL_OPTIONS} alpine ping x`,
+      '--name few --mode global --update-delay 1s nginx:1',
+    ]) {
+      const parsed = parseCreateArguments(typed)
+      assert.ok(parsed.kind === 'valid')
+      const words = listCreateWords(parsed.operation).slice(1).toSpliced(2, 0, '--detach')
+      assert.equal((await runDocker(cli, pathOf('node1'), words)).err, '')
+      assert.equal(carryOut(ours, parsed.operation).outcome.kind, 'accepted')
+      const [our, their] = [ours, theirs].map(swarm => {
+        const { value } = swarm.call('GET', `/services/${parsed.operation.name}?insertDefaults=true`)
+        return withoutEmptyFields((value as ApiService).Spec)
+      })
+      assert.deepEqual(our, their)
+    }
+  })
+}
+
+/** The docker CLI sends empty objects, which mean the same as none. */
+const withoutEmptyFields = (spec: unknown): unknown =>
+  JSON.parse(JSON.stringify(spec), (name, value) =>
+    JSON.stringify(value) === '{}' && name !== 'Global' ? undefined : value,
+  )
 
 /** All that a person can change. */
 function specsOf(swarm: SimulatedSwarm): unknown {

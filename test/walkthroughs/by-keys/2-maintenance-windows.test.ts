@@ -83,7 +83,7 @@ walkthroughByKeys(
         if (screen().includes('No quorum')) await press('esc')
         await on('node', name, 'S')
       }
-      await until(() => tasks('mortal').some(({ id, state }) => id === mortal?.id && state === 'failed'))
+      await until(() => tasks('mortal').some(({ id, state }) => id === mortal?.id && state === 'complete'))
       await until(() => runs('mortal', 1) && cluster().quorum.reachable === 3)
       await enter(':rm mortal')
       await agree('docker service rm mortal')

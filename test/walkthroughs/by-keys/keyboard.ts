@@ -51,16 +51,19 @@ async function openKeyboard(t: TestContext, scenario: string, size: (typeof SIZE
 
   async function until(isReached: () => boolean, stepMs = 1000, what = String(isReached)): Promise<void> {
     for (const end = now() + MAX_WAIT_MS; !isReached(); await pass(stepMs)) {
-      assert.ok(now() < end, `never reached: ${what}\n${screen()}`)
+      if (now() > end) assert.fail(`never reached: ${what}\n${screen()}`)
     }
   }
 
-  /** Answers the open question, after checking its texts. */
-  async function agree(...wanted: readonly Shown[]): Promise<void> {
-    const confirmation = state().swarm.operations.question?.question.confirmation
-    assert.ok(confirmation !== undefined && isShown(wanted), `no question with ${wanted.join(', ')}:\n${screen()}`)
+  /** Answers the open question, after checking its texts. The card may wrap a command anywhere. */
+  async function agree(...wanted: readonly string[]): Promise<void> {
+    const { confirmation, commands } = state().swarm.operations.question?.question ?? assert.fail(screen())
+    const texts = wanted.filter(text => !commands.some(command => command.includes(text)))
+    if (!isShown([...texts, '$ '])) assert.fail(`no question with ${wanted.join(', ')}:\n${screen()}`)
     await (confirmation.kind === 'type' ? enter(confirmation.name) : press('y'))
-    assert.equal(state().swarm.operations.question, null, screen())
+    // The question is asked again if the swarm gets worse at that moment.
+    for (let tries = 0; tries < 5 && state().swarm.operations.question?.newRisks != null; tries += 1) await press('y')
+    if (state().swarm.operations.question !== null) assert.fail(`the question is still open:\n${screen()}`)
   }
 
   const type = async (text: string) => {
@@ -99,7 +102,7 @@ async function openKeyboard(t: TestContext, scenario: string, size: (typeof SIZE
     /** Joins the first machine that is outside the swarm. */
     join: async (role: 'worker' | 'manager', machine: string) => {
       await press(role === 'worker' ? '2 +' : '2 + right')
-      assert.ok(isShown([`[${role}]`, `[${machine}]`, 'docker swarm join --token']), screen())
+      await until(() => isShown([`[${role}]`, `[${machine}]`, 'docker swarm join --token']))
       await press('enter')
       await until(
         () => isIdle() && cluster().nodes.some(({ name, node }) => name === machine && node.state === 'ready'),

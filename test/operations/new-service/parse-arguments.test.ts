@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { listCreateWords } from '../../../source/operations/create-service.ts'
+import { parseCreateArguments } from '../../../source/operations/new-service/parse-arguments.ts'
+import { buildServiceSpec } from '../../../source/operations/new-service/service-options.ts'
+
+function parse(text: string) {
+  const parsed = parseCreateArguments(text)
+  return parsed.kind === 'valid' ? parsed.operation : assert.fail(JSON.stringify(parsed))
+}
+
+describe('the words of the docker command', () => {
+  const cases: readonly (readonly [typed: string, words: readonly string[]])[] = [
+    ['nginx', ['nginx']],
+    [
+      '-d -q --name=web -p80:80 -p=443:443 nginx',
+      ['--name', 'web', '--publish', '80:80', '--publish', '443:443', 'nginx'],
+    ],
+    ['--update-delay 90 --replicas 007 nginx', ['--update-delay', '90s', '--replicas', '7', 'nginx']],
+    ['alpine ping -c 3 --name x', ['alpine', 'ping', '-c', '3', '--name', 'x']],
+    [`alpine sh -c 'echo $A | wc'`, ['alpine', 'sh', '-c', 'echo $A | wc']],
+    [String.raw`-e A="it's \"so\" \$5" -- alpine a\ b ''`, ['--env', `A=it's "so" $5`, 'alpine', 'a b', '']],
+  ]
+  for (const [typed, words] of cases) {
+    test(typed, () => assert.deepEqual(listCreateWords(parse(typed)).slice(4), words))
+  }
+})
+
+describe('invalid arguments get one sentence', () => {
+  const cases: readonly (readonly [typed: string, sentence: string])[] = [
+    ['--name web', 'IMAGE is missing: name one, such as nginx:1.27'],
+    ['Nginx', 'IMAGE "Nginx" is not valid: write name:tag, in lower case'],
+    ['--replicas nginx', '--replicas needs a whole number, not "nginx"'],
+    ['--replicas', '--replicas needs a whole number'],
+    ['--name a.b nginx', '--name needs up to 63 letters, digits, - and _, with a letter or digit at each end'],
+    [
+      '-p 70000:80 nginx',
+      '--publish needs PUBLISHED:TARGET from 1 to 65535, such as 8080:80 or 53:53/udp, not "70000:80"',
+    ],
+    ['--update-delay -5s nginx', '--update-delay needs a duration such as 10s or 1m30s, not "-5s"'],
+    ['-e =secret nginx', '--env needs NAME=VALUE'],
+    [
+      '--mode global --replicas 2 nginx',
+      "--replicas can't be used with --mode global, which runs one task on each node",
+    ],
+    [`alpine echo 'a`, 'A quote is not closed'],
+  ]
+  for (const [typed, sentence] of cases) {
+    test(typed, () => {
+      const parsed = parseCreateArguments(typed)
+      assert.equal(parsed.kind === 'invalid' && `${parsed.argument} ${parsed.text}`, sentence)
+    })
+  }
+})
+
+describe('everything else is left to the docker CLI', () => {
+  const cases: readonly (readonly [typed: string, argument: string])[] = [
+    ['--mount src=a,dst=/a nginx', '--mount'],
+    ['--constructor x nginx', '--constructor'],
+    ['-dt nginx', '-d'],
+    ['-e TOKEN nginx', 'this -e'],
+    ['-p 80-82:80-82 nginx', 'this -p'],
+    ['--mode replicated-job alpine', 'this --mode'],
+    ['-e A="$HOME" nginx', "the shell's $"],
+    ['nginx; ls', "the shell's ;"],
+  ]
+  for (const [typed, argument] of cases) {
+    test(typed, () => assert.deepEqual(parseCreateArguments(typed), { kind: 'needs-cli', argument }))
+  }
+})
+
+test('repeated options add up or replace each other, and a section that is begun gets its defaults', () => {
+  const typed =
+    '-e A=1 -e B=2 --health-cmd x --health-cmd y --update-delay 1s -p published=53,target=5,protocol=udp r:5000/a b'
+  assert.deepEqual(buildServiceSpec(parse(typed)), {
+    Name: '',
+    Labels: {},
+    Mode: { Replicated: {} },
+    TaskTemplate: {
+      ContainerSpec: {
+        Image: 'r:5000/a:latest',
+        Args: ['b'],
+        Env: ['A=1', 'B=2'],
+        Healthcheck: { Test: ['CMD-SHELL', 'y'] },
+      },
+    },
+    UpdateConfig: {
+      Parallelism: 1,
+      Delay: 1e9,
+      FailureAction: 'pause',
+      Monitor: 5e9,
+      MaxFailureRatio: 0,
+      Order: 'stop-first',
+    },
+    EndpointSpec: {
+      Mode: 'vip',
+      Ports: [{ Protocol: 'udp', TargetPort: 5, PublishedPort: 53, PublishMode: 'ingress' }],
+    },
+  })
+})
