@@ -14,10 +14,7 @@ export function performOnSimulator(
   { world, swarm }: Pick<SwarmCopy, 'world' | 'swarm'>,
   operation: Operation,
 ): Outcome | null {
-  const isCreation = operation.kind === 'create-service'
-  // Runs with other seeds are compared by the ID and the name of a service.
-  if (isCreation) world.nextObjectId = NEW_SERVICE_ID
-  const calls = createCalls(isCreation && operation.name === '' ? { ...operation, name: NEW_SERVICE_NAME } : operation)
+  const calls = createCalls(operation)
   let isAnswered = true
   let next = calls.next()
   while (!next.done) next = calls.next(next.value.kind === 'wait' ? wait(next.value.ms) : call(next.value))
@@ -74,9 +71,6 @@ export function performOnSimulator(
     return (leader ?? managers[0])?.name ?? null
   }
 }
-
-const NEW_SERVICE_ID = 'new'.padEnd(25, '0')
-const NEW_SERVICE_NAME = 'new_service'
 
 function readReply(status: number, body: string): CallReply {
   const value = parseJsonOrNull(body)

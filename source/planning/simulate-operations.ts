@@ -55,9 +55,10 @@ export function simulateOperations(
 
   for (const fault of faults) simulator.inject(fault)
   let isStable = faults.length === 0 || advanceUntilStable(STABLE_MS, world.now + FAULT_DETECTION_MS)
-  for (const operation of operations) {
+  for (const requested of operations) {
     if (!isStable || refused.length > 0) break
-    const isLast = operation === operations.at(-1)
+    const isLast = requested === operations.at(-1)
+    const operation = identifyNewService(requested, copy)
     const stuckBefore = isLast || blocked !== null ? null : findStuckSlots(swarm)
     const outcome = performOnSimulator(simulator, copy, operation)
     isAnswered = outcome !== null
@@ -77,6 +78,13 @@ export function simulateOperations(
       operations.flatMap(operation => ('serviceId' in operation ? [operation.serviceId] : [])),
     ),
   }
+}
+
+/** Runs with other seeds are compared by the IDs and names of services, so a new one must not get random ones. */
+function identifyNewService(operation: Operation, { world }: SwarmCopy): Operation {
+  if (operation.kind !== 'create-service') return operation
+  world.nextObjectId = 'new'.padEnd(25, '0')
+  return { ...operation, name: operation.name || 'new_service' }
 }
 
 /** A node is drained before it is switched off, so a drained manager counts as lost. */

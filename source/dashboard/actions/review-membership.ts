@@ -34,6 +34,13 @@ export function explainNoInit(state: State): string | null {
   return kind === 'live' || kind === 'no-leader' ? 'This engine is already in a swarm' : "The engine isn't responding"
 }
 
+/** Why there is no reading; `null` if there is one. */
+export function explainNoReading(state: State): string | null {
+  if (state.swarm.reading !== null) return null
+  if (findLinkProblem(state)?.kind !== 'not-a-swarm') return NO_DATA_YET
+  return `There is no swarm yet${keyHint(state, 'init', key => `: ${key} creates one`)}`
+}
+
 /** Why the last host gave no reading. */
 export const findLinkProblem = ({ swarm: { polling } }: State): EngineProblem | null =>
   polling.link.kind === 'failed' ? polling.link.problem : null

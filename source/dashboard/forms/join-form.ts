@@ -2,9 +2,8 @@ import { findJoinAddress, formatJoinCommand } from '../../operations/membership/
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeRole } from '../../swarm/snapshot/node.ts'
 import { readSwarmSettings } from '../../swarm/snapshot/swarm-settings.ts'
-import { explainNoChange, listFreeMachines } from '../actions/review-membership.ts'
+import { explainNoChange, explainNoReading, listFreeMachines } from '../actions/review-membership.ts'
 import { sendMembership } from '../actions/send-membership.ts'
-import { NO_DATA_YET } from '../actions/send-operation.ts'
 import { objectOf } from '../screens/inspect/inspected-document.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
@@ -24,7 +23,7 @@ export const JOIN_SWARM: Action = {
   description: 'add a node: copy the join command; in a simulation, join a machine',
   barLabel: 'add node',
   run: state => openJoinForm(state, 'worker'),
-  whyNot: state => explainReadOnlyPast(state) ?? (state.swarm.reading === null ? NO_DATA_YET : null),
+  whyNot: state => explainReadOnlyPast(state) ?? explainNoReading(state),
   command: {
     name: 'join',
     aliases: ['join-token'],

@@ -7,6 +7,7 @@ import {
   splitArguments,
 } from '../../operations/new-service/parse-arguments.ts'
 import { askForOperations } from '../actions/ask-question.ts'
+import { explainNoReading } from '../actions/review-membership.ts'
 import { findObstacle } from '../actions/send-operation.ts'
 import { startPlan } from '../deploy/plan-command.ts'
 import { goTo } from '../navigation/views.ts'
@@ -27,7 +28,7 @@ export const CREATE_SERVICE: Action = {
   barLabel: 'new service',
   run: state =>
     stay(showForm(state, { kind: 'service', focus: 'IMAGE', values: state.ui.navigation.serviceDraft ?? {} })),
-  whyNot: state => findObstacle(state, ANY_SERVICE),
+  whyNot: state => explainNoReading(state) ?? findObstacle(state, ANY_SERVICE),
   command: {
     name: 'create',
     argument: 'text',

@@ -64,7 +64,7 @@ function explainLeave(entry: ClusterNode, cluster: Cluster): readonly Consequenc
             ),
           ]
         : [warning(`${name} still counts as a manager (${formatTolerance(after)}). Demote it first.`)]),
-    services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. Drain ${name} first to move them.`),
+    services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. Drain ${name} first to avoid a gap.`),
     ...explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster),
     explainListing(name),
   ]

@@ -94,7 +94,6 @@ export const SERVICE_OPTIONS: Readonly<Record<string, ServiceOption>> = {
     Mode: mode === 'global' ? { Global: {} } : { Replicated: {} },
   })),
   '--publish': option(PORT, port => ({ EndpointSpec: { Ports: [port] } })),
-  '--network': option({ ...TEXT, needsCli: /=/ }, Target => task({ Networks: [{ Target }] })),
   '--label': option(LABEL, Labels => ({ Labels })),
   '--container-label': option(LABEL, Labels => container({ Labels })),
   '--env': option(VARIABLE, variable => container({ Env: [variable] })),
