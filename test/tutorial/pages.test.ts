@@ -7,6 +7,7 @@ import { splitShellCommand } from '../../source/basics/shell-command.ts'
 import { readCommandLine } from '../../source/cli/command-line.ts'
 import { findCommands, splitCommandLine } from '../../source/dashboard/commands.ts'
 import { UNICODE_GLYPHS } from '../../source/dashboard/drawing/glyphs.ts'
+import { COPY_KEY } from '../../source/dashboard/forms/form-keys.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { parseTape } from '../../source/demo/tape/parse-tape.ts'
 import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
@@ -77,7 +78,7 @@ for (const page of PAGES) {
   })
 }
 
-const QUESTION_KEYS = Object.values(SWITCH_KEYS).map(formatKey)
+const QUESTION_KEYS = [...Object.values(SWITCH_KEYS), COPY_KEY].map(formatKey)
 
 /** Signs and names of one letter that the pages speak of, and the key by which every program is put aside. */
 const { states, unknown } = UNICODE_GLYPHS

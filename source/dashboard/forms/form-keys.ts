@@ -1,6 +1,7 @@
 import { withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { FormValues, OpenForm } from '../state/form.ts'
+import { formatKey } from '../state/key-groups.ts'
 import type { State } from '../state/state.ts'
 import { type FormDefinition, type FormField, type FormPrompt, readValues, showForm } from './form.ts'
 import { INIT_FORM } from './init-form.ts'
@@ -40,7 +41,7 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string): Ste
   const { fields, focused, values, isCopyOnly } = filled
   const form = { ...prompt.form, values }
   if (key === 'esc') return stay(withNavigation(state, { prompt: null, serviceDraft: null }))
-  if (key === 'ctrl+y' || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
+  if (key === COPY_KEY || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
   if (key === 'enter') return submit(state, form, filled)
   const focusStep = FOCUS_STEPS.get(key)
   if (focusStep !== undefined && fields.length > 1) {
@@ -50,6 +51,9 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string): Ste
   const choice = findNeighbour(focused.choices, values[focused.name], focusStep ?? CHOICE_STEPS.get(key) ?? 0)
   return stay(showForm(state, { ...form, focus: focused.name, values: { ...values, [focused.name]: choice ?? '' } }))
 }
+
+/** Letters are text in a form. */
+export const COPY_KEY = 'ctrl+y'
 
 const FOCUS_STEPS = new Map(Object.entries({ tab: 1, down: 1, 'shift+tab': -1, up: -1 }))
 const CHOICE_STEPS = new Map(Object.entries({ right: 1, l: 1, space: 1, left: -1, h: -1 }))
@@ -78,7 +82,7 @@ export function listFormKeys(state: State, prompt: FormPrompt): readonly (readon
     ['Enter', isCopyOnly ? 'copy' : (definition.submitLabel ?? 'continue')],
     ...((focused?.choices?.length ?? 0) > 1 ? [['← →', 'choose'] as const] : []),
     ...(fields.length > 1 ? [['Tab', 'next field'] as const] : []),
-    ...(isCopyOnly ? [] : [['Ctrl+Y', 'copy'] as const]),
+    ...(isCopyOnly ? [] : [[formatKey(COPY_KEY), 'copy'] as const]),
     ['Esc', isCopyOnly ? 'close' : 'cancel'],
   ]
 }

@@ -330,7 +330,7 @@ describe('a system clock that is set back', () => {
   })
 
   test('does not keep a notice on the screen', () => {
-    const app = appWith(wellReading).press('n')
+    const app = appWith(wellReading).press('N')
     assert.notEqual(app.state.ui.navigation.notice, null)
     assert.equal(setBack(app).pass(11_000).state.ui.navigation.notice, null)
   })
