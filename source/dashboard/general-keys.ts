@@ -107,7 +107,7 @@ export const GENERAL_KEYS: readonly Action[] = [
     isUseful: state => currentView(state).focus !== 'inspect' && findInspectedObject(state) !== null,
     command: {
       name: 'inspect',
-      aliases: ['describe', 'yaml'],
+      aliases: ['describe', 'yaml', 'in'],
       argument: INSPECTABLE_KINDS,
       description: 'an object as YAML or JSON',
       runOn: (state, { kind, id }) =>

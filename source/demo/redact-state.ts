@@ -99,7 +99,7 @@ export function maskUserSecrets(state: State): State {
   const masked: Navigation = {
     ...navigation,
     revealedScreen: null,
-    prompt: prompt === null ? null : maskPrompt(prompt),
+    prompt: prompt === null ? null : maskForm(maskPrompt(prompt)),
     notice: notice === null ? null : keepIfSame(notice, { ...notice, text: maskLabels(notice.text) }),
   }
   const isSame = revealedScreen === null && masked.prompt === prompt && masked.notice === notice
@@ -113,6 +113,13 @@ function maskPrompt(prompt: NonNullable<Navigation['prompt']>): NonNullable<Navi
   if (text === prompt.text) return keepIfSame(prompt, { ...prompt, ...error })
   const { caret: _, selectionStart: __, ...rest } = prompt
   return { ...rest, ...error, text }
+}
+
+function maskForm(prompt: NonNullable<Navigation['prompt']>): NonNullable<Navigation['prompt']> {
+  const { form } = prompt
+  if (form === undefined) return prompt
+  const values = Object.fromEntries(Object.entries(form.values).map(([name, text]) => [name, maskTypedText(text)]))
+  return { ...prompt, form: { ...form, values, isMasked: true } }
 }
 
 function keepIfSame<T extends { readonly text: string; readonly error?: string }>(before: T, after: T): T {

@@ -17,6 +17,7 @@ import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { explainWithPlan, isPlanAwaited, isWaitingForPlan, planTimeoutAt, requestPlan } from './plan-question.ts'
 import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
+import { sendMembership } from './send-membership.ts'
 import { sendNewCluster } from './send-new-cluster.ts'
 import { sendCommand, sendOperation, withOperations } from './send-operation.ts'
 import { startSequence } from './sequences.ts'
@@ -235,6 +236,8 @@ function execute(state: State, action: RequestedAction): Step {
       return sendFault(state, action)
     case 'new-cluster':
       return sendNewCluster(state, action)
+    case 'membership':
+      return sendMembership(state, action)
     case 'sequence':
       return startSequence(state, action)
     default:

@@ -12,6 +12,14 @@ export const MACHINE_KEYS: readonly Action[] = [
   machineKey('kill', 'K', () => 'kill', { description: 'kill its machine', effect: 'kills the machine of a node' }),
   machineKey('start', 'S', () => 'start', { description: 'start its machine', effect: 'starts the machine of a node' }),
   machineKey('cut', 'X', cutOrHeal, { description: 'cut or heal its network', effect: 'cuts the network of a node' }),
+  {
+    ...machineKey('shut-down', 'P', () => 'stop', {
+      description: 'shut its machine down cleanly',
+      effect: 'shuts down the machine of a node',
+    }),
+    barLabel: 'shut down',
+    yieldsKeys: true,
+  },
 ]
 
 function machineKey(

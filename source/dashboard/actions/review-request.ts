@@ -19,6 +19,7 @@ import { findManagerMachines, isQuorumLost } from '../state/lost-quorum.ts'
 import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../state/operations.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
+import { reviewMembership } from './review-membership.ts'
 import { findObstacle } from './send-operation.ts'
 
 /**
@@ -63,6 +64,10 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
       return reviewFault(state, request.fault)
     case 'new-cluster':
       return reviewNewCluster(state, request.newCluster)
+    case 'membership': {
+      const question = reviewMembership(state, request.change)
+      return typeof question === 'string' ? refused(question) : { kind: 'question', question }
+    }
     case 'command':
       return reviewCommand(state, request)
     default:

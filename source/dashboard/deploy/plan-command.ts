@@ -41,7 +41,7 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
 ]
 
 /** Opens the question, and starts the command on a copy. `changedNames`: the objects that outdated the last plan. */
-function startPlan(state: State, command: UserCommand, changedNames: readonly string[] = []): Step {
+export function startPlan(state: State, command: UserCommand, changedNames: readonly string[] = []): Step {
   const { reading, operations } = state.swarm
   if (reading === null) return stay(notify(state, 'warning', NO_DATA_YET))
   const requestId = operations.lastId + 1

@@ -9,7 +9,9 @@ export function activeKeyGroups(state: State): readonly KeyGroup[] {
   const own = panelKeyGroups(state)
   const machine = own.includes('node') && isSimulated(state) ? (['machine'] as const) : []
   const past = state.past === null ? [] : (['past'] as const)
-  return [...own, ...machine, ...past, 'time', 'everywhere']
+  const hasServices = ['overview', 'services'].includes(currentView(state).screen.kind)
+  const overview = hasServices && state.past === null ? (['overview'] as const) : []
+  return [...own, ...machine, ...overview, ...past, 'time', 'everywhere']
 }
 
 /** The keys for the object of the screen come first, then those for the selected task. */

@@ -1,6 +1,7 @@
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Consequence } from '../../operations/consequences/consequence.ts'
+import type { InitSwarm, LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
 import type { Operation, OperationKind, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
@@ -25,6 +26,8 @@ export type OperationsState = {
   readonly commandPlanId: number | null
   /** The last deploy or command that failed, while it has services to roll back. */
   readonly failedCommand: FailedCommand | null
+  /** The init, join or leave that has no answer yet. */
+  readonly pendingMembership: MembershipChange | null
 }
 
 export type FailedCommand = {
@@ -41,6 +44,7 @@ export const NO_OPERATIONS: OperationsState = {
   quitWarnedAt: null,
   commandPlanId: null,
   failedCommand: null,
+  pendingMembership: null,
 }
 
 export type OpenQuestion = {
@@ -109,6 +113,7 @@ export type ChangeRequest =
   | { readonly kind: 'graceful-drain'; readonly nodeId: string; readonly name: string }
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
+  | { readonly kind: 'membership'; readonly change: InitSwarm | LeaveSwarm }
   | CommandRequest
 
 /** A command of the user, with its plan. */

@@ -41,6 +41,7 @@ export function listOperations(action: RequestedAction): readonly Operation[] {
   switch (action.kind) {
     case 'fault':
     case 'new-cluster':
+    case 'membership':
     case 'prune':
       return []
     case 'sequence':

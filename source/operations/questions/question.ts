@@ -1,11 +1,12 @@
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import type { ServiceData } from '../data/service-data.ts'
+import type { InitSwarm, LeaveSwarm } from '../membership/membership-change.ts'
 import type { Operation } from '../operation.ts'
 import type { Sequence } from '../sequence.ts'
 
 /** Every action that needs a confirmation. */
-export type RequestedAction = Operation | Sequence | Fault | NewCluster
+export type RequestedAction = Operation | Sequence | Fault | NewCluster | InitSwarm | LeaveSwarm
 
 /** A fault of a simulated machine. No engine is called, and no spec changes. `nodeId`: the node on this machine. */
 export type Fault = {
