@@ -44,6 +44,9 @@ export function formatShortDuration(ms: number): string {
     : `${Math.floor(seconds / DAY_SECONDS)} d`
 }
 
+/** The longest result of `formatShortDuration`: `119 min`. */
+export const SHORT_DURATION_WIDTH = 7
+
 const MINUTE_MS = 60_000
 const HOUR_MS = 3_600_000
 

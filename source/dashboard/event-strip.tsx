@@ -12,6 +12,7 @@ import { progressRow } from './screens/operations/progress-row.ts'
 import { trackedOperations } from './screens/operations/tracked-operations.ts'
 import { isRoutine } from './state/journal.ts'
 import type { JournalEntry } from './state/observations.ts'
+import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 
 type Props = { readonly state: State; readonly rows: number; readonly looks: Looks }
@@ -76,8 +77,8 @@ function singleRow(state: State, width: number, looks: Looks): Row {
 /** Fits the start of a message. */
 const MIN_MESSAGE_WIDTH = 30
 
-const orPlaceholder = (rows: readonly Row[], { swarm: { reading } }: State): readonly Row[] =>
-  rows.length === 0 && reading !== null ? [[span(NO_EVENTS, QUIET)]] : rows
+const orPlaceholder = (rows: readonly Row[], state: State): readonly Row[] =>
+  rows.length === 0 && state.swarm.reading !== null && !isEventListShown(state) ? [[span(NO_EVENTS, QUIET)]] : rows
 
 function reminderRows(state: State): readonly Row[] {
   const reminder = maintenanceReminder(state)
@@ -91,11 +92,14 @@ function reminderRows(state: State): readonly Row[] {
 function stripEntries(state: State): readonly JournalEntry[] {
   const { past } = state
   const { journal } = state.swarm
-  const latest = listLatestEntries(journal)
+  const latest = isEventListShown(state) ? [] : listLatestEntries(journal)
   const first =
     past === null ? findNewResult(state) : (journal.find(({ number }) => number === past.foundEntry) ?? null)
   return first === null ? latest : [first, ...latest.filter(entry => entry !== first)]
 }
+
+/** The strip does not repeat the list above it. */
+const isEventListShown = (state: State): boolean => currentView(state).focus === 'events'
 
 /** The result of the latest operation, until the next key. */
 const findNewResult = ({ swarm: { journal }, past, ui: { navigation } }: State): JournalEntry | null =>

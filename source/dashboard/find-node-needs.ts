@@ -8,6 +8,7 @@ import { type Step, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
 import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from './state/node-requests.ts'
 import { currentView } from './state/screen.ts'
+import { isSimulated } from './state/simulation.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall } from './state/terminal-size.ts'
 
@@ -39,8 +40,15 @@ const ANY_LOOKS: Looks = { isAscii: false, theme: 'safe', depth: 1 }
 
 function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
   const { screen } = currentView(state)
-  if (state.swarm.reading === null || screen.kind === 'overview' || isTerminalTooSmall(state.ui.size)) return []
+  if (state.swarm.reading === null || isTerminalTooSmall(state.ui.size)) return []
+  if (screen.kind === 'overview') return findNeedsOfOverview(state)
   if (findScreen(screen).panels.every(({ nodeNeeds }) => nodeNeeds === undefined)) return []
   const placed = placePanels(state, layoutDashboard(state, ANY_LOOKS).body, ANY_LOOKS).flat()
   return placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area, looks: ANY_LOOKS }) ?? [])
+}
+
+/** The overview never logs in to a node. Simulated nodes need no login, so their disks are checked. */
+function findNeedsOfOverview(state: State): readonly Partial<NodeNeeds>[] {
+  const nodes = state.swarm.reading?.cluster.nodes ?? []
+  return isSimulated(state) && nodes.length <= MAX_READ_NODES ? [{ health: nodes.map(({ node }) => node.id) }] : []
 }

@@ -1,11 +1,13 @@
 import { parseTime } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
+import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { linkRow } from './connection-text.ts'
 import { Line } from './drawing/lines.tsx'
 import { cutMiddle, joinRows, justifyRows, type Row, rowWidth, type Span, span } from './drawing/row.ts'
 import { BADGE, DANGER, glyphsOf, type Looks, PLAIN, QUIET, STRONG, WARNING } from './drawing/theme.ts'
 import { visibleText } from './drawing/visible-text.ts'
 import { pastBadge } from './history/past-text.ts'
+import { problemsOf } from './screens/problems/problems.ts'
 import { formatClockTime } from './state/calendar.ts'
 import { formatHostNumber } from './state/hosts.ts'
 import { machineOfSocket } from './state/journal-text.ts'
@@ -57,7 +59,7 @@ function headerParts(state: State, looks: Looks): readonly Part[] {
     ...recordingParts(state, looks),
     ...(settings.isReadOnly ? [{ rank: 1, row: [span(' read-only ', BADGE)] }] : []),
     ...(reading === null ? [] : [{ rank: 6, row: [span(`Engine ${reading.cluster.snapshot.engineVersion}`)] }]),
-    ...(reading === null ? [] : [{ rank: 4, row: countsRow(reading.cluster, looks) }]),
+    ...(reading === null ? [] : [{ rank: 4, row: countsRow(reading.cluster, problemsOf(state).size > 0, looks) }]),
   ]
 }
 
@@ -101,12 +103,12 @@ function simulationRow({ swarm: { simulation }, ui: { preferences } }: State, lo
   return [span(` SIMULATION ${status.isPaused ? `paused ${speed}` : speed} ${time}`, BADGE)]
 }
 
-function countsRow(cluster: NonNullable<State['swarm']['reading']>['cluster'], looks: Looks): Row {
+function countsRow(cluster: Cluster, hasProblems: boolean, looks: Looks): Row {
   const { nodes, services, running, desired } = cluster
   const counts: readonly Row[] = [
     [span(formatCount(nodes.length, 'node'))],
     [span(formatCount(services.length, 'service'))],
-    [span(`${running}/${desired} tasks`, running < desired ? WARNING : PLAIN)],
+    [span(`${running}/${desired} tasks`, hasProblems && running < desired ? WARNING : PLAIN)],
   ]
   return joinRows(counts, span(` ${glyphsOf(looks).separator} `, QUIET))
 }

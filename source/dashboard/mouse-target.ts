@@ -5,7 +5,7 @@ import { layoutDashboard } from './layout-dashboard.ts'
 import { drawPlaced, placePanels } from './place-panels.ts'
 import type { PlacedPanel } from './screens/panel.ts'
 import { tabAt } from './screens/panel-title.ts'
-import { findScreen } from './screens/registry.ts'
+import { panelNames } from './screens/registry.ts'
 import type { MouseTarget } from './state/event.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
@@ -51,7 +51,7 @@ function targetInPanel(
   looks: Looks,
 ): MouseTarget | null {
   const { panel, area } = placed
-  if (!findScreen(currentView(state).screen).panels.includes(panel)) return null
+  if (!panelNames(currentView(state).screen).includes(panel.name)) return null
   if (row === 0) {
     const tab = tabAt(state, placed, titleWidth(area), column - TITLE_COLUMN, looks)
     return tab === null ? { kind: 'panel', panel: panel.name } : { kind: 'tab', panel: tab.name }

@@ -77,7 +77,7 @@ test('each visible row of a list is a click target exactly once', () => {
   ] as const) {
     const app = appWith(reading).happen({ kind: 'resized', columns, rows }).press('3')
     const targets = listRowTargets(app, 8)
-    const drawn = frameOf(app.state).match(/zq\d+(?=\s+replicated)/g) ?? []
+    const drawn = frameOf(app.state).match(/zq\d+(?=[\s▲]+\d+\/\d+)/g) ?? []
     assert.deepEqual(targets.map(nameOf), drawn)
   }
 })
@@ -90,21 +90,19 @@ function listRowTargets({ state }: App, column: number): readonly string[] {
 
 const isDrawn = (line: string, name: string): boolean => new RegExp(`(^|[^\\w])${name}([^\\w]|$)`).test(line)
 
-test('panel titles and breadcrumbs are click targets, but the quorum and the margins are not', () => {
+test('panel titles and breadcrumbs are click targets, but the margins are not', () => {
   const app = appWith(reading).happen({ kind: 'resized', columns: 80, rows: 24 })
   const lines = (state: State) => frameOf(state).split('\n')
   const at = (text: string) => {
     const row = lines(app.state).findIndex(line => line.includes(text))
     return targetAt(app.state, LOOKS, lines(app.state)[row]?.indexOf(text) ?? -1, row)
   }
-  assert.deepEqual(at('Nodes 30'), { kind: 'tab', panel: 'nodes' })
-  assert.deepEqual(at('[Services'), { kind: 'tab', panel: 'services' })
-  assert.deepEqual(at('Events'), { kind: 'tab', panel: 'events' })
-  assert.equal(at('Quorum'), null)
+  assert.deepEqual(at('Nodes 30'), { kind: 'panel', panel: 'nodes' })
   assert.deepEqual(at('HOSTNAME') ?? at('NAME'), { kind: 'panel', panel: 'services' })
   assert.equal(targetAt(app.state, LOOKS, 3, 0), null)
   assert.equal(targetAt(app.state, LOOKS, 3, 23), null)
   app.press(':').type('svc zq1').press('enter')
+  assert.deepEqual(at('Progress'), { kind: 'tab', panel: 'progress' })
   assert.deepEqual(at('services ›'), { kind: 'crumb', depth: 1 })
   assert.deepEqual(at('overview ›'), { kind: 'crumb', depth: 0 })
   assert.equal(targetAt(withUi(app.state, { size: { columns: 20, rows: 5 } }), LOOKS, 3, 3), null)

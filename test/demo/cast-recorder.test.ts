@@ -65,7 +65,7 @@ test('a name with emoji does not shift the columns in any terminal', async t => 
   const cells = Array.from({ length: 24 }, (_, row) =>
     [0, 79].map(column => terminal.buffer.active.getLine(row)?.getCell(column)?.getChars()),
   )
-  const inPanels = cells.filter(([first]) => first === '┃')
+  const inPanels = cells.filter(([first]) => first === '┃' || first === '│')
   assert.ok(inPanels.length > 3)
   for (const [first, last] of inPanels) assert.equal(last, first)
 })

@@ -1,7 +1,7 @@
 import { lazy, memoize, memoizeLast } from '../../basics/memoize.ts'
 import { cutMiddle, cutStart, fitRow, type Row, rowWidth, type Span, span, textWidth } from './row.ts'
 import { removeNodeDomain, type ShortName, shortenNames } from './short-names.ts'
-import { glyphsOf, type Looks, STRONG } from './theme.ts'
+import { glyphsOf, type Looks, QUIET } from './theme.ts'
 import { visibleText } from './visible-text.ts'
 
 /** A column of a table. */
@@ -15,8 +15,10 @@ export type DrawnColumn<T> = {
   /** Cells are cut to this width before another column is left out. Omitted: the width of the widest cell. */
   readonly minWidth?: number
   readonly isRight?: boolean
-  /** Cuts long cells at the start, because the end is more important. */
-  readonly keepsEnd?: boolean
+  /** For cells that change by themselves, such as ages: the column is never narrower, so the next ones do not move. */
+  readonly reservedWidth?: number
+  /** Long cells lose their registry and path first, then the middle of the rest. */
+  readonly isImage?: boolean
   /** Cuts long cells in the middle, because both ends are important. */
   readonly keepsEnds?: boolean
   /** The name in the cell. It is cut so that no two rows look the same. The text beside it is never cut. */
@@ -29,6 +31,8 @@ export type DrawnColumn<T> = {
   readonly separator?: string
   /** The column is left out if all cells are empty. */
   readonly isOptional?: boolean
+  /** The column is left out before a name or an image is cut. */
+  readonly isMinor?: boolean
 }
 
 export type PlacedColumn<T> = {
@@ -42,8 +46,8 @@ export type PlacedColumn<T> = {
 export const MEASURED_ROWS = 300
 
 /**
- * The columns that fit into `width` cells, with their widths. Each column gets its minimum width. The rest goes to the
- * columns with the lowest rank, up to their full width. `all`: the items without a filter.
+ * The columns that fit into `width` cells, with their widths. Each column gets its minimum width. The rest goes to names
+ * and images, then to the other columns, those with the lowest rank first. `all`: the items without a filter.
  */
 export function placeColumns<T>(
   columns: readonly DrawnColumn<T>[],
@@ -52,19 +56,22 @@ export function placeColumns<T>(
   looks: Looks,
   all: readonly T[] = items,
 ): readonly PlacedColumn<T>[] {
-  const measured = columns
-    .filter(column => !column.isOptional || items.slice(0, MEASURED_ROWS).some(item => column.cell(item).text !== ''))
-    .map(column => measureColumn(column, items, looks))
-  const kept = dropUntilFitting(measured, width)
-  const extra = new Map<DrawnColumn<T>, number>()
-  let left = width - sumMinWidths(kept)
-  for (const { column, minWidth, fullWidth } of kept.toSorted((a, b) => a.column.rank - b.column.rank)) {
-    const more = Math.min(left, fullWidth - minWidth)
-    extra.set(column, more)
-    left -= more
+  const kept = dropUntilFitting(dropMinorColumns(measureColumns(columns, items, looks), width), width)
+  const widths = new Map(kept.map(({ column, minWidth }) => [column, minWidth]))
+  const byRank = kept.toSorted((a, b) => a.column.rank - b.column.rank)
+  let left = width - sumWidths(kept, 'minWidth')
+  for (const target of ['wholeWidth', 'fullWidth'] as const) {
+    for (const { column, ...measured } of byRank) {
+      const now = widths.get(column) ?? 0
+      const missing = measured[target] - now
+      // A part of the domain is not shown, so it needs no room.
+      const more = target === 'fullWidth' && column.nameOf !== undefined && missing > left ? 0 : Math.min(left, missing)
+      widths.set(column, now + more)
+      left -= more
+    }
   }
-  return kept.map(({ column, minWidth }) => {
-    const cells = minWidth + (extra.get(column) ?? 0)
+  return kept.map(({ column }) => {
+    const cells = widths.get(column) ?? 0
     const short = lazy(() => createShortName(column, cells, items, all, looks))
     return { column, width: cells, shortName: name => short()(name) }
   })
@@ -72,7 +79,7 @@ export function placeColumns<T>(
 
 export function headerRow<T>(placed: readonly PlacedColumn<T>[], looks: Looks): Row {
   return placed.flatMap(({ column, width }, index) =>
-    drawCell(span(column.title, STRONG), column, width, index === placed.length - 1, looks),
+    drawCell(span(column.title, QUIET), column, width, index === placed.length - 1, looks),
   )
 }
 
@@ -137,20 +144,61 @@ function cutNameList(text: string, separator: string, width: number, looks: Look
 
 const GAP = 2
 
-/** `fullWidth`: the width of the widest cell. */
-type MeasuredColumn<T> = { readonly column: DrawnColumn<T>; readonly minWidth: number; readonly fullWidth: number }
+/** `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, although domains may be left out. */
+type MeasuredColumn<T> = { readonly column: DrawnColumn<T> } & Readonly<Record<WidthKind, number>>
+type WidthKind = 'minWidth' | 'wholeWidth' | 'fullWidth'
 
-function measureColumn<T>(column: DrawnColumn<T>, items: readonly T[], looks: Looks): MeasuredColumn<T> {
-  const fullWidth = Math.max(textWidth(column.title), measureWidestCell(column.cell, items, looks.isAscii))
-  return { column, fullWidth, minWidth: Math.min(fullWidth, column.minWidth ?? fullWidth) }
+/** The width in which no name or image is cut, and only minor columns are left out. */
+export const measureTable = <T>(columns: readonly DrawnColumn<T>[], items: readonly T[], looks: Looks): number =>
+  sumWidths(
+    measureColumns(
+      columns.filter(({ isMinor }) => !isMinor),
+      items,
+      looks,
+    ),
+    'wholeWidth',
+  )
+
+function measureColumns<T>(
+  columns: readonly DrawnColumn<T>[],
+  items: readonly T[],
+  { isAscii, nodeDomain = '' }: Looks,
+): readonly MeasuredColumn<T>[] {
+  return columns.flatMap(column => {
+    const measure = (domain: string) => measureWidestCell(column.cell, items, isAscii, domain)
+    const widest = measure('')
+    if (column.isOptional && widest === 0) return []
+    const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
+    const fullWidth = Math.max(narrowest, widest)
+    const isName = column.nameOf !== undefined
+    const wholeWidth = isName && nodeDomain !== '' ? Math.max(narrowest, measure(nodeDomain)) : fullWidth
+    const minWidth = Math.min(wholeWidth, column.minWidth ?? fullWidth)
+    return { column, minWidth, wholeWidth: isName || column.isImage ? wholeWidth : minWidth, fullWidth }
+  })
 }
 
-/** Cached, because most columns have the same cells in every frame. */
-const measureWidestCell = memoizeLast((cell: DrawnColumn<never>['cell'], items: readonly unknown[], isAscii: boolean) =>
-  items
-    .slice(0, MEASURED_ROWS)
-    .reduce<number>((widest, item) => Math.max(widest, rowWidth([cell(item as never)], { isAscii })), 0),
+/** Cached, because most columns have the same cells in every frame. `domain` is not counted. */
+const measureWidestCell = memoizeLast(
+  (cell: DrawnColumn<never>['cell'], items: readonly unknown[], isAscii: boolean, domain: string) =>
+    items.slice(0, MEASURED_ROWS).reduce<number>((widest, item) => {
+      const { text } = cell(item as never)
+      return Math.max(widest, rowWidth([span(domain === '' ? text : text.replace(domain, ''))], { isAscii }))
+    }, 0),
 )
+
+function dropMinorColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly MeasuredColumn<T>[] {
+  const dropped = findHighestRank(columns.filter(({ column }) => column.isMinor))
+  if (dropped === undefined || sumWidths(columns, 'wholeWidth') <= width) return columns
+  return dropMinorColumns(
+    columns.filter(column => column !== dropped),
+    width,
+  )
+}
+
+function findHighestRank<T>(columns: readonly MeasuredColumn<T>[]): MeasuredColumn<T> | undefined {
+  const highest = Math.max(...columns.map(({ column }) => column.rank))
+  return columns.findLast(({ column }) => column.rank === highest)
+}
 
 /**
  * Leaves out the column with the highest rank, the last one of several, until the others fit. The last remaining column
@@ -160,17 +208,16 @@ function dropUntilFitting<T>(columns: readonly MeasuredColumn<T>[], width: numbe
   const [first] = columns
   if (first === undefined) return []
   if (columns.length === 1) return [{ ...first, minWidth: Math.min(first.minWidth, width) }]
-  if (sumMinWidths(columns) <= width) return columns
-  const highest = Math.max(...columns.map(({ column }) => column.rank))
-  const dropped = columns.findLast(({ column }) => column.rank === highest)
+  if (sumWidths(columns, 'minWidth') <= width) return columns
+  const dropped = findHighestRank(columns)
   return dropUntilFitting(
     columns.filter(column => column !== dropped),
     width,
   )
 }
 
-function sumMinWidths<T>(columns: readonly MeasuredColumn<T>[]): number {
-  return columns.reduce((sum, { minWidth }) => sum + minWidth, 0) + GAP * Math.max(0, columns.length - 1)
+function sumWidths<T>(columns: readonly MeasuredColumn<T>[], kind: WidthKind): number {
+  return columns.reduce((sum, column) => sum + column[kind], 0) + GAP * Math.max(0, columns.length - 1)
 }
 
 function drawCell<T>(cell: Span, column: DrawnColumn<T>, width: number, isLast: boolean, looks: Looks): Row {
@@ -181,8 +228,10 @@ function drawCell<T>(cell: Span, column: DrawnColumn<T>, width: number, isLast: 
   return [...fitted, ...gap]
 }
 
-function cutCell<T>(text: string, { keepsEnd, keepsEnds }: DrawnColumn<T>, width: number, looks: Looks): string {
-  if (!keepsEnd && !keepsEnds) return text
-  const cut = keepsEnds ? cutMiddle : cutStart
-  return cut(visibleText(text, looks.isAscii), width, looks)
+function cutCell<T>(text: string, { isImage, keepsEnds }: DrawnColumn<T>, width: number, looks: Looks): string {
+  if (!isImage && !keepsEnds) return text
+  const visible = visibleText(text, looks.isAscii)
+  if (!isImage) return cutMiddle(visible, width, looks)
+  const name = visible.slice(visible.lastIndexOf('/') + 1)
+  return textWidth(name) < width ? cutStart(visible, width, looks) : cutMiddle(name, width, looks)
 }

@@ -99,7 +99,7 @@ export function weightLook(weight: TextWeight): Look {
 export function nodeStateLook(state: NodeState): Look {
   switch (state) {
     case 'ready':
-      return GOOD
+      return PLAIN
     case 'down':
       return DANGER
     case 'unknown':
@@ -145,7 +145,7 @@ export function updateLook(state: UpdateState, problem: UpdateDescription['probl
     case 'completed':
       return QUIET
     case 'updating':
-      return WARNING
+      return GOOD
     case 'paused':
     case 'rollback_paused':
       return DANGER
@@ -163,8 +163,11 @@ export const downReasonLook = (why: NonNullable<Slot['downReason']>): Look =>
 
 export const borderLook = (isFocused: boolean): Look => (isFocused ? KEY : QUIET)
 export const titleLook = (isFocused: boolean): Look => (isFocused ? KEY : STRONG)
-/** The selected row is inverse in the panel in focus. In other panels it keeps its colours. */
-export const selectedLook = (look: Look, isFocused: boolean): Look =>
-  isFocused ? { inverse: true, bold: isBold(look) } : { ...look, bold: true }
-
-const isBold = ({ role, bold = false }: Look): boolean => bold || role === 'strong' || role === 'danger'
+/** The selected row is inverse in the panel in focus, where only warnings keep their colour. */
+export function selectedLook(look: Look, isFocused: boolean): Look {
+  const { role, bold = false } = look
+  if (!isFocused) return { ...look, bold: true }
+  return role === 'warning' || role === 'danger'
+    ? { role, inverse: true, bold: true }
+    : { inverse: true, bold: bold || role === 'strong' }
+}

@@ -10,7 +10,10 @@ import type { State } from '../state/state.ts'
 export type CellContext = { readonly state: State; readonly looks: Looks; readonly isNarrow: boolean }
 
 /** A column of a list: its heading, its order and its cells. */
-export type Column<T> = Omit<DrawnColumn<T>, 'title' | 'cell' | 'nameOf' | 'among' | 'rank' | 'minWidth'> & {
+export type Column<T> = Omit<
+  DrawnColumn<T>,
+  'title' | 'cell' | 'nameOf' | 'among' | 'rank' | 'minWidth' | 'isMinor'
+> & {
   /** Also in the user's configuration and for `:sort`. */
   readonly name: string
   /** `''` for a column without a heading. */
@@ -26,6 +29,7 @@ export type Column<T> = Omit<DrawnColumn<T>, 'title' | 'cell' | 'nameOf' | 'amon
   sortBy?(row: T, state: State): string | number
   nameOf?(row: T, state: State): string
   readonly minWidth?: number | ((state: State) => number)
+  readonly isMinor?: boolean | ((state: State) => boolean)
   readonly among?: (state: State) => readonly string[]
   /** Omitted: always. */
   readonly isShown?: (state: State) => boolean
@@ -47,6 +51,7 @@ export function toDrawnColumns<T>(columns: readonly Column<T>[], context: CellCo
       title = '',
       narrowTitle = title,
       rank = 0,
+      isMinor = false,
       sortBy: _,
       isUsage: __,
       ...rest
@@ -55,6 +60,7 @@ export function toDrawnColumns<T>(columns: readonly Column<T>[], context: CellCo
     return {
       ...rest,
       rank: typeof rank === 'number' ? rank : rank(state),
+      isMinor: typeof isMinor === 'boolean' ? isMinor : isMinor(state),
       title: isNarrow ? narrowTitle : title,
       cell: cell.length < 2 ? (cell as DrawnColumn<T>['cell']) : (row: T) => cell(row, context),
       ...(minWidth === undefined ? {} : { minWidth: typeof minWidth === 'number' ? minWidth : minWidth(state) }),

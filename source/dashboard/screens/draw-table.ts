@@ -1,6 +1,13 @@
 import { drawList, type ListProps, listWidth } from '../drawing/list.ts'
 import type { DrawnPanel } from '../drawing/panel.ts'
-import { type DrawnColumn, headerRow, itemRow, type PlacedColumn, placeColumns } from '../drawing/table.ts'
+import {
+  type DrawnColumn,
+  headerRow,
+  itemRow,
+  measureTable,
+  type PlacedColumn,
+  placeColumns,
+} from '../drawing/table.ts'
 import { glyphsOf, type Looks } from '../drawing/theme.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
@@ -24,15 +31,20 @@ export function drawTable<T>(panel: Panel<T>, context: PanelContext, extras: Ext
 }
 
 /** The columns that have room, with their widths. */
-export function placeTableColumns<T>(panel: Panel<T>, { state, area, looks }: PanelPlace): readonly PlacedColumn<T>[] {
+export function placeTableColumns<T>(panel: Panel<T>, place: PanelPlace): readonly PlacedColumn<T>[] {
+  const { state, area, looks } = place
+  return placeColumns(listColumns(panel, place), listRows(state, panel), listWidth(area), looks, panel.rows(state))
+}
+
+/** The width of a panel that shows the main columns and cuts no name. It does not depend on the filter. */
+export function measurePanelWidth<T>(panel: Panel<T>, place: PanelPlace): number {
+  const { state, area, looks } = place
+  return measureTable(listColumns(panel, place), panel.rows(state), looks) + area.width - listWidth(area)
+}
+
+function listColumns<T>(panel: Panel<T>, { state, area, looks }: PanelPlace): readonly DrawnColumn<T>[] {
   const isNarrow = area.width < MIN_WIDTH_FOR_DOCKER_TITLES
-  const columns = markSorted(
-    toDrawnColumns(chooseColumns(panel, state), { state, looks, isNarrow }),
-    state,
-    panel,
-    looks,
-  )
-  return placeColumns(columns, listRows(state, panel), listWidth(area), looks, panel.rows(state))
+  return markSorted(toDrawnColumns(chooseColumns(panel, state), { state, looks, isNarrow }), state, panel, looks)
 }
 
 /** From this width on, headings and errors are those of the docker CLI. */
@@ -60,7 +72,7 @@ function chooseColumns<T>({ name, columns = [] }: Panel<T>, state: State): reado
   if (wanted === undefined) return columns
   const shown = columns.filter(({ isShown }) => isShown?.(state) !== false)
   const chosen = wanted.flatMap(columnName => shown.find(column => column.name === columnName) ?? [])
-  return chosen.length === 0 ? columns : chosen
+  return chosen.length === 0 ? columns : chosen.map(column => ({ ...column, isMinor: false }))
 }
 
 function markSorted<T>(
@@ -74,7 +86,7 @@ function markSorted<T>(
   const { ascending, descending } = glyphsOf(looks)
   return columns.map(column =>
     column.name === sort.column
-      ? { ...column, title: `${column.title}${sort.isDescending ? descending : ascending}` }
+      ? { ...column, isMinor: false, title: `${column.title}${sort.isDescending ? descending : ascending}` }
       : column,
   )
 }

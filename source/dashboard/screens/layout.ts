@@ -20,7 +20,7 @@ export const summaryBand = (body: Area, height = summaryHeight(body)): Band => [
 type Share = Omit<PlacedPanel, 'area'>
 
 export function placeSideBySide({ width, height }: Area, left: Share, right: Share): Band {
-  const leftWidth = Math.ceil(width * 0.55)
+  const leftWidth = Math.ceil(width * 0.58)
   return [
     { ...left, area: { width: leftWidth, height } },
     { ...right, area: { width: width - leftWidth, height } },

@@ -3,7 +3,7 @@ import { type Looks, QUIET, titleLook, WARNING } from '../drawing/theme.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import type { Panel, PlacedPanel } from './panel.ts'
-import { listRows } from './rows.ts'
+import { findFilter, listRows } from './rows.ts'
 
 /**
  * The title of a panel: `Nodes 5`, or `Nodes 3/5 </w1>` with a filter. If several panels take turns in the same place, all
@@ -68,15 +68,15 @@ function tabsWithin(state: State, tabs: readonly Panel[], currentIndex: number, 
 
 /** `longTitle`: replaces the title and the count. */
 function ownTitle(state: State, panel: Panel, longTitle?: (state: State) => string): Row {
-  const { focus, filter } = currentView(state)
-  const isFocused = focus === panel.name
+  const filter = findFilter(state, panel.name)
+  const isFocused = currentView(state).focus === panel.name
   const shortTitle = typeof panel.title === 'string' ? panel.title : panel.title(state)
   const title = longTitle?.(state) ?? shortTitle
   const isCounted = panel.isCounted === true && longTitle === undefined
   const count = isCounted ? panel.rows(state).length : 0
-  if (isFocused && filter.text !== '') {
+  if (filter.text !== '') {
     const counts = isCounted ? ` ${listRows(state, panel).length}/${count}` : ''
-    return [span(`${title}${counts} `, titleLook(true)), span(`</${filter.text}>`, WARNING)]
+    return [span(`${title}${counts} `, titleLook(isFocused)), span(`</${filter.text}>`, WARNING)]
   }
   return [span(isCounted ? `${title} ${count}` : title, titleLook(isFocused))]
 }

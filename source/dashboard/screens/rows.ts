@@ -1,16 +1,26 @@
-import { memoizePair } from '../../basics/memoize.ts'
+import { memoize, memoizePair } from '../../basics/memoize.ts'
 import { compareNaturally } from '../../basics/text.ts'
-import { type Filter, NO_FILTER, passesFilter } from '../state/filter.ts'
+import { type Filter, NO_FILTER, passesFilter, searchesProblems } from '../state/filter.ts'
 import { currentView, type Sort } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import type { Panel } from './panel.ts'
+import { problemsOf } from './problems/problems.ts'
 
-/** The rows as on the screen. The filter applies only to the panel that has the focus. */
+/** The rows as on the screen. */
 export function listRows<T>(state: State, panel: Panel<T>): readonly T[] {
-  const { focus, filter, sorts } = currentView(state)
-  const sort = sorts[panel.name]
-  return arrangeRows(panel, panel.rows(state), { filter: focus === panel.name ? filter : NO_FILTER, sort }, state)
+  const sort = currentView(state).sorts[panel.name]
+  return arrangeRows(panel, panel.rows(state), { filter: findFilter(state, panel.name), sort }, state)
 }
+
+/** The filter applies to the panel that has the focus. On the overview, problems are searched in both lists. */
+export function findFilter(state: State, panel: string): Filter {
+  const { screen, focus, filter } = currentView(state)
+  const isShared =
+    screen.kind === 'overview' && LISTS.includes(focus) && LISTS.includes(panel) && searchesProblems(filter)
+  return focus === panel || isShared ? filter : NO_FILTER
+}
+
+const LISTS: readonly string[] = ['nodes', 'services']
 
 /** The ID of the selected row: the user's selection if it is still there, otherwise usually the first. */
 export function findSelectedId<T>(state: State, panel: Panel<T>): string | null {
@@ -28,8 +38,8 @@ export function findSelectedRow<T>(state: State, panel: Panel<T>): T | null {
 
 /** An empty list says if that is because of the filter. */
 export function emptyText<T>(state: State, { name, empty }: Panel<T>): string {
-  const { focus, filter } = currentView(state)
-  if (focus === name && filter.text !== '') return `Nothing matches </${filter.text}>: Esc clears the filter`
+  const filter = findFilter(state, name)
+  if (filter.text !== '') return `Nothing matches </${filter.text}>: Esc clears the filter`
   return typeof empty === 'string' ? empty : empty(state)
 }
 
@@ -41,7 +51,8 @@ function arrangeRows<T>(
 ): readonly T[] {
   if (filter.terms.length === 0 && sort === undefined) return all
   const isByUsage = panel.columns?.some(({ name, isUsage }) => isUsage && name === sort?.column)
-  const cached = arrangedRowsOf(all, isByUsage ? state.swarm.nodeReports : all)
+  const data = isByUsage ? state.swarm.nodeReports : all
+  const cached = arrangedRowsOf(all, searchesProblems(filter) ? problemsOf(state) : all)(data)
   const key = JSON.stringify([filter.terms, sort])
   const known = cached.get(key) as readonly T[] | undefined
   if (known !== undefined) return known
@@ -52,8 +63,10 @@ function arrangeRows<T>(
   return arranged
 }
 
-/** Keys are pressed more often than rows change. The second object has the other data that the order depends on. */
-const arrangedRowsOf = memoizePair((_rows: readonly unknown[], _data: object) => new Map<string, readonly unknown[]>())
+/** Keys are pressed more often than rows change. The other objects have the data that filter and order depend on. */
+const arrangedRowsOf = memoizePair((_rows: readonly unknown[], _filtered: object) =>
+  memoize((_sorted: object) => new Map<string, readonly unknown[]>()),
+)
 const MAX_CACHED = 8
 
 function sortRows<T>({ columns = [] }: Panel<T>, rows: readonly T[], sort: Sort, state: State): readonly T[] {

@@ -14,7 +14,10 @@ type FilterTerm = {
   readonly isNegated: boolean
 }
 
-/** The fields of a row that filters search: `{node: 'w1', state: 'running', image: 'redis:7', name: 'api.1'}`. */
+/**
+ * The fields of a row that filters search: `{node: 'w1', state: 'running', image: 'redis:7', name: 'api.1'}`.
+ * `problem`: why the row is broken, or `''`. Texts do not search it, and the word `problem` matches all broken rows.
+ */
 export type SearchableFields = Readonly<Record<string, string>>
 
 export const NO_FILTER: Filter = { text: '', terms: [] }
@@ -69,8 +72,15 @@ function isTermFound({ key, values, text }: FilterTerm, fields: SearchableFields
     const field = (fields[key] ?? '').toLowerCase()
     return values.some(value => field.includes(value))
   }
-  return Object.values(fields).some(field => field.toLowerCase().includes(text))
+  const { problem, ...others } = fields
+  if (problem !== undefined && PROBLEM_WORD.test(text)) return problem !== ''
+  return Object.values(others).some(field => field.toLowerCase().includes(text))
 }
+
+const PROBLEM_WORD = /^problems?$/
+
+export const searchesProblems = ({ terms }: Filter): boolean =>
+  terms.some(({ key, text }) => key === 'problem' || PROBLEM_WORD.test(text))
 
 /** Keys in the filter that rows with these fields do not have. Their terms are treated as texts. */
 export function findUnknownKeys(filter: Filter, fields: readonly string[]): readonly string[] {

@@ -1,6 +1,6 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import type { NodeReport } from '../../recording/line.ts'
-import type { NodeHealth } from '../../swarm/nodes/health.ts'
+import { isDiskLow, type NodeHealth } from '../../swarm/nodes/health.ts'
 import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
 import { measureUsedShare, NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
@@ -16,6 +16,7 @@ const KEPT_MS = 15 * 60_000
 /** `at`: by this machine's clock. */
 export function addNodeReport(reports: NodeReports, at: number, { nodeId, usage, health }: NodeReport): NodeReports {
   const isKept = (report: Reported<unknown> | undefined) => isRecent(report, at, KEPT_MS)
+  const last = reports.health.get(nodeId)
   const earlier = reports.usage.get(nodeId)?.filter(isKept) ?? []
   return {
     usage:
@@ -28,9 +29,16 @@ export function addNodeReport(reports: NodeReports, at: number, { nodeId, usage,
     health:
       health === undefined
         ? reports.health
-        : new Map([...reports.health].filter(([, last]) => isKept(last))).set(nodeId, { at, value: health }),
+        : new Map([...reports.health].filter(([, report]) => isKept(report))).set(nodeId, {
+            at,
+            value: health,
+            sameDiskSince:
+              last !== undefined && hasLowDisk(last.value) === hasLowDisk(health) ? last.sameDiskSince : at,
+          }),
   }
 }
+
+const hasLowDisk = ({ disk }: NodeHealth): boolean => disk !== null && isDiskLow(disk)
 
 /** A report seems to be from the future after the clock was set back. */
 const isRecent = <T>(report: Reported<T> | undefined, now: number, limitMs: number): report is Reported<T> =>

@@ -143,7 +143,8 @@ export type TrendSample = {
 /** The data that the engines of nodes have reported in the last minutes, by node ID. `usage`: oldest first. */
 export type NodeReports = {
   readonly usage: ReadonlyMap<string, readonly Reported<NodeUsage>[]>
-  readonly health: ReadonlyMap<string, Reported<NodeHealth>>
+  /** `sameDiskSince`: the first report since the disk became low, or stopped being low. */
+  readonly health: ReadonlyMap<string, Reported<NodeHealth> & { readonly sameDiskSince: number }>
 }
 
 /** `at`: by this machine's clock. */

@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { NodeStatusTimes, StatusTimes } from './observations.ts'
 
@@ -49,3 +50,11 @@ function updateNodeTimes(
     availabilitySince: before !== undefined && isSame.availability ? before.availabilitySince : now,
   }
 }
+
+/** The earliest status time, which is usually that of the first reading. A status with this time may be older. */
+export const findFirstReadingTime = memoize(({ nodes }: StatusTimes): number =>
+  Object.values(nodes).reduce(
+    (first, node) => Math.min(first, node.stateSince, node.reachabilitySince, node.availabilitySince),
+    Number.POSITIVE_INFINITY,
+  ),
+)

@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { formatDockerDuration } from '../../basics/durations.ts'
+import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../basics/durations.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
 import { maskSetting } from '../masking/masking.ts'
@@ -72,14 +72,17 @@ function formatCompletions({ service, dockerCounts }: ClusterService): string | 
 /** The IMAGE column, without the digest. */
 export const formatImage = (image: string): string => image.split('@')[0] ?? image
 
-/** The CURRENT STATE column, without `ago`: `Running 3 minutes`. `now`: by the swarm's clock. */
+/** The CURRENT STATE column: `Running 3 min`. `now`: by the swarm's clock. */
 export const formatTaskState = (task: Task, now: number): string =>
-  `${capitalise(task.state)} ${formatDockerDuration(now - task.stateAt)}`
+  `${capitalise(task.state)} ${formatShortDuration(now - task.stateAt)}`
 
-/**
- * The CREATED and UPDATED columns: `3 hours ago`. Empty if the time is unknown. `at` and `now`: by the swarm's clock.
- */
-export const formatAge = (at: number, now: number): string => (at === 0 ? '' : `${formatDockerDuration(now - at)} ago`)
+/** Fits every state at every age. */
+export const TASK_STATE_WIDTH = 'Preparing '.length + SHORT_DURATION_WIDTH
+
+/** The CREATED and UPDATED columns: `3 h ago`. Empty if the time is unknown. `at` and `now`: by the swarm's clock. */
+export const formatAge = (at: number, now: number): string => (at === 0 ? '' : `${formatShortDuration(now - at)} ago`)
+
+export const AGE_WIDTH = SHORT_DURATION_WIDTH + ' ago'.length
 
 /** The PORTS column of a task: its host-mode ports. Source: docker/cli cli/command/task/formatter.go (Ports). */
 export const formatTaskPorts = ({ ports }: Task): string =>
@@ -89,7 +92,18 @@ export const formatTaskPorts = ({ ports }: Task): string =>
  * The PORTS column of a service: its ingress ports, with adjacent ports merged into ranges.
  * Source: docker/cli cli/command/service/formatter.go (Ports).
  */
-export function formatServicePorts({ ports }: Service): string {
+export const formatServicePorts = (service: Service): string => findPortRanges(service).map(formatPortRange).join(', ')
+
+/** Only the published side: `:80 :443 :53/udp`. */
+export const formatPublishedPorts = (service: Service): string =>
+  findPortRanges(service)
+    .map(
+      ({ published, lastPublished, protocol }) =>
+        `:${formatRange(published, lastPublished)}${protocol === 'tcp' ? '' : `/${protocol}`}`,
+    )
+    .join(' ')
+
+function findPortRanges({ ports }: Service): readonly PortRange[] {
   const ingress = ports
     .filter(port => port.mode === 'ingress' && port.published > 0)
     .toSorted((a, b) => compareTexts(a.protocol, b.protocol) || a.published - b.published)
@@ -102,7 +116,7 @@ export function formatServicePorts({ ports }: Service): string {
       ranges.push({ ...port, lastPublished: port.published, lastTarget: port.target })
     }
   }
-  return ranges.map(formatPortRange).join(', ')
+  return ranges
 }
 
 type PortRange = Port & { readonly lastPublished: number; readonly lastTarget: number }

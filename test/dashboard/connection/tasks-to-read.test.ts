@@ -39,7 +39,7 @@ describe('the tasks of a large swarm', () => {
       app.answer(short)
       return services
     })
-    assert.deepEqual(new Set(requested), new Set(['a-large', ...SHORT.map(({ Spec }) => Spec?.Name)]))
+    assert.deepEqual(new Set(requested), new Set(SHORT.map(({ Spec }) => Spec?.Name)))
   })
 
   test('are all read each time if the manager does not count them', () => {

@@ -10,9 +10,9 @@ const looks: Looks = { theme: 'safe', depth: 1, isAscii: false }
 const textOf = (row: Row) => row.map(piece => piece.text).join('')
 
 const columns: readonly DrawnColumn<Thing>[] = [
-  { name: 'name', title: 'NAME', rank: 0, minWidth: 6, cell: ({ name }) => span(name) },
+  { name: 'name', title: 'NAME', rank: 0, minWidth: 6, nameOf: ({ name }) => name, cell: ({ name }) => span(name) },
   { name: 'count', title: 'COUNT', rank: 1, isRight: true, cell: ({ count }) => span(String(count)) },
-  { name: 'image', title: 'IMAGE', rank: 2, minWidth: 8, keepsEnd: true, cell: ({ image }) => span(image) },
+  { name: 'image', title: 'IMAGE', rank: 2, minWidth: 8, isImage: true, cell: ({ image }) => span(image) },
   { name: 'port', title: 'PORT', rank: 3, isOptional: true, cell: ({ port }) => span(port) },
 ]
 
@@ -36,6 +36,21 @@ test('every column is as wide as its widest cell if all columns fit', () => {
   ])
 })
 
+test('an image loses its path before its name, and its tag last', () => {
+  const imageAt = (width: number) =>
+    drawTable(width, [{ name: 'api', count: 3, image: 'reg.lan/checkout:4.1', port: '' }])[1]
+  assert.equal(imageAt(27), 'api       3  …/checkout:4.1')
+  assert.equal(imageAt(22), 'api       3  chec…:4.1')
+})
+
+test('a minor column is left out before an image is cut', () => {
+  const minor = columns.map(column => ({ ...column, isMinor: column.name === 'port' }))
+  const items = things.map(thing => ({ ...thing, port: ':80' }))
+  const namesAt = (width: number) => placeColumns(minor, items, width, looks).map(({ column }) => column.name)
+  assert.deepEqual(namesAt(42), ['name', 'count', 'image', 'port'])
+  assert.deepEqual(namesAt(41), ['name', 'count', 'image'])
+})
+
 test('the less important columns are cut first', () => {
   assert.deepEqual(drawTable(30), [
     'NAME         COUNT  IMAGE',
@@ -46,7 +61,7 @@ test('the less important columns are cut first', () => {
 
 test('columns are left out if they do not fit even after a cut', () => {
   assert.deepEqual(drawTable(18), ['NAME         COUNT', 'api              3', 'a-long-name    120'])
-  assert.deepEqual(drawTable(14), ['NAME     COUNT', 'api          3', 'a-long…    120'])
+  assert.deepEqual(drawTable(14), ['NAME     COUNT', 'api          3', 'a-l…ame    120'])
   assert.deepEqual(drawTable(5), ['NAME', 'api', 'a-lo…'])
 })
 

@@ -25,8 +25,8 @@ test('out-of-date content has one style, whatever its severity is', () => {
   assert.deepEqual(styleOf(DANGER, old), styleOf(QUIET, colourful))
 })
 
-test('a selected row is inverse in the focused panel, and keeps its colours in other panels', () => {
-  assert.deepEqual(styleOf(selectedLook(DANGER, true), colourful), { inverse: true, bold: true })
+test('a selected row is inverse in the focused panel, where it keeps only the colours of warnings', () => {
+  assert.deepEqual(styleOf(selectedLook(DANGER, true), colourful), { ...styleOf(DANGER, colourful), inverse: true })
   assert.deepEqual(styleOf(selectedLook(PLAIN, true), colourful), { inverse: true })
   assert.deepEqual(styleOf(selectedLook(QUIET, false), colourful), { ...styleOf(QUIET, colourful), bold: true })
 })

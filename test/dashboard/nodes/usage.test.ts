@@ -1,18 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { appWith } from '../../helpers/app.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
 import { row } from '../../helpers/dashboard-screen.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
-const listAsked = (program: Awaited<ReturnType<typeof startSimulatedProgram>>) => [
-  ...program.state().swarm.nodeRequests.byNode.keys(),
-]
+/** The nodes that were asked for CPU and memory. */
+const listAsked = (program: Awaited<ReturnType<typeof startSimulatedProgram>>) =>
+  [...program.state().swarm.nodeRequests.byNode].flatMap(([id, { usage }]) => (usage === undefined ? [] : [id]))
 
 test('a task shows its use beside its limit, and a mark near the limit', async t => {
   const program = await startSimulatedProgram(t, 'full-disk')
   await program.press('4')
   assert.match(program.screen(), /api\.1 .* \d\d%\/100% +! 2[34]\dM\/256M/)
   assert.match(program.screen(), /search\.1 .* [\d.]+% +3\d\dM /)
-  assert.match(program.screen(), /api\.1 .*Shutdown 30 minutes ago +┃/)
+  assert.match(program.screen(), /api\.1 .*Shutdown 30 min +┃/)
 })
 
 test('a node shows its use beside its reservations', async t => {
@@ -59,6 +61,11 @@ test('no node is asked while no screen shows these numbers', async t => {
   for (const screen of '135678') await program.press(screen)
   await program.pass(30_000)
   assert.deepEqual(listAsked(program), [])
+})
+
+test('the overview of a real swarm asks no node', () => {
+  const app = appWith(wellReading).pass(1000).readNext(wellReading)
+  assert.equal(app.state.swarm.nodeRequests.byNode.size, 0)
 })
 
 test('no node is asked if the configuration leaves the columns out', async t => {

@@ -27,11 +27,11 @@ const linesOf = (view: Partial<View>, word: string) =>
 test('the bar and the text of a slot both show that its node is absent', () => {
   const slots = linesOf({ focus: 'services' }, '▕')
   const expected = [
-    /m1 ▕█+▏ Running 3 hours/,
-    /w1 ▕┄+▏ Node w1 is down \(about an hour\)/,
-    /w2 ▕█+┄+▏ Node w2 does not report \(5 minutes\)/,
-    /w3 ▕█+┄+▏ Node w3 is disconnected \(5 minutes\)/,
-    /node-removed ▕┄+▏ Node node-removed was removed/,
+    /m1 ▕─+▏ Running 3 h/,
+    /w1 ▕\?+▏ Node w1 is down \(about an hour\)/,
+    /w2 ▕─+\?+▏ Node w2 does not report \(5 minutes\)/,
+    /w3 ▕─+\?+▏ Node w3 is disconnected \(5 minutes\)/,
+    /node-removed ▕\?+▏ Node node-removed was removed/,
   ]
   assert.equal(slots.length, expected.length)
   for (const [index, pattern] of expected.entries()) assert.match(slots[index] ?? '', pattern)
@@ -62,19 +62,19 @@ test('a node that does not report to a new leader counts as absent after minutes
         view: { screen: { kind: 'tasks' }, focus: 'tasks' },
       }),
     )
-  assert.match(frameAfter(5 * SECOND), /Running 3 hours ago/)
+  assert.match(frameAfter(5 * SECOND), /Running 3 h/)
   assert.match(frameAfter(5 * MINUTE), /Node unknown/)
 })
 
 test('the list of tasks shows the state of an absent node instead of "running"', () => {
   const states = linesOf({ screen: { kind: 'tasks' }, focus: 'tasks' }, 'agent.').map(
-    line => /Running \d \w+ ago|Node \w+/.exec(line)?.[0],
+    line => /Running \d h|Node \w+/.exec(line)?.[0],
   )
   assert.deepEqual(states.slice(0, 5).toSorted(), [
     'Node disconnected',
     'Node down',
     'Node removed',
     'Node unknown',
-    'Running 3 hours ago',
+    'Running 3 h',
   ])
 })

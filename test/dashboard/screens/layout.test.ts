@@ -4,39 +4,46 @@ import fc from 'fast-check'
 import type { Looks } from '../../../source/dashboard/drawing/theme.ts'
 import { layoutDashboard } from '../../../source/dashboard/layout-dashboard.ts'
 import { placePanels } from '../../../source/dashboard/place-panels.ts'
-import { layoutOverview } from '../../../source/dashboard/screens/overview/overview.ts'
 import type { Band } from '../../../source/dashboard/screens/panel.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import { isTerminalTooSmall } from '../../../source/dashboard/state/terminal-size.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
 import { everyPlace } from '../../helpers/every-screen.ts'
 import { troubledReading } from '../../helpers/readings.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
+import { MOCK_CASES } from '../../mock-cases/cases.ts'
 
 const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events'] as const
 
 const LOOKS: Looks = { theme: 'safe', depth: 1, isAscii: false }
 
-const bandsOf = (columns: number, rows: number, view: { readonly screen: ScreenRef; readonly focus: string }) => {
-  const state = stateOf({ columns, rows, reading: troubledReading, view })
+const bandsOf = (
+  columns: number,
+  rows: number,
+  view: { readonly screen: ScreenRef; readonly focus: string },
+  reading = troubledReading,
+) => {
+  const state = stateOf({ columns, rows, reading, view })
   const { body } = layoutDashboard(state, LOOKS)
   return { body, bands: placePanels(state, body, LOOKS) }
 }
 
-const overviewPanels = (columns: number, rows: number, focus: (typeof OVERVIEW_PANELS)[number]) => {
-  const [, ...lists] = bandsOf(columns, rows, { screen: { kind: 'overview' }, focus }).bands
-  return lists.flat().map(({ panel }) => panel.name)
-}
+const overviewPanels = (columns: number, rows: number, focus: (typeof OVERVIEW_PANELS)[number]) =>
+  bandsOf(columns, rows, { screen: { kind: 'overview' }, focus }, wellReading).bands.map(band =>
+    band.map(({ panel }) => panel.name).join(' | '),
+  )
 
-test('a large terminal shows the panels of the overview side by side', () => {
-  assert.deepEqual(overviewPanels(120, 36, 'services'), ['nodes', 'services', 'slots'])
-  assert.deepEqual(overviewPanels(120, 36, 'events'), ['nodes', 'services', 'events'])
+test('the overview stacks nodes and services if they fit, and puts them side by side in a wide terminal', () => {
+  assert.deepEqual(overviewPanels(120, 36, 'services'), ['quorum', 'nodes', 'services', 'slots'])
+  assert.deepEqual(overviewPanels(120, 24, 'services'), ['quorum', 'nodes | services', 'slots'])
+  assert.deepEqual(overviewPanels(160, 48, 'events'), ['quorum', 'nodes | services', 'events'])
 })
 
-test('a small terminal shows one list of the overview at a time, with the slots below their service', () => {
-  assert.deepEqual(overviewPanels(80, 24, 'nodes'), ['nodes'])
-  assert.deepEqual(overviewPanels(80, 24, 'services'), ['services', 'slots'])
-  assert.deepEqual(overviewPanels(80, 24, 'slots'), ['services', 'slots'])
-  assert.deepEqual(overviewPanels(80, 24, 'events'), ['events'])
+test('a small terminal shows nodes and services together, whichever panel has the focus', () => {
+  assert.deepEqual(overviewPanels(80, 24, 'nodes'), ['nodes', 'services', 'slots'])
+  assert.deepEqual(overviewPanels(80, 24, 'services'), ['nodes', 'services', 'slots'])
+  assert.deepEqual(overviewPanels(80, 24, 'slots'), ['nodes', 'services', 'slots'])
+  assert.deepEqual(overviewPanels(80, 24, 'events'), ['nodes', 'services', 'events'])
 })
 
 test('a terminal needs at least 60 columns and 16 rows', () => {
@@ -48,20 +55,23 @@ test('a terminal needs at least 60 columns and 16 rows', () => {
 const sizes = { columns: fc.integer({ min: 60, max: 220 }), rows: fc.integer({ min: 16, max: 60 }) }
 
 test('the panels of the overview fill the body, and each has room for a row', () => {
+  const readings = [troubledReading, ...Object.values(MOCK_CASES).map(({ reading }) => reading)]
   fc.assert(
     fc.property(
       sizes.columns,
       sizes.rows,
       fc.constantFrom(...OVERVIEW_PANELS),
-      fc.integer({ min: 1, max: 6 }),
-      (width, height, focus, managerRows) => {
-        const [quorum, ...lists] = layoutOverview({ width, height }, focus, managerRows)
-        assert.equal(heightOf([quorum ?? [], ...lists]), height)
-        for (const band of lists) assert.equal(widthOf(band), width)
-        for (const { area } of lists.flat()) assert.ok(area.height >= 4, `${area.height} rows`)
+      fc.constantFrom(...readings),
+      (columns, rows, focus, reading) => {
+        const { body, bands } = bandsOf(columns, rows, { screen: { kind: 'overview' }, focus }, reading)
+        const heights = Object.fromEntries(bands.flat().map(({ panel, area }) => [panel.name, area.height]))
+        assert.equal(heightOf(bands), body.height)
+        assert.ok(Math.min(...Object.values(heights)) >= 3 && (heights.services ?? 4) >= 4, JSON.stringify(heights))
+        assert.ok((heights[focus] ?? 0) >= (focus === 'nodes' ? 4 : 3), JSON.stringify(heights))
+        if (rows >= 24) assert.ok('nodes' in heights && 'services' in heights, JSON.stringify(heights))
       },
     ),
-    { seed: 1 },
+    { seed: 1, numRuns: 500 },
   )
 })
 

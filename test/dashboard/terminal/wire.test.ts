@@ -41,14 +41,17 @@ function reading(young: string | null = null, at = NOW): Partial<ApiReading> {
   }
 }
 
-/** The same reading with one failed task. */
-function readingWithFailure(): Partial<ApiReading> {
+/** The same reading with failed tasks in the first service. */
+function readingWithFailures(count: number): Partial<ApiReading> {
   const { services = [], tasks = [], ...rest } = reading()
   const [name = ''] = SERVICES
+  const failed = NODES.slice(0, count).map((node, index) =>
+    apiTask({ service: name, node, slot: index + 1, state: 'failed', stateAgoMs: 10 * MINUTE }),
+  )
   return {
     ...rest,
-    services: [apiService({ name, replicas: 5, status: [4, 5] }), ...services.slice(1)],
-    tasks: [apiTask({ service: name, node: 'm1', slot: 1, state: 'failed', stateAgoMs: MINUTE }), ...tasks.slice(1)],
+    services: [apiService({ name, replicas: 5, status: [5 - count, 5] }), ...services.slice(1)],
+    tasks: [...failed, ...tasks.slice(count)],
   }
 }
 
@@ -85,13 +88,19 @@ for (const [screen, keys] of [
   ['tasks', '4'],
 ] as const) {
   test(`a changed row and a moved selection cost at most 1 KB each in ${screen}`, async t => {
-    const { app, countBytes } = await open(t, keys, reading())
-    const changed = await countBytes(app.readNext(readingWithFailure()))
+    const { app, countBytes } = await open(t, keys, readingWithFailures(keys === '' ? 1 : 0))
+    const changed = await countBytes(app.readNext(readingWithFailures(keys === '' ? 2 : 1)))
     const moved = await countBytes(app.press('down'))
     assert.ok(changed > 0 && changed <= 1024, `${changed} bytes`)
     assert.ok(moved > 0 && moved <= 1024, `${moved} bytes for the selection`)
   })
 }
+
+test('the first problem moves the panels of the overview, which costs at most 4 KB', async t => {
+  const { app, countBytes } = await open(t, '', reading())
+  const bytes = await countBytes(app.readNext(readingWithFailures(1)))
+  assert.ok(bytes <= 4096, `${bytes} bytes`)
+})
 
 test('scrolling a list costs at most 1 KB for a row and 2 KB for a page', async t => {
   const { app, countBytes } = await open(t, '4', reading())

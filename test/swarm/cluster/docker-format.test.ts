@@ -69,7 +69,7 @@ test('CURRENT STATE shows the capitalised state and its age', () => {
   })
   const [task] = cluster.snapshot.tasks
   assert.ok(task)
-  assert.equal(formatTaskState(task, NOW), 'Running 3 hours')
+  assert.equal(formatTaskState(task, NOW), 'Running 3 h')
   assert.equal(formatTaskState(task, NOW - 4 * HOUR), 'Running less than a second')
 })
 

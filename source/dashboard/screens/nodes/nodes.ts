@@ -20,6 +20,8 @@ import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
+import { formatProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { findSelectedRow, labelField, listRows } from '../rows.ts'
 import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node-usage.ts'
 import { drawNodeProblem, drawPartialNote, isSortedByUsage, listMeasuredNodes } from '../usage/usage-table.ts'
@@ -31,9 +33,9 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
   isCounted: true,
   command: { aliases: ['node', 'no'], argument: ['node'], description: 'nodes, or one by name' },
   keys: ['node'],
-  rows: state => state.swarm.reading?.cluster.nodes ?? NONE,
-  idOf: ({ node }) => node.id,
-  fieldsOf: ({ node, name }) => ({
+  rows: listNodes,
+  idOf: idOfNode,
+  fieldsOf: ({ node, name }, state) => ({
     name,
     node: name,
     state: node.state,
@@ -41,6 +43,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
     role: node.role,
     image: node.engineVersion,
     label: labelField(node.labels),
+    problem: formatProblem(state, node.id),
   }),
   columns: [
     {
@@ -50,8 +53,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       minWidth: hostnameMinWidth,
       sortBy: ({ name }) => name,
       nameOf: ({ name }) => name,
-      cell: (entry, { state }) =>
-        span(`${entry.name}${entry.isSelf ? ' *' : ''}${formatMachineState(state, entry)}`, STRONG),
+      cell: (entry, { state }) => drawNodeName(state, entry),
     },
     {
       name: 'status',
@@ -71,6 +73,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       name: 'manager',
       title: 'MANAGER',
       rank: 3,
+      reservedWidth: 'Unreachable'.length,
       sortBy: ({ node }) => (node.manager?.isLeader ? '0' : (node.manager?.reachability ?? '~')),
       cell: drawManagerStatus,
     },
@@ -95,6 +98,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       name: 'rsvd',
       title: 'RSVD',
       rank: 5,
+      isMinor: true,
       isRight: true,
       sortBy: ({ reservedShare }) => reservedShare ?? -1,
       cell: drawReserved,
@@ -105,7 +109,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       name: 'engine',
       title: 'ENGINE',
       rank: 6,
-      isShown: isOwnScreen,
+      isMinor: true,
       sortBy: ({ node }) => node.engineVersion,
       cell: ({ node }) => span(node.engineVersion),
     },
@@ -113,7 +117,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       name: 'address',
       title: 'ADDRESS',
       rank: 7,
-      isShown: isOwnScreen,
+      isMinor: true,
       sortBy: ({ node }) => node.address,
       cell: ({ node }) => span(node.address),
     },
@@ -121,6 +125,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       name: 'platform',
       title: 'PLATFORM',
       rank: 9,
+      isMinor: true,
       isShown: isOwnScreen,
       sortBy: ({ node }) => formatPlatform(node),
       cell: ({ node }) => span(formatPlatform(node), QUIET),
@@ -129,9 +134,9 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       name: 'labels',
       title: 'LABELS',
       rank: 8,
+      isMinor: true,
       minWidth: 12,
       isOptional: true,
-      isShown: isOwnScreen,
       sortBy: ({ node }) => labelField(node.labels),
       cell: ({ node }) => span(formatLabels(node.labels), QUIET),
     },
@@ -178,7 +183,25 @@ function drawNodes(context: PanelContext): DrawnPanel {
 const MIN_HEIGHT_WITH_USAGE = 10
 const MAX_USAGE_ROWS = 5
 
+/** A few nodes are all visible on the overview, so they keep their places. */
+function listNodes(state: State): readonly ClusterNode[] {
+  const nodes = state.swarm.reading?.cluster.nodes ?? NONE
+  return isOwnScreen(state) || nodes.length <= MAX_FIXED_NODES ? nodes : putProblemsFirst(nodes, idOfNode, state)
+}
+
+const MAX_FIXED_NODES = 6
 const NONE: readonly ClusterNode[] = []
+
+function idOfNode({ node }: ClusterNode): string {
+  return node.id
+}
+
+/** `*` marks the connected node, as in the docker CLI. */
+export function drawNodeName(state: State, entry: ClusterNode): Span {
+  const problem = problemsOf(state).get(entry.node.id)
+  const text = `${entry.name}${entry.isSelf ? ' *' : ''}${formatMachineState(state, entry)}`
+  return span(text, problem === undefined ? PLAIN : problemLook(problem))
+}
 
 function isOwnScreen(state: State): boolean {
   return currentView(state).screen.kind === 'nodes'
@@ -209,7 +232,7 @@ function drawManagerStatus({ node }: ClusterNode): Span {
   const { manager } = node
   if (manager === null) return span('')
   const isReachable = manager.reachability === 'reachable'
-  return span(formatManagerStatus(node), manager.isLeader ? STRONG : isReachable ? PLAIN : DANGER)
+  return span(formatManagerStatus(node), isReachable ? PLAIN : DANGER)
 }
 
 function drawTaskCount(entry: ClusterNode, { state }: CellContext): Span {

@@ -1,63 +1,123 @@
 import type { Area } from '../../drawing/area.ts'
+import { BORDER_ROWS } from '../../drawing/panel.ts'
 import type { Looks } from '../../drawing/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { measurePanelWidth } from '../draw-table.ts'
 import { EVENTS } from '../events/events.ts'
-import { findPanelNamed, placeAlone } from '../layout.ts'
+import { placeAlone } from '../layout.ts'
 import { NODES } from '../nodes/nodes.ts'
-import type { Band, Panel, PlacedPanel, Screen } from '../panel.ts'
+import type { Band, Panel, Screen } from '../panel.ts'
+import { measureProblemsHeight, PROBLEMS } from '../problems/problems-panel.ts'
 import { SLOTS } from '../service/slots.ts'
 import { SERVICES } from '../services/services.ts'
+import { COMPACT_NODES, measureCompactNodes } from './compact-nodes.ts'
 import { QUORUM, quorumRows } from './quorum.ts'
 
-const PANELS = [NODES, SERVICES, SLOTS, EVENTS] as const
-
-/** The first screen. */
+/** The first screen: problems, managers, nodes, services, and the slots of the selected service. */
 export const OVERVIEW_SCREEN = {
   name: 'overview',
   command: { aliases: ['home', 'pulse'], argument: null, description: 'overview' },
-  panels: PANELS,
+  panels: [NODES, SERVICES, SLOTS, EVENTS],
   firstFocus: 'services',
-  layout: (state: State, body: Area, looks: Looks): readonly Band[] =>
-    layoutOverview(body, currentView(state).focus, quorumRows(state, body.width, looks).length),
+  layout: layoutOverview,
 } as const satisfies Screen
 
-/** From this width on, nodes and services are side by side. */
-const WIDE_COLUMNS = 110
-
-/** `managerRows`: how many rows the managers need. With few rows they have one line without a border. */
-export function layoutOverview(body: Area, focus: string, managerRows: number): readonly Band[] {
-  const hasBorder = body.height >= 19
-  const quorumHeight = hasBorder ? Math.min(managerRows, 4) + 2 : Math.min(managerRows, 1)
-  const rest: Area = { width: body.width, height: body.height - quorumHeight }
-  const bands = body.width >= WIDE_COLUMNS ? layoutWide(rest, focus) : layoutNarrow(rest, focus)
-  return [[placeAlone(QUORUM, { width: body.width, height: quorumHeight })], ...bands]
+/**
+ * The arrangement depends on the size of the terminal and of the swarm. Problems and the selection only change the
+ * heights.
+ */
+function layoutOverview(state: State, body: Area, looks: Looks): readonly Band[] {
+  const { width } = body
+  const problemsHeight = measureProblemsHeight({
+    state,
+    looks,
+    area: { width, height: Math.floor(body.height * PROBLEMS_SHARE) },
+  })
+  const rest = { width, height: body.height - problemsHeight }
+  const isStacked =
+    width >= STACKED_COLUMNS &&
+    width < VERY_WIDE_COLUMNS &&
+    measureTable(state, NODES) + measureTable(state, SERVICES) + ROWS_BESIDE_TABLES <= body.height
+  const bands =
+    isStacked || (width >= WIDE_COLUMNS && body.height >= MIN_ROWS_FOR_QUORUM)
+      ? layoutWithQuorum(state, rest, isStacked, looks)
+      : layoutCompact(state, rest, looks)
+  return [...stack(width, [PROBLEMS, problemsHeight]), ...bands]
 }
 
-function layoutWide({ width, height }: Area, focus: string): readonly Band[] {
-  const lowerHeight = Math.floor(height * 0.45)
-  const upperHeight = height - lowerHeight
-  const nodesWidth = Math.max(MIN_NODES_WIDTH, Math.floor(width * 0.4))
+const PROBLEMS_SHARE = 0.34
+/** From these widths on, the tables of nodes and services can be stacked, can be side by side, and always are. */
+const STACKED_COLUMNS = 100
+const WIDE_COLUMNS = 110
+const VERY_WIDE_COLUMNS = 150
+/** The quorum and some slots. */
+const ROWS_BESIDE_TABLES = 13
+const MIN_ROWS_FOR_QUORUM = 19
+
+function layoutWithQuorum(state: State, { width, height }: Area, isStacked: boolean, looks: Looks): readonly Band[] {
+  const quorumHeight = Math.min(quorumRows(state, width, looks).length, 4) + BORDER_ROWS
+  const top = stack(width, [QUORUM, quorumHeight])
+  const left = height - quorumHeight
+  const nodesHeight = measureTable(state, NODES)
+  if (isStacked) {
+    const shared = Math.min(
+      nodesHeight,
+      Math.max(MIN_TABLE_ROWS, left - Math.min(measureTable(state, SERVICES), Math.floor(left / 2))),
+    )
+    return [...top, ...stack(width, [NODES, shared]), ...layoutServices(state, { width, height: left - shared })]
+  }
+  const upperHeight = shareWithSlots(state, Math.max(nodesHeight, measureTable(state, SERVICES)), left)
+  const needed = measurePanelWidth(NODES, { state, looks, area: { width: Math.floor(width / 2), height } })
+  const nodesWidth = Math.min(Math.max(needed, MIN_NODES_WIDTH, Math.floor(width * 0.4)), Math.floor(width / 2))
   return [
+    ...top,
     [
       placeAlone(NODES, { width: nodesWidth, height: upperHeight }),
       placeAlone(SERVICES, { width: width - nodesWidth, height: upperHeight }),
     ],
-    [placeAlone(focus === 'events' ? EVENTS : SLOTS, { width, height: lowerHeight })],
+    ...stack(width, [lowerPanel(state), left - upperHeight]),
   ]
 }
 
-/** Fits all columns of the nodes, with hostnames of eight letters. */
+/** Fits the columns up to RSVD, with hostnames of eight letters. */
 const MIN_NODES_WIDTH = 56
 
-/** Shows one list at a time. The slots of the selected service stay below the services. */
-function layoutNarrow({ width, height }: Area, focus: string): readonly Band[] {
-  const withTabs = (panel: Panel, rows: number): PlacedPanel => ({ panel, area: { width, height: rows }, tabs: PANELS })
-  if (focus === 'nodes' || focus === 'events' || height < MIN_ROWS_FOR_SLOTS) {
-    return [[withTabs(findPanelNamed(focus, PANELS) ?? SERVICES, height)]]
-  }
-  const slotsHeight = Math.max(5, Math.floor(height * (focus === 'slots' ? 0.6 : 0.45)))
-  return [[withTabs(SERVICES, height - slotsHeight)], [placeAlone(SLOTS, { width, height: slotsHeight })]]
+/** The nodes have the quorum in their border. They become a table when they get the focus. */
+function layoutCompact(state: State, { width, height }: Area, looks: Looks): readonly Band[] {
+  const share = height * (currentView(state).focus === 'nodes' ? 0.6 : 0.4)
+  const room = hasLowerFocus(state)
+    ? Math.min(share, height - 2 * MIN_TABLE_ROWS)
+    : Math.min(Math.max(share, height - measureTable(state, SERVICES)), height - MIN_TABLE_ROWS)
+  const area = { width, height: Math.max(BORDER_ROWS + 1, Math.floor(room)) }
+  const nodesHeight = measureCompactNodes({ state, looks, area })
+  return [
+    ...stack(width, [COMPACT_NODES, nodesHeight]),
+    ...layoutServices(state, { width, height: height - nodesHeight }),
+  ]
 }
 
-const MIN_ROWS_FOR_SLOTS = 10
+function layoutServices(state: State, { width, height }: Area): readonly Band[] {
+  const servicesHeight = shareWithSlots(state, measureTable(state, SERVICES), height)
+  return stack(width, [SERVICES, servicesHeight], [lowerPanel(state), height - servicesHeight])
+}
+
+/** The height of the lists above the slots. If there is little room, the slots are shown only with the focus. */
+function shareWithSlots(state: State, wanted: number, height: number): number {
+  if (hasLowerFocus(state))
+    return height < 2 * MIN_TABLE_ROWS ? 0 : Math.min(wanted, Math.max(MIN_TABLE_ROWS, Math.floor(height * 0.4)))
+  const upper = Math.min(wanted, Math.max(ROWS_BEFORE_SLOTS, Math.floor(height * 0.6)))
+  return height - upper < MIN_TABLE_ROWS ? height : upper
+}
+
+/** A border, a heading and one row. */
+const MIN_TABLE_ROWS = BORDER_ROWS + 2
+/** Six services are more important than the slots of one. */
+const ROWS_BEFORE_SLOTS = BORDER_ROWS + 7
+
+const measureTable = (state: State, panel: Panel): number => MIN_TABLE_ROWS - 1 + Math.max(1, panel.rows(state).length)
+const lowerPanel = (state: State): Panel => (currentView(state).focus === 'events' ? EVENTS : SLOTS)
+const hasLowerFocus = (state: State): boolean => currentView(state).focus === lowerPanel(state).name
+
+const stack = (width: number, ...panels: readonly (readonly [Panel, number])[]): readonly Band[] =>
+  panels.flatMap(([panel, height]) => (height > 0 ? [[placeAlone(panel, { width, height })]] : []))

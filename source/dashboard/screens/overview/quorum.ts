@@ -1,12 +1,11 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
-import type { Cluster, Quorum, QuorumMember } from '../../../swarm/cluster/cluster.ts'
+import type { Quorum, QuorumMember } from '../../../swarm/cluster/cluster.ts'
 import { BORDER_COLUMNS, type DrawnPanel, drawPanel } from '../../drawing/panel.ts'
-import { joinRows, justifyRows, type Row, rowWidth, span } from '../../drawing/row.ts'
+import { joinRows, justifyRows, type Row, rowWidth, span, takeFitting } from '../../drawing/row.ts'
 import { removeNodeDomain } from '../../drawing/short-names.ts'
-import { DANGER, GOOD, glyphsOf, type Looks, PLAIN, QUIET, STRONG, titleLook, WARNING } from '../../drawing/theme.ts'
+import { DANGER, GOOD, glyphsOf, type Looks, PLAIN, QUIET, titleLook, WARNING } from '../../drawing/theme.ts'
 import { displayNow } from '../../state/clock.ts'
-import type { StatusTimes } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
 import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
@@ -20,55 +19,60 @@ export const QUORUM: Panel<never, 'quorum'> = {
 }
 
 function drawQuorum({ state, area, looks }: PanelContext): DrawnPanel {
-  if (area.height < MIN_HEIGHT_WITH_BORDER) {
-    return { rows: [[span(' '), ...removeNodeDomain(quorumSummary(state, looks), area.width - 1, looks)]] }
-  }
-  const title = [span('Quorum', titleLook(false))]
-  return drawPanel({ area, title, note: adviceNote(state), rows: quorumRows(state, area.width, looks), looks })
+  const note = joinRows([...drawLeaderAge(state), ...drawTips(state)], separator(looks))
+  return drawPanel({
+    area,
+    title: [span('Quorum', titleLook(false))],
+    note,
+    rows: quorumRows(state, area.width, looks),
+    looks,
+  })
+}
+
+/** The quorum for the border of another panel, with as much detail as fits into `width`. */
+export function drawQuorumNote(state: State, width: number, looks: Looks): Row {
+  const quorum = state.swarm.reading?.cluster.quorum
+  if (quorum === undefined) return []
+  const majority = majorityRow(state, quorum, looks)
+  const full = joinRows([majority, ...drawTips(state)], separator(looks))
+  return [full, majority].find(row => rowWidth(row, looks) <= width) ?? majority.slice(-1)
 }
 
 /** The number of tips, and the command that lists them. */
-function adviceNote(state: State): Row {
-  const count = diagnosisOf(state).length
-  return count === 0 ? [] : [span(`${formatCount(count, 'tip')}  :doctor`, QUIET)]
+function drawTips(state: State): readonly Row[] {
+  const count = diagnosisOf(state).filter(({ severity }) => severity === 'advice').length
+  return count === 0 ? [] : [[span(`${formatCount(count, 'tip')}  :doctor`, QUIET)]]
 }
-
-const MIN_HEIGHT_WITH_BORDER = 3
 
 /** The rows of the panel on a screen with this many columns: the managers, the tolerated losses and advice. */
 export function quorumRows(state: State, columns: number, looks: Looks): readonly Row[] {
-  const cluster = state.swarm.reading?.cluster
-  if (cluster === undefined) return [[span('No data about managers yet', QUIET)]]
-  const width = columns - BORDER_COLUMNS
-  const { quorum } = cluster
+  const quorum = state.swarm.reading?.cluster.quorum
+  if (quorum === undefined) return [[span('No data about managers yet', QUIET)]]
   const members = quorum.members.toSorted(compareReachability).map(member => memberRow(member, state, looks))
   const majority = majorityRow(state, quorum, looks)
-  const advice = cluster.problems
-    .filter(({ object }) => object.kind === 'quorum' || (object.kind === 'node' && isListedWrongly(object.id, cluster)))
-    .map(({ text, severity }) => [span(text, severity === 'critical' ? DANGER : WARNING)])
-  const warning: Row = [span(`${glyphsOf(looks).warning} `, quorum.toleratedLosses < 0 ? DANGER : WARNING)]
-  // Advice helps to avoid the loss of the leader, so it is too late without one.
-  const adviceRows =
-    advice.length === 0 || state.swarm.polling.link.kind === 'no-leader'
-      ? []
-      : [[...warning, ...joinRows(advice, separator(looks))]]
-  return [...placeMembers(members, majority, width, looks), ...adviceRows]
+  return [
+    ...placeMembers(members, majority, columns - BORDER_COLUMNS, looks),
+    ...quorumAdviceRows(state, columns - BORDER_COLUMNS, looks),
+  ]
 }
 
-/** Whether Swarm lists the connected node as down although it answers. This explains most other problems. */
-function isListedWrongly(nodeId: string, { nodeById }: Cluster): boolean {
-  const entry = nodeById.get(nodeId)
-  return entry?.isSelf === true && entry.node.state === 'down'
+/** At most one row. Advice helps to avoid the loss of the leader, so it is too late without one. */
+export function quorumAdviceRows({ swarm: { reading, polling } }: State, width: number, looks: Looks): readonly Row[] {
+  const advice = reading?.cluster.problems.filter(({ object }) => object.kind === 'quorum') ?? []
+  if (reading === null || advice.length === 0 || polling.link.kind === 'no-leader') return []
+  const { quorum } = reading.cluster
+  if (isSingle(quorum)) return [advice.map(({ text }) => span(text, QUIET))]
+  const texts = advice.map(({ text, severity }) => [span(text, severity === 'critical' ? DANGER : WARNING)])
+  return [
+    [
+      span(`${glyphsOf(looks).warning} `, quorum.hasQuorum ? WARNING : DANGER),
+      ...takeFitting(texts, separator(looks), width - 2, looks),
+    ],
+  ]
 }
 
-/** One line without names, for screens with few rows. */
-function quorumSummary(state: State, looks: Looks): Row {
-  const quorum = state.swarm.reading?.cluster.quorum
-  if (quorum === undefined) return [span('No data about managers yet', QUIET)]
-  const lost = quorum.members.filter(member => !member.isReachable).map(member => memberRow(member, state, looks))
-  const leader = quorum.leader === null ? [span('no leader', DANGER)] : [span(`leader ${quorum.leader.name}`)]
-  return joinRows([majorityRow(state, quorum, looks), leader, ...lost], separator(looks))
-}
+/** Many swarms have one manager on purpose, so that is no reason for a warning. */
+const isSingle = ({ members, hasQuorum }: Quorum): boolean => members.length === 1 && hasQuorum
 
 const GAP = span('   ')
 const separator = (looks: Looks) => span(` ${glyphsOf(looks).separator} `, QUIET)
@@ -108,51 +112,26 @@ function compareReachability(one: QuorumMember, other: QuorumMember): number {
 
 function memberRow(member: QuorumMember, state: State, looks: Looks): Row {
   const { dot, circle } = glyphsOf(looks)
-  if (!member.isReachable) {
-    const text = `unreachable ${formatUnreachableTime(state.swarm.statusTimes, member.nodeId, displayNow(state))}`
-    return [span(`${circle} `, DANGER), span(member.name, STRONG), span(` ${text}`, DANGER)]
-  }
+  if (!member.isReachable) return [span(`${circle} ${member.name} unreachable`, DANGER)]
   if (state.swarm.polling.link.kind === 'no-leader') {
-    return [
-      span(`${circle} `, QUIET),
-      span(member.name, STRONG),
-      span(member.isLeader ? ' was leader' : ' was reachable'),
-    ]
+    return [span(`${circle} `, QUIET), span(member.name), span(member.isLeader ? ' was leader' : ' was reachable')]
   }
-  const text = member.isLeader ? formatLeader(state) : member.isDown ? 'reachable, node Down' : 'reachable'
-  return [span(`${dot} `, GOOD), span(member.name, STRONG), span(` ${text}`, member.isDown ? WARNING : PLAIN)]
+  const text = member.isLeader ? 'leader' : member.isDown ? 'reachable, node Down' : 'reachable'
+  return [span(`${dot} `, GOOD), span(member.name), span(` ${text}`, member.isDown ? WARNING : PLAIN)]
 }
 
-/** `leader ≥ 5 min`: the node was the leader already when swarmtop first read the swarm. */
-function formatLeader(state: State): string {
+/** `leader for ≥ 5 min`: the node was the leader already when swarmtop first read the swarm. */
+function drawLeaderAge(state: State): readonly Row[] {
   const { leader } = state.swarm.statusTimes
   const age = leader === null ? 0 : roundAge(displayNow(state) - leader.since)
-  return leader === null || age <= 0 ? 'leader' : `leader ${leader.isExact ? '' : '≥ '}${formatShortDuration(age)}`
+  if (leader === null || age <= 0 || state.swarm.polling.link.kind === 'no-leader') return []
+  return [[span(`leader for ${leader.isExact ? '' : '≥ '}${formatShortDuration(age)}`, QUIET)]]
 }
 
 /** Rounds down to 10 s, or to a minute for longer times, so that the row is not drawn again every second. */
 function roundAge(ms: number): number {
   const step = ms < 60_000 ? 10_000 : 60_000
   return Math.floor(ms / step) * step
-}
-
-/** `5 min`, or `≥ 5 min` if the manager was unreachable already when swarmtop first read the swarm. */
-function formatUnreachableTime(statusTimes: StatusTimes, nodeId: string, now: number): string {
-  const since = statusTimes.nodes[nodeId]?.reachabilitySince
-  if (since === undefined) return ''
-  const isExact = since > findFirstReadingTime(statusTimes)
-  return `${isExact ? '' : '≥ '}${formatShortDuration(now - since)}`
-}
-
-/** The earliest status time, which is usually that of the first reading. */
-function findFirstReadingTime(statusTimes: StatusTimes): number {
-  return Math.min(
-    ...Object.values(statusTimes.nodes).flatMap(node => [
-      node.stateSince,
-      node.reachabilitySince,
-      node.availabilitySince,
-    ]),
-  )
 }
 
 /** Without a leader, the number of reachable managers is unknown. */
@@ -168,6 +147,6 @@ function majorityRow({ swarm: { polling } }: State, quorum: Quorum, looks: Looks
   const rest =
     toleratedLosses < 0
       ? span('no majority', DANGER)
-      : span(`can lose ${toleratedLosses}`, toleratedLosses === 0 ? WARNING : PLAIN)
+      : span(`can lose ${toleratedLosses}`, toleratedLosses === 0 && !isSingle(quorum) ? WARNING : PLAIN)
   return joinRows([[span(`${reachable} of ${count}`)], [span(`majority ${majority}`)], [rest]], between)
 }

@@ -1,6 +1,6 @@
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { AGE_WIDTH, formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
 import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { span } from '../../drawing/row.ts'
@@ -32,6 +32,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     title: 'CREATED',
     rank: 2,
     sortBy: ({ secret }) => -secret.createdAt,
+    reservedWidth: AGE_WIDTH,
     cell: ({ secret }, { state }) => span(formatAge(secret.createdAt, swarmNow(state))),
   },
   {
@@ -39,6 +40,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     title: 'UPDATED',
     rank: 3,
     sortBy: ({ secret }) => -secret.updatedAt,
+    reservedWidth: AGE_WIDTH,
     cell: ({ secret }, { state }) => span(formatAge(secret.updatedAt, swarmNow(state))),
   },
   {

@@ -1,5 +1,5 @@
 import { compareNaturally } from '../../../basics/text.ts'
-import { formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { AGE_WIDTH, formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { readVolumeList, type Volume } from '../../../swarm/snapshot/volume.ts'
 import { span } from '../../drawing/row.ts'
@@ -71,6 +71,7 @@ export const VOLUMES: Panel<VolumeRow, 'volumes'> = {
       rank: 4,
       isOptional: true,
       sortBy: ({ volume }) => -volume.createdAt,
+      reservedWidth: AGE_WIDTH,
       cell: ({ volume }, { state }) => span(formatAge(volume.createdAt, swarmNow(state))),
     },
     {

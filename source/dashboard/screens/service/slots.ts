@@ -1,6 +1,7 @@
+import { SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
 import { capitalise } from '../../../basics/text.ts'
 import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
-import type { Cluster, Slot } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatTaskState } from '../../../swarm/cluster/docker-format.ts'
 import {
   explainDownReason,
@@ -18,20 +19,11 @@ import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { Area } from '../../drawing/area.ts'
 import { drawList, listWidth } from '../../drawing/list.ts'
-import type { DrawnPanel } from '../../drawing/panel.ts'
+import { BORDER_ROWS, type DrawnPanel } from '../../drawing/panel.ts'
 import { fitRow, type Row, rowWidth, span, textWidth } from '../../drawing/row.ts'
 import { nodeNames, removeNodeDomain, shortenNames } from '../../drawing/short-names.ts'
 import { MEASURED_ROWS } from '../../drawing/table.ts'
-import {
-  DANGER,
-  downReasonLook,
-  glyphsOf,
-  type Looks,
-  PLAIN,
-  QUIET,
-  taskStateLook,
-  WARNING,
-} from '../../drawing/theme.ts'
+import { downReasonLook, glyphsOf, type Looks, PLAIN, QUIET, taskStateLook, WARNING } from '../../drawing/theme.ts'
 import { drawTimeLine, type TimeLineCell, type TimeScale, timeScale } from '../../drawing/time-line.ts'
 import { visibleText } from '../../drawing/visible-text.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -42,6 +34,8 @@ import { formatTimeWindow, measureTimeWindowMs } from '../../state/time-window.t
 import { listProps } from '../draw-table.ts'
 import { MOMENT_LOOKS, mergeSpans } from '../lanes/draw-lane.ts'
 import type { Panel, PanelContext } from '../panel.ts'
+import { formatSlotProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
 
@@ -57,7 +51,10 @@ export const SLOTS: Panel<Slot, 'slots'> = {
   keys: ['service', 'task'],
   rows: state => findShownService(state)?.slots ?? NONE,
   idOf: ({ key }) => key,
-  fieldsOf: searchableFields,
+  fieldsOf: (slot, state) => ({
+    ...searchableFields(slot, state),
+    problem: formatSlotProblem(state, findShownService(state)?.service.id ?? '', slot),
+  }),
   columns: [
     { name: 'slot', sortBy: ({ number, name }) => number || name },
     { name: 'node', sortBy: (slot, state) => searchableFields(slot, state).node ?? '' },
@@ -91,15 +88,34 @@ function openSlot({ key }: Slot, state: State): ScreenRef | null {
 function drawSlots(context: PanelContext): DrawnPanel {
   const { state, area, looks } = context
   const props = listProps(SLOTS, context)
-  const rowContext = createRowContext(state, props.items, area, looks)
+  const rowContext = createRowContext(state, findShownService(state), props.items, area, looks)
   return drawList({
     ...props,
+    below: drawOtherBrokenSlots(context, area.height - BORDER_ROWS - Math.max(1, props.items.length) - 1),
     note: rowContext === null || rowContext.scale.cells === 0 ? [] : [span(formatTimeWindow(state), QUIET)],
     marks: [],
     selectedId: props.isFocused ? props.selectedId : null,
     rowOf: slot => (rowContext === null ? [] : slotRow(slot, rowContext)),
   })
 }
+
+/** On the overview, rows that are left show the broken slots of the services that are not selected. */
+function drawOtherBrokenSlots({ state, area, looks }: PanelContext, room: number): readonly Row[] {
+  if (currentView(state).screen.kind !== 'overview') return []
+  const shownId = findShownService(state)?.service.id
+  const rows: Row[] = []
+  for (const problem of problemsOf(state).values()) {
+    if (room - rows.length < 2) break
+    const slots = problem.slots.slice(0, Math.min(MAX_OTHER_SLOTS, room - rows.length - 1))
+    const service = problem.id === shownId ? undefined : state.swarm.reading?.cluster.serviceById.get(problem.id)
+    const rowContext = createRowContext(state, service ?? null, slots, area, looks)
+    if (rowContext === null || slots.length === 0) continue
+    rows.push([span(problem.name, problemLook(problem))], ...slots.map(slot => slotRow(slot, rowContext)))
+  }
+  return rows.length === 0 ? rows : [...rows, ...Array.from({ length: room - rows.length }, () => [])]
+}
+
+const MAX_OTHER_SLOTS = 3
 
 /** Computed once for all rows. */
 type RowContext = {
@@ -114,9 +130,14 @@ type RowContext = {
   readonly looks: Looks
 }
 
-function createRowContext(state: State, slots: readonly Slot[], area: Area, looks: Looks): RowContext | null {
+function createRowContext(
+  state: State,
+  service: ClusterService | null,
+  slots: readonly Slot[],
+  area: Area,
+  looks: Looks,
+): RowContext | null {
   const cluster = state.swarm.reading?.cluster
-  const service = findShownService(state)
   if (cluster === undefined || service === null) return null
   const bySlot = observedTasksBySlot(state.swarm.taskHistory)(service)
   const width = listWidth(area)
@@ -162,13 +183,13 @@ function nodeOf(slot: Slot, cluster: Cluster): string {
 
 const measureText = (text: string, looks: Looks): number => textWidth(visibleText(text, looks.isAscii))
 
-/** Times without a task are blank, because the rest of the row shows the current state. */
+/** A running task is a thin line, so that everything else stands out. Times without a task are blank. */
 function timeLineSpans(cells: readonly TimeLineCell[], looks: Looks): Row {
   const glyphs = glyphsOf(looks)
-  const signs = { ...glyphs, nothing: ' ', unknown: ' ', over: ' ', lost: glyphs.unknown }
+  const signs = { ...glyphs, nothing: ' ', unknown: ' ', over: ' ', running: glyphs.line, lost: '?' }
   return [
     span(glyphs.barStart, QUIET),
-    ...mergeSpans(cells.map(({ moment }) => span(signs[moment], MOMENT_LOOKS[moment]))),
+    ...mergeSpans(cells.map(({ moment }) => span(signs[moment], moment === 'lost' ? WARNING : MOMENT_LOOKS[moment]))),
     span(`${glyphs.barEnd} `, QUIET),
   ]
 }
@@ -194,13 +215,15 @@ function stateSpans(slot: Slot, rowContext: RowContext): Row {
       ),
     ]
   if (task === undefined) return [span('no task', QUIET)]
+  const taskState = formatTaskState(task, now)
+  const paddedState = taskState.padEnd(task.state.length + 1 + SHORT_DURATION_WIDTH)
   if (slot.liveTask !== null && slot.liveTask !== task) {
     const blocker = findReplacementBlocker(slot)
     const newTask =
       blocker === null
         ? formatTaskState(slot.liveTask, now)
         : explainDownReason(blocker, nodeId => formatNodeName(nodeId, cluster), now)
-    return [span(formatTaskState(task, now)), span(`  ${glyphsOf(looks).back} new task: ${newTask}`, WARNING)]
+    return [span(paddedState), span(` ${glyphsOf(looks).back} new task: ${newTask}`, WARNING)]
   }
   const failure = tasks.find(
     observed =>
@@ -209,14 +232,20 @@ function stateSpans(slot: Slot, rowContext: RowContext): Row {
       hasFailedOrWasLost(observed.task) &&
       now - observed.task.stateAt < RECENT_MS,
   )
+  const isStopping = slot.liveTask === null && !isTerminal(task.state)
+  const failureLook = failure !== undefined && now - failure.task.stateAt < LOUD_MS ? WARNING : QUIET
   return [
-    span(formatTaskState(task, now), task.state === 'running' ? PLAIN : taskStateLook(task.state)),
-    ...(slot.liveTask === null && !isTerminal(task.state) ? [span(', stopping', WARNING)] : []),
-    ...(failure === undefined ? [] : [span(`  ${glyphsOf(looks).back} ${formatFailure(failure, cluster)}`, DANGER)]),
+    span(isStopping ? taskState : paddedState, task.state === 'running' ? PLAIN : taskStateLook(task.state)),
+    ...(isStopping ? [span(', stopping', WARNING)] : []),
+    ...(failure === undefined
+      ? []
+      : [span(` ${glyphsOf(looks).back} ${formatFailure(failure, cluster)}`, failureLook)]),
   ]
 }
 
 const RECENT_MS = 3_600_000
+/** Older failures of a slot that runs again are grey. */
+const LOUD_MS = 5 * 60_000
 
 function formatFailure({ task, nodeLostAt }: ObservedTask, cluster: Cluster): string {
   if (nodeLostAt !== null) return `Node ${formatNodeName(task.nodeId, cluster)} was down`

@@ -1,23 +1,29 @@
 import { memoize } from '../../../basics/memoize.ts'
+import { formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   formatImage,
   formatLabels,
+  formatPublishedPorts,
   formatReplicas,
   formatServiceMode,
   formatServicePorts,
   formatShortReplicas,
 } from '../../../swarm/cluster/docker-format.ts'
+import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
-import { stackOf } from '../../../swarm/snapshot/service.ts'
+import { isJob, stackOf } from '../../../swarm/snapshot/service.ts'
 import { type Row, type Span, span } from '../../drawing/row.ts'
-import { DANGER, glyphsOf, PLAIN, STRONG, updateLook, WARNING } from '../../drawing/theme.ts'
+import { GOOD, glyphsOf, type Look, PLAIN, QUIET, updateLook, WARNING } from '../../drawing/theme.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
-import { labelField, listRows } from '../rows.ts'
+import { formatProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
+import { labelField } from '../rows.ts'
 
 /** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
 export const SERVICES: Panel<ClusterService, 'services'> = {
@@ -27,8 +33,8 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
   command: { aliases: ['service', 'svc'], argument: ['service'], description: 'services, or one by name' },
   keys: ['service'],
   rows: listServices,
-  idOf: ({ service }) => service.id,
-  fieldsOf: ({ service }) => ({
+  idOf: idOfService,
+  fieldsOf: ({ service }, state) => ({
     name: service.name,
     service: service.name,
     stack: stackOf(service),
@@ -36,6 +42,7 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
     image: service.image,
     state: service.update?.state ?? '',
     label: labelField(service.labels),
+    problem: formatProblem(state, service.id),
   }),
   columns: [
     {
@@ -45,21 +52,22 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
       minWidth: 12,
       sortBy: ({ service }) => service.name,
       nameOf: ({ service }) => service.name,
-      cell: ({ service }) => span(service.name, STRONG),
+      cell: ({ service }, { state }) => span(service.name, lookOfService(state, service.id)),
     },
     {
       name: 'mode',
       title: 'MODE',
       rank: 4,
       minWidth: 10,
+      isMinor: true,
+      isShown: hasModeColumn,
       sortBy: ({ service }) => service.mode.kind,
       cell: ({ service }) => span(formatServiceMode(service)),
     },
     {
       name: 'replicas',
-      title: 'REPLICAS',
+      title: '  REPLICAS',
       rank: 1,
-      isRight: true,
       sortBy: ({ running, desired }) => (desired === 0 ? 1 : running / desired),
       cell: drawReplicas,
     },
@@ -68,16 +76,9 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
       title: 'IMAGE',
       rank: 3,
       minWidth: 10,
-      keepsEnd: true,
+      isImage: true,
       sortBy: ({ service }) => service.image,
       cell: ({ service }) => span(formatImage(service.image)),
-    },
-    {
-      name: 'update',
-      title: 'UPDATE',
-      rank: 2,
-      sortBy: ({ service }) => service.update?.state ?? '~',
-      cell: drawUpdate,
     },
     {
       name: 'ports',
@@ -85,8 +86,27 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
       rank: 5,
       minWidth: 14,
       isOptional: true,
+      isMinor: true,
       sortBy: ({ service }) => service.ports[0]?.published ?? 0,
-      cell: ({ service }) => span(formatServicePorts(service)),
+      cell: ({ service }, { state }) =>
+        span(isOwnScreen(state) ? formatServicePorts(service) : formatPublishedPorts(service)),
+    },
+    {
+      name: 'update',
+      title: 'UPDATE',
+      rank: 2,
+      isOptional: true,
+      sortBy: ({ service }) => service.update?.state ?? '~',
+      cell: drawUpdate,
+    },
+    {
+      name: 'changing',
+      title: 'CHANGING',
+      rank: 4,
+      isOptional: true,
+      isMinor: true,
+      sortBy: (entry, state) => formatChangingTasks(entry, state) || '~',
+      cell: (entry, { state }) => span(formatChangingTasks(entry, state), GOOD),
     },
     {
       name: 'labels',
@@ -94,6 +114,7 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
       rank: 6,
       minWidth: 12,
       isOptional: true,
+      isMinor: true,
       isShown: isOwnScreen,
       sortBy: ({ service }) => labelField(service.labels),
       cell: ({ service }) => span(formatLabels(service.labels)),
@@ -102,14 +123,19 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
   opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
   inspects: ({ service }) => ({ kind: 'service', id: service.id }),
   empty: 'No services yet: docker service create makes one',
-  draw: context => drawTable(SERVICES, context, { note: drawShortageNote(context) }),
+  draw: context => drawTable(SERVICES, context, { note: drawProblemNote(context) }),
 }
 
 function listServices(state: State): readonly ClusterService[] {
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return NONE
   const { screen } = currentView(state)
-  return screen.ref?.kind === 'stack' ? (servicesByStack(cluster).get(screen.ref.id) ?? NONE) : cluster.services
+  if (screen.ref?.kind === 'stack') return servicesByStack(cluster).get(screen.ref.id) ?? NONE
+  return screen.kind === 'overview' ? putProblemsFirst(cluster.services, idOfService, state) : cluster.services
+}
+
+function idOfService({ service }: ClusterService): string {
+  return service.id
 }
 
 const NONE: readonly ClusterService[] = []
@@ -124,22 +150,64 @@ function isOwnScreen(state: State): boolean {
   return currentView(state).screen.kind === 'services'
 }
 
-function drawShortageNote({ state, looks }: PanelContext): Row {
-  const count = listRows(state, SERVICES).filter(({ isBelowTarget }) => isBelowTarget).length
-  return count === 0 ? [] : [span(`${glyphsOf(looks).warning} ${count} below target`, WARNING)]
+/** Almost all services are replicated. Without the column, the others have their mode beside their replicas. */
+function hasModeColumn(state: State): boolean {
+  const isSortedByMode = currentView(state).sorts.services?.column === 'mode'
+  return isSortedByMode || (state.ui.preferences.columns.services?.includes('mode') ?? false)
 }
 
+/** The overview has a panel for problems. */
+function drawProblemNote({ state, looks }: PanelContext): Row {
+  const problems = problemsOf(state)
+  if (problems.size === 0 || currentView(state).screen.kind === 'overview') return []
+  const count = SERVICES.rows(state).filter(({ service }) => problems.has(service.id)).length
+  const hint = keyHint(state, 'filter', key => `  ${key}problem`)
+  return count === 0
+    ? []
+    : [span(`${glyphsOf(looks).warning} ${formatCount(count, 'problem')}`, WARNING), span(hint, QUIET)]
+}
+
+function lookOfService(state: State, id: string): Look {
+  const problem = problemsOf(state).get(id)
+  return problem === undefined ? PLAIN : problemLook(problem)
+}
+
+/** A service whose tasks are only starting gets no warning. */
 function drawReplicas(entry: ClusterService, { state, looks }: CellContext): Span {
-  const text = isOwnScreen(state) ? formatReplicas(entry) : formatShortReplicas(entry)
-  if (!entry.isBelowTarget) return span(text)
-  return span(`${glyphsOf(looks).warning} ${text}`, entry.running === 0 ? DANGER : WARNING)
+  const { service } = entry
+  const counts = isOwnScreen(state) ? formatReplicas(entry) : formatShortReplicas(entry)
+  const mode = hasModeColumn(state) || service.mode.kind === 'replicated' ? '' : isJob(service) ? ' job' : ' global'
+  const mark = problemsOf(state).has(service.id) ? glyphsOf(looks).warning : ' '
+  return span(`${mark} ${counts}${mode}`, lookOfService(state, service.id))
 }
 
+/** A completed update is shown for some minutes. After that it would only take room from the image. */
 function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
   const { update } = entry.service
   const cluster = state.swarm.reading?.cluster
   const described = cluster === undefined ? null : describeUpdate(entry, cluster)
-  if (update === null || described === null) return span('')
-  const isDone = update.state === 'completed' && described.problem === null
-  return span(`${described.text}${described.counts}`, isDone ? PLAIN : updateLook(update.state, described.problem))
+  if (cluster === undefined || update === null || described === null) return span('')
+  const isOld =
+    !isUpdating(entry.service) &&
+    described.problem === null &&
+    cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS
+  if (isOld) return span(update.state === 'completed' ? '' : described.text, QUIET)
+  return span(`${described.text}${described.counts}`, updateLook(update.state, described.problem))
 }
+
+const RECENT_UPDATE_MS = 15 * 60_000
+
+/** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
+function formatChangingTasks(entry: ClusterService, state: State): string {
+  const { service, running, desired, isBelowTarget } = entry
+  if (isJob(service) || isUpdating(service) || problemsOf(state).has(service.id)) return ''
+  if (isBelowTarget) return `${desired - running} starting`
+  const stopping = countRemovedTasks(entry)
+  return stopping === 0 ? '' : `${stopping} stopping`
+}
+
+const countRemovedTasks = memoize(({ slots, dockerCounts, running }: ClusterService): number =>
+  dockerCounts.running <= running
+    ? 0
+    : slots.filter(({ tasks: [task] }) => task?.desired === 'remove' && task.state === 'running').length,
+)

@@ -16,6 +16,7 @@ import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
+import { formatProblem } from '../problems/explain-problem.ts'
 import { listRows } from '../rows.ts'
 import { servicesByStack } from '../services/services.ts'
 
@@ -46,11 +47,15 @@ export const STACKS: Panel<StackRow, 'stacks'> = {
   needs: [{ kind: 'networks' }],
   rows: listStacks,
   idOf: ({ id }) => id,
-  fieldsOf: ({ id, services }) => ({
+  fieldsOf: ({ id, services }, state) => ({
     name: id,
     stack: id,
     service: services.map(({ service }) => service.name).join(' '),
     image: services.map(({ service }) => service.image).join(' '),
+    problem: services
+      .map(({ service }) => formatProblem(state, service.id))
+      .join(' ')
+      .trim(),
   }),
   columns: [
     {

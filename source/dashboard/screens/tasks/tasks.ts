@@ -1,7 +1,12 @@
 import { capitalise } from '../../../basics/text.ts'
 import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { formatImage, formatTaskPorts, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import {
+  formatImage,
+  formatTaskPorts,
+  formatTaskState,
+  TASK_STATE_WIDTH,
+} from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import {
@@ -38,11 +43,14 @@ import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
 import type { CellContext, Column } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import type { Panel, PanelContext } from '../panel.ts'
+import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { findSelectedRow } from '../rows.ts'
 import { drawTaskTrend, drawTaskUsage } from '../usage/task-usage.ts'
 import { drawNodeProblem, drawPartialNote, isSortedByUsage, listMeasuredNodes } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
 import { listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
+
+const IMAGE_RANK = 5
 
 /** Tasks as `docker service ps` and `docker node ps` list them. */
 export const TASKS: Panel<TaskRow, 'tasks'> = {
@@ -59,7 +67,9 @@ export const TASKS: Panel<TaskRow, 'tasks'> = {
   idOf: ({ task }) => task.id,
   fieldsOf: ({ task, name }, state) => {
     const cluster = state.swarm.reading?.cluster
-    return cluster === undefined ? { name } : taskFields(cluster, task, name)
+    return cluster === undefined
+      ? { name }
+      : { ...taskFields(cluster, task, name), problem: formatTaskProblem(state, task) }
   },
   columns: [
     {
@@ -74,9 +84,9 @@ export const TASKS: Panel<TaskRow, 'tasks'> = {
     {
       name: 'image',
       title: 'IMAGE',
-      rank: 5,
+      rank: IMAGE_RANK,
       minWidth: 12,
-      keepsEnd: true,
+      isImage: true,
       sortBy: ({ task }) => task.image,
       cell: ({ task, isHistory }) => span(formatImage(task.image), isHistory ? QUIET : PLAIN),
     },
@@ -99,17 +109,33 @@ export const TASKS: Panel<TaskRow, 'tasks'> = {
       sortBy: ({ task }) => task.desired,
       cell: ({ task, isHistory }) => span(capitalise(task.desired), isHistory ? QUIET : PLAIN),
     },
-    { name: 'current', title: 'CURRENT STATE', rank: 1, sortBy: ({ task }) => task.state, cell: drawCurrentState },
+    {
+      name: 'current',
+      title: 'CURRENT STATE',
+      rank: 1,
+      reservedWidth: TASK_STATE_WIDTH,
+      sortBy: ({ task }) => task.state,
+      cell: drawCurrentState,
+    },
     { name: 'age', sortBy: ({ task }) => -task.stateAt },
     usageColumn('cpu', 'nanoCpus'),
     usageColumn('mem', 'memoryBytes'),
     // 13 columns fit `exit code 137`. The lines below the table have the error of the selected task in full.
-    { name: 'error', title: 'ERROR', rank: 3, minWidth: 13, sortBy: ({ task }) => task.error || '~', cell: drawError },
+    {
+      name: 'error',
+      title: 'ERROR',
+      rank: 3,
+      minWidth: 13,
+      isOptional: true,
+      sortBy: ({ task }) => task.error || '~',
+      cell: drawError,
+    },
     {
       name: 'ports',
       title: 'PORTS',
       rank: 6,
       isOptional: true,
+      isMinor: true,
       sortBy: ({ task }) => task.ports[0]?.published ?? 0,
       cell: ({ task }) => span(formatTaskPorts(task)),
     },
@@ -128,6 +154,7 @@ function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
     name,
     title: name.toUpperCase(),
     rank: rankUsage,
+    isMinor: state => rankUsage(state) > IMAGE_RANK,
     isUsage: true,
     isRight: true,
     sortBy: ({ task }, state) => findTaskUsage(state, task)[resource] ?? -1,
@@ -165,7 +192,7 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
   const cluster = state.swarm.reading?.cluster
   const absentState = cluster === undefined ? null : findAbsentNodeState(task, cluster)
   if (absentState !== null) return span(`Node ${absentState}`, isLive(task.desired) ? DANGER : QUIET)
-  return span(`${formatTaskState(task, swarmNow(state))} ago`, taskStateLook(task.state))
+  return span(formatTaskState(task, swarmNow(state)), task.state === 'running' ? PLAIN : taskStateLook(task.state))
 }
 
 function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {

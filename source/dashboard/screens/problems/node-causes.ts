@@ -1,0 +1,84 @@
+import { findEngineAddresses } from '../../../swarm/cluster/absent-node.ts'
+import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
+import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
+import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { afterComma, formatMaintenance } from '../../../swarm/doctor/subject.ts'
+import { displayNow, swarmNow } from '../../state/clock.ts'
+import type { State } from '../../state/state.ts'
+import { findFirstReadingTime } from '../../state/status-times.ts'
+import { measureNodeStateAgeMs } from '../node/node-state-age.ts'
+import { type Age, type Cause, measureAge } from './cause.ts'
+
+export function listNodeCauses(
+  state: State,
+  { findings }: BrokenObject,
+  entry: ClusterNode,
+  cluster: Cluster,
+): readonly Cause[] {
+  // A manager that counts for a lost quorum has another finding, which says whether it is down or unreachable.
+  return findings
+    .filter(({ kind }) => kind !== 'quorum-lost')
+    .map(finding => ({
+      text: formatFinding(finding, entry, cluster, swarmNow(state)),
+      age: measureFindingAge(state, finding, entry),
+    }))
+}
+
+/** The texts of the doctor, without the name of the node, which stands beside them. */
+function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Cluster, now: number): string {
+  const { state, stateMessage } = entry.node
+  const [subject] = finding.subjects
+  const message = stateMessage && `: ${stateMessage}`
+  switch (finding.kind) {
+    case 'node-down':
+    case 'manager-down':
+      return `${finding.kind === 'node-down' ? 'node' : 'manager'} is down${afterComma(formatMaintenance(subject))}${message}`
+    case 'node-unready':
+      return `no reports, state ${state}${message}`
+    case 'down-but-answers': {
+      const { listed, own } = findEngineAddresses(entry, snapshot)
+      return `answers, but is listed as Down${listed === own || own === '' ? message : `: its address changed from ${listed} to ${own}`}`
+    }
+    case 'manager-unreachable':
+      return "the other managers can't reach it"
+    case 'manager-moved':
+      return `unreachable: its address is ${finding.own}, but the others use ${finding.listed}`
+    case 'no-raft-member':
+      return `promoted, but has not joined the managers${message}`
+    case 'agent-stuck':
+      return 'rejects tasks on overlay networks until its engine restarts'
+    case 'low-disk':
+      return `low on disk: ${subject.detail}`
+    default:
+      return explainFinding(finding, now).text
+  }
+}
+
+function measureFindingAge(state: State, { kind }: Finding, { node, tasks }: ClusterNode): Age | null {
+  const { statusTimes, nodeReports } = state.swarm
+  switch (kind) {
+    case 'manager-unreachable':
+    case 'manager-moved': {
+      const since = statusTimes.nodes[node.id]?.reachabilitySince
+      return since === undefined
+        ? null
+        : { ms: displayNow(state) - since, isMinimum: since <= findFirstReadingTime(statusTimes) }
+    }
+    case 'agent-stuck': {
+      const times = tasks.flatMap(task => (task.state === 'rejected' ? [task.stateAt] : []))
+      return measureAge(
+        state,
+        times.reduce((one, other) => Math.min(one, other)),
+        true,
+      )
+    }
+    case 'low-disk':
+      return { ms: state.now - (nodeReports.health.get(node.id)?.sameDiskSince ?? state.now), isMinimum: true }
+    default: {
+      const ms = measureNodeStateAgeMs(state, node.id)
+      const since = statusTimes.nodes[node.id]?.stateSince ?? 0
+      return ms === null ? null : { ms, isMinimum: since <= findFirstReadingTime(statusTimes) }
+    }
+  }
+}

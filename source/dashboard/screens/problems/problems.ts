@@ -1,0 +1,37 @@
+import { memoizeLast } from '../../../basics/memoize.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { type BrokenObject, findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
+import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { DANGER, type Look, WARNING } from '../../drawing/theme.ts'
+import type { State } from '../../state/state.ts'
+import { diagnosisOf } from '../doctor/diagnosis.ts'
+
+/** The broken services and nodes of the last reading by their IDs, the worst first. */
+export type Problems = ReadonlyMap<string, BrokenObject>
+
+export function problemsOf(state: State): Problems {
+  const { reading } = state.swarm
+  return reading === null ? NONE : findCached(reading.cluster, diagnosisOf(state))
+}
+
+const NONE: Problems = new Map()
+
+/** All healthy swarms share one result, so that lists and filters stay cached. */
+const findCached = memoizeLast((cluster: Cluster, findings: readonly Finding[]): Problems => {
+  const problems = findBrokenObjects(cluster, findings)
+  return problems.size === 0 ? NONE : problems
+})
+
+export const problemLook = ({ severity }: Pick<BrokenObject, 'severity'>): Look =>
+  severity === 'critical' ? DANGER : WARNING
+
+/** The broken rows in the order of the problems, then all others. */
+export function putProblemsFirst<T>(rows: readonly T[], idOf: (row: T) => string, state: State): readonly T[] {
+  return sortCached(rows, idOf as (row: unknown) => string, problemsOf(state)) as readonly T[]
+}
+
+const sortCached = memoizeLast((rows: readonly unknown[], idOf: (row: unknown) => string, problems: Problems) => {
+  const broken = new Map(rows.flatMap(row => (problems.has(idOf(row)) ? [[idOf(row), row]] : [])))
+  if (broken.size === 0) return rows
+  return [...[...problems.keys()].flatMap(id => broken.get(id) ?? []), ...rows.filter(row => !broken.has(idOf(row)))]
+})

@@ -1,0 +1,207 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { layoutDashboard } from '../../../source/dashboard/layout-dashboard.ts'
+import { drawPlaced, placePanels } from '../../../source/dashboard/place-panels.ts'
+import { findPanel } from '../../../source/dashboard/screens/registry.ts'
+import { listRows } from '../../../source/dashboard/screens/rows.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/api-builders.ts'
+import { appWith } from '../../helpers/app.ts'
+import { frameOf } from '../../helpers/frame.tsx'
+import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { stateOf } from '../../helpers/state-builders.ts'
+import { MOCK_CASES } from '../../mock-cases/cases.ts'
+
+const SMALL = { columns: 80, rows: 24 }
+
+/** The rows of the panel, with wrapped lines joined: `web 2 h no suitable node`. */
+function readProblems(frame: string): readonly string[] {
+  const panel = /─ Problems \d+ .*\n([^└]*)└/.exec(frame)?.[1] ?? ''
+  return panel
+    .split('▲')
+    .map(row => row.replace(/[│\s]+/g, ' ').trim())
+    .filter(Boolean)
+}
+
+function assertProblems(frame: string, expected: readonly RegExp[]): void {
+  const rows = readProblems(frame)
+  assert.equal(rows.length, expected.length, frame)
+  for (const [index, pattern] of expected.entries()) assert.match(rows[index] ?? '', pattern)
+}
+
+/** Their names come first in the list. */
+const HEALTHY_NAMES = Array.from({ length: 40 }, (_, index) => `a${index}`)
+
+function withHealthyServices(reading: Partial<ApiReading>): Partial<ApiReading> {
+  return {
+    ...reading,
+    nodes: [...(reading.nodes ?? []), apiNode({ name: 'spare' })],
+    services: [...HEALTHY_NAMES.map(name => apiService({ name, status: [1, 1] })), ...(reading.services ?? [])],
+    tasks: [...HEALTHY_NAMES.flatMap(name => apiTasks(name, ['spare'])), ...(reading.tasks ?? [])],
+  }
+}
+
+/** The cases without data have a card instead: `test/dashboard/connection`. */
+type CaseWithData = Exclude<keyof typeof MOCK_CASES, 'expired-certificate' | 'pending-join' | `hanging-${string}`>
+
+const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
+  'moved-network': [
+    /^web 2 h no suitable node \(2 nodes not available/,
+    /^closet ≥ 60 min node is down: heartbeat failure$/,
+    /^office ≥ 60 min answers, but is listed as Down: its address changed from 192.168.0.46 to 192.168.1.46$/,
+  ],
+  'twelve-managers': [],
+  'stuck-tasks': [
+    /^queue 39 min queue.1 is still Preparing on w1$/,
+    /^tiny_echo 2 h tiny_echo.1 is still New: no network address/,
+    /^agent 3 h agent.w1 is still Assigned: w1 has not accepted it$/,
+  ],
+  'odd-nodes': [
+    /^node-fifth ≥ 60 min no reports, state unknown$/,
+    /^node-fourth ≥ 60 min no reports/,
+    /^third ≥ 2 min the other managers can't reach it$/,
+    /^win ≥ 60 min no reports, state disconnected$/,
+  ],
+  'ghost-tasks': [],
+  'slow-and-old': [
+    /^auth ≥ 25 s No such image: reg.lan:5000\/auth:7, 2 failures$/,
+    /^shop 60 min update stalled at 1\/4/,
+  ],
+  'still-update': [/^shop 60 min update stalled at 1\/4: Swarm replaces no further task$/],
+  'global-on-dead-node': [/^dead ≥ 60 min node is down: heartbeat failure$/],
+  'cloud-names': [/^ip-10-20-130-12 ≥ 60 min node is down$/],
+  'manager-at-new-address': [/^m3 ≥ 2 min unreachable: its address is 10.0.0.53, but the others use 10.0.0.3:2377$/],
+  'swarm-error-on-worker': [
+    /^agent ≥ 30 s cannot create a swarm scoped network/,
+    /^w1 ≥ 30 s rejects tasks on overlay/,
+  ],
+  'stuck-promotion': [/^m3 ≥ 60 min manager is down$/, /^w1 ≥ 60 min promoted, but has not joined the managers/],
+  'data-on-nodes': [/^paused 60 min update paused: a new task failed$/],
+  'stalled-update': [/^shop 2 d update stalled at 1\/4/],
+  'global-on-absent-nodes': [/^w1 ≥ 60 min node is down/, /^w2 ≥ 5 min no reports/, /^w3 ≥ 5 min no reports/],
+  'two-managers-off': [/^m2 ≥ 60 min manager is down$/, /^m3 ≥ 60 min manager is down$/, /^web 60 min update paused/],
+}
+
+for (const [name, expected] of Object.entries(MOCK_PROBLEMS)) {
+  test(`${name}: the first screen has each problem with its age and cause, at 80x24 and among 40 healthy services`, () => {
+    const { reading } = MOCK_CASES[name as CaseWithData]
+    for (const one of [reading, withHealthyServices(reading)])
+      assertProblems(frameOf(stateOf({ ...SMALL, reading: one })), expected)
+  })
+}
+
+for (const [scenario, seconds, expected] of [
+  ['quiet-day', 7, [/^mailer \d s task: non-zero exit \(1\)$/]],
+  ['lost-leader', 15, [/^managers \d s no leader: node1 is off$/]],
+  ['lost-leader', 60, [/^node1 \d+ s manager is down: heartbeat failure/]],
+  ['lost-quorum', 20, [/^node2 \d s manager is down/]],
+  [
+    'crash-loop',
+    150,
+    [
+      /^backup 2 min backup.1 is not restarted: .*exit \(2\), 4 failures$/,
+      /^importer 2 min task: non-zero exit \(1\), \d\d failures$/,
+    ],
+  ],
+  [
+    'stuck-update',
+    90,
+    [
+      /^api \d+ s rolled back: api.\d failed on node\d: task: non-zero exit \(1\)$/,
+      /^web 8\d s update paused; No such image: shop\/web:2.0, \d\d failures$/,
+    ],
+  ],
+  [
+    'two-zones',
+    70,
+    [/^db 4\d s no suitable node/, /^b-manager1 \d+ s manager is down/, /^b-worker1 \d+ s node is down/, /^b-worker2 /],
+  ],
+  ['full-disk', 150, [/^node4 ≥ 2 min low on disk: 1.9 GiB free/]],
+] as const) {
+  test(`${scenario} after ${seconds} s: the first screen has each problem with its age and cause`, async t => {
+    const program = await startSimulatedProgram(t, scenario, SMALL)
+    await program.pass((seconds - 1) * SECOND)
+    assertProblems(program.screen(), expected)
+  })
+}
+
+const failing = (name: string) =>
+  apiTask({ service: name, slot: 1, node: 'm1', state: 'failed', error: 'oops', stateAgoMs: MINUTE })
+
+test('problems that do not fit are named in the last row', () => {
+  const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
+  const reading = { services: names.map(name => apiService({ name, status: [0, 1] })), tasks: names.map(failing) }
+  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s3 .*\n│ +and 5 more: s4, s5, s6, s7, s8 /)
+})
+
+const ONE_OF_EACH = withHealthyServices({
+  nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state: 'down' })],
+  services: [apiService({ name: 'proxy', status: [1, 1] }), apiService({ name: 'web', status: [0, 1] })],
+  tasks: [...apiTasks('proxy', ['m1']), failing('web')],
+})
+
+const listNames = (state: State, name: string) =>
+  listRows(state, findPanel(name)).map(row => findPanel(name).fieldsOf(row, state).name)
+
+test('the dashboard starts with the broken service selected, so that w explains it', () => {
+  assert.match(frameOf(appWith(ONE_OF_EACH).press('w').state), /Why: web\.1/)
+})
+
+for (const [keys, filter, panel, expected] of [
+  [[], 'problem', 'services', ['web']],
+  [[], 'problem', 'nodes', ['w1']],
+  [[], 'Problems', 'services', ['web']],
+  [[], 'problem:oops', 'services', ['web']],
+  [[], 'pro', 'services', ['proxy']],
+  [['2'], 'problem', 'nodes', ['w1']],
+  [['2'], '!problem', 'nodes', ['m1', 'spare']],
+  [['3'], 'problem', 'services', ['web']],
+  [['4'], 'problem', 'tasks', ['web.1']],
+  [['8'], 'problem', 'matrix', ['web']],
+  [['enter', 'shift+tab'], 'problem', 'slots', ['web.1']],
+] as const) {
+  test(`/${filter} after [${keys.join(' ')}] leaves ${expected.join(', ')} in the ${panel}`, () => {
+    assert.deepEqual(
+      listNames(
+        appWith(ONE_OF_EACH)
+          .press(...keys, '/')
+          .type(filter).state,
+        panel,
+      ),
+      expected,
+    )
+  })
+}
+
+test('tasks that start or stop normally are counted, and are no problem', () => {
+  const reading = {
+    services: [apiService({ name: 'new', replicas: 2, status: [0, 2] }), apiService({ name: 'old', status: [2, 1] })],
+    tasks: [
+      ...[1, 2].map(slot =>
+        apiTask({ service: 'new', slot, node: 'm1', state: 'preparing', createdAgoMs: 5 * SECOND }),
+      ),
+      ...apiTasks('old', ['m1']),
+      apiTask({ service: 'old', slot: 2, node: 'm1', desired: 'remove' }),
+    ],
+  }
+  const frame = frameOf(stateOf({ ...SMALL, reading }))
+  assert.match(frame, /new +0\/2 .* 2 starting/)
+  assert.match(frame, /old +1\/1 .* 1 stopping/)
+  assert.doesNotMatch(frame, /▲/)
+})
+
+for (const scenario of ['maintenance', 'high-availability']) {
+  test(`${scenario}: a healthy swarm has no warning, no bold row and no block`, async t => {
+    const looks = { theme: 'safe', depth: 256, isAscii: false } as const
+    for (const size of [SMALL, { columns: 120, rows: 36 }]) {
+      const state = (await startSimulatedProgram(t, scenario, size)).state()
+      const placed = placePanels(state, layoutDashboard(state, looks).body, looks).flat()
+      const spans = placed.flatMap(one => drawPlaced(state, one, looks).rows.slice(1)).flat()
+      const loud = spans.filter(
+        ({ text, look }) => ['warning', 'danger', 'strong'].includes(look.role ?? '') || /[█▲]/.test(text),
+      )
+      assert.deepEqual(loud, [])
+    }
+  })
+}
