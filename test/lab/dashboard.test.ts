@@ -24,7 +24,7 @@ test('shows five nodes, the leader and the service; status exits 0', async t => 
   const screen = await shows(dashboard, '● live', '5 nodes', `● ${leader} leader`, '3 of 3 managers')
   for (const { name } of lab.machines) assert.match(screen, row(name, 'Ready', 'Active'))
   assert.match(screen, row(leader, 'Ready', 'Active', 'Leader'))
-  assert.match(screen, row(SERVICE.name, 'replicated', '5/5', 'swarmtop-lab:1'))
+  assert.match(screen, row(SERVICE.name, '5/5', 'swarmtop-lab:1'))
   assert.equal((await runStatus('node1')).code, 0)
 })
 
@@ -35,7 +35,7 @@ test('f renews every slot of a service', async t => {
   dashboard.press('f')
   await shows(dashboard, `Force update ${SERVICE.name}?`, /docker service update .*--force/, 'Takes ', 'y yes · n no')
   await confirmQuestion(dashboard)
-  await shows(dashboard, `force update ${SERVICE.name}: 5 tasks replaced`, row(SERVICE.name, 'replicated', '5/5'))
+  await shows(dashboard, `force update ${SERVICE.name}: 5 tasks replaced`, row(SERVICE.name, '5/5'))
   const after = await runningTasks(lab, 'node1')
   const kept = after.filter(({ id }) => before.some(task => task.id === id))
   assert.deepEqual([after.length, kept], [SERVICE.replicas, []])

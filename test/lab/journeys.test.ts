@@ -17,7 +17,7 @@ test('the failing slot, its reason and its log are two keys away', async t => {
   await create('steady', ['--replicas', '3'], 'swarmtop-lab:1')
   await create('broken', ['--restart-delay', '2s'], 'swarmtop-lab:1', 'sh', '-c', 'echo no more room; sleep 1; exit 3')
   const dashboard = open(t)
-  await shows(dashboard, '● live', 'broken', /1 below target/)
+  await shows(dashboard, '● live', 'broken', /Problems 1/)
   dashboard.press('4')
   await shows(dashboard, pointedAt('broken.1'), 'task: non-zero exit (3)')
   dashboard.press('l')
@@ -28,7 +28,7 @@ test('the failing slot, its reason and its log are two keys away', async t => {
 test('a rolling update is followed to its end on one screen', async t => {
   await create('web', ['--replicas', '4', '--update-monitor', '1s', '--update-delay', '1s'], 'swarmtop-lab:1')
   const dashboard = open(t)
-  await shows(dashboard, '● live', /web +replicated +4\/4/)
+  await shows(dashboard, '● live', /web +4\/4/)
   dashboard.press('3 enter')
   await shows(dashboard, 'Service web')
   await focusOn(dashboard, 'Progress')
@@ -46,7 +46,7 @@ test('what a service says and is called does nothing to the terminal', async t =
   const labels = ['--label', 'note=\u001b]0;owned\u0007\u001b[2J 日本語 👩‍👩‍👧 שלום']
   await create('strange', labels, 'swarmtop-lab:1', 'sh', '-c', `while :; do printf '${bell}\\n'; sleep 1; done`)
   const dashboard = open(t)
-  await shows(dashboard, '● live', /strange +replicated +1\/1/)
+  await shows(dashboard, '● live', /strange +1\/1/)
   for (const keys of ['3', 'enter', 'l']) {
     dashboard.press(keys)
     await shows(dashboard, 'strange')

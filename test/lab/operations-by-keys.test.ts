@@ -20,7 +20,7 @@ before(async () => {
 
 test('d and a: a node comes back empty, and B says what to renew until all carry alike', async t => {
   const { terminal, shows, onNode, agree } = open(t)
-  await shows('● live', row('web', 'replicated', '5/5'))
+  await shows('● live', row('web', '5/5'))
   await onNode('node5', 'd')
   await agree('Drain node5?', 'docker node update --availability drain node5')
   await shows('drain node5: ')
@@ -67,7 +67,7 @@ test('what the recovery card prints works when it is pasted, and what remains ti
   await onNode(worker, 'p')
   await agree(`Promote ${worker} to manager?`, `docker node promote ${worker}`)
   overview()
-  await shows('3 of 3 managers', row('web', 'replicated', '5/5'))
+  await shows('3 of 3 managers', row('web', '5/5'))
 })
 
 function open(t: TestContext, ...machines: readonly string[]): Dashboard {

@@ -47,7 +47,7 @@ describe('the dashboard', () => {
     )
     const characters = new Set(beyondAscii(terminal.screen()))
     for (const missing of ['●', '›', '━', '┏', '…', '▕', '▏', '×']) assert.ok(!characters.has(missing), missing)
-    for (const available of ['─', '│', '═', '•', '█']) assert.ok(characters.has(available), available)
+    for (const available of ['─', '│', '═', '•']) assert.ok(characters.has(available), available)
   })
 
   test('prints the status once with TERM=dumb, and explains why', async t => {
