@@ -18,13 +18,14 @@ type Props = { readonly state: State; readonly rows: number; readonly looks: Loo
 
 /**
  * Breadcrumbs, running operations and the latest events. A strip of one row joins several of them; a higher strip has
- * one in each row. While a prompt is open, the last row shows its completions. A notice with a command has its text there.
+ * one in each row. While a prompt is open, the last row shows its completions. A notice is shown there if a prompt
+ * or its command takes the key bar.
  */
 export function EventStrip({ state, rows, looks }: Props) {
   const width = state.ui.size.columns
   const { notice, prompt } = state.ui.navigation
-  const hasCommand = prompt === null && notice?.command !== undefined
-  const lastRow = hasCommand ? noticeRow(notice, looks) : candidatesRow(state, width - 2, looks)
+  const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
+  const lastRow = hasNotice ? noticeRow(notice, looks) : candidatesRow(state, width - 2, looks)
   const strip = stripRows(state, rows, looks)
   return (lastRow === null ? strip : [...strip.slice(0, -1), lastRow]).map((row, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a row of the strip has no identity but its position.

@@ -1,3 +1,4 @@
+import { hasFailedOrWasLost } from '../swarm/cluster/task-life.ts'
 import { stopTrackingLast } from './actions/stop-tracking.ts'
 import { openSelectedContext } from './connection/contexts.ts'
 import { fetchNow } from './connection/fetch-resources.ts'
@@ -6,20 +7,29 @@ import { goToNow } from './history/past-keys.ts'
 import { openInspect } from './inspect/inspect-keys.ts'
 import { openLogs } from './logs/log-keys.ts'
 import { goToHit, move, moveSideways, openOrFold } from './move-in-panel.ts'
+import { activeKeyGroups } from './navigation/active-keys.ts'
 import { copySelected } from './navigation/copy.ts'
 import { openLanes } from './navigation/open-history.ts'
 import { findTarget } from './navigation/open-item.ts'
 import { openWhy, openWhyOf } from './navigation/open-why.ts'
 import { flipSort, markSelected, sortByNext } from './navigation/sorting.ts'
-import { goBack, goTo, goToPreviousScreen, isHome, leaveScreen, moveFocus, push } from './navigation/views.ts'
+import {
+  goBack,
+  goTo,
+  goToPreviousScreen,
+  hasOtherScreen,
+  isHome,
+  leaveScreen,
+  moveFocus,
+  push,
+} from './navigation/views.ts'
 import { readNodesNow } from './nodes/read-nodes.ts'
 import { quit } from './quit.ts'
 import { openRebalance } from './rebalance/rebalance-keys.ts'
 import { findLogSubject } from './screens/logs/find-log-subject.ts'
-import { focusedPanel, panelNames, sortableColumns } from './screens/registry.ts'
-import { findInspectedObject } from './screens/selection.ts'
-import { findShownService } from './screens/shown-service.ts'
-import { openSearchOrFilter } from './search.ts'
+import { focusedPanel, panelNames, rowIds, sortableColumns } from './screens/registry.ts'
+import { findInspectedObject, findSelectedTask } from './screens/selection.ts'
+import { openSearchOrFilter, searchHelp } from './search.ts'
 import type { Action, CommandObjectKind } from './state/action.ts'
 import { notify, withNavigation, withUi } from './state/change-state.ts'
 import { andThen, type Step, stay } from './state/effect.ts'
@@ -44,15 +54,14 @@ const INSPECTABLE_KINDS: readonly CommandObjectKind[] = [
 /** The keys that work everywhere. */
 export const GENERAL_KEYS: readonly Action[] = [
   key('help', ['?'], 'this help', {
-    barLabel: 'help',
-    run: state => stay(withNavigation(state, { isHelpOpen: true, helpOffset: 0 })),
+    run: state => stay(withNavigation(searchHelp(state, ''), { isHelpOpen: true })),
     command: { name: 'help', aliases: ['h'], description: 'all keys' },
   }),
   {
     ...screenKey('overview', '1', 'overview'),
     barLabel: 'screens',
     barKeys: formatScreenKeys,
-    isUseful: state => currentView(state).screen.kind === 'overview',
+    isUseful: state => currentView(state).screen.kind === 'overview' && hasData(state),
   },
   screenKey('nodes', '2', 'nodes'),
   screenKey('services', '3', 'services'),
@@ -81,7 +90,8 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('why', ['w'], "why it isn't running", {
     barLabel: 'why',
     run: state => stay(openWhy(state)),
-    isUseful: isOnService,
+    isUseful: canExplain,
+    isUrgent: isBroken,
     command: {
       name: 'why',
       argument: ['service', 'task'],
@@ -92,7 +102,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('lanes', ['t'], 'history of a service', {
     barLabel: 'history',
     run: state => stay(openLanes(state)),
-    isUseful: isOnService,
+    isUseful: state => isOnService(state) && hasOtherScreen(state, openLanes(state)),
     command: {
       name: 'time',
       aliases: ['lanes'],
@@ -104,7 +114,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('inspect', ['i'], 'show as YAML or JSON', {
     barLabel: 'YAML',
     run: state => stay(openInspect(state)),
-    isUseful: state => currentView(state).focus !== 'inspect' && findInspectedObject(state) !== null,
+    isUseful: state => hasData(state) && currentView(state).focus !== 'inspect' && findInspectedObject(state) !== null,
     command: {
       name: 'inspect',
       aliases: ['describe', 'yaml'],
@@ -120,10 +130,9 @@ export const GENERAL_KEYS: readonly Action[] = [
     'filter',
     ['/'],
     'filter a list: text, !text, node:w1 state:failed image:redis; search in logs and YAML; find an event in the past',
-    { barLabel: 'filter', run: state => stay(openSearchOrFilter(state)) },
+    { run: state => stay(openSearchOrFilter(state)) },
   ),
   key('command', [':'], 'run a command: :nodes, :svc ping, :scale api 5, :drain w1', {
-    barLabel: 'command',
     run: state => stay(withNavigation(state, { prompt: { kind: 'command', text: '' } })),
   }),
   key('open', ['enter'], 'open the selected item', {
@@ -134,10 +143,8 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('back', ['esc'], 'clear marks or filter, then go back', {
     barLabel: 'back',
     run: state => (isHome(state) ? leaveHome(state) : stay(goBack(state))),
-    isUseful: state => {
-      const { focus, filter, marks } = currentView(state)
-      return state.ui.navigation.stack.length > 1 || filter.text !== '' || (marks[focus] ?? []).length > 0
-    },
+    formatBarLabel: state => (hasSomethingToClear(state) ? 'clear' : 'back'),
+    isUseful: state => !isHome(state),
   }),
   key('leave', ['q'], 'go back; on the first screen, quit', {
     run: state => leaveScreen(state) ?? (state.past?.live ? goToNow(state) : quit(state)),
@@ -149,7 +156,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('next-panel', ['tab'], 'next panel', {
     barLabel: 'panel',
     run: state => stay(moveFocus(state, 1)),
-    isUseful: state => panelNames(currentView(state).screen).length > 1,
+    isUseful: state => hasData(state) && panelNames(currentView(state).screen).length > 1,
   }),
   key('previous-panel', ['shift+tab'], 'previous panel', { run: state => stay(moveFocus(state, -1)) }),
   key('shorter-window', ['<'], 'shorter time span', { run: state => stay(changeWindow(state, -1)) }),
@@ -172,10 +179,13 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('sort', ['o'], 'sort by next column', {
     barLabel: 'sort',
     run: state => stay(sortByNext(state)),
-    isUseful: state => sortableColumns(focusedPanel(state)).length > 0,
+    isUseful: state => sortableColumns(focusedPanel(state)).length > 0 && countRows(state) > 1,
   }),
   key('flip-sort', ['O'], 'reverse the sort', { run: state => stay(flipSort(state)) }),
-  key('mark', ['space'], 'mark several rows, to act on all of them', { run: state => stay(markSelected(state)) }),
+  key('mark', ['space'], 'mark several rows, to act on all of them', {
+    run: state => stay(markSelected(state)),
+    isUseful: state => countRows(state) > 0,
+  }),
   key('copy', ['c'], 'copy the name or line; press again for the ID', { run: copySelected }),
   key('read-now', ['R', 'f5'], 'refresh', {
     run: state => [fetchNow, readNodesNow].reduce(andThen, readNow(state)),
@@ -205,32 +215,38 @@ function formatScreenKeys({ settings: { bindings } }: State): string {
 
 const SCREENS_WITH_KEYS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']
 
+const hasData = (state: State): boolean => state.swarm.reading !== null
+
+const countRows = (state: State): number => rowIds(state, currentView(state).focus).length
+
 /** Enter on an event of the overview opens the events, which the key bar does not show. */
 function canOpen(state: State): boolean {
   const { focus } = currentView(state)
-  return (focus !== 'events' && findTarget(state, focus) !== null) || PANELS_WITH_OWN_ENTER.has(focus)
+  if (PANELS_WITH_OWN_ENTER.has(focus)) return countRows(state) > 0
+  return focus !== 'events' && findTarget(state, focus) !== null
 }
 
-const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['inspect', 'contexts', 'slots', 'doctor'])
+const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor'])
 
-/** Whether there is a service whose slots can be shown. */
-function isOnService(state: State): boolean {
-  const { focus } = currentView(state)
-  return PANELS_WITH_SERVICES.has(focus) && (focus === 'tasks' || findShownService(state) !== null)
+function hasSomethingToClear(state: State): boolean {
+  const { focus, filter, marks, logOptions } = currentView(state)
+  return filter.text !== '' || (marks[focus] ?? []).length > 0 || (logOptions?.search ?? '') !== ''
 }
 
-const PANELS_WITH_SERVICES: ReadonlySet<string> = new Set([
-  'services',
-  'slots',
-  'tasks',
-  'matrix',
-  'lanes',
-  'story',
-  'progress',
-  'service-facts',
-  'spec-diff',
-  'doctor',
-])
+const isOnService = (state: State): boolean =>
+  activeKeyGroups(state).some(group => group === 'service' || group === 'task')
+
+/** Whether `w` opens an explanation for the selected item. It does not for a healthy service, node or stack. */
+function canExplain(state: State): boolean {
+  const isOnObject = activeKeyGroups(state).some(group => ['service', 'task', 'node', 'stack'].includes(group))
+  return isOnObject && countRows(state) > 0 && hasOtherScreen(state, openWhy(state))
+}
+
+/** `w` explains healthy tasks too. */
+function isBroken(state: State): boolean {
+  const task = findSelectedTask(state)
+  return task === null || hasFailedOrWasLost(task) || (task.desired === 'running' && task.state !== 'running')
+}
 
 /** On the first screen, Esc stops tracking the last operation. In the past, it returns to the present. */
 function leaveHome(state: State): Step {

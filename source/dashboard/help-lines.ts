@@ -1,10 +1,15 @@
+import { PROMPT_COMMANDS } from './commands.ts'
+import { type HelpEntry, isHelpMatch } from './help-search.ts'
 import { PAST_SIGNS, type PastSign } from './history/past-cells.ts'
 import { actionOf } from './key-actions.ts'
 import { activeKeyGroups } from './navigation/active-keys.ts'
 import { pageStep } from './navigation/page-step.ts'
+import { searchHelp } from './search.ts'
+import type { PromptCommand } from './state/action.ts'
 import { withNavigation } from './state/change-state.ts'
 import type { KeyBinding } from './state/key-bindings.ts'
 import { formatKey, KEY_GROUP_TITLES, type KeyGroup } from './state/key-groups.ts'
+import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { bodySize } from './state/terminal-size.ts'
 
@@ -15,29 +20,61 @@ export type HelpLine =
   | { readonly sign: PastSign; readonly text: string }
 
 /**
- * The descriptions of all keys. Those that work here come first. In the past, the keys for the past come first, and
- * impossible actions are left out.
+ * The descriptions of all keys and commands, or of those that match the search. Keys that work here come first. In the
+ * past, the keys for the past come first, and impossible actions are left out.
  */
 export function listHelpLines(state: State): readonly HelpLine[] {
+  const search = helpSearch(state)
+  const sections = listSections(state)
+  const keysWidth = Math.max(...sections.flatMap(({ entries }) => entries.map(({ keys }) => keys.join(' ').length)))
+  const width = Math.max(MIN_TEXT_WIDTH, state.ui.size.columns - OTHER_COLUMNS - keysWidth)
+  return sections
+    .flatMap(({ title, entries, legend = [] }): readonly HelpLine[] => {
+      const found = entries.filter(entry => isHelpMatch(entry, search))
+      const lines = found.flatMap(entry => createLines(entry, width))
+      return found.length === 0 ? [] : [{ title: '' }, { title }, ...lines, ...(search === '' ? legend : [])]
+    })
+    .slice(1)
+}
+
+export const helpSearch = (state: State): string => currentView(state).helpSearch ?? ''
+
+type Section = { readonly title: string; readonly entries: readonly HelpEntry[]; readonly legend?: readonly HelpLine[] }
+
+function listSections(state: State): readonly Section[] {
   const isPast = state.past !== null
   const bindings = state.settings.bindings.filter(
     binding => binding.keys.length > 0 && (!isPast || isPossibleInPast(state, binding)),
   )
-  const width = Math.max(MIN_TEXT_WIDTH, state.ui.size.columns - OTHER_COLUMNS - Math.max(...bindings.map(measureKeys)))
-  return orderKeyGroups(state).flatMap((group, index) => {
-    const own = bindings.filter(({ group: where }) => (isPast && where === 'time' ? 'past' : where) === group)
-    if (own.length === 0) return []
-    return [
-      ...(index === 0 ? [] : [{ title: '' }]),
-      { title: KEY_GROUP_TITLES[group] },
-      ...own.flatMap(createKeyLines(width)),
-      ...(isPast && group === 'past' ? LEGEND : []),
-    ]
-  })
+  const commands = PROMPT_COMMANDS.filter(({ whyNot }) => !isPast || (whyNot?.(state, '') ?? null) === null)
+  return [
+    ...orderKeyGroups(state).map(group => ({
+      title: KEY_GROUP_TITLES[group],
+      entries: bindings.filter(({ group: own }) => (isPast && own === 'time' ? 'past' : own) === group).map(keyEntry),
+      ...(isPast && group === 'past' && { legend: LEGEND }),
+    })),
+    { title: 'Commands', entries: commands.map(commandEntry) },
+  ]
 }
 
-/** Scrolls or closes the help. */
+function keyEntry(binding: KeyBinding): HelpEntry {
+  const { name, keys, description, barLabel = '', group } = binding
+  const { name: command = '', aliases = [] } = actionOf(binding).command ?? {}
+  return {
+    keys: keys.map(formatKey),
+    text: description,
+    words: [name, barLabel, group, command, ...aliases],
+  }
+}
+
+function commandEntry({ name, aliases = [], description }: PromptCommand): HelpEntry {
+  const others = aliases.length === 0 ? '' : ` (${aliases.map(alias => `:${alias}`).join(' ')})`
+  return { keys: [`:${name}`], text: description + others, words: [] }
+}
+
+/** Scrolls or closes the help. Esc clears the search first. */
 export function pressHelpKey(state: State, key: string): State {
+  if (key === 'esc' && helpSearch(state) !== '') return searchHelp(state, '')
   if (['esc', 'q', 'enter'].includes(key)) return withNavigation(state, { isHelpOpen: false })
   // The last line of a page stays visible.
   const by = pageStep(key, Math.max(1, helpHeight(state) - 1)) ?? 0
@@ -73,21 +110,17 @@ const BORDER_ROWS = 2
 const OTHER_COLUMNS = 8
 const MIN_TEXT_WIDTH = 20
 
-const formatKeys = ({ keys }: KeyBinding): string => keys.map(formatKey).join(' ')
-const measureKeys = (binding: KeyBinding): number => formatKeys(binding).length
-
+/** The keys of a service work on its tasks too. */
 function orderKeyGroups(state: State): readonly KeyGroup[] {
   const first = state.past === null ? [] : (['past'] as const)
-  return [...new Set([...first, ...activeKeyGroups(state), ...(Object.keys(KEY_GROUP_TITLES) as readonly KeyGroup[])])]
+  const active = activeKeyGroups(state).flatMap((group): KeyGroup[] =>
+    group === 'task' ? [group, 'service'] : [group],
+  )
+  return [...new Set([...first, ...active, ...(Object.keys(KEY_GROUP_TITLES) as readonly KeyGroup[])])]
 }
 
-const createKeyLines =
-  (width: number) =>
-  (binding: KeyBinding): readonly HelpLine[] =>
-    breakWords(binding.description, width).map((text, index) => ({
-      keys: index === 0 ? formatKeys(binding) : '',
-      text,
-    }))
+const createLines = ({ keys, text }: HelpEntry, width: number): readonly HelpLine[] =>
+  breakWords(text, width).map((line, index) => ({ keys: index === 0 ? keys.join(' ') : '', text: line }))
 
 /** Descriptions are ASCII, so each character is one cell wide. */
 function breakWords(text: string, width: number): readonly string[] {

@@ -4,22 +4,27 @@ import { BORDER_ROWS, drawPanel } from './drawing/panel.ts'
 import { type Row, span, textWidth } from './drawing/row.ts'
 import { KEY, type Looks, PLAIN, QUIET, STRONG, titleLook } from './drawing/theme.ts'
 import { visibleText } from './drawing/visible-text.ts'
-import { type HelpLine, listHelpLines } from './help-lines.ts'
+import { type HelpLine, helpSearch, listHelpLines } from './help-lines.ts'
 import { signLook } from './history/past-bar.tsx'
 import type { State } from './state/state.ts'
 
 type Props = { readonly state: State; readonly body: Area; readonly looks: Looks }
 
-/** Every key and what it does. */
+/** Every key and command, and what it does. */
 export function Help({ state, body, looks }: Props) {
-  const rows = helpRows(listHelpLines(state), looks)
+  const search = helpSearch(state)
+  const lines = listHelpLines(state)
+  const rows =
+    lines.length > 0
+      ? helpRows(lines, looks)
+      : [[span(`No key or command matches "${search}". Esc clears the search.`)]]
   const height = body.height - BORDER_ROWS
   const first = Math.min(state.ui.navigation.helpOffset, Math.max(0, rows.length - height))
   const end = Math.min(rows.length, first + height)
   const note: Row = end - first < rows.length ? [span(`${first + 1}-${end} of ${rows.length}`, QUIET)] : []
   const panel = drawPanel({
     area: body,
-    title: [span('Help', titleLook(true)), span('  Esc closes', QUIET)],
+    title: [span('Help', titleLook(true)), search === '' ? span('  Esc closes', QUIET) : span(` </${search}>`, KEY)],
     note,
     isFocused: true,
     rows: rows.slice(first, end),

@@ -1,6 +1,8 @@
 import { answerQuestion, pasteIntoQuestion } from './actions/answer-question.ts'
+import { withRecovery } from './actions/send-new-cluster.ts'
 import { pressSwitchKey } from './deploy/plan-command.ts'
-import { pressHelpKey } from './help-lines.ts'
+import { explainForeignKey, explainForeignRefusal, explainTakenKey, findForeignAction } from './foreign-keys.ts'
+import { helpSearch, pressHelpKey } from './help-lines.ts'
 import { actionOf } from './key-actions.ts'
 import { withdrawAbort } from './maintenance/maintenance-keys.ts'
 import { activeKeyGroups } from './navigation/active-keys.ts'
@@ -35,8 +37,8 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   if (key === 'ctrl+c' || (key === 'q' && isTerminalTooSmall(state.ui.size))) return quit(state)
   if (isTerminalTooSmall(state.ui.size)) return stay(state)
   if (operations.question !== null) return pressSwitchKey(state, key) ?? answerQuestion(state, key, isBatched)
+  if (navigation.isHelpOpen) return pressInHelp(state, key)
   if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key)
-  if (navigation.isHelpOpen) return stay(helpOrExplain(state, isHelpKey(state, key) ? 'esc' : key))
   const card = visibleRecoveryCard(state)
   if (card === null) return pressBoundKey(state, key)
   const pressed = pressRecoveryKey(state, card, key) ?? pressUnderCard(state, key)
@@ -46,25 +48,44 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
 }
 
 /**
- * In the past, the recovery card can move through time like any screen. Keys that only change the screen below are
- * ignored, because the card hides it.
+ * The help opens over the recovery card. A filter or a command closes the card, so that its result is visible. In the
+ * past, the card can move through time like any screen. Keys that only change the screen below are ignored, because the
+ * card hides it.
  */
 function pressUnderCard(state: State, key: string): Step | null {
-  if (state.past === null) return null
+  if (state.past === null) {
+    const action = findGeneralAction(state, key)
+    if (action?.name === 'help' || action?.name === 'quit') return action.run(state)
+    const isPrompt = action?.name === 'filter' || action?.name === 'command'
+    return isPrompt ? action.run(withRecovery(state, { isCardClosed: true })) : null
+  }
   const next = pressBoundKey(state, key)
   const isHidden = next.state.past === state.past && next.state.ui.navigation.stack !== state.ui.navigation.stack
   return isHidden ? null : next
 }
 
-function helpOrExplain(state: State, key: string): State {
+/** The key that opens the help also closes it. While a search is typed, arrow keys still scroll. */
+function pressInHelp(state: State, key: string): Step {
+  const { prompt } = state.ui.navigation
+  if (prompt !== null && !VERTICAL_KEYS.includes(key)) return pressPromptKey(state, prompt, key)
+  if (pageStep(key, 1) !== null) return stay(pressHelpKey(state, key))
+  const action = findGeneralAction(state, key)
+  const closed = withNavigation(state, { isHelpOpen: false })
+  if (action?.name === 'help') return stay(closed)
+  if (action?.name === 'command' || action?.name === 'quit') return pressKey(closed, key)
+  if (action?.name === 'filter')
+    return stay(withNavigation(state, { prompt: { kind: 'search', text: helpSearch(state) } }))
   const next = pressHelpKey(state, key)
-  const isUnknown = next.ui.navigation.isHelpOpen && pageStep(key, 1) === null
-  return isUnknown ? notify(next, 'info', `${formatKey(key)} does nothing here. Esc closes the help.`) : next
+  const isUnknown = next.ui.navigation.isHelpOpen && key !== 'esc'
+  return stay(isUnknown ? notify(next, 'info', `${formatKey(key)} does nothing here. Esc closes the help.`) : next)
 }
 
-/** The key that opens the help also closes it. */
-function isHelpKey(state: State, key: string): boolean {
-  return findKeyBinding(state.settings.bindings, key, ['everywhere'])?.name === 'help'
+const VERTICAL_KEYS: readonly string[] = ['up', 'down', 'pageup', 'pagedown']
+
+/** The action of a key that works on every screen. */
+function findGeneralAction(state: State, key: string): Action | null {
+  const binding = findKeyBinding(state.settings.bindings, key, ['everywhere'])
+  return binding === null ? findForeignAction(state, key) : actionOf(binding)
 }
 
 /** Pasted text is only accepted where text is typed. It must never run as keys. */
@@ -85,9 +106,37 @@ function pressBoundKey(before: State, key: string): Step {
   const binding = findKeyBinding(before.settings.bindings, key, activeKeyGroups(before))
   const state = binding?.group === 'maintenance' ? before : withdrawAbort(before)
   if (state !== before) return stay(notify(state, 'info', 'The maintenance was not aborted'))
-  if (binding !== null) return run(state, actionOf(binding))
-  const hint = explainMisplacedKey(state, key)
-  return stay(hint === null ? state : notify(state, 'info', hint))
+  const action = binding === null ? findForeignAction(state, key) : actionOf(binding)
+  if (action === null) return stay(notify(state, 'info', explainUnboundKey(state, key)))
+  const next = run(state, action)
+  // Users press Esc several times to get home.
+  if (next.state === state && next.effects.length === 0 && action.name !== 'back')
+    return stay(notify(state, 'info', formatNoEffect(state, key)))
+  return { ...next, state: addOtherMeaning(next.state, explainTakenKey(state, key, action)) }
+}
+
+/** Adds a hint to the prompt or the notice that a key has caused. */
+function addOtherMeaning(state: State, hint: string | null): State {
+  const { prompt, notice } = state.ui.navigation
+  if (hint === null) return state
+  if (prompt !== null) return notify(state, 'info', `Wrong key? Esc cancels, ${hint}.`)
+  return notice === null ? state : notify(state, notice.weight, joinSentences(notice.text, hint))
+}
+
+const joinSentences = (first: string, second: string): string => `${first.replace(/\.$/, '')}. ${second}.`
+
+const formatNoEffect = (state: State, key: string): string =>
+  `${formatKey(key)} does nothing here${keyHint(state, 'help', help => `. ${help} lists the keys.`)}`
+
+/** Says where the key works, and names the right key for users of other tools. If only one fits, the right key does. */
+function explainUnboundKey(state: State, key: string): string {
+  const foreign = explainForeignKey(state, key)
+  const misplaced = explainMisplacedKey(state, key)
+  if (foreign === null) return misplaced ?? explainForeignRefusal(state, key) ?? formatNoEffect(state, key)
+  const whole = joinSentences(misplaced ?? `${formatKey(key)} does nothing here`, foreign)
+  return whole.length < state.ui.size.columns - 1
+    ? whole
+    : joinSentences(`${formatKey(key)} does nothing here`, foreign)
 }
 
 function run(state: State, action: Action): Step {

@@ -8,7 +8,7 @@ import { currentView } from './state/screen.ts'
 import type { Prompt, State } from './state/state.ts'
 
 /** Whether `/` searches in the focused panel. In other panels it filters a list. */
-function isSearchPanel(state: State): boolean {
+export function isSearchPanel(state: State): boolean {
   const { focus } = currentView(state)
   return focus === 'logs' || focus === 'inspect'
 }
@@ -22,8 +22,13 @@ export function isEventSearch(state: State): boolean {
 export function applyTyped(state: State, kind: Prompt['kind'], text: string): State {
   if (kind === 'filter') return withView(state, { filter: parseFilter(text) })
   if (kind !== 'search') return state
+  if (state.ui.navigation.isHelpOpen) return searchHelp(state, text)
   return currentView(state).focus === 'logs' ? searchLog(state, text) : searchInspect(state, text)
 }
+
+/** Shows only the lines of the help that match, from the top. */
+export const searchHelp = (state: State, text: string): State =>
+  withNavigation(withView(state, { helpSearch: text }), { helpOffset: 0 })
 
 /** Opens a filter for lists, a search for logs and inspect, and an event search for history. */
 export function openSearchOrFilter(state: State): State {

@@ -3,15 +3,21 @@ import type { OnService } from '../../operations/changes/service-operation.ts'
 import type { Operation } from '../../operations/operation.ts'
 import { toggleMasks } from '../inspect/inspect-keys.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { findShownNodeId, findShownService } from '../screens/shown-service.ts'
+import { findSelectedTask } from '../screens/selection.ts'
+import { findWaysToFinish } from '../screens/service/finish-update.ts'
+import { findShownNodeId } from '../screens/shown-service.ts'
+import { explainNoService } from '../screens/tasks/tasks.ts'
 import type { Action, CommandObjectKind, PromptCommand } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { KeyGroup } from '../state/key-groups.ts'
+import { findKeyName, keyHint } from '../state/key-hints.ts'
+import type { ValueOperationKind } from '../state/operations.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { askForGracefulDrain, askForOperations } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
+import { findObstacle } from './send-operation.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
 import { historyCommand, valueCommand } from './value-commands.ts'
 
@@ -71,8 +77,7 @@ export const NODE_EDIT_KEYS: readonly Action[] = [
     group: 'node',
     description: 'change labels: zone=a sets one, zone- removes it',
     effect: 'changes the labels of a node',
-    run: state => stay(askForValueOfTargets(state, 'label-node')),
-    whyNot: explainReadOnlyPast,
+    ...valueKey('label-node'),
   },
   nodeKey(removeNode, {
     name: 'remove-node',
@@ -82,12 +87,13 @@ export const NODE_EDIT_KEYS: readonly Action[] = [
   }),
 ]
 
-export const SERVICE_KEYS: readonly Action[] = [
+const SERVICE_CHANGE_KEYS: readonly Action[] = [
   serviceKey(target => ({ kind: 'force-update', ...target }), {
     name: 'force-update',
     keys: ['f', 'r'],
     description: 'force update: replace all tasks',
-    barLabel: 'force update',
+    barLabel: 'restart',
+    barKeys: formatRestartKey,
     effect: 'force-updates a service',
     command: { name: 'force', aliases: ['force-update', 'restart'], description: 'force update a service' },
   }),
@@ -98,8 +104,7 @@ export const SERVICE_KEYS: readonly Action[] = [
     description: 'scale: set the number of replicas',
     barLabel: 'scale',
     effect: 'scales a service',
-    run: state => stay(askForValueOfTargets(state, 'scale')),
-    whyNot: explainReadOnlyPast,
+    ...valueKey('scale'),
     command: valueCommand({ service: 'scale' }, { name: 'scale', description: 'scale a service: scale api 5' }),
   },
   {
@@ -109,8 +114,7 @@ export const SERVICE_KEYS: readonly Action[] = [
     description: 'change the image tag',
     barLabel: 'image',
     effect: 'changes the image of a service',
-    run: state => stay(askForValueOfTargets(state, 'change-image')),
-    whyNot: explainReadOnlyPast,
+    ...valueKey('change-image'),
     command: valueCommand(
       { service: 'change-image' },
       { name: 'image', aliases: ['img'], description: 'change an image: image api :1.9' },
@@ -122,7 +126,7 @@ export const SERVICE_KEYS: readonly Action[] = [
     description: 'roll back to the previous version',
     barLabel: 'roll back',
     effect: 'rolls back a service',
-    isUseful: state => findShownService(state)?.service.hasPreviousSpec === true,
+    isUrgent: hasStoppedUpdate,
     command: { name: 'rollback', aliases: ['roll-back', 'undo'], description: 'roll back a service' },
   }),
   serviceKey(target => ({ kind: 'resume-update', ...target }), {
@@ -131,7 +135,7 @@ export const SERVICE_KEYS: readonly Action[] = [
     description: 'resume a paused update',
     barLabel: 'resume',
     effect: 'resumes a paused update',
-    isUseful: state => ['paused', 'rollback_paused'].includes(findShownService(state)?.service.update?.state ?? ''),
+    isUrgent: () => true,
     command: { name: 'resume', aliases: ['continue'], description: 'resume a paused update' },
   }),
   {
@@ -139,15 +143,20 @@ export const SERVICE_KEYS: readonly Action[] = [
     keys: ['L'],
     group: 'service',
     description: 'change labels: tier=web sets one, tier- removes it',
-    run: state => stay(askForValueOfTargets(state, 'label-service')),
-    whyNot: explainReadOnlyPast,
+    ...valueKey('label-service'),
   },
-  serviceKey(target => ({ kind: 'remove-service', ...target }), {
+]
+
+const REMOVE_SERVICE: Action = {
+  ...serviceKey(target => ({ kind: 'remove-service', ...target }), {
     name: 'remove-service',
     keys: ['ctrl+d'],
     description: 'remove the service',
   }),
-]
+  whyNot: state => explainReadOnlyPast(state) ?? explainTaskRemoval(state),
+}
+
+export const SERVICE_KEYS: readonly Action[] = [...SERVICE_CHANGE_KEYS, REMOVE_SERVICE].map(extendToTasks)
 
 export const STACK_KEYS: readonly Action[] = [
   operationKey('stack', 'stack', targetStacks, removeStack, {
@@ -166,6 +175,7 @@ export const SWARM_KEYS: readonly Action[] = [
     description: 'show the join tokens',
     barLabel: 'tokens',
     run: state => stay(toggleMasks(state)),
+    isUseful: state => state.swarm.reading !== null,
   },
   {
     name: 'history-limit',
@@ -173,8 +183,7 @@ export const SWARM_KEYS: readonly Action[] = [
     group: 'swarm',
     description: 'history limit: tasks to keep per slot',
     barLabel: 'history limit',
-    run: state => stay(askForValueOfTargets(state, 'set-history-limit')),
-    whyNot: explainReadOnlyPast,
+    ...valueKey('set-history-limit'),
     command: historyCommand,
   },
 ]
@@ -213,6 +222,44 @@ function serviceKey(create: (target: OnService) => Operation, key: OperationKey)
   return operationKey('service', 'service', targetServices, (state, id) => create(serviceTarget(state, id)), key)
 }
 
+/** On a task, a service key acts on the service of the task. */
+function extendToTasks(action: Action): Action {
+  const run = (state: State): Step => {
+    const task = targetServices(state).length === 0 ? findSelectedTask(state) : null
+    const reason = task === null ? null : explainNoService(state, task)
+    return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
+  }
+  return { ...action, alsoIn: 'task', run }
+}
+
+/** In k9s, the same key deletes one pod, which is then replaced. Its users must not be asked to remove a service. */
+function explainTaskRemoval(state: State): string | null {
+  if (activeKeyGroups(state).includes('service')) return null
+  const restart = keyHint(state, 'force-update', () => ` ${formatRestartKey(state)} restarts its service.`)
+  return `Swarm can't remove one task.${restart}${keyHint(state, 'to-service', key => ` ${key} goes to the service.`)}`
+}
+
+/** The key that fits the label `restart`, if the action has it. */
+function formatRestartKey({ settings: { bindings } }: State): string {
+  const hasDefault = bindings.some(({ name, keys }) => name === 'force-update' && keys.includes('r'))
+  return hasDefault ? 'r' : findKeyName(bindings, 'force-update')
+}
+
+function hasStoppedUpdate(state: State): boolean {
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.serviceById.get(targetServices(state)[0] ?? '')
+  return cluster !== undefined && entry !== undefined && findWaysToFinish(entry, cluster).includes('roll-back')
+}
+
+/** An operation that asks for a value first. It is possible if its prompt would open. */
+function valueKey(kind: ValueOperationKind): Pick<Action, 'run' | 'whyNot' | 'isUseful'> {
+  return {
+    run: state => stay(askForValueOfTargets(state, kind)),
+    whyNot: explainReadOnlyPast,
+    isUseful: state => askForValueOfTargets(state, kind).ui.navigation.prompt !== null,
+  }
+}
+
 function operationKey(
   group: KeyGroup,
   kind: CommandObjectKind,
@@ -225,6 +272,7 @@ function operationKey(
     group,
     run: state => askForAll(state, findTargets(state), id => create(state, id)),
     whyNot: explainReadOnlyPast,
+    isUseful: state => findTargets(state).some(id => findObstacle(state, create(state, id)) === null),
     ...(command !== undefined && {
       command: {
         name: key.name,

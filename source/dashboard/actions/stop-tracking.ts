@@ -17,6 +17,10 @@ export const OPERATION_LIST_KEYS: readonly Action[] = [
     description: 'stop after the current step, or stop tracking',
     barLabel: 'stop',
     run: stopSelected,
+    isUseful: state => {
+      const tracked = selectedRow(state, 'operations')?.tracked ?? null
+      return tracked !== null && canStopTracking(tracked)
+    },
     whyNot: explainReadOnlyPast,
   },
 ]

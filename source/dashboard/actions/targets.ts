@@ -3,7 +3,8 @@ import type { OnService } from '../../operations/changes/service-operation.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { selectedId } from '../screens/registry.ts'
 import { findShownNodeId, findShownService, listMarkedSubjects } from '../screens/shown-service.ts'
-import { currentView } from '../state/screen.ts'
+import { TASKS } from '../screens/tasks/tasks.ts'
+import { currentView, serviceIdOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 
 /** The IDs of the nodes marked in the list in focus, else of the selected or shown node. */
@@ -11,10 +12,18 @@ export function targetNodes(state: State): readonly string[] {
   return markedOrShown(state, ['nodes'], idsOf(listMarkedSubjects(state), 'node'), findShownNodeId(state))
 }
 
-/** The same for services. */
+/** The same for services. In a list with the tasks of several services: the services of these tasks, each once. */
 export function targetServices(state: State): readonly string[] {
+  const { focus, screen } = currentView(state)
+  if (focus === 'tasks' && serviceIdOf(screen) === null) return servicesOfTasks(state)
   const { service } = findShownService(state) ?? {}
   return markedOrShown(state, ['services', 'matrix'], idsOf(listMarkedSubjects(state), 'service'), service?.id ?? null)
+}
+
+function servicesOfTasks(state: State): readonly string[] {
+  const taskIds = new Set(markedOrShown(state, ['tasks'], [], selectedId(state, 'tasks')))
+  const serviceIds = TASKS.rows(state).flatMap(({ task }) => (taskIds.has(task.id) ? task.serviceId : []))
+  return [...new Set(serviceIds)].filter(id => state.swarm.reading?.cluster.serviceById.has(id))
 }
 
 const idsOf = (subjects: readonly Subject[], kind: 'node' | 'service'): readonly string[] => [

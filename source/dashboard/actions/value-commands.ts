@@ -150,5 +150,5 @@ function submitValue(state: State, request: ValueRequest, value: string): Step {
 function findOperationForFocus(state: State, { node, service }: OperationByKind): ValueOperationKind | null {
   const groups = activeKeyGroups(state)
   if (node !== undefined && groups.includes('node')) return node
-  return groups.includes('service') ? (service ?? null) : null
+  return groups.includes('service') || groups.includes('task') ? (service ?? null) : null
 }

@@ -10,7 +10,7 @@ import { withOperations } from '../actions/send-operation.ts'
 import type { Action } from '../state/action.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { FailedCommand } from '../state/operations.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { canChangeSwarm, explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 
 export const REVERT_DEPLOY: Action = {
@@ -19,7 +19,8 @@ export const REVERT_DEPLOY: Action = {
   group: 'everywhere',
   description: 'after a failed deploy: roll back the services that it changed',
   barLabel: 'roll back deploy',
-  isAlwaysInBar: true,
+  isUseful: canChangeSwarm,
+  isUrgent: () => true,
   yieldsKeys: true,
   run: askForRollbacks,
   whyNot: state => explainReadOnlyPast(state) ?? explainNothingToRevert(state),

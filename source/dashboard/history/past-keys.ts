@@ -10,7 +10,10 @@ import { changePlaybackSpeed, playOrPause } from './playback.ts'
 import { returnToNow } from './present.ts'
 import { lookBack, seek, withPast } from './seek.ts'
 
-const canChangeTime = (state: State): boolean => state.past !== null || canControlClock(state)
+const canChangeTime = (state: State): boolean =>
+  state.past !== null || (canControlClock(state) && state.swarm.simulation?.status != null)
+
+const isClockPaused = ({ swarm: { simulation } }: State): boolean => simulation?.status?.isPaused === true
 
 export const TIME_KEYS: readonly Action[] = [
   {
@@ -18,8 +21,9 @@ export const TIME_KEYS: readonly Action[] = [
     keys: ['\\'],
     group: 'time',
     description: 'pause or resume; on a real swarm, freeze the screen',
-    barLabel: 'pause',
-    isAlwaysInBar: true,
+    barLabel: 'pause time',
+    formatBarLabel: state => (isClockPaused(state) ? 'resume time' : 'pause time'),
+    isUrgent: isClockPaused,
     isUseful: canChangeTime,
     run: pauseTime,
   },
@@ -47,7 +51,7 @@ export const TIME_KEYS: readonly Action[] = [
     group: 'time',
     description: 'step forward in time',
     barLabel: 'step',
-    isUseful: canControlClock,
+    isUseful: canChangeTime,
     run: state => stepTime(state, 1),
   },
   {

@@ -35,7 +35,8 @@ function documentKey(
   texts: Pick<Action, 'description' | 'barLabel'>,
   run: (state: State, shown: InspectedDocument, object: object) => Step,
 ): Action {
-  return { name, keys: [key], group: 'inspect', ...texts, run: state => withDocument(state, run) }
+  const isUseful = (state: State) => findInspectedDocument(state)?.object != null
+  return { name, keys: [key], group: 'inspect', ...texts, run: state => withDocument(state, run), isUseful }
 }
 
 export const INSPECT_KEYS: readonly Action[] = [
@@ -48,6 +49,7 @@ export const INSPECT_KEYS: readonly Action[] = [
     description: 'show masked values, for example passwords and tokens',
     barLabel: 'reveal',
     run: state => stay(toggleMasks(state)),
+    isUseful: state => isRevealed(state) || countMaskedValues(state) > 0,
   },
   documentKey('format', 'y', { description: 'YAML or JSON', barLabel: 'format' }, changeFormat),
   documentKey('pager', 'P', { description: 'open in $PAGER' }, (state, shown, object) =>

@@ -36,14 +36,26 @@ function explainNoSubject(state: State): string {
 function logKey(
   name: string,
   key: string,
-  texts: Pick<Action, 'description' | 'barLabel'>,
+  texts: Pick<Action, 'description' | 'barLabel' | 'isUseful'>,
   run: Action['run'],
 ): Action {
   return { name, keys: [key], group: 'logs', ...texts, run, whyNot: explainNoLogs }
 }
 
+/** The same digits go to other screens outside logs, so the notice says how to get there. */
+function sinceKey(name: string, choice: number, description: string): Action {
+  return logKey(name, `${choice}`, { description }, state => {
+    const hint = keyHint(state, 'back', key => `. For other screens, leave the log with ${key}.`)
+    return readLogSince(notify(state, 'info', `Log: ${description}${hint}`), choice)
+  })
+}
+
+const hasLog = (state: State): boolean => state.swarm.log !== null
+const hasLines = (state: State): boolean => (state.swarm.log?.lineCount ?? 0) > 0
+const hasSearch = (state: State): boolean => logOptionsOf(state).search !== ''
+
 export const LOG_KEYS: readonly Action[] = [
-  logKey('follow', 's', { description: 'follow on/off', barLabel: 'follow' }, followOrPause),
+  logKey('follow', 's', { description: 'follow on/off', barLabel: 'follow', isUseful: hasLog }, followOrPause),
   logKey('wrap', 'w', { description: 'wrap long lines on/off', barLabel: 'wrap' }, state =>
     changeOptions(state, ({ isWrapped }) => ({ isWrapped: !isWrapped })),
   ),
@@ -53,19 +65,21 @@ export const LOG_KEYS: readonly Action[] = [
   logKey('full', 'f', { description: 'full screen on/off', barLabel: 'full' }, state =>
     changeOptions(state, ({ isFullScreen }) => ({ isFullScreen: !isFullScreen })),
   ),
-  logKey('only-hits', '&', { description: 'only matching lines', barLabel: 'matching' }, state =>
+  logKey('only-hits', '&', { description: 'only matching lines', barLabel: 'matching', isUseful: hasSearch }, state =>
     logOptionsOf(state).search === ''
       ? stay(requireSearch(state))
       : changeOptions(state, ({ showsOnlyHits }) => ({ showsOnlyHits: !showsOnlyHits })),
   ),
-  logKey('save', 'ctrl+s', { description: 'save to a file', barLabel: 'save' }, state => stay(askForFile(state))),
-  logKey('since-tail', '0', { description: 'the last lines' }, state => readLogSince(state, 0)),
-  logKey('since-head', '1', { description: 'from the beginning' }, state => readLogSince(state, 1)),
-  logKey('since-1m', '2', { description: 'the last minute' }, state => readLogSince(state, 2)),
-  logKey('since-5m', '3', { description: 'the last 5 minutes' }, state => readLogSince(state, 3)),
-  logKey('since-15m', '4', { description: 'the last 15 minutes' }, state => readLogSince(state, 4)),
-  logKey('since-30m', '5', { description: 'the last 30 minutes' }, state => readLogSince(state, 5)),
-  logKey('since-1h', '6', { description: 'the last hour' }, state => readLogSince(state, 6)),
+  logKey('save', 'ctrl+s', { description: 'save to a file', barLabel: 'save', isUseful: hasLines }, state =>
+    stay(askForFile(state)),
+  ),
+  sinceKey('since-tail', 0, 'the last lines'),
+  sinceKey('since-head', 1, 'from the beginning'),
+  sinceKey('since-1m', 2, 'the last minute'),
+  sinceKey('since-5m', 3, 'the last 5 minutes'),
+  sinceKey('since-15m', 4, 'the last 15 minutes'),
+  sinceKey('since-30m', 5, 'the last 30 minutes'),
+  sinceKey('since-1h', 6, 'the last hour'),
 ]
 
 /** Why there are no logs in the past; `null` in the present. */
@@ -183,7 +197,7 @@ export function onFileSaved(state: State, file: string, error: string | null): S
 }
 
 function askForFile(state: State): State {
-  if ((state.swarm.log?.lineCount ?? 0) === 0) return notify(state, 'info', 'No lines to save yet')
+  if (!hasLines(state)) return notify(state, 'info', 'No lines to save yet')
   return withNavigation(state, { prompt: { kind: 'save', text: defaultLogFile(state) } })
 }
 

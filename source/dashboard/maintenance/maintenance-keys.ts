@@ -13,7 +13,7 @@ import { notify, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { keyHint } from '../state/key-hints.ts'
 import type { MaintenanceRun } from '../state/maintenance.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { canChangeSwarm, explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { addMaintenanceEvents, addMaintenanceToJournal, maintainedNodeNames } from './maintenance-journal.ts'
 import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
@@ -30,6 +30,7 @@ export const OPEN_MAINTENANCE: Action = {
   barLabel: 'maintain',
   effect: 'starts the maintenance of a node',
   run: state => openMaintenance(state, targetNodes(state)),
+  isUseful: state => canChangeSwarm(state) && targetNodes(state).length > 0,
   whyNot: explainReadOnlyPast,
 }
 

@@ -5,7 +5,7 @@ import { notify } from '../state/change-state.ts'
 import { stay } from '../state/effect.ts'
 import { screenOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { push } from './views.ts'
+import { hasOtherScreen, push } from './views.ts'
 
 export const TASK_KEYS: readonly Action[] = [
   {
@@ -16,6 +16,7 @@ export const TASK_KEYS: readonly Action[] = [
     barLabel: 'service',
     effect: 'goes to the service of a task',
     run: state => stay(jump(state, 'service')),
+    isUseful: state => hasOtherScreen(state, jump(state, 'service')),
   },
   {
     name: 'to-node',
@@ -25,6 +26,7 @@ export const TASK_KEYS: readonly Action[] = [
     barLabel: 'node',
     effect: 'goes to the node of a task',
     run: state => stay(jump(state, 'node')),
+    isUseful: state => hasOtherScreen(state, jump(state, 'node')),
   },
 ]
 

@@ -1,5 +1,5 @@
 import { isTable } from '../screens/panel.ts'
-import { focusedPanel, selectedId, sortableColumns } from '../screens/registry.ts'
+import { focusedPanel, rowIds, selectedId, sortableColumns } from '../screens/registry.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { notify, withView } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
@@ -8,13 +8,19 @@ import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { moveSelection } from './views.ts'
 
-/** Sorts the panel in focus by its next column. After the last column comes the default order. */
+/**
+ * Sorts the panel in focus by its next column. After the last column comes the default order. The first column
+ * is reversed if the rows are in its order already, so that the key has a visible effect.
+ */
 export function sortByNext(state: State): State {
   const { focus, sorts } = currentView(state)
   const names = sortableColumns(focusedPanel(state))
   if (names.length === 0) return notify(state, 'info', 'Nothing to sort here')
   const column = names[names.indexOf(sorts[focus]?.column ?? '') + 1]
-  return sortBy(state, column ?? null, isUsageColumn(state, column))
+  const isDescending = isUsageColumn(state, column)
+  const sorted = sortBy(state, column ?? null, isDescending)
+  const isUnchanged = sorts[focus] === undefined && rowIds(sorted, focus).join() === rowIds(state, focus).join()
+  return isUnchanged ? sortBy(state, column ?? null, !isDescending) : sorted
 }
 
 const isUsageColumn = (state: State, column: string | undefined): boolean =>

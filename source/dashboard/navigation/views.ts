@@ -172,6 +172,10 @@ export function hasLostSelection(state: State, before: State): boolean {
   return !rowIds(state, focus).includes(chosen)
 }
 
+/** Whether a step has led to another screen. */
+export const hasOtherScreen = (before: State, after: State): boolean =>
+  !isSameScreen(currentView(before).screen, currentView(after).screen)
+
 /** The saved view of the screen, or a new one. */
 function restoreView({ ui: { navigation } }: State, screen: ScreenRef): View {
   return navigation.savedViews[screenKey(screen)] ?? openView(screen)

@@ -15,7 +15,7 @@ import { findShownService } from '../screens/shown-service.ts'
 import type { Action } from '../state/action.ts'
 import { notify, withView } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { canChangeSwarm, explainReadOnlyPast } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 
@@ -27,6 +27,7 @@ export const REBALANCE_KEYS: readonly Action[] = [
     description: 'choose a service or skip it',
     barLabel: 'choose',
     run: state => stay(toggleChosen(state)),
+    isUseful: state => (selectedRow(state, 'rebalance')?.eligibility.kind ?? 'never') !== 'never',
   },
   {
     name: 'start-rebalance',
@@ -35,6 +36,7 @@ export const REBALANCE_KEYS: readonly Action[] = [
     description: 'force update the chosen services, one by one',
     barLabel: 'start',
     run: askForRebalance,
+    isUseful: state => canChangeSwarm(state) && hasChosenServices(state),
     whyNot: explainReadOnlyPast,
   },
   {
@@ -44,6 +46,7 @@ export const REBALANCE_KEYS: readonly Action[] = [
     description: 'copy the docker commands for the chosen services',
     barLabel: 'copy commands',
     run: copyCommands,
+    isUseful: hasChosenServices,
   },
 ]
 
@@ -72,6 +75,11 @@ function toggleChosen(state: State): State {
     ? { added: without(added), refused: [...without(refused), id] }
     : { added: [...without(added), id], refused: without(refused) }
   return moveSelection(withView(state, { rebalanceChoice }), 'row', 1)
+}
+
+function hasChosenServices(state: State): boolean {
+  const rebalance = findRebalance(state)
+  return rebalance !== null && createRebalanceSequence(rebalance) !== null
 }
 
 /** Asks about all chosen services as one sequence. */

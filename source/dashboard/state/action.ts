@@ -20,8 +20,10 @@ export type Action = KeyBinding & {
   readonly effect?: string
   /** Replaces the key in the key bar: `1-9`. */
   readonly barKeys?: (state: State) => string
-  /** Whether even the narrowest key bar shows the action. */
-  readonly isAlwaysInBar?: true
+  /** Replaces `barLabel` if the label depends on the state. */
+  readonly formatBarLabel?: (state: State) => string
+  /** Whether the user probably needs the action now. It then comes first in the key bar. */
+  readonly isUrgent?: (state: State) => boolean
   /** Without an argument, the command does the same as the key. */
   readonly command?: PromptCommand
 }

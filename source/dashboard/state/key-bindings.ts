@@ -17,12 +17,14 @@ export type KeyBinding = {
   readonly yieldsKeys?: true
 }
 
-/** The binding of a key in these groups. Earlier groups take precedence. */
+/** The binding of a key in these groups. Earlier groups take precedence, and `group` does over `alsoIn`. */
 export function findKeyBinding(
   bindings: readonly KeyBinding[],
   key: string,
   groups: readonly KeyGroup[],
 ): KeyBinding | null {
   const candidates = bindings.filter(binding => binding.keys.includes(key))
-  return groups.flatMap(group => candidates.filter(one => one.group === group || one.alsoIn === group))[0] ?? null
+  const findBy = (field: 'group' | 'alsoIn') =>
+    groups.flatMap(group => candidates.filter(one => one[field] === group))[0]
+  return findBy('group') ?? findBy('alsoIn') ?? null
 }

@@ -9,4 +9,11 @@ export function explainReadOnlyPast(state: State): string | null {
   return `This is the past: you can't change anything here${keyHint(state, 'now', key => `. ${key} returns to now.`)}`
 }
 
+/** Whether any change of the swarm is possible: in the present, with a live connection and a quorum. */
+export function canChangeSwarm({ past, settings, swarm: { polling, reading } }: State): boolean {
+  return (
+    past === null && !settings.isReadOnly && polling.link.kind === 'live' && reading?.cluster.quorum.hasQuorum === true
+  )
+}
+
 export const NO_RECORDED_LOGS = 'Log lines are not recorded'

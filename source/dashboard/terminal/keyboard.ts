@@ -1,4 +1,6 @@
-import { type Key, useInput, usePaste } from 'ink'
+import type { EventEmitter } from 'node:events'
+import { type Key, useInput, usePaste, useStdin } from 'ink'
+import { useEffect, useEffectEvent } from 'react'
 
 /**
  * Calls `onKey` with the name of each key in the key table (`d`, `D`, `ctrl+c`, `enter`, `shift+tab`, `f5`), and
@@ -10,25 +12,43 @@ export function useKeys(onKey: (key: string, isBatched: boolean) => void, onPast
     const names = nameKeys(input, key)
     for (const name of names) onKey(name, names.length > 1)
   })
+  useFunctionKeys(onKey)
   usePaste(onPaste)
 }
+
+/** `useInput` reports all function keys as the same empty input. Ink's input events still have their sequences. */
+function useFunctionKeys(onKey: (key: string, isBatched: boolean) => void): void {
+  const { internal_eventEmitter: events } = useStdin() as unknown as { readonly internal_eventEmitter: EventEmitter }
+  const onInput = useEffectEvent((sequence: string) => {
+    const index = FUNCTION_KEYS.findIndex(endings => endings.some(ending => sequence === `\u001b${ending}`))
+    if (index >= 0) onKey(`f${index + 1}`, false)
+  })
+  useEffect(() => {
+    events.on('input', onInput)
+    return () => void events.off('input', onInput)
+  }, [events])
+}
+
+/** F1 to F12 after the escape character, as xterm, rxvt and the Linux console send them. */
+const FUNCTION_KEYS: readonly (readonly string[])[] = [
+  ['OP', '[11~', '[[A'],
+  ['OQ', '[12~', '[[B'],
+  ['OR', '[13~', '[[C'],
+  ['OS', '[14~', '[[D'],
+  ['[15~', '[[E'],
+  ...[17, 18, 19, 20, 21, 23, 24].map(code => [`[${code}~`]),
+]
 
 /** The keys of one input event of Ink: several if they were typed faster than they were read. */
 function nameKeys(input: string, key: Key): readonly string[] {
   if (key.eventType === 'release') return []
   const special = nameSpecialKey(key)
   if (special !== null) return [special]
+  if (input === '') return []
   if (key.ctrl) return [`ctrl+${input === ' ' ? 'space' : input.toLowerCase()}`]
-  if (input === '') return [FUNCTION_KEY]
   const names = Array.from(input, nameCharacter)
   return key.meta ? ['esc', ...names] : names
 }
-
-/**
- * Ink does not name function keys: all of them arrive as an empty input. Only F5 has an effect here. It refreshes,
- * which does no harm if the user pressed another one.
- */
-const FUNCTION_KEY = 'f5'
 
 function nameSpecialKey(key: Key): string | null {
   if (key.upArrow) return 'up'
