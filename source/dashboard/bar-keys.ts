@@ -33,6 +33,7 @@ function rankInBar(state: State, binding: KeyBinding): number {
 }
 
 const COMMON_ORDER: readonly string[] = [
+  ...['skip', 'change-manner'],
   ...['logs', 'scale', 'force-update', 'shell', 'change-image', 'roll-back', 'open', 'why', 'remove-stack'],
   ...['next-panel', 'overview', 'lanes', 'inspect', 'to-service', 'to-node', 'pause', 'cut', 'sort'],
   ...['pause-time', 'step-back', 'slower', 'faster', 'step'],
@@ -66,7 +67,7 @@ function formatFilterLabel(state: State): string {
 }
 
 /** The keys for the past, with related keys together. */
-function listPastKeys(state: State): readonly BarKey[] {
+export function listPastKeys(state: State): readonly BarKey[] {
   const { past } = state
   if (past === null) return []
   const parts: readonly (readonly [names: readonly string[], label: string])[] = [

@@ -87,10 +87,14 @@ export function findForeignAction(state: State, key: string): Action | null {
 }
 
 /**
- * Names the keys for the meaning that a key has in other tools: `Ctrl+D removes the service, i shows the YAML`. `null`
- * if none of them is possible here.
+ * Names the keys for the meaning that a key has in other tools: `Ctrl+D removes the service, i shows the YAML`. If the
+ * selected item allows none of them, its keys are named anyway: they explain why when they are pressed.
  */
-export const explainForeignKey = (state: State, key: string): string | null => formatHints(state, listHints(state, key))
+export function explainForeignKey(state: State, key: string): string | null {
+  const hints = listHints(state, key)
+  const isOfItem = ({ binding }: Hint) => binding.group !== 'everywhere' && !actionOf(binding).whyNot?.(state)
+  return formatHints(hints.filter(({ binding }) => isUseful(state, binding))) ?? formatHints(hints.filter(isOfItem))
+}
 
 /** Why the meaning that a key has in other tools is impossible here. */
 export function explainForeignRefusal(state: State, key: string): string | null {
@@ -98,11 +102,11 @@ export function explainForeignRefusal(state: State, key: string): string | null 
   return reasons.find(Boolean) ?? null
 }
 
-/** Like `explainForeignKey`, for a key that has run its default action. */
+/** Names the possible keys for the other meaning of a key that has run its default action. */
 export function explainTakenKey(state: State, key: string, action: Action): string | null {
   const foreign = findForeignKey(key)
   const isTaken = foreign !== undefined && 'isTaken' in foreign && action.keys.includes(key)
-  return isTaken ? explainForeignKey(state, key) : null
+  return isTaken ? formatHints(listHints(state, key).filter(({ binding }) => isUseful(state, binding))) : null
 }
 
 type Hint = { readonly binding: KeyBinding; readonly text: string }
@@ -115,14 +119,16 @@ function listHints(state: State, key: string): readonly Hint[] {
   return (foreign !== undefined && 'names' in foreign ? foreign.names : []).flatMap(name => {
     const binding = bindings.find(other => other.name === name)
     const own = binding?.keys.find(other => findKeyBinding(bindings, other, groups) === binding)
-    return binding === undefined || own === undefined ? [] : { binding, text: `${formatKey(own)} ${PHRASES[name]}` }
+    if (binding === undefined || own === undefined) return []
+    return { binding, text: `${actionOf(binding).barKeys?.(state) ?? formatKey(own)} ${PHRASES[name]}` }
   })
 }
 
-function formatHints(state: State, hints: readonly Hint[]): string | null {
-  const possible = hints.filter(({ binding }) => isUseful(state, binding)).slice(0, MAX_HINTS)
-  return possible.length === 0 ? null : possible.map(({ text }) => text).join(', ')
-}
+const formatHints = (hints: readonly Hint[]): string | null =>
+  hints
+    .slice(0, MAX_HINTS)
+    .map(({ text }) => text)
+    .join(', ') || null
 
 /** More do not fit into 80 columns. */
 const MAX_HINTS = 2

@@ -1,5 +1,6 @@
 import { hasFailedOrWasLost } from '../swarm/cluster/task-life.ts'
 import { stopTrackingLast } from './actions/stop-tracking.ts'
+import { targetServices } from './actions/targets.ts'
 import { openSelectedContext } from './connection/contexts.ts'
 import { fetchNow } from './connection/fetch-resources.ts'
 import { readNow } from './connection/polling.ts'
@@ -91,7 +92,7 @@ export const GENERAL_KEYS: readonly Action[] = [
     barLabel: 'why',
     run: state => stay(openWhy(state)),
     isUseful: canExplain,
-    isUrgent: isBroken,
+    isUrgent: isWhyUrgent,
     command: {
       name: 'why',
       argument: ['service', 'task'],
@@ -234,7 +235,7 @@ function hasSomethingToClear(state: State): boolean {
 }
 
 const isOnService = (state: State): boolean =>
-  activeKeyGroups(state).some(group => group === 'service' || group === 'task')
+  activeKeyGroups(state).some(group => group === 'service' || group === 'task') && targetServices(state).length > 0
 
 /** Whether `w` opens an explanation for the selected item. It does not for a healthy service, node or stack. */
 function canExplain(state: State): boolean {
@@ -242,10 +243,11 @@ function canExplain(state: State): boolean {
   return isOnObject && countRows(state) > 0 && hasOtherScreen(state, openWhy(state))
 }
 
-/** `w` explains healthy tasks too. */
-function isBroken(state: State): boolean {
+/** `w` explains healthy tasks too. In the list of all tasks it stays first, so that the bar does not jump. */
+function isWhyUrgent(state: State): boolean {
   const task = findSelectedTask(state)
-  return task === null || hasFailedOrWasLost(task) || (task.desired === 'running' && task.state !== 'running')
+  if (task === null || currentView(state).screen.kind === 'tasks') return true
+  return hasFailedOrWasLost(task) || (task.desired === 'running' && task.state !== 'running')
 }
 
 /** On the first screen, Esc stops tracking the last operation. In the past, it returns to the present. */

@@ -1,5 +1,5 @@
 import { isTypedInto } from './actions/ask-question.ts'
-import { type BarKey, listBackKey, listBarKeys, listFixedKeys } from './bar-keys.ts'
+import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys } from './bar-keys.ts'
 import { commandInRow } from './drawing/command-rows.ts'
 import { Line } from './drawing/lines.tsx'
 import { joinRows, justifyRows, type Row, rowWidth, span, takeFitting } from './drawing/row.ts'
@@ -70,9 +70,8 @@ function keysRow(state: State, looks: Looks): Row {
     const scroll: readonly BarKey[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
     return barRow(state, scroll, [['Esc', helpSearch(state) === '' ? 'close' : 'clear']], looks)
   }
-  return state.past === null && visibleRecoveryCard(state) !== null
-    ? barRow(state, [['Ctrl+C', 'quit']], [['Esc', 'close']], looks)
-    : barRow(state, listBarKeys(state), listBackKey(state), looks)
+  if (visibleRecoveryCard(state) === null) return barRow(state, listBarKeys(state), listBackKey(state), looks)
+  return barRow(state, state.past === null ? [['Ctrl+C', 'quit']] : listPastKeys(state), [['Esc', 'close']], looks)
 }
 
 /** As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and are never left out. */

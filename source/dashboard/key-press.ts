@@ -1,7 +1,8 @@
 import { answerQuestion, pasteIntoQuestion } from './actions/answer-question.ts'
 import { withRecovery } from './actions/send-new-cluster.ts'
 import { pressSwitchKey } from './deploy/plan-command.ts'
-import { explainForeignKey, explainForeignRefusal, explainTakenKey, findForeignAction } from './foreign-keys.ts'
+import { addOtherMeaning, explainUnboundKey, formatNoEffect } from './explain-key.ts'
+import { findForeignAction } from './foreign-keys.ts'
 import { helpSearch, pressHelpKey } from './help-lines.ts'
 import { actionOf } from './key-actions.ts'
 import { withdrawAbort } from './maintenance/maintenance-keys.ts'
@@ -17,9 +18,8 @@ import { notify, withNavigation } from './state/change-state.ts'
 import { type Step, stay } from './state/effect.ts'
 import { newestEntryNumber } from './state/journal.ts'
 import { findKeyBinding } from './state/key-bindings.ts'
-import { formatKey, formatKeyGroup, type KeyGroup } from './state/key-groups.ts'
+import { formatKey } from './state/key-groups.ts'
 import { keyHint } from './state/key-hints.ts'
-import { isSimulated } from './state/simulation.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall } from './state/terminal-size.ts'
 
@@ -53,9 +53,9 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
  * card hides it.
  */
 function pressUnderCard(state: State, key: string): Step | null {
+  const action = findGeneralAction(state, key)
+  if (action?.name === 'help' || action?.name === 'quit') return action.run(state)
   if (state.past === null) {
-    const action = findGeneralAction(state, key)
-    if (action?.name === 'help' || action?.name === 'quit') return action.run(state)
     const isPrompt = action?.name === 'filter' || action?.name === 'command'
     return isPrompt ? action.run(withRecovery(state, { isCardClosed: true })) : null
   }
@@ -112,65 +112,10 @@ function pressBoundKey(before: State, key: string): Step {
   // Users press Esc several times to get home.
   if (next.state === state && next.effects.length === 0 && action.name !== 'back')
     return stay(notify(state, 'info', formatNoEffect(state, key)))
-  return { ...next, state: addOtherMeaning(next.state, explainTakenKey(state, key, action)) }
-}
-
-/** Adds a hint to the prompt or the notice that a key has caused. */
-function addOtherMeaning(state: State, hint: string | null): State {
-  const { prompt, notice } = state.ui.navigation
-  if (hint === null) return state
-  if (prompt !== null) return notify(state, 'info', `Wrong key? Esc cancels, ${hint}.`)
-  return notice === null ? state : notify(state, notice.weight, joinSentences(notice.text, hint))
-}
-
-const joinSentences = (first: string, second: string): string => `${first.replace(/\.$/, '')}. ${second}.`
-
-const formatNoEffect = (state: State, key: string): string =>
-  `${formatKey(key)} does nothing here${keyHint(state, 'help', help => `. ${help} lists the keys.`)}`
-
-/** Says where the key works, and names the right key for users of other tools. If only one fits, the right key does. */
-function explainUnboundKey(state: State, key: string): string {
-  const foreign = explainForeignKey(state, key)
-  const misplaced = explainMisplacedKey(state, key)
-  if (foreign === null) return misplaced ?? explainForeignRefusal(state, key) ?? formatNoEffect(state, key)
-  const whole = joinSentences(misplaced ?? `${formatKey(key)} does nothing here`, foreign)
-  return whole.length < state.ui.size.columns - 1
-    ? whole
-    : joinSentences(`${formatKey(key)} does nothing here`, foreign)
+  return { ...next, state: addOtherMeaning(next.state, key, action) }
 }
 
 function run(state: State, action: Action): Step {
   const reason = action.whyNot?.(state) ?? null
   return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
-}
-
-/** Explains where a key works that does nothing here. `null` if it works nowhere. */
-function explainMisplacedKey(state: State, key: string): string | null {
-  const actions = state.settings.bindings.filter(({ keys }) => keys.includes(key)).map(actionOf)
-  const [first] = actions
-  if (first === undefined) return null
-  const reason = actions.map(({ whyNot }) => whyNot?.(state) ?? null).find(text => text !== null)
-  if (reason !== undefined) return reason
-  if (first.group === 'machine' && !isSimulated(state)) {
-    return `${formatKey(key)} only works in simulations. This is a real swarm.`
-  }
-  if (first.effect !== undefined) {
-    return `${formatKey(key)} ${first.effect}. Select a ${first.group === 'machine' ? 'node' : first.group} first.`
-  }
-  const places = [...new Set(actions.map(({ group }) => formatKeyGroup(group)))]
-  return `${formatKey(key)} only works ${places.join(' and ')}${places.length === 1 ? formatOpeningKey(state, first.group) : ''}`
-}
-
-/** The key that opens the screens of this group. */
-function formatOpeningKey(state: State, where: KeyGroup): string {
-  switch (where) {
-    case 'logs':
-      return keyHint(state, 'logs', key => `; ${key} opens them`)
-    case 'inspect':
-      return keyHint(state, 'inspect', key => `; ${key} opens it`)
-    case 'swarm':
-      return keyHint(state, 'swarm', key => `; ${key} opens it`)
-    default:
-      return ''
-  }
 }

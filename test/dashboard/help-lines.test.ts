@@ -36,6 +36,40 @@ describe('the help', () => {
     }
   })
 
+  for (const [search, keys] of [
+    ['restart', ['f r', ':force']],
+    ['delete', ['Ctrl+D', ':remove']],
+    ['exec', ['x', ':exec']],
+    ['describe', ['i', ':inspect']],
+    ['cordon', ['b', ':pause']],
+    ['CTRL+D', ['Ctrl+D']],
+    ['remove stack', ['Ctrl+D', ':remove']],
+    [':svc', [':services']],
+    ['K', ['K']],
+  ] as const) {
+    test(`finds ${keys.join(' and ')} for ${search}`, () => {
+      const lines = listHelpLines(appWith(wellReading).press('?', '/').type(search).state)
+      const found = lines.flatMap(line => ('keys' in line && line.keys !== '' ? line.keys : []))
+      for (const key of keys) assert.ok(found.includes(key), `${found}`)
+      assert.ok(found.length <= 6, `${found}`)
+    })
+  }
+
+  test('says if a search finds nothing; Esc clears the search, then closes', () => {
+    const app = appWith(wellReading).press('?', 'G', '/').type('zebra').press('enter')
+    assert.match(frameOf(app.state), /No key or command matches "zebra"/)
+    assert.match(frameOf(app.press('esc').state), /Help .* 1-\d+ of /)
+    assert.equal(app.press('esc').state.ui.navigation.isHelpOpen, false)
+    assert.equal(app.view.filter.text, '')
+  })
+
+  test('scrolls while a search is typed, closes for a command, and opens without the last search', () => {
+    const app = appWith(wellReading).press('?', '/', 'down')
+    assert.equal(app.state.ui.navigation.helpOffset, 1)
+    assert.equal(app.type('nodes').press('enter', ':').type('nodes').press('enter').view.screen.kind, 'nodes')
+    assert.doesNotMatch(frameOf(app.press('1', '?').state), /<\/nodes>/)
+  })
+
   test('scrolls to its last line and no further', () => {
     const app = appWith(wellReading).press('?', 'G')
     const end = app.state.ui.navigation.helpOffset

@@ -42,7 +42,7 @@ describe('custom keys', () => {
       frameOf(stateOf({ settings: CUSTOM_KEYS }))
         .split('\n')
         .at(-1) ?? ''
-    assert.match(keyBar, / F5 help /)
+    assert.match(keyBar, / F5 help$/)
     assert.doesNotMatch(keyBar, /inspect/)
   })
 

@@ -51,7 +51,7 @@ const SCREENS: readonly (readonly [keys: string, shown: Shown])[] = [
   ['4', '━ Tasks 2 ━'],
   ['w', 'Why'],
   ['3 t', ' now ┃'],
-  ['3 i', 'Space fold'],
+  ['3 i', 'y format'],
   ['3 l', /red/],
   ['esc', '━ Services 1 ━'],
   ['5 enter', 'Networks 1'],

@@ -1,5 +1,5 @@
 import { push } from '../navigation/views.ts'
-import { isWithin, pathOfValue } from '../screens/inspect/document.ts'
+import { type DocumentLine, isWithin, pathOfValue } from '../screens/inspect/document.ts'
 import { findObjectName, maskedDocumentOf, unfoldedLines } from '../screens/inspect/document-lines.ts'
 import { documentText } from '../screens/inspect/document-text.ts'
 import {
@@ -40,8 +40,11 @@ function documentKey(
 }
 
 export const INSPECT_KEYS: readonly Action[] = [
-  documentKey('fold', 'space', { description: 'fold or unfold', barLabel: 'fold' }, toggleFold),
-  documentKey('fold-all', 'z', { description: 'fold or unfold everything' }, foldOrUnfoldAll),
+  {
+    ...documentKey('fold', 'space', { description: 'fold or unfold', barLabel: 'fold' }, toggleFold),
+    isUseful: state => findFoldableLine(state) !== undefined,
+  },
+  documentKey('fold-all', 'z', { description: 'fold or unfold everything', barLabel: 'fold all' }, foldOrUnfoldAll),
   {
     name: 'reveal',
     keys: ['v'],
@@ -124,13 +127,18 @@ function select(state: State, shown: InspectedDocument, path: string): State {
 
 /** On a line without parts, folds the part that contains it. */
 function toggleFold(state: State, shown: InspectedDocument): Step {
-  const path = selectedId(state, 'inspect') ?? ''
-  const foldable = listDocumentLines(state).filter(line => line.fold !== 'none')
-  const line = foldable.findLast(other => other.path === path || isWithin(path, other.path))
+  const line = findFoldableLine(state)
   if (line === undefined) return stay(notify(state, 'info', 'Nothing to fold on this line'))
   const { foldedPaths } = shown.options
   const changed = line.fold === 'closed' ? foldedPaths.filter(fold => fold !== line.path) : [...foldedPaths, line.path]
   return stay(withOptions(selectLine(state, line.path), shown, { foldedPaths: changed }))
+}
+
+function findFoldableLine(state: State): DocumentLine | undefined {
+  const path = selectedId(state, 'inspect') ?? ''
+  return listDocumentLines(state).findLast(
+    line => line.fold !== 'none' && (line.path === path || isWithin(path, line.path)),
+  )
 }
 
 function foldOrUnfoldAll(state: State, shown: InspectedDocument, object: object): Step {

@@ -30,7 +30,8 @@ export const OPEN_MAINTENANCE: Action = {
   barLabel: 'maintain',
   effect: 'starts the maintenance of a node',
   run: state => openMaintenance(state, targetNodes(state)),
-  isUseful: state => canChangeSwarm(state) && targetNodes(state).length > 0,
+  isUseful: state =>
+    canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id)),
   whyNot: explainReadOnlyPast,
 }
 
@@ -112,7 +113,8 @@ function maintenanceKey(
     whyNot: explainReadOnlyPast,
     isUseful: state => {
       const { run } = state.swarm.maintenance
-      return run !== null && !state.settings.isReadOnly && isUseful(run, state)
+      if (run === null || state.settings.isReadOnly || !isUseful(run, state)) return false
+      return press(state, run, action).state.swarm !== state.swarm
     },
   }
 }

@@ -31,7 +31,7 @@ export const SHELL_KEYS: readonly Action[] = [
     barLabel: 'shell',
     effect: 'opens a shell in a task',
     run: state => openShell(state, findTargetTask(state), INTERACTIVE),
-    isUseful: state => explainNoAccess(state) === null && typeof findPlace(state, findTargetTask(state)) !== 'string',
+    isUseful: state => openShell(state, findTargetTask(state), INTERACTIVE).effects.length > 0,
     command: {
       name: 'exec',
       aliases: ['shell'],

@@ -122,7 +122,7 @@ describe('an operation that is not possible', () => {
   })
 
   test('says that its key needs a selected node', () => {
-    assert.match(appWith(wellReading).press('d').notice, /^d drains a node. Select a node first.$/)
+    assert.match(appWith(wellReading).press('b').notice, /^b pauses a node. Select a node first.$/)
   })
 
   test('closes its question if the node has been drained in the meantime', () => {

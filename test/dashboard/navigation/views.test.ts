@@ -134,16 +134,16 @@ describe('the filter', () => {
 
 test('a key that does nothing here shows where it works', () => {
   const app = appWith(reading)
-  assert.equal(app.press('y').notice, 'y only works in YAML; i opens it')
+  assert.equal(app.press('z').notice, 'z only works in YAML; i opens it')
   assert.equal(app.press('&').notice, '& only works in logs; l opens them')
-  assert.equal(app.press('2', 'x').notice, 'x opens a shell in a task. Select a task first.')
-  assert.equal(app.press('3', 'd').notice, 'd drains a node. Select a node first.')
+  assert.equal(app.press('2', 'J').notice, 'J goes to the service of a task. Select a task first.')
+  assert.equal(app.press('3', 'm').notice, 'm demotes a manager. Select a node first.')
 })
 
 test('a list without columns shows its sort order in a notice', () => {
   const app = appWith(reading)
-  assert.equal(app.press('7', 'o').notice, 'Sorted by time')
-  assert.equal(app.press('O').notice, 'Sorted by time, reversed')
+  assert.equal(app.press('7', 'o').notice, 'Sorted by time, reversed')
+  assert.equal(app.press('O').notice, 'Sorted by time')
   assert.equal(app.press('o').notice, 'Back to the default sort')
   assert.equal(app.press('3', 'o').notice, '')
 })

@@ -97,9 +97,17 @@ describe('the card about a lost quorum', () => {
     assert.deepEqual(app.press('enter', 'c').asked(), ['copy'])
   })
 
+  test('stays under the help, and closes for a command', () => {
+    const app = loseSimulatedQuorum().press('?')
+    assert.equal(app.state.ui.navigation.isHelpOpen, true)
+    assert.notEqual(visibleRecoveryCard(app.press('esc').state), null)
+    assert.equal(visibleRecoveryCard(app.press(':').state), null)
+    assert.equal(app.type('nodes').press('enter').view.screen.kind, 'nodes')
+  })
+
   test('blocks the keys of the screen below', () => {
     const app = loseSimulatedQuorum().press('2')
-    for (const key of ['K', 'S', 'X', 'd', 'ctrl+d', 'tab', '3', 'q', '?', ':']) {
+    for (const key of ['K', 'S', 'X', 'd', 'ctrl+d', 'tab', '3', 'q']) {
       app.press(key)
       assert.match(app.notice, /does nothing here. Esc closes this card, Ctrl\+C quits.$/, key)
     }
