@@ -14,6 +14,7 @@ const PHRASES = {
   editor: 'opens a copy in $EDITOR',
   filter: 'filters',
   first: 'goes to the top',
+  'flip-sort': 'reverses the sort',
   fold: 'folds',
   'force-update': 'restarts the service',
   full: 'fills the screen',
@@ -45,11 +46,10 @@ type ForeignKey = { readonly keys: readonly string[] } & (
 const REMOVE = ['remove-node', 'remove-service', 'remove-stack'] as const
 
 /** The default keys of k9s, lazygit and htop that mean something else here, or nothing. */
-const FOREIGN_KEYS: readonly ForeignKey[] = [
+export const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['f1'], runs: 'help' },
   { keys: ['f3', 'f4'], runs: 'filter' },
   { keys: ['f6'], runs: 'sort' },
-  { keys: ['I'], runs: 'flip-sort' },
   { keys: ['f10'], runs: 'quit' },
   { keys: ['ctrl+a'], runs: 'command' },
   { keys: ['ctrl+r', 'ctrl+l'], runs: 'read-now' },
@@ -67,10 +67,11 @@ const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['p'], names: ['logs'] },
   { keys: ['z'], names: ['roll-back'] },
   { keys: ['A', 'C', 'M', 'P', 'S', 'T'], names: ['sort'] },
+  { keys: ['I'], names: ['flip-sort'], isTaken: true },
   { keys: ['N'], names: ['sort'], isTaken: true },
   { keys: ['<'], names: ['sort', 'first'], isTaken: true },
   { keys: ['>'], names: ['sort', 'last'], isTaken: true },
-  { keys: ['+', '_', '=', 'f7', 'f8'], names: ['scale', 'fold', 'full'] },
+  { keys: ['+', '_', '=', 'f7', 'f8'], names: ['scale', 'fold', 'full'], isTaken: true },
   { keys: ['0'], names: ['services'] },
   { keys: ['ctrl+u'], names: ['page-up', 'filter'] },
   { keys: ['backspace'], names: ['back'] },

@@ -16,7 +16,6 @@ describe('a key of k9s, lazygit or htop', () => {
     ['f3', '/'],
     ['f4', '/'],
     ['f6', 'o'],
-    ['I', 'O'],
     ['f10', 'ctrl+c'],
     ['ctrl+a', ':'],
     ['ctrl+r', 'R'],
@@ -40,7 +39,7 @@ describe('a key of k9s, lazygit or htop', () => {
       ['3', 'S', 'S only works on a simulated node. Here, o sorts.'],
       ['3', 'N', 'n and N jump between search hits. Lists use / to filter. o sorts.'],
       ['3', '>', 'Time span: last 30 min. o sorts, End goes to the end.'],
-      ['3', '+', '+ does nothing here. s scales.'],
+      ['3', '=', '= does nothing here. s scales.'],
       ['3', 'ctrl+u', 'Ctrl+U does nothing here. PgUp scrolls up, / filters.'],
       ['3', 'backspace', 'Backspace does nothing here. Esc goes back.'],
       ['3', 'Q', 'Q does nothing here. q quits from the first screen.'],
@@ -66,10 +65,10 @@ describe('a key of k9s, lazygit or htop', () => {
   })
 
   test("names the user's own key, and yields to it", () => {
-    const bindings = rebindKeys(KEY_ACTIONS, { 'remove-service': ['X'], trends: ['I'] })
+    const bindings = rebindKeys(KEY_ACTIONS, { 'remove-service': ['X'], trends: ['ctrl+o'] })
     const app = appWith(wellReading, { bindings })
     assert.equal(app.press('delete').notice, 'Delete does nothing here. X removes the service.')
-    assert.equal(app.press('I').view.screen.kind, 'trends')
+    assert.equal(app.press('ctrl+o').view.screen.kind, 'trends')
   })
 
   test('is never met with silence, and never sends a change', () => {

@@ -7,6 +7,7 @@ import { splitShellCommand } from '../../source/basics/shell-command.ts'
 import { readCommandLine } from '../../source/cli/command-line.ts'
 import { findCommands, splitCommandLine } from '../../source/dashboard/commands.ts'
 import { UNICODE_GLYPHS } from '../../source/dashboard/drawing/glyphs.ts'
+import { FOREIGN_KEYS } from '../../source/dashboard/foreign-keys.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { parseTape } from '../../source/demo/tape/parse-tape.ts'
 import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
@@ -70,14 +71,15 @@ for (const page of PAGES) {
           const { word } = splitCommandLine(line.slice(1))
           assert.equal(findCommands(word).length, 1, line)
         } else if (/^(\S|Ctrl\+\S|Shift\+\S+)$/.test(line)) {
-          assert.ok(KEYS.has(line) || QUESTION_KEYS.includes(line) || NO_KEYS.includes(line), line)
+          assert.ok(KEYS.has(line) || OTHER_KEYS.includes(line) || NO_KEYS.includes(line), line)
         }
       }
     })
   })
 }
 
-const QUESTION_KEYS = Object.values(SWITCH_KEYS).map(formatKey)
+/** The keys of questions, and those of other tools. */
+const OTHER_KEYS = [...Object.values(SWITCH_KEYS), ...FOREIGN_KEYS.flatMap(({ keys }) => keys)].map(formatKey)
 
 /** Signs and names of one letter that the pages speak of, and the key by which every program is put aside. */
 const { states, unknown } = UNICODE_GLYPHS

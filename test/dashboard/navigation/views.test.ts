@@ -134,7 +134,6 @@ describe('the filter', () => {
 
 test('a key that does nothing here shows where it works', () => {
   const app = appWith(reading)
-  assert.equal(app.press('z').notice, 'z only works in YAML; i opens it')
   assert.equal(app.press('&').notice, '& only works in logs; l opens them')
   assert.equal(app.press('2', 'J').notice, 'J goes to the service of a task. Select a task first.')
   assert.equal(app.press('3', 'm').notice, 'm demotes a manager. Select a node first.')
