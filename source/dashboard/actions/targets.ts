@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { OnNode } from '../../operations/changes/node-operation.ts'
 import type { OnService } from '../../operations/changes/service-operation.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
@@ -20,11 +21,12 @@ export function targetServices(state: State): readonly string[] {
   return markedOrShown(state, ['services', 'matrix'], idsOf(listMarkedSubjects(state), 'service'), service?.id ?? null)
 }
 
-function servicesOfTasks(state: State): readonly string[] {
+/** The key bar asks once for each service key, and the list can have 10,000 tasks. */
+const servicesOfTasks = memoize((state: State): readonly string[] => {
   const taskIds = new Set(markedOrShown(state, ['tasks'], [], selectedId(state, 'tasks')))
   const serviceIds = TASKS.rows(state).flatMap(({ task }) => (taskIds.has(task.id) ? task.serviceId : []))
   return [...new Set(serviceIds)].filter(id => state.swarm.reading?.cluster.serviceById.has(id))
-}
+})
 
 const idsOf = (subjects: readonly Subject[], kind: 'node' | 'service'): readonly string[] => [
   ...new Set(subjects.flatMap(subject => (subject.kind === kind ? [subject.id] : []))),
