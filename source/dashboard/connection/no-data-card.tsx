@@ -54,7 +54,7 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Paragrap
   switch (link.kind) {
     case 'live':
     case 'connecting':
-      return [{ text: `Connecting to ${host}`, look: PLAIN }]
+      return [{ text: `Connecting to ${host}`, look: PLAIN }, ...explainWait(state)]
     case 'late':
       return [{ text: `${host} hasn't answered for ${formatShortDuration(state.now - link.since)}`, look: PLAIN }]
     case 'no-leader':
@@ -70,6 +70,16 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Paragrap
     default:
       return assertNever(link)
   }
+}
+
+const SLOW_CONNECTION_MS = 2_000
+
+function explainWait({ now, swarm: { polling } }: State): readonly Paragraph[] {
+  const { inFlight, link } = polling
+  const isResponding = inFlight?.ping === 'answered' || inFlight?.hasData === true
+  if (!isResponding || link.kind === 'live' || now - link.since < SLOW_CONNECTION_MS) return []
+  const text = 'The engine responds, but has not sent all nodes, services and tasks. Its manager may be overloaded.'
+  return [{ text, look: WARNING }]
 }
 
 function noLeaderParagraphs(

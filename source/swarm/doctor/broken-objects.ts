@@ -4,9 +4,9 @@ import { findTaskThatStoppedUpdate, isUpdating } from '../cluster/update-progres
 import type { Finding } from './finding.ts'
 import type { Subject } from './subject.ts'
 
-/** A service, a node or the swarm itself with everything that is wrong with it. Tips do not count. */
+/** A service, a node, a network or the swarm itself with everything that is wrong with it. Tips do not count. */
 export type BrokenObject = {
-  readonly kind: 'service' | 'node' | 'swarm'
+  readonly kind: 'service' | 'node' | 'network' | 'swarm'
   /** `''` for the swarm. */
   readonly id: string
   /** Untrusted text. */
@@ -38,8 +38,13 @@ export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]
     const own = byOwner.get(id)
     return own === undefined ? [] : [createObject('node', id, name, own)]
   })
-  const ofSwarm = byOwner.get('')
-  const all = [...(ofSwarm === undefined ? [] : [createObject('swarm', '', 'swarm', ofSwarm)]), ...services, ...nodes]
+  const others = [...byOwner].flatMap(([id, own]) => {
+    const subject = own[0]?.subjects[0]
+    return subject?.kind === 'network' || subject?.kind === 'swarm'
+      ? [createObject(subject.kind, id, subject.name, own)]
+      : []
+  })
+  const all = [...services, ...nodes, ...others]
   const isCritical = ({ severity }: BrokenObject) => Number(severity === 'critical')
   return new Map(all.toSorted((one, other) => isCritical(other) - isCritical(one)).map(object => [object.id, object]))
 }
@@ -76,7 +81,7 @@ function groupByOwner(findings: readonly Finding[]): ReadonlyMap<string, readonl
 
 function findOwnerId(subject: Subject): string {
   if (subject.kind === 'slot') return subject.serviceId
-  return subject.kind === 'node' || subject.kind === 'service' ? subject.id : ''
+  return 'id' in subject ? subject.id : ''
 }
 
 function findBrokenSlots(entry: ClusterService, findings: readonly Finding[], now: number): readonly Slot[] {

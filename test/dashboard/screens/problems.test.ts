@@ -7,8 +7,9 @@ import { listRows } from '../../../source/dashboard/screens/rows.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
+import { App, appWith } from '../../helpers/app.ts'
 import { frameOf } from '../../helpers/frame.tsx'
+import { resourcesWith } from '../../helpers/resource-builders.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
 import { MOCK_CASES } from '../../mock-cases/cases.ts'
@@ -125,6 +126,20 @@ for (const [scenario, seconds, expected] of [
     assertProblems(program.screen(), expected)
   })
 }
+
+test('a network without free addresses is a problem of unknown age', () => {
+  const { reading, replies } = MOCK_CASES['stuck-tasks']
+  const change = resourcesWith({ kind: 'networks' }, { value: replies['/networks'] })
+  const state = stateOf({ ...SMALL, reading, change })
+  assert.match(readProblems(frameOf(state)).join('\n'), /^tiny_default \? .*no free addresses$/m)
+})
+
+test('an engine that responds and sends no lists is named before the first reading', () => {
+  const app = new App().pass(0)
+  const { requestId = 0 } = app.state.swarm.polling.inFlight ?? {}
+  assert.doesNotMatch(frameOf(app.happen({ kind: 'reading-progressed', requestId }).state), /responds/)
+  assert.match(frameOf(app.pass(3 * SECOND).state), /The engine responds, but has not sent all nodes/)
+})
 
 const failing = (name: string) =>
   apiTask({ service: name, slot: 1, node: 'm1', state: 'failed', error: 'oops', stateAgoMs: MINUTE })

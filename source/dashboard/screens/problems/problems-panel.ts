@@ -80,7 +80,7 @@ function drawRows({ area, looks }: PanelPlace, entries: readonly Entry[]): reado
   let spare = room - shown.length - Math.min(1, others.length)
   const rows = shown.flatMap((entry, index) => {
     const { text, age } = entry.explain()
-    const time = age === null ? '' : `${age.isMinimum ? '≥ ' : ''}${formatShortDuration(age.ms)}`
+    const time = age === null ? '?' : `${age.isMinimum ? '≥ ' : ''}${formatShortDuration(age.ms)}`
     const start = [...(names[index] ?? []), span(`${alignRight(time, looks)}  `)]
     const indent = rowWidth(start, looks)
     const lines = wrapCause(text, width - indent, Math.min(MAX_CAUSE_ROWS, spare + 1), looks)
