@@ -6,6 +6,8 @@ import type { Resource } from '../dashboard/state/observations.ts'
 import type { OpenQuestion } from '../dashboard/state/operations.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { Navigation, State } from '../dashboard/state/state.ts'
+import type { Consequence } from '../operations/consequences/consequence.ts'
+import { summariseQuestion } from '../operations/questions/summary.ts'
 import { RECORDERS } from '../recording/allowed-fields.ts'
 import { recordState } from '../recording/record-state.ts'
 import type { ObjectKind } from '../swarm/api/references.ts'
@@ -83,11 +85,15 @@ const redactLogChunk = memoize(
 )
 
 function redactQuestion(openQuestion: OpenQuestion): OpenQuestion {
-  const consequences = openQuestion.question.consequences.map(({ recorded, ...consequence }) =>
-    recorded === undefined ? consequence : { ...consequence, text: recorded },
-  )
-  return { ...openQuestion, question: { ...openQuestion.question, consequences } }
+  const { question } = openQuestion
+  const { effects, risks } = summariseQuestion(question)
+  const summary = { effects: effects.map(redactConsequence), risks: risks.map(redactConsequence) }
+  const consequences = question.consequences.map(redactConsequence)
+  return { ...openQuestion, question: { ...question, consequences, summary } }
 }
+
+const redactConsequence = ({ recorded, ...consequence }: Consequence): Consequence =>
+  recorded === undefined ? consequence : { ...consequence, text: recorded }
 
 /**
  * Masks the secrets that the user has revealed or typed: join tokens, and values whose name or place shows that they

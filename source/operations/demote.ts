@@ -1,17 +1,14 @@
-import { capitaliseFirstLetter } from '../basics/text.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluster.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
-import { type Consequence, danger, guess, info, warning } from './consequences/consequence.ts'
+import { type Consequence, guess, info, warning } from './consequences/consequence.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
-  explainNextLoss,
   explainNotJoined,
+  explainToleranceChange,
   formatOneOfMembers,
-  formatToleranceChange,
-  type Tolerance,
   toleranceNow,
   toleranceOf,
   toleranceWithoutMember,
@@ -85,9 +82,8 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
   if (member === undefined) return [info(`${entry.name} has not joined the managers, so their number stays the same`)]
   const after = toleranceWithoutMember(quorum, member)
   return [
-    explainLoss(toleranceNow(quorum), after),
+    guess(explainToleranceChange(toleranceNow(quorum), after)),
     ...(member.isReachable ? [] : [info(`${entry.name} is unreachable. Once demoted, it no longer counts.`)]),
-    ...explainManagerCount(after),
     ...(member.isLeader
       ? [
           guess(
@@ -100,12 +96,7 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
     ...(entry.isSelf
       ? [warning(`You are connected to ${entry.name}. Workers can't show the swarm: you need another manager.`)]
       : []),
+    ...explainManagerCount(after),
     ...explainExpelled(demoted(entry.node), entry, cluster),
   ]
-}
-
-function explainLoss(before: Tolerance, after: Tolerance): Consequence {
-  const change = capitaliseFirstLetter(formatToleranceChange(before, after))
-  const weigh = after.canLose > 0 ? info : danger
-  return guess(weigh(`${change}${after.canLose > 0 ? '' : explainNextLoss(after)}`))
 }

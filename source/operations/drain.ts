@@ -37,8 +37,8 @@ export function explainDrain(node: ClusterNode, cluster: Cluster): readonly Cons
 /** Explains a drain of several nodes, without the `info` lines of each node: they would be many similar lines. */
 function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): readonly Consequence[] {
   return [
-    ...nodes.flatMap(node => explainTasksOf(node, nodes, cluster)).filter(({ weight }) => weight !== 'info'),
     ...explainShutdown(nodes, cluster),
+    ...nodes.flatMap(node => explainTasksOf(node, nodes, cluster)).filter(({ weight }) => weight !== 'info'),
     explainContainers(nodes),
   ]
 }

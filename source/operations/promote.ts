@@ -1,5 +1,5 @@
 import { formatAlternatives } from '../basics/name-lists.ts'
-import { capitaliseFirstLetter, formatCount } from '../basics/text.ts'
+import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode, Quorum } from '../swarm/cluster/cluster.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
@@ -9,6 +9,7 @@ import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
   explainNotJoined,
+  explainToleranceChange,
   formatToleranceChange,
   toleranceNow,
   toleranceWithNewMember,
@@ -57,10 +58,10 @@ function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Conseq
   const { node, name } = entry
   const isUp = node.state !== 'down'
   const after = toleranceWithNewMember(cluster.quorum)
-  const change = formatToleranceChange(toleranceNow(cluster.quorum), after)
+  const before = toleranceNow(cluster.quorum)
   return [
     ...(isUp ? [] : [warning(`${name} is Down: it becomes a manager when it is back`)]),
-    isUp ? guess(info(capitaliseFirstLetter(change))) : info(`After that: ${change}`),
+    isUp ? guess(explainToleranceChange(before, after)) : info(`After that: ${formatToleranceChange(before, after)}`),
     ...explainManagerCount(after),
     ...explainMovedManager(cluster),
     ...explainStuckPromotion(entry, cluster),

@@ -7,7 +7,7 @@ import { diffSpecs, joinReferences, type SettingChange, whyNothingDiffers } from
 import { isJob, readService, type Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
-import { type Consequence, danger, info, warning } from './consequences/consequence.ts'
+import { type Consequence, danger, effect, info, warning } from './consequences/consequence.ts'
 import { mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
@@ -53,7 +53,7 @@ function explainRollback(entry: ClusterService): readonly Consequence[] {
   const shown = changes.slice(0, SHOWN_SETTINGS)
   return [
     ...shown.map(explainChange),
-    ...(changes.length > shown.length ? [info(`${formatCount(changes.length - shown.length, 'more setting')}`)] : []),
+    ...(changes.length > shown.length ? [effect(`${formatCount(changes.length - shown.length, 'more setting')}`)] : []),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
     { ...info('Roll back again to return to this version'), needsObjects: true },
     ...explainCancelledUpdate(entry),
@@ -79,7 +79,7 @@ function explainCancelledUpdate(entry: ClusterService): readonly Consequence[] {
 
 /** The arguments of a command can contain passwords, so the text for files only says that they change. */
 function explainChange(change: SettingChange): Consequence {
-  const consequence = info(formatChange(change))
+  const consequence = effect(formatChange(change))
   return change.isCommand ? { ...consequence, recorded: formatChange({ ...change, isSecret: true }) } : consequence
 }
 

@@ -1,7 +1,7 @@
 import type { Shown } from './dashboard-screen.ts'
 import type { Terminal } from './terminal.ts'
 
-const HINT = /y yes · n no|press y twice for yes|Esc cancels/
+const HINT = /Esc cancel {3}(?:g \w+ {3})?\? (?:details|summary)/
 const PLANNING = 'Still working out the effects…'
 const OPEN = new RegExp(`${HINT.source}|read first|Esc takes it back`)
 

@@ -17,6 +17,7 @@ export function askedOf(question: Question, openedAt: number, change: Partial<Op
     baseQuestion: question,
     specFingerprints: {},
     planRequest: null,
+    hasDetails: false,
     scrollOffset: 0,
     ...change,
   }

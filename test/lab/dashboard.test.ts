@@ -33,7 +33,7 @@ test('f renews every slot of a service', async t => {
   const dashboard = open(t, 'node1')
   await shows(dashboard, '● live', pointedAt(SERVICE.name))
   dashboard.press('f')
-  await shows(dashboard, `Force update ${SERVICE.name}?`, /docker service update .*--force/, 'Takes ', 'y yes · n no')
+  await shows(dashboard, `Force update ${SERVICE.name}?`, /docker service update .*--force/, 'Takes ', '? details')
   await confirmQuestion(dashboard)
   await shows(dashboard, `force update ${SERVICE.name}: 5 tasks replaced`, row(SERVICE.name, 'replicated', '5/5'))
   const after = await runningTasks(lab, 'node1')

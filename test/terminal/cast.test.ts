@@ -102,7 +102,7 @@ describe('a cast of the dashboard', () => {
     terminal.type(`label node1 password=${PASSWORD}`)
     await terminal.waitForScreen(PASSWORD)
     terminal.press('enter')
-    await terminal.waitForScreen('y yes · n no')
+    await terminal.waitForScreen('? details')
     await waitUntilRecorded('--label-add password=')
     terminal.press('ctrl+c')
     await terminal.exited

@@ -37,7 +37,7 @@ describe('the dashboard on the simulator', () => {
     const terminal = open(t, {}, '--speed', '10')
     await terminal.waitForScreen(LIVE)
     terminal.press('2 G d')
-    await terminal.waitForScreen(/Takes [\s\S]*y yes · n no/)
+    await terminal.waitForScreen(/Takes [\s\S]*\? details/)
     await confirmQuestion(terminal)
     await terminal.waitForScreen(/node5 +Ready +Drain/)
     terminal.press('7')

@@ -45,7 +45,7 @@ test('advice from the doctor is printed by status, included in its JSON, and app
   await terminal.waitForScreen(/› · {2}w1 is drained .* a activate/)
   terminal.press('a')
   await terminal.waitForScreen(/Activate w1\?/)
-  await terminal.waitForScreen(allShown('No tasks are affected', 'y yes · n no'))
+  await terminal.waitForScreen(allShown('No tasks are affected', '? details'))
   terminal.press('enter')
   await terminal.waitForScreen(screen => /Doctor 2/.test(screen) && !/w1 is drained/.test(screen))
 })

@@ -125,7 +125,7 @@ describe('the dashboard on a simulation', () => {
     terminal.press('2 j K')
     await terminal.waitForScreen(/node2 \(off\) .*Unreachable/)
     terminal.press('j K')
-    await terminal.waitForScreen(screen => screen.includes('Loses the quorum') && screen.includes('y yes · n no'))
+    await terminal.waitForScreen(screen => screen.includes('Loses the quorum') && screen.includes('? details'))
     await confirmQuestion(terminal)
     await terminal.waitForScreen('› start node2')
     terminal.press('K')

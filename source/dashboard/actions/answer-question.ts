@@ -4,7 +4,15 @@ import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { OpenQuestion, RejectedKey } from '../state/operations.ts'
 import type { State } from '../state/state.ts'
-import { confirm, decline, findOtherDrain, isArmed, isTypedInto, requestChange, withQuestion } from './ask-question.ts'
+import {
+  confirm,
+  decline,
+  findOtherDrain,
+  isArmed,
+  isTypedInto,
+  replaceQuestion,
+  withQuestion,
+} from './ask-question.ts'
 import { scrollQuestion } from './scroll-question.ts'
 
 /**
@@ -17,20 +25,26 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   const openQuestion = state.swarm.operations.question
   if (openQuestion === null) return stay(state)
   if (key === 'esc') return stay(cancelQuestion(state, openQuestion))
+  if (isDetailsKey(openQuestion, key))
+    return stay(withQuestion(state, { ...openQuestion, hasDetails: !openQuestion.hasDetails, scrollOffset: 0 }))
   const isName = openQuestion.question.confirmation.kind === 'type'
   if (!isArmed(state))
     return stay(rejectKey(state, openQuestion, isName || isAnswer(key) ? 'early' : classifyRejectedKey(key), key))
   if (openQuestion.isConfirmed) return stay(pressKeyAfterYes(state, openQuestion, key))
   const otherWay = isName || isTogether || isTypedInto(openQuestion) ? null : findOtherDrain(openQuestion.request)
-  if (key === 'g' && otherWay !== null) return requestChange(state, otherWay)
+  if (key === 'g' && otherWay !== null) return replaceQuestion(state, otherWay)
   const scrolled = scrollQuestion(state, openQuestion, key, isName)
-  if (scrolled !== null) return stay(withQuestion(state, { ...openQuestion, scrollOffset: scrolled }))
+  if (scrolled !== null) return stay(withQuestion(state, { ...openQuestion, hasDetails: true, scrollOffset: scrolled }))
   const { obstacle } = openQuestion.question
   if (obstacle !== undefined)
     return stay(key === 'n' || key === 'q' ? decline(state) : notify(state, 'info', `${obstacle}. Esc closes this.`))
   if (isName) return pressNameKey(state, openQuestion, key)
   return isTogether ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
 }
+
+/** `?` is typed only if the required name continues with it. */
+const isDetailsKey = ({ question: { confirmation }, typedName }: OpenQuestion, key: string): boolean =>
+  key === '?' && !(confirmation.kind === 'type' && confirmation.name.startsWith(typedName + key))
 
 function pressAnswerKey(state: State, openQuestion: OpenQuestion, key: string): Step {
   const isTyping = isTypedInto(openQuestion)
@@ -113,7 +127,7 @@ function cancelQuestion(state: State, { isConfirmed, question }: OpenQuestion): 
   return isConfirmed ? notify(decline(state), 'info', `Cancelled: ${question.title}`) : decline(state)
 }
 
-/** Every character is part of the name, also `y`, `n` and `q`. */
+/** Letters are part of the name, also `y`, `n` and `q`. */
 function pressNameKey(state: State, openQuestion: OpenQuestion, key: string): Step {
   const { confirmation } = openQuestion.question
   const name = confirmation.kind === 'type' ? confirmation.name : ''

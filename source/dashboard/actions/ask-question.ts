@@ -67,6 +67,15 @@ export function requestChange(state: State, request: ChangeRequest): Step {
   }
 }
 
+/** Replaces the open question. The details stay open if the user was reading them. */
+export function replaceQuestion(state: State, request: ChangeRequest): Step {
+  const hasDetails = state.swarm.operations.question?.hasDetails ?? false
+  return andThen(requestChange(decline(state), request), asked => {
+    const { question } = asked.swarm.operations
+    return stay(question === null ? asked : withQuestion(asked, { ...question, hasDetails }))
+  })
+}
+
 /** The question may concern tasks that were not read for a while. */
 const readAllTasks = (state: State): Step => (hasOlderTasks(state) ? readNow(state) : stay(state))
 
@@ -214,6 +223,7 @@ function showQuestion(state: State, request: ChangeRequest, baseQuestion: Questi
     rejectedKey: null,
     newRisks: null,
     typedName: '',
+    hasDetails: false,
     scrollOffset: 0,
     openedAt: state.now,
   })

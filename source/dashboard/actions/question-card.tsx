@@ -1,17 +1,19 @@
+import { formatCount } from '../../basics/text.ts'
 import type { Consequence } from '../../operations/consequences/consequence.ts'
 import type { Question } from '../../operations/questions/question.ts'
+import { summariseQuestion } from '../../operations/questions/summary.ts'
 import type { Area } from '../drawing/area.ts'
 import { Card } from '../drawing/card.tsx'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
 import { commandRows } from '../drawing/command-rows.ts'
-import { cutStart, type Row, rowWidth, span } from '../drawing/row.ts'
-import { glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../drawing/theme.ts'
-import { visibleText } from '../drawing/visible-text.ts'
+import { BORDER_ROWS } from '../drawing/panel.ts'
+import { type Row, span } from '../drawing/row.ts'
+import { glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../drawing/theme.ts'
 import { formatKey } from '../state/key-groups.ts'
 import type { OpenQuestion } from '../state/operations.ts'
-import { canConfirmWithEnter } from './answer-question.ts'
-import { findOtherDrain, isTypedInto } from './ask-question.ts'
+import { answerRows } from './question-keys.ts'
 import { questionRemarks } from './question-remarks.ts'
+import { effectRows, MAX_RISK_ROWS, riskRows } from './question-summary.ts'
 import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
 
 type Props = {
@@ -24,29 +26,58 @@ type Props = {
   readonly looks: Looks
 }
 
-/** Shows the consequences of an operation and its docker commands before it runs. */
+/** Shows the effect of an operation, its risks and its docker command before it runs, or all its consequences. */
 export function QuestionCard({ body, openQuestion, isArmed, isPlanAwaited, looks }: Props) {
   const { question } = openQuestion
   const width = cardTextWidth(body)
   const remarks = questionRemarks(openQuestion).flatMap(remark => consequenceRows(remark, width, looks))
   const answers = [...switchRows(question), ...remarks, ...answerRows(openQuestion, isArmed, width, looks)]
-  const commands = listedCommandRows(question.commands, body.height - FRAME_ROWS - answers.length - 1, width, looks)
-  const room = Math.max(1, body.height - FRAME_ROWS - commands.length - answers.length)
-  const consequences = question.consequences.flatMap(consequence => consequenceRows(consequence, width, looks))
-  const lines = [...consequences, ...planningRows(openQuestion, isPlanAwaited, width, looks)]
-  const rows = [[], ...visibleRows(lines, openQuestion.scrollOffset, room), [], ...commands, [], ...answers]
-  return <Card body={body} title={question.title} rows={rows} looks={looks} />
+  const area = { width, height: body.height - BORDER_ROWS - answers.length }
+  const planning = planningRows(openQuestion, isPlanAwaited, width, looks)
+  const rows = openQuestion.hasDetails
+    ? detailRows(openQuestion, planning, area, looks)
+    : summaryRows(question, planning, area, looks)
+  return <Card body={body} title={question.title} rows={[...rows, ...answers]} looks={looks} />
 }
 
-/** The border and three blank lines. Only the consequences are cut if the card is too small. */
-const FRAME_ROWS = 5
+/** If the area is too small, the risks keep their rows longest. */
+function summaryRows(question: Question, planning: readonly Row[], area: Area, looks: Looks): readonly Row[] {
+  const { width, height } = area
+  const { effects, risks } = summariseQuestion(question)
+  const effect = effectRows(effects, width, looks)
+  const room = Math.max(2, Math.min(MAX_RISK_ROWS, height - effect.length - planning.length - 2))
+  const text = [...effect, ...riskRows(risks, width, room, looks), ...planning]
+  const [first = '', ...others] = question.commands
+  const wanted = Math.max(MAX_COMMAND_ROWS, commandRows(first, width, looks).length + Math.min(1, others.length))
+  const left = height - text.length - 1
+  const commands = listedCommandRows(question.commands, others.length > 0 ? Math.min(wanted, left) : left, width, looks)
+  return [...text, ...commands, []].slice(0, Math.max(0, height))
+}
+
+const MAX_COMMAND_ROWS = 3
+
+/** Only the consequences are cut if the area is too small. */
+function detailRows(
+  { question, scrollOffset }: OpenQuestion,
+  planning: readonly Row[],
+  { width, height }: Area,
+  looks: Looks,
+): readonly Row[] {
+  const commands = listedCommandRows(question.commands, height - BLANK_ROWS - 1, width, looks)
+  const room = Math.max(1, height - BLANK_ROWS - commands.length)
+  const consequences = question.consequences.flatMap(consequence => consequenceRows(consequence, width, looks))
+  return [[], ...visibleRows([...consequences, ...planning], scrollOffset, room), [], ...commands, []]
+}
+
+const BLANK_ROWS = 3
 
 /** The commands of many targets are alike, so the first ones are enough. */
 function listedCommandRows(commands: readonly string[], room: number, width: number, looks: Looks): readonly Row[] {
   const shown = fitCommands(commands, width, room)
   const left = commands.length - shown.length
   const others = left === 1 ? 'the command' : `all ${commands.length} commands`
-  const more = shown.length === 0 ? `make the window taller to see ${others}` : `and ${left} more`
+  const more =
+    shown.length === 0 ? `make the window taller to see ${others}` : `and ${formatCount(left, 'more command')}`
   return [
     ...shown.flatMap(command => commandRows(command, width, looks)),
     ...(left === 0 ? [] : [[span(`  ${more}`, QUIET)]]),
@@ -97,52 +128,4 @@ function consequenceRows({ weight, text, label, remedy }: Consequence, width: nu
   const rows = paragraph(text, width, looks, weightLook(weight), sign)
   if (remedy === undefined) return rows
   return [...rows, ...paragraph(remedy.text, width, looks, PLAIN, '  '), ...commandRows(remedy.command, width, looks)]
-}
-
-/** Marks the selected answer with pointers, which are visible without colours too. */
-function answerRows(openQuestion: OpenQuestion, isArmed: boolean, width: number, looks: Looks): readonly Row[] {
-  const { request, question, selectedAnswer, typedName } = openQuestion
-  const { confirmation } = question
-  if (openQuestion.isConfirmed) {
-    return [[span('  Yes, once the effects are known', STRONG), span('   Esc takes it back', QUIET)]]
-  }
-  if (question.obstacle !== undefined) return [[span(`  ${question.obstacle}`), span('   Esc closes', QUIET)]]
-  if (confirmation.kind === 'type') return typedNameRows(confirmation.name, typedName, isArmed, width, looks)
-  const { pointer } = glyphsOf(looks)
-  return [
-    [
-      ...button('Yes', selectedAnswer === 'yes', pointer),
-      span('   '),
-      ...button('No', selectedAnswer === 'no', pointer),
-      ...(isArmed ? answerHint(openQuestion, findOtherDrain(request), looks) : [span(READ_FIRST, QUIET)]),
-    ],
-  ]
-}
-
-function answerHint(openQuestion: OpenQuestion, other: ReturnType<typeof findOtherDrain>, looks: Looks): Row {
-  const between = ` ${glyphsOf(looks).separator} `
-  if (isTypedInto(openQuestion)) return [span(`   press y twice for yes${between}Esc no`, QUIET)]
-  const hint = span(`   y yes${between}n no`, QUIET)
-  if (other === null || !canConfirmWithEnter(openQuestion)) return [hint]
-  const label = other.kind === 'graceful-drain' ? ' graceful drain' : ' plain drain'
-  return [hint, span(between, QUIET), span('g', KEY), span(label)]
-}
-
-const READ_FIRST = '   read first'
-
-/** The required name and the typed one, in one row if both fit. A long typed name loses its start. */
-function typedNameRows(name: string, typed: string, isArmed: boolean, width: number, looks: Looks): readonly Row[] {
-  const requestRow: Row = [span('Type "'), span(name, STRONG), span('" to confirm: ')]
-  const hint = span(isArmed ? '   Esc cancels' : READ_FIRST, QUIET)
-  const fixedWidth = rowWidth([span(glyphsOf(looks).caret), hint], looks)
-  const left = width - rowWidth(requestRow, looks) - fixedWidth
-  const fitsOneRow = left > rowWidth([span(name)], looks)
-  const shown = cutStart(visibleText(typed, looks.isAscii), fitsOneRow ? left : width - fixedWidth, looks)
-  const typedRow: Row = [span(shown, KEY), span(glyphsOf(looks).caret, KEY), hint]
-  return fitsOneRow ? [[...requestRow, ...typedRow]] : [requestRow, typedRow]
-}
-
-function button(name: string, isChosen: boolean, pointer: string): Row {
-  const look: Look = isChosen ? { ...KEY, inverse: true } : PLAIN
-  return [span(isChosen ? `${pointer} ` : '  ', KEY), span(`[ ${name} ]`, look)]
 }

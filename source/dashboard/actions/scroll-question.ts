@@ -1,4 +1,5 @@
 import { MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../../basics/shell-command.ts'
+import type { Question } from '../../operations/questions/question.ts'
 import { cardColumns } from '../drawing/card-text.ts'
 import { pageStep } from '../navigation/page-step.ts'
 import type { OpenQuestion } from '../state/operations.ts'
@@ -8,21 +9,21 @@ import { questionRemarks } from './question-remarks.ts'
 
 /**
  * The scroll position after a key. Null if the key does not scroll, or if the whole question is visible. `isTyped`: the
- * user is typing a name, so letters do not scroll.
+ * user is typing a name, so letters do not scroll. A step down from the summary leads to the start of the details.
  */
 export function scrollQuestion(state: State, openQuestion: OpenQuestion, key: string, isTyped: boolean): number | null {
   const room = countVisibleRows(state, openQuestion)
   const by = isTyped && !SCROLL_KEYS.has(key) ? null : pageStep(key, Math.max(1, room - 1))
   const maxOffset = Math.max(0, countTextRows(state, openQuestion) - room)
-  return by === null || maxOffset === 0
-    ? null
-    : Math.min(maxOffset, Math.max(0, Math.min(maxOffset, openQuestion.scrollOffset) + by))
+  if (by === null || maxOffset === 0) return null
+  if (!openQuestion.hasDetails && Math.abs(by) <= room) return 0
+  return Math.min(maxOffset, Math.max(0, Math.min(maxOffset, openQuestion.scrollOffset) + by))
 }
 
 /** The keys that scroll while a name is typed. */
 const SCROLL_KEYS: ReadonlySet<string> = new Set(['down', 'up', 'pagedown', 'pageup'])
 
-/** The border, three blank lines, the answers, and the line with the scroll position. */
+/** The border, three blank lines, the keys, and the line with the scroll position. */
 const FIXED_ROWS = 7
 /** The border with its padding, and the sign before a consequence. */
 const FIXED_COLUMNS = 6
@@ -34,12 +35,21 @@ function countVisibleRows({ ui: { size }, swarm: { polling } }: State, openQuest
   const { question } = openQuestion
   const banner = polling.link.kind === 'live' ? 0 : 1
   const remarks = questionRemarks(openQuestion).reduce((sum, { text }) => sum + countLines(text, textColumns(size)), 0)
-  const room = bodySize(size).rows - banner - FIXED_ROWS - remarks - (question.switches === undefined ? 0 : 1)
+  const room = bodySize(size).rows - banner - FIXED_ROWS - remarks - countInputRows(question, textColumns(size))
   const shown = fitCommands(question.commands, textColumns(size), room)
   const more = question.commands.length > shown.length ? 1 : 0
   const commands = shown.reduce((sum, command) => sum + countCommandLines(command, textColumns(size)), more)
   return Math.max(1, room - commands)
 }
+
+/** The rows above the keys: the switches, the obstacle, and the name to type. */
+function countInputRows({ switches, obstacle, confirmation }: Question, columns: number): number {
+  const name = confirmation.kind !== 'type' ? 0 : fitsNameInRow(confirmation.name, columns) ? 1 : 2
+  return name + (switches === undefined ? 0 : 1) + (obstacle === undefined ? 0 : 1)
+}
+
+/** Whether `Type "name" to confirm: name` and the caret fit into one row. */
+export const fitsNameInRow = (name: string, columns: number): boolean => 2 * countCells(name) + 22 <= columns
 
 /**
  * The first commands that fit. Each is shown whole, because a part of a command is a different command. `rows`:

@@ -11,7 +11,7 @@ import {
 } from '../../operations/commands/user-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../swarm/snapshot/service.ts'
-import { requestChange, withQuestion } from '../actions/ask-question.ts'
+import { replaceQuestion, withQuestion } from '../actions/ask-question.ts'
 import { NO_DATA_YET, withOperations } from '../actions/send-operation.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
@@ -53,7 +53,7 @@ function startPlan(state: State, command: UserCommand, changedNames: readonly st
     changedNames,
     result: null,
   }
-  return andThen(requestChange(withOperations(state, { lastId: requestId, question: null }), request), asked =>
+  return andThen(replaceQuestion(withOperations(state, { lastId: requestId }), request), asked =>
     asked.swarm.operations.question === null
       ? stay(asked)
       : {
@@ -72,8 +72,8 @@ function findOpenRequest({ swarm: { operations } }: State): CommandRequest | nul
 export function onCommandPlanned(state: State, requestId: number, result: CommandPlanResult): Step {
   const request = findOpenRequest(state)
   if (request?.requestId !== requestId) return stay(state)
-  const closed = withOperations(state, { question: null, commandPlanId: null })
-  const asked = andThen(requestChange(closed, { ...request, result }), next => {
+  const planned = withOperations(state, { commandPlanId: null })
+  const asked = andThen(replaceQuestion(planned, { ...request, result }), next => {
     const { question } = next.swarm.operations
     if (question === null || request.changedNames.length === 0) return stay(next)
     const texts = [`${formatList(request.changedNames)} changed, so this is a new plan`]

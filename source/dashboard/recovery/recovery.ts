@@ -29,7 +29,8 @@ export type RecoveryChoice = { readonly id: string; readonly text: string; reado
 
 /** The card on the screen; `null` if there is none, or if the user has closed it. */
 export function visibleRecoveryCard(state: State): RecoveryCardContent | null {
-  return state.swarm.recovery.isCardClosed ? null : findRecoveryCard(state)
+  const { recovery, operations } = state.swarm
+  return recovery.isCardClosed || operations.question !== null ? null : findRecoveryCard(state)
 }
 
 /** The card, even if the user has closed it. */

@@ -63,7 +63,9 @@ export type OpenQuestion = {
   readonly specFingerprints: SpecFingerprints
   /** `null` if none of the operations can be simulated. */
   readonly planRequest: QuestionPlanRequest | null
-  /** In rows. */
+  /** Whether the card shows all consequences instead of the summary. */
+  readonly hasDetails: boolean
+  /** Of the details, in rows. */
   readonly scrollOffset: number
 }
 

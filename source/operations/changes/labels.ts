@@ -2,7 +2,7 @@ import { formatNames } from '../../basics/name-lists.ts'
 import { getField } from '../../basics/objects.ts'
 import type { ShellWord } from '../../basics/shell-command.ts'
 import { hasSecretPart, maskSetting } from '../../swarm/masking/masking.ts'
-import { type Consequence, info } from '../consequences/consequence.ts'
+import { type Consequence, effect } from '../consequences/consequence.ts'
 import type { LabelChange } from '../progress/recorded-fields.ts'
 
 type Labels = Readonly<Record<string, string>>
@@ -32,13 +32,13 @@ export function explainLabelChange({ set, unset }: LabelChange, labels: Labels):
   const present = (name: string) => formatValue(name, labels[name] ?? '')
   return [
     ...Object.entries(set).map(([name, value]) =>
-      info(
+      effect(
         Object.hasOwn(labels, name)
           ? `Label ${name}: ${present(name)} → ${formatValue(name, value)}`
           : `Adds the label ${name}: ${formatValue(name, value)}`,
       ),
     ),
-    ...unset.map(name => info(`Removes the label ${name}: ${present(name)}`)),
+    ...unset.map(name => effect(`Removes the label ${name}: ${present(name)}`)),
   ]
 }
 

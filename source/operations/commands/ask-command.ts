@@ -3,6 +3,7 @@ import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, danger, info } from '../consequences/consequence.ts'
 import { definitionOf } from '../operation.ts'
 import type { Confirmation, Question } from '../questions/question.ts'
+import { isRisk } from '../questions/summary.ts'
 import { type CommandPlan, judgePlan } from './command-plan.ts'
 import {
   explainCommandPlan,
@@ -11,6 +12,7 @@ import {
   type PlanEntry,
   UNKNOWNS_TITLE,
 } from './explain-command-plan.ts'
+import { summariseCommandPlan } from './summarise-command-plan.ts'
 import { DEPLOY_SWITCHES, type DeploySwitch, toOperation, type UserCommand, wordsOf } from './user-command.ts'
 
 /** `filesDigest`: of the stack files when they were planned. `text`: a sentence that says why there is no plan. */
@@ -44,13 +46,15 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
   const output = listOutputLines(result.plan).map(text => ({ ...info(text), label: '  > ', recorded: NOT_RECORDED }))
   const lines = explainPlan(result.plan)
   if (judgePlan(result.plan) === 'failed') {
-    const consequences = [...explainFailure(result.plan).map(danger), ...output.slice(-ERROR_LINES), ...lines]
-    return { ...question, consequences, obstacle: NO_PLAN }
+    const errors = [...explainFailure(result.plan).map(danger), ...output.slice(-ERROR_LINES)]
+    const risks = errors.map(error => (isRisk(error) ? error : { ...error, weight: 'warning' as const }))
+    return { ...question, consequences: [...errors, ...lines], summary: { effects: [], risks }, obstacle: NO_PLAN }
   }
   return {
     ...question,
     // The output of a deploy repeats the plan, in a random order.
     consequences: command.kind === 'deploy' ? lines : [...lines, ...output],
+    summary: summariseCommandPlan(result.plan),
     confirmation: chooseConfirmation(command, result.plan),
   }
 }

@@ -55,13 +55,13 @@ export function explainCommandPlan(plan: CommandPlan): PlanText {
 }
 
 function explainObject(object: PlannedObject): PlanEntry {
-  const { kind, name, problems } = object
+  const { problems } = object
   const problemLines = problems.map(
     ({ severity, text }): PlanLine => ({ weight: severity === 'error' ? 'danger' : 'warning', text }),
   )
   return {
     sign: hasError(object) ? '✗' : isAffected(object) ? SIGNS[object.change] : '!',
-    name: kind === 'service' ? name : kind === 'swarm' ? kind : `${kind} ${name}`,
+    name: formatObjectName(object),
     lines: [
       ...problemLines.filter(({ weight }) => weight === 'danger'),
       ...explainChange(object).filter(({ text }) => text !== ''),
@@ -69,6 +69,9 @@ function explainObject(object: PlannedObject): PlanEntry {
     ],
   }
 }
+
+export const formatObjectName = ({ kind, name }: PlannedObject): string =>
+  kind === 'service' ? name : kind === 'swarm' ? kind : `${kind} ${name}`
 
 const SIGNS = {
   created: '+',

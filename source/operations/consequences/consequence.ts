@@ -11,6 +11,8 @@ export type Consequence = {
   readonly recorded?: string
   readonly isGuess?: boolean
   readonly isRemark?: boolean
+  /** Says what the operation does, for the short question. Not needed if the first harmless consequence does. */
+  readonly isEffect?: boolean
   /** Left out if the plan finds that the operation needs a removed object. */
   readonly needsObjects?: boolean
   /** A failure that continues as before. Its text may change in each reading, but that is not a new risk. */
@@ -26,6 +28,7 @@ export const info = (text: string): Consequence => ({ weight: 'info', text })
 export const warning = (text: string): Consequence => ({ weight: 'warning', text })
 export const danger = (text: string): Consequence => ({ weight: 'danger', text })
 export const remark = (text: string): Consequence => ({ weight: 'info', text, isRemark: true })
+export const effect = (text: string): Consequence => ({ weight: 'info', text, isEffect: true })
 export const guess = (consequence: Consequence): Consequence => ({ ...consequence, isGuess: true })
 
 /** The most serious first, remarks last. */

@@ -1,8 +1,9 @@
 import { formatNames } from '../../basics/name-lists.ts'
+import { capitaliseFirstLetter } from '../../basics/text.ts'
 import type { Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { checkManagerCount, faultToleranceOf, MAX_MANAGERS, majorityOf } from '../../swarm/rules/quorum.ts'
 import type { NodeState } from '../../swarm/snapshot/node.ts'
-import { type Consequence, warning } from './consequence.ts'
+import { type Consequence, danger, info, warning } from './consequence.ts'
 
 /** How many managers a swarm can lose, now or after a change. `members`: the raft members. */
 export type Tolerance = {
@@ -40,6 +41,12 @@ export function formatTolerance({ members, reachable, majority, canLose }: Toler
 /** `managers 3 → 2, majority 2 → 2, can lose 1 → 0`. */
 export const formatToleranceChange = (before: Tolerance, after: Tolerance): string =>
   `managers ${before.members} → ${after.members}, majority ${before.majority} → ${after.majority}, can lose ${Math.max(0, before.canLose)} → ${Math.max(0, after.canLose)}`
+
+/** A danger if no manager can fail afterwards, unless that is an improvement. */
+export function explainToleranceChange(before: Tolerance, after: Tolerance): Consequence {
+  const change = capitaliseFirstLetter(formatToleranceChange(before, after))
+  return after.canLose > Math.min(0, before.canLose) ? info(change) : danger(`${change}${explainNextLoss(after)}`)
+}
 
 /** Returns the end of a sentence about managers that can't lose another one. */
 export function explainNextLoss({ members, reachable }: Tolerance): string {

@@ -8,8 +8,10 @@ import { isCommandOperation, type Operation } from '../operation.ts'
 import { formatResultDetail } from '../progress/result-detail.ts'
 import { confirmByTypedName } from '../questions/confirmation.ts'
 import type { Confirmation, Question, RequestedAction } from '../questions/question.ts'
+import { findEffects, isRisk, rankRisks } from '../questions/summary.ts'
 import { explainPlannedServices } from './explain-planned-services.ts'
 import type { Plan, PlannedAssumption } from './plan.ts'
+import { summarisePlannedMoves, summarisePlannedRisks } from './summarise-plan.ts'
 
 /**
  * Replaces the guessed consequences of a question with those of its plan. If the plan is only an estimate, the guesses
@@ -21,11 +23,32 @@ export function addPlanToQuestion(question: Question, plan: Plan): Question {
     ({ isGuess, needsObjects }) =>
       (isGuess !== true || plan.estimateReason !== null) && (needsObjects !== true || plan.missingObjects.length === 0),
   )
-  const consequences = [...explainPlannedData(plan, question.data ?? []), ...kept, ...explainPlan(plan)].toSorted(
-    compareBySeverity,
-  )
-  return { ...question, consequences, confirmation: chooseConfirmation(plan, question) }
+  const data = explainPlannedData(plan, question.data ?? [])
+  return {
+    ...question,
+    consequences: [...data, ...kept, ...explainPlan(plan)].toSorted(compareBySeverity),
+    summary: {
+      effects: summariseEffects(plan, findEffects(question.consequences)),
+      risks: rankRisks([data, explainObstacles(plan), kept, ...summarisePlannedRisks(plan), explainLimits(plan)]),
+    },
+    confirmation: chooseConfirmation(plan, question),
+  }
 }
+
+/** `Replicas: 3 → 5`, `Starts 2 tasks`, `Takes about 6 s`. `own`: the effects that the question had without the plan. */
+function summariseEffects(plan: Plan, own: readonly Consequence[]): readonly Consequence[] {
+  const known = own.filter(({ isGuess }) => isGuess !== true)
+  const isCounted = known.length > 0 && plan.operations.every(({ kind }) => kind === 'force-update')
+  const tasks = isCounted ? [] : summarisePlannedMoves(plan)
+  return [
+    ...known,
+    ...explainQuorum(plan),
+    ...(plan.moves.length === 0 && isComplete(plan) ? [NO_TASKS_AFFECTED] : tasks),
+    ...explainDuration(plan),
+  ].filter(consequence => !isRisk(consequence))
+}
+
+const NO_TASKS_AFFECTED = info('No tasks are affected')
 
 function chooseConfirmation(plan: Plan, { confirmation, action }: Question): Confirmation {
   if (confirmation.kind === 'type') return confirmation
@@ -54,22 +77,37 @@ export function listOperations(action: RequestedAction): readonly Operation[] {
 export function explainPlan(plan: Plan): readonly Consequence[] {
   const services = explainPlannedServices(plan)
   return [
-    ...explainRefusals(plan),
-    ...explainBlock(plan),
-    ...explainQuorum(plan),
-    ...explainLeader(plan),
-    ...plan.missingObjects.map(({ service, kind, name }) =>
-      danger(`New tasks of ${service} can't start: the ${kind} ${name} no longer exists`),
-    ),
-    ...explainRollbackLimits(plan),
+    ...explainObstacles(plan),
     ...services,
     ...plan.stillFailing.map(name => info(`${name}: tasks that fail now keep failing`)),
     ...plan.assumptions.map(explainAssumption),
-    ...(services.length + plan.stillFailing.length === 0 && isComplete(plan) ? [info('No tasks are affected')] : []),
+    ...(services.length + plan.stillFailing.length === 0 && isComplete(plan) ? [NO_TASKS_AFFECTED] : []),
     ...explainDuration(plan),
-    ...(plan.estimateReason === null ? [] : [warning(`This is only an estimate: ${plan.estimateReason}`)]),
+    ...explainEstimate(plan),
   ]
 }
+
+/** Refusals, the quorum and missing objects. */
+const explainObstacles = (plan: Plan): readonly Consequence[] => [
+  ...explainRefusals(plan),
+  ...explainBlock(plan),
+  ...explainQuorum(plan),
+  ...explainLeader(plan),
+  ...plan.missingObjects.map(({ service, kind, name }) =>
+    danger(`New tasks of ${service} can't start: the ${kind} ${name} no longer exists`),
+  ),
+  ...explainRollbackLimits(plan),
+]
+
+/** The reasons to doubt the plan. */
+const explainLimits = (plan: Plan): readonly Consequence[] => [
+  ...plan.assumptions.map(explainAssumption),
+  ...explainDuration(plan),
+  ...explainEstimate(plan),
+]
+
+const explainEstimate = ({ estimateReason }: Plan): readonly Consequence[] =>
+  estimateReason === null ? [] : [warning(`This is only an estimate: ${estimateReason}`)]
 
 /** If a rolled back service uses a removed object, the swarm refuses every later change that keeps the object. */
 function explainRollbackLimits({ operations, missingObjects, refusals }: Plan): readonly Consequence[] {

@@ -3,6 +3,7 @@ import { formatList, formatOneOf, MAX_SHOWN_NAMES } from '../../basics/name-list
 import { capitaliseFirstLetter, compareNaturally, formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import type { Consequence } from '../consequences/consequence.ts'
+import type { NamedConsequence } from '../questions/summary.ts'
 import type { Plan, PlannedFailure, PlannedMove, PlannedPendingTask, PlannedShortage, PlannedUpdate } from './plan.ts'
 
 /**
@@ -18,6 +19,29 @@ export function explainPlannedServices(plan: Plan): readonly Consequence[] {
       weight,
     ),
   )
+}
+
+/** Only the dangers and warnings of each service, without its name: `down afterwards; 1 task stays pending: …`. */
+export function listServiceRisks(plan: Plan): readonly NamedConsequence[] {
+  return groupByService(plan).flatMap(service => {
+    const parts = [
+      ...formatShortage(service.shortage),
+      ...formatUpdate(service),
+      ...formatMoves(listPlacedMoves(service), false),
+      ...formatPendingTasks(service.pending, false),
+    ].filter(({ weight }) => weight !== 'info')
+    const text = parts.map(part => part.format('', false)).join('; ')
+    return parts.length === 0 ? [] : [{ name: service.name, weight: weigh(parts), text }]
+  })
+}
+
+const weigh = (parts: readonly Part[]): Consequence['weight'] =>
+  WEIGHTS.find(candidate => parts.some(({ weight }) => weight === candidate)) ?? 'info'
+
+/** A task that stays pending is explained as such. */
+function listPlacedMoves({ moves, pending }: PlannedService): readonly PlannedMove[] {
+  const pendingSlots = new Set(pending.map(({ slot }) => slot))
+  return moves.filter(({ change, slot }) => change !== 'lost' || !pendingSlots.has(slot))
 }
 
 const WEIGHTS = ['danger', 'warning', 'info'] as const satisfies readonly Consequence['weight'][]
@@ -74,9 +98,8 @@ type Format = (subject: string, isMany: boolean) => string
 type Part = { readonly weight: Consequence['weight']; readonly format: Format }
 
 function explainService(service: PlannedService): Line | null {
-  const { name, moves, pending, shortage } = service
-  const pendingSlots = new Set(pending.map(({ slot }) => slot))
-  const placed = moves.filter(({ change, slot }) => change !== 'lost' || !pendingSlots.has(slot))
+  const { name, pending, shortage } = service
+  const placed = listPlacedMoves(service)
   const [onlyTask] = [...placed, ...pending]
   const isOnlyTask = placed.length + pending.length === 1 && placed.every(({ count }) => count === null)
   const parts: readonly Part[] = [
@@ -85,7 +108,7 @@ function explainService(service: PlannedService): Line | null {
     ...formatUpdate(service),
     ...formatShortage(shortage),
   ]
-  const weight = WEIGHTS.find(candidate => parts.some(part => part.weight === candidate)) ?? 'info'
+  const weight = weigh(parts)
   if (parts.length === 0) return null
   const formatParts: Format = (subject, isMany) => parts.map(part => part.format(subject, isMany)).join('; ')
   const format: Format = (subject, isMany) => capitaliseUnlessName(formatParts(subject, isMany), subject)
@@ -192,7 +215,7 @@ function createPart(
 }
 
 /** `2 tasks`, `1 or 2 tasks`, `1 to 4 tasks`, `at most 2 tasks`. */
-function formatTaskCount(least: number, most: number): string {
+export function formatTaskCount(least: number, most: number): string {
   const tasks = formatCount(most, 'task')
   if (least === most) return tasks
   if (least === 0) return `at most ${tasks}`

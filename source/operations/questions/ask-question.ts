@@ -9,6 +9,7 @@ import { definitionOf, findSubject, formatDockerCommand, type Operation, type Op
 import { formatSequence, type Sequence } from '../sequence.ts'
 import { decideConfirmation } from './confirmation.ts'
 import type { Question } from './question.ts'
+import type { NamedConsequence } from './summary.ts'
 
 /**
  * Creates the question before an operation or a sequence. `others`: consequences that the last reading does not show.
@@ -83,8 +84,6 @@ function consequencesTogether(alike: readonly Operation[], cluster: Cluster): re
     ? null
     : [...subjects.flatMap(explainLockOf), ...explain(subjects, cluster)]
 }
-
-type NamedConsequence = Consequence & { readonly name: string }
 
 function seriousConsequencesOf(operation: Operation, cluster: Cluster): readonly NamedConsequence[] {
   const consequences = consequencesOf(operation, cluster).filter(({ weight }) => weight !== 'info')

@@ -34,6 +34,8 @@ export type Question = {
   readonly title: string
   /** The most serious first. */
   readonly consequences: readonly Consequence[]
+  /** The short form of a plan. Left out if the consequences are short enough to take it from them. */
+  readonly summary?: QuestionSummary
   /** The shell commands that do the same, in order: `docker node update --availability drain w1`. */
   readonly commands: readonly string[]
   readonly confirmation: Confirmation
@@ -43,6 +45,13 @@ export type Question = {
   readonly switches?: readonly { readonly name: string; readonly key: string; readonly isOn: boolean }[]
   /** The services that keep data on their nodes, for the plan. */
   readonly data?: readonly ServiceData[]
+}
+
+export type QuestionSummary = {
+  /** Phrases for one line, the most important first. */
+  readonly effects: readonly Consequence[]
+  /** The dangers, then the warnings. */
+  readonly risks: readonly Consequence[]
 }
 
 /**

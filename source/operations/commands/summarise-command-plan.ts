@@ -1,0 +1,51 @@
+import { formatList } from '../../basics/name-lists.ts'
+import { type Consequence, danger, info } from '../consequences/consequence.ts'
+import { formatTolerance } from '../consequences/tolerance.ts'
+import type { QuestionSummary } from '../questions/question.ts'
+import { isRisk, mergeByText, rankRisks } from '../questions/summary.ts'
+import { type CommandPlan, isAffected, type PlannedObject, type PlannedProblem } from './command-plan.ts'
+import { explainCommandPlan, formatObjectName } from './explain-command-plan.ts'
+
+/** The short form of a complete plan: the objects that change, and the problems. Texts are untrusted. */
+export function summariseCommandPlan(plan: CommandPlan): QuestionSummary {
+  const { objects } = plan
+  const { notes } = explainCommandPlan(plan)
+  const removed = listNames(objects.filter(({ change }) => change === 'removed'))
+  const problems = objects.flatMap(object =>
+    object.problems.map(problem => ({ ...problem, name: formatObjectName(object), weight: weigh(problem) })),
+  )
+  const effects = [
+    ...explainChange('Changes', objects, ({ change }) => change === 'changed'),
+    ...explainChange('Creates', objects, ({ change }) => change === 'created'),
+    ...explainChange('Affects tasks of', objects, object => object.change === 'unchanged' && isAffected(object)),
+  ]
+  return {
+    effects: [...effects, ...notes.slice(0, 1).filter(note => !isRisk(note))],
+    risks: rankRisks([
+      explainLostQuorum(plan),
+      removed === '' ? [] : [danger(`Removes ${removed}`)],
+      ...[...Map.groupBy(problems, ({ kind }) => kind).values()].map(mergeByText),
+      notes,
+    ]),
+  }
+}
+
+/** Lost data and downtime are dangers, even if the command does not fail because of them. */
+const weigh = ({ severity, kind }: PlannedProblem): Consequence['weight'] =>
+  severity === 'error' || kind === 'data' || kind === 'downtime' ? 'danger' : 'warning'
+
+function explainChange(
+  verb: string,
+  objects: readonly PlannedObject[],
+  isMeant: (object: PlannedObject) => boolean,
+): readonly Consequence[] {
+  const names = listNames(objects.filter(isMeant))
+  return names === '' ? [] : [info(`${verb} ${names}`)]
+}
+
+const listNames = (objects: readonly PlannedObject[]): string => formatList(objects.map(formatObjectName))
+
+function explainLostQuorum({ quorum: { after }, objects }: CommandPlan): readonly Consequence[] {
+  const isExplained = objects.some(({ problems }) => problems.some(({ kind }) => kind === 'quorum'))
+  return after.canLose >= 0 || isExplained ? [] : [danger(`Loses the quorum: ${formatTolerance(after)}`)]
+}
