@@ -20,7 +20,9 @@ Sleep 1500ms
 Type ":deploy shop media/stack.yml"
 Sleep 500ms
 Enter
-Sleep 4s
+Sleep 3s
+Type "?"
+Sleep 3s
 
 # With --prune, the mailer is removed. A removal needs the name of the stack.
 Ctrl+P

@@ -19,7 +19,9 @@ Sleep 1s
 Down
 Sleep 500ms
 Type "d"
-Sleep 5s
+Sleep 3s
+Type "?"
+Sleep 4s
 Type "y"
 Wait+Screen@60s /3 tasks moved/
 Sleep 3s

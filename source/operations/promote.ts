@@ -60,11 +60,11 @@ function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Conseq
   const after = toleranceWithNewMember(cluster.quorum)
   const before = toleranceNow(cluster.quorum)
   return [
+    ...explainMovedManager(cluster),
+    ...explainStuckPromotion(entry, cluster),
     ...(isUp ? [] : [warning(`${name} is Down: it becomes a manager when it is back`)]),
     isUp ? guess(explainToleranceChange(before, after)) : info(`After that: ${formatToleranceChange(before, after)}`),
     ...explainManagerCount(after),
-    ...explainMovedManager(cluster),
-    ...explainStuckPromotion(entry, cluster),
     ...explainExpelled(promoted(node), entry, cluster),
     info(`${name} gets full control of the swarm, including its secrets`),
   ]

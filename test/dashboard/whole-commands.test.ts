@@ -66,7 +66,7 @@ test('a question hides a long command that does not fit, but never its answers',
     const frame = frameOf(
       withSwarm(state, { operations: { ...state.swarm.operations, question: askedOf(question, NOW - 1000) } }),
     )
-    assert.match(frame, /\[ Yes \].*\[ No \]/)
+    assert.match(frame, /y label node +Esc cancel/)
     assert.equal(frame.includes('$ docker node update'), rows === 50)
     assert.equal(frame.includes('make the window taller to see the command'), rows !== 50)
   }
@@ -80,7 +80,7 @@ test('a question shows the number of commands that do not fit', () => {
     [24, 3],
   ] as const) {
     const state = stateOf({ columns: 60, rows, reading })
-    const openQuestion = askedOf({ ...question, commands }, NOW - 1000)
+    const openQuestion = askedOf({ ...question, commands }, NOW - 1000, { hasDetails: true })
     const frame = frameOf(withSwarm(state, { operations: { ...state.swarm.operations, question: openQuestion } }))
     assert.equal(listCommands(frame).length, shown, frame)
     assert.match(frame, new RegExp(`and ${commands.length - shown} more`))

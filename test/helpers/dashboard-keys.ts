@@ -26,6 +26,11 @@ export type Dashboard = {
 export function openDashboard(t: TestContext, ...sockets: readonly string[]): Dashboard {
   const terminal = openProgram(t, onSockets(...sockets), { columns: 140, rows: 50 })
   const shows = (...wanted: readonly Shown[]) => terminal.waitForScreen(allShown(...wanted))
+  const showsInDetails = async (...wanted: readonly Shown[]) => {
+    await shows('? details')
+    terminal.press('?')
+    await shows('? summary', ...wanted, ...QUESTION_WITH_PLAN)
+  }
   return {
     terminal,
     shows,
@@ -38,11 +43,11 @@ export function openDashboard(t: TestContext, ...sockets: readonly string[]): Da
       terminal.press(key)
     },
     agree: async (...asked) => {
-      await shows(...asked, ...QUESTION_WITH_PLAN)
+      await showsInDetails(...asked)
       await answer(terminal)
     },
     agreeByName: async (name, ...asked) => {
-      await shows(...asked, `Type "${name}" to confirm`, ...QUESTION_WITH_PLAN)
+      await showsInDetails(...asked, `Type "${name}" to confirm`)
       await answer(terminal, () => {
         terminal.press('ctrl+u')
         terminal.type(name)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { before, beforeEach, type TestContext, test } from 'node:test'
-import { confirmQuestion } from '../helpers/answer-question.ts'
+import { confirmQuestion, QUESTION_WITH_PLAN } from '../helpers/answer-question.ts'
 import { allShown, isDrawnAsOld, pointedAt, row, type Shown } from '../helpers/dashboard-screen.ts'
 import type { Terminal } from '../helpers/terminal.ts'
 import { onSockets, openProgram, runProgram } from '../helpers/whole-program.ts'
@@ -33,7 +33,7 @@ test('f renews every slot of a service', async t => {
   const dashboard = open(t, 'node1')
   await shows(dashboard, '● live', pointedAt(SERVICE.name))
   dashboard.press('f')
-  await shows(dashboard, `Force update ${SERVICE.name}?`, /docker service update .*--force/, 'Takes ', '? details')
+  await shows(dashboard, `Force update ${SERVICE.name}?`, /docker service update .*--force/, ...QUESTION_WITH_PLAN)
   await confirmQuestion(dashboard)
   await shows(dashboard, `force update ${SERVICE.name}: 5 tasks replaced`, row(SERVICE.name, 'replicated', '5/5'))
   const after = await runningTasks(lab, 'node1')

@@ -68,7 +68,9 @@ describe('through the manager, without rules', () => {
 
   test(':prune keeps the images of current and previous specs', async t => {
     const dashboard = await open(t, 'ssh://root@node1')
-    await run(dashboard, 'prune node3', 'Delete 3 images on node3?', 'swarmtop-lab:crash', 'Type "node3"')
+    await run(dashboard, 'prune node3', 'Delete 3 images on node3?', 'Type "node3"')
+    dashboard.press('?')
+    await shows(dashboard, 'swarmtop-lab:crash')
     await confirmQuestion(dashboard, () => dashboard.type('\u0015node3\r'))
     await shows(dashboard, '3 images deleted')
     const tags = await lab.docker('node3', 'image', 'ls', 'swarmtop-lab', '--format', '{{.Tag}}')

@@ -4,7 +4,7 @@ import type { Engine } from '../../source/engine/engine.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'
-import { confirmQuestion } from '../helpers/answer-question.ts'
+import { confirmQuestion, QUESTION_WITH_PLAN } from '../helpers/answer-question.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { allShown, pointedAt, type Shown } from '../helpers/dashboard-screen.ts'
 import { onSockets, openProgram } from '../helpers/whole-program.ts'
@@ -111,7 +111,7 @@ test('the manager dies before it has answered: the dashboard says so, asks the n
   const shows = (...wanted: readonly Shown[]) => dashboard.waitForScreen(allShown(...wanted))
   await shows('● live', 'node2 * ', pointedAt('web'))
   dashboard.press('f')
-  await shows('Force update web?', 'Takes ')
+  await shows('Force update web?', ...QUESTION_WITH_PLAN)
   await confirmQuestion(dashboard)
   await shows('● live', 'node1 * ')
   dashboard.press('7')

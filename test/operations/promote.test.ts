@@ -59,10 +59,10 @@ describe('the question', () => {
   test('warns that two managers are no safer than one', () => {
     assert.deepEqual(readQuestion(promote, { nodes: [leader, ...workers] }), [
       'Promote w1 to manager?',
+      "!! Managers 1 → 2, majority 1 → 2, can lose 0 → 0: if one fails, you can't change the swarm",
       '! 2 managers are no safer than 1. Use an odd number.',
-      'Managers 1 → 2, majority 1 → 2, can lose 0 → 0',
       control,
-      'Enter: yes',
+      'Enter: no',
     ])
   })
 

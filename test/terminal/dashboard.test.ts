@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { confirmQuestion } from '../helpers/answer-question.ts'
+import { confirmQuestion, QUESTION_WITH_PLAN } from '../helpers/answer-question.ts'
 import { atEnd } from '../helpers/at-end.ts'
+import { allShown } from '../helpers/dashboard-screen.ts'
 import { openTerminal, type Terminal } from '../helpers/terminal.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../dist/cli.js', import.meta.url))
@@ -37,7 +38,7 @@ describe('the dashboard on the simulator', () => {
     const terminal = open(t, {}, '--speed', '10')
     await terminal.waitForScreen(LIVE)
     terminal.press('2 G d')
-    await terminal.waitForScreen(/Takes [\s\S]*\? details/)
+    await terminal.waitForScreen(allShown(...QUESTION_WITH_PLAN))
     await confirmQuestion(terminal)
     await terminal.waitForScreen(/node5 +Ready +Drain/)
     terminal.press('7')

@@ -1,15 +1,16 @@
 import { formatList } from '../../basics/name-lists.ts'
+import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, danger, info } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
 import type { QuestionSummary } from '../questions/question.ts'
 import { isRisk, mergeByText, rankRisks } from '../questions/summary.ts'
 import { type CommandPlan, isAffected, type PlannedObject, type PlannedProblem } from './command-plan.ts'
-import { explainCommandPlan, formatObjectName } from './explain-command-plan.ts'
+import { explainCommandPlan, formatObjectName, type PlanEntry } from './explain-command-plan.ts'
 
 /** The short form of a complete plan: the objects that change, and the problems. Texts are untrusted. */
 export function summariseCommandPlan(plan: CommandPlan): QuestionSummary {
   const { objects } = plan
-  const { notes } = explainCommandPlan(plan)
+  const { entries, notes } = explainCommandPlan(plan)
   const removed = listNames(objects.filter(({ change }) => change === 'removed'))
   const problems = objects.flatMap(object =>
     object.problems.map(problem => ({ ...problem, name: formatObjectName(object), weight: weigh(problem) })),
@@ -20,7 +21,7 @@ export function summariseCommandPlan(plan: CommandPlan): QuestionSummary {
     ...explainChange('Affects tasks of', objects, object => object.change === 'unchanged' && isAffected(object)),
   ]
   return {
-    effects: [...effects, ...notes.slice(0, 1).filter(note => !isRisk(note))],
+    effects: [...(explainOnlyEntry(entries) ?? effects), ...notes.slice(0, 1).filter(note => !isRisk(note))],
     risks: rankRisks([
       explainLostQuorum(plan),
       removed === '' ? [] : [danger(`Removes ${removed}`)],
@@ -28,6 +29,17 @@ export function summariseCommandPlan(plan: CommandPlan): QuestionSummary {
       notes,
     ]),
   }
+}
+
+/** There is room for the settings of a single object. `null` for several objects. */
+function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Consequence[] | null {
+  if (entry === undefined || others.length > 0) return null
+  return entry.lines
+    .filter(line => !isRisk(line))
+    .map(({ text, hasCommand }, index) => ({
+      ...info(index === 0 ? `${entry.name}: ${text}` : text),
+      ...(hasCommand && { recorded: NOT_RECORDED }),
+    }))
 }
 
 /** Lost data and downtime are dangers, even if the command does not fail because of them. */

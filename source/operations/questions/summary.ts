@@ -43,7 +43,7 @@ export const rankRisks = (topics: readonly (readonly Consequence[])[]): readonly
 
 /** The word for the answer yes: `drain`, `roll back`, `kill`. */
 export function formatVerb(action: RequestedAction): string {
-  if (action.kind === 'fault') return action.action
+  if ('action' in action) return action.action
   if (action.kind === 'new-cluster') return 'force new cluster'
   if (action.kind !== 'sequence') return formatOperationKind(action.kind)
   const { title, operations } = action

@@ -119,7 +119,7 @@ const long = createQuestion(
   }),
 )
 testFrame('long', long)
-testFrame('long-scrolled', long, { scrollOffset: 20 })
+testFrame('long-scrolled', long, { hasDetails: true, scrollOffset: 20 })
 
 const unusualNames = ['データベース', 'w\u001b[31m-red', `n${'o'.repeat(200)}`, 'x\u202egpj'] as const
 const unusualReading = {

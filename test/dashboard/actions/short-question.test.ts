@@ -84,7 +84,7 @@ test('? opens and closes the details, and changes no answer', async context => {
     /^Scale web to 9\?\nReplicas: 8 → 9 · Starts 1 task.*\n\$ docker service scale web=9\n/,
   )
   await program.press('?')
-  assert.match(program.card().join('\n'), /Starts web\.9 on [^]*Enter\/y scale {3}Esc cancel {3}\? summary$/)
+  assert.match(program.card().join('\n'), /Starts web\.9 on [\s\S]*Enter\/y scale {3}Esc cancel {3}\? summary$/)
   await program.press('?')
   assert.deepEqual(program.card(), summary)
   await program.press('tab')
@@ -108,20 +108,20 @@ test('? is not typed into a name, and the details stay open when g changes the d
 })
 
 test('No is the default for one replica and for a second manager, before the plan and with it', async context => {
-  const program = await start(context, 'two-zones')
+  const program = await start(context, 'quiet-day')
   const expectNo = async (command: string) => {
     await program.enter(command)
-    assert.equal(program.firstQuestion()?.selectedAnswer, 'no')
+    assert.equal(program.firstQuestion()?.selectedAnswer, 'no', program.screen())
     assert.match(program.card().at(-1) ?? '', /Enter\/Esc cancel/)
   }
-  await expectNo(':scale web 1')
+  await expectNo(':scale storefront 1')
   await program.press('esc')
-  for (const manager of ['b-manager1', 'a-manager2']) {
+  for (const manager of ['node3', 'node2']) {
     await expectNo(`:demote ${manager}`)
     await program.press('y')
     await program.pass(10_000)
   }
-  await expectNo(':promote b-manager1')
+  await expectNo(':promote node3')
 })
 
 test('questions about a lost quorum are short, and replace the recovery card', async context => {
@@ -130,10 +130,11 @@ test('questions about a lost quorum are short, and replace the recovery card', a
   assert.match(program.card().join('\n'), /^Kill the machine b-manager1\?\n.+\n▲ Loses the quorum.+\n.+\n\$ swarmtop /)
   await program.press('y')
   await program.pass(60_000)
-  const card = /Quorum lost|quorum is lost/i
-  assert.match(program.screen(), card)
-  await program.press('G enter')
+  assert.match(program.screen(), /━ No quorum/)
+  await program.press('down down enter')
   assert.equal(program.card()[0], 'Force a new cluster on a-manager1?')
   assert.ok(program.card().length <= 10)
-  assert.equal(program.screen().match(/^┗/gm)?.length, 2, program.screen())
+  assert.doesNotMatch(program.screen(), /━ No quorum/)
+  await program.press('esc')
+  assert.match(program.screen(), /━ No quorum/)
 })

@@ -89,7 +89,9 @@ describe(':deploy', () => {
     const session = new Session().enter('deploy shop stack.yml')
     session.on.press('y')
     assert.match(session.screen, /Planning on a copy of the swarm/)
-    assert.match(session.plan(GOOD).screen, /~ shop_api +image api:1 → api:2/)
+    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web · Takes about/)
+    session.on.press('?')
+    assert.match(session.screen, /~ shop_api +image api:1 → api:2/)
     assert.deepEqual(session.commands('run-command'), [])
     session.on.press('y')
     assert.deepEqual(session.commands('run-command'), ['docker stack deploy --compose-file stack.yml shop'])
@@ -106,7 +108,8 @@ describe(':deploy', () => {
 
   test('plans again for each switch', () => {
     const session = new Session().enter('deploy shop stack.yml').plan(GOOD)
-    session.on.press('ctrl+p', 'ctrl+r', 'ctrl+p')
+    session.on.press('?', 'ctrl+p', 'ctrl+r', 'ctrl+p')
+    assert.match(session.screen, /\? summary/)
     assert.deepEqual(
       session.commands('plan-command').map(line => line.match(/--(?:prune|with\S+)/g)?.join(' ') ?? ''),
       ['', '--prune', '--prune --with-registry-auth', '--with-registry-auth'],

@@ -64,6 +64,7 @@ describe(':prune', () => {
     await program.enter(':doctor')
     await program.press('1')
     await program.enter(':prune node4')
+    await program.press('?')
     assert.deepEqual(
       listImages(program.screen()),
       [4, 5, 6, 7, 8].map(minor => `shop/api:1.${minor}`),
@@ -85,6 +86,7 @@ describe(':prune', () => {
       await program.press('y')
     }
     await program.enter(':prune node4')
+    await program.press('?')
     assert.deepEqual(
       listImages(program.screen()),
       ['1.6', '1.7', '1.8', '1.9', '2.0'].map(tag => `shop/api:${tag}`),
@@ -96,7 +98,7 @@ describe(':prune', () => {
     await program.enter(':prune node4')
     await program.press('y enter esc')
     await program.enter(':prune node4')
-    assert.equal(listImages(program.screen()).length, 5)
+    assert.match(program.screen(), /Deletes 5 /)
     const reader = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
     await reader.enter(':prune node4')
     assert.ok(reader.screen().includes(READ_ONLY))
