@@ -134,6 +134,8 @@ function readLoad(load: JsonObject): ApiLoad {
   return {
     service: asText(load.service),
     requestsPerSecond: asNumber(load.requestsPerSecond),
+    backends: asNumber(load.backends),
+    answeringBackends: asNumber(load.answeringBackends),
     requests: asNumber(load.requests),
     failures: asNumber(load.failures),
   }

@@ -1,15 +1,9 @@
 import { getField } from '../basics/objects.ts'
+import type { ApiLoad } from '../swarm/api/simulation.ts'
 import type { Task } from './state/objects.ts'
 import { tasksOfNode, tasksOfService } from './state/store.ts'
 import type { Change, Swarm } from './state/swarm.ts'
 import { machineOfNode, type ServiceLoad, type World } from './state/world.ts'
-
-type LoadReading = {
-  readonly service: string
-  readonly requestsPerSecond: number
-  readonly requests: number
-  readonly failures: number
-}
 
 /**
  * Sets the rate of simulated requests to a service. The service need not exist yet, and the counts so far are kept.
@@ -27,11 +21,17 @@ export function setLoad(world: World, service: string, requestsPerSecond: number
 }
 
 /** Returns the counts up to now, in whole requests. */
-export function readLoad(world: World): readonly LoadReading[] {
+export function readLoad(world: World): readonly ApiLoad[] {
   return Object.entries(world.loads).map(([service, load]) => {
     countRequests(world, load)
-    const { requestsPerSecond, requests, failures } = load
-    return { service, requestsPerSecond, requests: Math.floor(requests), failures: Math.floor(failures) }
+    return {
+      service,
+      requestsPerSecond: load.requestsPerSecond,
+      backends: load.backendCount,
+      answeringBackends: load.answeringCount,
+      requests: Math.floor(load.requests),
+      failures: Math.floor(load.failures),
+    }
   })
 }
 
@@ -48,7 +48,7 @@ export function updateAllLoads(world: World): void {
   for (const [service, load] of Object.entries(world.loads)) updateAllBackends(world, service, load)
 }
 
-/** Load balancers drop the tasks of down nodes and of removed services. */
+/** Load balancers drop the tasks of down nodes and of removed services. A new service starts its counts at 0. */
 export function updateLoads(world: World, swarm: Swarm, changes: readonly Change[]): void {
   for (const { kind, before, after } of changes) {
     if (kind === 'task') {
@@ -61,6 +61,9 @@ export function updateLoads(world: World, swarm: Swarm, changes: readonly Change
       const name = before?.spec.Name ?? ''
       const load = getField(world.loads, name)
       if (load !== undefined) updateAllBackends(world, name, load)
+    } else if (kind === 'service' && before === null) {
+      const load = getField(world.loads, after?.spec.Name ?? '')
+      if (load !== undefined) Object.assign(load, { countedAt: world.now, requests: 0, failures: 0 })
     }
   }
 }

@@ -3,8 +3,7 @@ import type { Charts } from '../../source/dashboard/drawing/charts/load-charts.t
 /** Draws each kind of chart once, in about this size. */
 export function drawEveryChart(charts: Charts, width: number, height: number): void {
   const numbers = Array.from({ length: width - 8 }, (_, index) => index % 7)
-  const labels = numbers.map(String)
-  charts.drawLines({ area: { width, height }, labels, series: [numbers, numbers.toReversed()], min: 0, max: 9 })
+  charts.drawLines({ area: { width, height }, series: [numbers, numbers.toReversed()], max: 9 })
   charts.drawSparkline(numbers)
   charts.drawGauges([0, 0.4, 1], width)
   const shares = [

@@ -9,10 +9,11 @@ test('requests are counted without being simulated, and fail while no task answe
   setLoad(swarm.simulator.world, 'web', 100)
   swarm.pass(10_000)
   assert.deepEqual(readLoad(swarm.simulator.world), [
-    { service: 'web', requestsPerSecond: 100, requests: 1_000, failures: 1_000 },
+    { service: 'web', requestsPerSecond: 100, backends: 0, answeringBackends: 0, requests: 1_000, failures: 1_000 },
   ])
   swarm.create(spec({ replicas: 2 }))
   swarm.pass(5_000)
+  assert.equal(readLoad(swarm.simulator.world)[0]?.requests, 500)
   assert.equal(failuresIn(swarm, 60_000), 0)
   setLoad(swarm.simulator.world, 'web', 0)
   const before = readLoad(swarm.simulator.world)[0]?.requests

@@ -11,7 +11,7 @@ export const WIDE_COLUMNS = 150
 /** With fewer rows, only one panel is visible at a time. */
 export const MIN_ROWS_FOR_TWO = 14
 
-export const summaryHeight = ({ height }: Area): number => (height >= 16 ? 5 : 3)
+export const summaryHeight = ({ height }: Area, extraRows = 0): number => (height >= 16 ? 5 + extraRows : 3)
 
 export const summaryBand = (body: Area, height = summaryHeight(body)): Band => [
   placeAlone(SUMMARY, { width: body.width, height }),
@@ -36,14 +36,16 @@ export type Parts = {
   /** Take turns beside the lower panels, or with them if the terminal is not wide enough. */
   readonly beside: readonly Panel[]
   readonly shownBeside: Panel | null
+  /** In addition to the usual three. */
+  readonly extraSummaryRows?: number
 }
 
 /** Draws the summary, one panel that stays, and others that take turns below it. */
 export function layoutTwo(body: Area, focus: string, parts: Parts): readonly Band[] {
   const { upper, rows, lower, beside } = parts
   const { width } = body
-  const summary = summaryBand(body)
-  const height = body.height - summaryHeight(body)
+  const height = body.height - summaryHeight(body, parts.extraSummaryRows)
+  const summary = summaryBand(body, body.height - height)
   const panels = [upper, ...lower, ...beside]
   if (height < MIN_ROWS_FOR_TWO) {
     return [summary, [{ panel: findPanelNamed(focus, panels) ?? upper, area: { width, height }, tabs: panels }]]

@@ -11,7 +11,7 @@ import { stackSummary } from './stacks/stack-summary.ts'
 import { findStack } from './stacks/stacks.ts'
 import { drawReservedAndUsed } from './usage/node-usage.ts'
 
-/** Three rows about the object of the screen. The panel can't have the focus. */
+/** A few rows about the object of the screen. The panel can't have the focus. */
 export const SUMMARY: Panel<never, 'summary'> = {
   name: 'summary',
   title: '',

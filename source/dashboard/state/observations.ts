@@ -1,6 +1,7 @@
 import type { ConnectionStatus, RecordedEntry } from '../../recording/entry.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ResourceRef } from '../../swarm/api/references.ts'
+import type { ApiLoad } from '../../swarm/api/simulation.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeHealth } from '../../swarm/nodes/health.ts'
@@ -138,7 +139,14 @@ export type TrendSample = {
   /** The share of the measured nodes that their tasks use. Omitted if no node reports it. */
   readonly usedCpu?: number
   readonly usedMemory?: number
+  /** Of all services of a simulation. Omitted if none has a load. */
+  readonly requests?: RequestRates
+  /** The loads of the services. Only the newest sample has them. */
+  readonly loads?: readonly ApiLoad[]
 }
+
+/** Requests a second. */
+export type RequestRates = { readonly served: number; readonly failed: number }
 
 /** The data that the engines of nodes have reported in the last minutes, by node ID. `usage`: oldest first. */
 export type NodeReports = {

@@ -1,9 +1,11 @@
+import { sum } from '../../basics/amounts.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
-import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
+import type { ApiLoad } from '../../swarm/api/simulation.ts'
+import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { withSwarm } from './change-state.ts'
 import { displayNow } from './clock.ts'
 import { measureUsedShares } from './node-reports.ts'
-import type { Reading, TrendSample } from './observations.ts'
+import type { Reading, RequestRates, TrendSample } from './observations.ts'
 import type { State } from './state.ts'
 
 /** Enough for one sample per second of the last minutes, and for charts of several days. */
@@ -16,6 +18,7 @@ export function addReadingToTrends(state: State, next: Reading, events: readonly
     at: displayNow(withSwarm(state, { reading: next })),
     isSameSwarm: state.swarm.reading?.cluster.snapshot.clusterId === cluster.snapshot.clusterId,
     link: state.swarm.polling.link,
+    loads: listLoads(state, cluster),
     counts: {
       running: cluster.running,
       desired: cluster.desired,
@@ -24,6 +27,14 @@ export function addReadingToTrends(state: State, next: Reading, events: readonly
       ...measureUsedShares(state.swarm.nodeReports, state.now),
     },
   })
+}
+
+/** A scenario can have a load for a service that the user has not created yet. */
+function listLoads({ swarm: { simulation } }: State, { services, snapshot }: Cluster): readonly ApiLoad[] {
+  const loads = snapshot.scenario === '' ? [] : (simulation?.status?.load ?? [])
+  return loads.filter(
+    load => load.requestsPerSecond + load.requests > 0 && services.some(({ service }) => service.name === load.service),
+  )
 }
 
 export const countEndedTasks = (events: readonly SwarmEvent[]): number =>
@@ -39,14 +50,43 @@ export function addCountsToTrends(
     readonly at: number
     readonly isSameSwarm: boolean
     readonly link: ConnectionStatus
+    readonly loads?: readonly ApiLoad[] | undefined
     readonly counts: Omit<TrendSample, 'from' | 'at'>
   },
 ): readonly TrendSample[] {
-  const { at, isSameSwarm, link, counts } = next
+  const { at, isSameSwarm, link, loads = [], counts } = next
   const before = isSameSwarm ? dropLaterSamples(trends, at) : []
   const wasGone = link.kind === 'no-leader' || link.kind === 'failed'
-  return appendTrendSample(before, { from: wasGone ? at : (before.at(-1)?.at ?? at), at, ...counts })
+  const last = before.at(-1)
+  return appendTrendSample(last?.loads === undefined ? before : before.with(-1, withoutLoads(last)), {
+    from: wasGone ? at : (last?.at ?? at),
+    at,
+    ...counts,
+    ...(loads.length > 0 && { loads, requests: measureRequests(loads, wasGone ? [] : (last?.loads ?? [])) }),
+  })
 }
+
+const withoutLoads = ({ loads: _, ...sample }: TrendSample): TrendSample => sample
+
+/** Uses the counts since the previous sample if there are any, so that failures between two samples are not missed. */
+function measureRequests(loads: readonly ApiLoad[], previous: readonly ApiLoad[]): RequestRates {
+  const failureRates = loads.map(load => {
+    const before = previous.find(({ service }) => service === load.service)
+    if (before === undefined || load.requests <= before.requests) return measureFailureRate(load)
+    const share = (load.failures - before.failures) / (load.requests - before.requests)
+    return load.requestsPerSecond * Math.min(1, Math.max(0, share))
+  })
+  const failed = sum(failureRates)
+  return { served: sum(loads.map(({ requestsPerSecond }) => requestsPerSecond)) - failed, failed }
+}
+
+/** The requests a second that fail at present. */
+export const measureFailureRate = ({ requestsPerSecond, backends, answeringBackends }: ApiLoad): number =>
+  requestsPerSecond * (backends === 0 ? 1 : 1 - answeringBackends / backends)
+
+/** `1,000/s`, `7.5/s`. */
+export const formatRate = (perSecond: number): string =>
+  `${perSecond.toLocaleString('en', { maximumFractionDigits: perSecond < 10 ? 1 : 0 })}/s`
 
 /** Adds a sample. If there are too many, merges older ones. */
 export function appendTrendSample(samples: readonly TrendSample[], sample: TrendSample): readonly TrendSample[] {
@@ -93,7 +133,13 @@ export function mergeTrendSamples(one: TrendSample, other: TrendSample): TrendSa
     failures: one.failures + other.failures,
     roundTripMs: Math.max(one.roundTripMs, other.roundTripMs),
     ...findPeakUse([one, other]),
+    ...findWorstRequests([one, other]),
   }
+}
+
+export function findWorstRequests(samples: readonly TrendSample[]): Pick<TrendSample, 'requests'> {
+  const rates = samples.flatMap(({ requests }) => requests ?? [])
+  return rates.length === 0 ? {} : { requests: rates.reduce((one, other) => (one.failed > other.failed ? one : other)) }
 }
 
 export function findPeakUse(samples: readonly TrendSample[]): Pick<TrendSample, 'usedCpu' | 'usedMemory'> {

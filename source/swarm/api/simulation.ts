@@ -24,10 +24,13 @@ export type ApiMachine = {
   readonly role: 'manager' | 'worker' | ''
 }
 
-/** External requests to a service. `requests` and `failures` count from the start of the simulation. */
+/** External requests to a service. `requests` and `failures` count from the creation of the service. */
 export type ApiLoad = {
   readonly service: string
   readonly requestsPerSecond: number
+  /** The tasks that share the requests, and how many of them answer. */
+  readonly backends: number
+  readonly answeringBackends: number
   readonly requests: number
   readonly failures: number
 }

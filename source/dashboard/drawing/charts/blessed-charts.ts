@@ -17,22 +17,18 @@ const INKS: ReadonlyMap<number, ChartInk> = new Map([
 
 export type LineChart = {
   readonly area: Area
-  /** Stand below the points, as many as fit. */
-  readonly labels: readonly string[]
-  /** One number for each label. The first series is drawn over the second. */
+  /** Of equal length. The first series is drawn over the second. */
   readonly series: readonly (readonly number[])[]
-  readonly min: number
   readonly max: number
 }
 
-/** One or two lines over time with their axes. The vertical axis has whole numbers from `min` to `max`. */
-export function drawLines({ area, labels, series, min, max }: LineChart): Drawing {
+/** One or two lines over time with their axes. The vertical axis has whole numbers up to `max`. The last row is blank. */
+export function drawLines({ area, series, max }: LineChart): Drawing {
   const box = { width: area.width + LINE_MARGINS.width, height: area.height + LINE_MARGINS.height }
   const options = {
     style: { line: COLOUR_NAMES.first, text: COLOUR_NAMES.text, baseline: COLOUR_NAMES.axis },
     numYLabels: Math.max(1, Math.floor((area.height - 2) / 2)),
     wholeNumbersOnly: true,
-    minY: min,
     maxY: max,
   }
   return drawInMemory(
@@ -40,7 +36,7 @@ export function drawLines({ area, labels, series, min, max }: LineChart): Drawin
     place => new Line({ ...place, ...options }),
     (line, read) => {
       const lines = series.map((y, index) => ({
-        x: labels,
+        x: y.map(() => ''),
         y,
         style: { line: index === 0 ? COLOUR_NAMES.first : COLOUR_NAMES.second },
       }))

@@ -15,7 +15,6 @@ declare module 'blessed-contrib/lib/widget/charts/line.js' {
       style: { line: string; text: string; baseline: string }
       numYLabels: number
       wholeNumbersOnly: boolean
-      minY: number
       maxY: number
     })
     setData(data: readonly LineData[]): void

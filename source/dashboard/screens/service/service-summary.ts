@@ -23,8 +23,9 @@ import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
+import { findLoad, loadRow } from './service-load.ts'
 
-/** The state, the last update and the settings of a service, one row each. */
+/** The state, the last update, the settings and the simulated load of a service, one row each. */
 export function serviceSummary(entry: ClusterService, cluster: Cluster, state: State, looks: Looks): readonly Row[] {
   const { service, running, isBelowTarget } = entry
   const separator = span(` ${glyphsOf(looks).separator} `, QUIET)
@@ -51,7 +52,13 @@ export function serviceSummary(entry: ClusterService, cluster: Cluster, state: S
     ...(stack === '' ? [] : [[span(`stack ${stack}`)]]),
     ...(labels === '' ? [] : [[span(labels, QUIET)]]),
   ]
-  return [joinRows(status, separator), updateRow(entry, cluster, state), joinRows(settings, separator)]
+  const load = findLoad(state, service.name)
+  return [
+    joinRows(status, separator),
+    updateRow(entry, cluster, state),
+    joinRows(settings, separator),
+    ...(load === null ? [] : [loadRow(load, looks)]),
+  ]
 }
 
 /**

@@ -12,6 +12,7 @@ import { TASKS } from '../tasks/tasks.ts'
 import { lastChangeFacts } from './last-change.ts'
 import { progressFacts } from './progress-facts.ts'
 import { serviceFacts } from './service-facts.ts'
+import { findLoad } from './service-load.ts'
 import { SLOTS } from './slots.ts'
 
 const PROGRESS: Panel<Fact, 'progress'> = factsPanel({
@@ -50,7 +51,9 @@ export const SERVICE_SCREEN = {
 } as const satisfies Screen
 
 function layoutService(state: State, body: Area): readonly Band[] {
+  const hasLoad = findLoad(state, findShownService(state)?.service.name ?? '') !== null
   return layoutTwo(body, currentView(state).focus, {
+    extraSummaryRows: hasLoad ? 1 : 0,
     upper: SLOTS,
     rows: SLOTS.rows(state).length,
     lower: [TASKS],

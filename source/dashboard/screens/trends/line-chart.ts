@@ -1,44 +1,68 @@
-import { formatShortDuration } from '../../../basics/durations.ts'
 import type { Area } from '../../drawing/area.ts'
-import type { DrawingCell } from '../../drawing/charts/drawing-rows.ts'
+import type { DrawingCell, Pen } from '../../drawing/charts/drawing-rows.ts'
 import { drawingRows } from '../../drawing/charts/drawing-rows.ts'
 import type { Charts } from '../../drawing/charts/load-charts.ts'
-import type { Row } from '../../drawing/row.ts'
-import { glyphsOf, type Look, type Looks, QUIET } from '../../drawing/theme.ts'
+import { type Row, span } from '../../drawing/row.ts'
+import { type Look, type Looks, QUIET } from '../../drawing/theme.ts'
 import type { TimeRange } from './trend-points.ts'
 
 type LineChartOptions = {
   readonly charts: Charts
   readonly area: Area
   readonly range: TimeRange
-  /** `countChartPoints` whole numbers. `null` where nothing is known. */
+  /** `countChartPoints` numbers. `null` where nothing is known. */
   readonly first: readonly (number | null)[]
-  /** Drawn behind the first line, as dots. */
-  readonly second?: readonly (number | null)[]
-  readonly min: number
+  /** Drawn behind the first line. */
+  readonly second?: { readonly values: readonly (number | null)[]; readonly pen: Pen }
   readonly max: number
   readonly look: Look
   readonly looks: Looks
 }
 
-/** Lines over time. Unknown values leave a gap. */
+/** Lines over time, on an axis from 0. Unknown values leave a gap. */
 export function lineChartRows(options: LineChartOptions): readonly Row[] {
-  const { charts, area, range, first, second, min, max, look, looks } = options
-  const series = second === undefined ? [first] : [first, second]
-  const pointMs = (range.to - range.from) / first.length
-  const labels = first.map((_, index) => formatTimeLabel((first.length - index - 1) * pointMs))
-  const drawing = charts.drawLines({ area, labels, series: series.map(fillGaps), min, max })
-  const gapColumns = findGapColumns(first, area.width, max)
-  const { dotted } = glyphsOf(looks)
-  return drawingRows(
-    drawing.map(cells => cells.map((cell, column) => (gapColumns.has(column) && isLine(cell) ? BLANK : cell))),
+  const { charts, area, range, first, second, max, look, looks } = options
+  const series = second === undefined ? [first] : [first, second.values]
+  const drawing = charts.drawLines({ area, series: series.map(fillGaps), max })
+  const [firstGaps, secondGaps] = series.map(values => findGapColumns(values, area.width, max))
+  const isInGap = ({ ink }: DrawingCell, column: number) =>
+    (ink === 'first' && firstGaps?.has(column)) || (ink === 'second' && secondGaps?.has(column))
+  const rows = drawingRows(
+    drawing.slice(0, -1).map(cells => cells.map((cell, column) => (isInGap(cell, column) ? BLANK : cell))),
     ink => {
       if (ink === 'first') return { look }
-      return ink === 'second' ? { look: {}, sign: dotted } : { look: QUIET }
+      return ink === 'second' && second !== undefined ? second.pen : { look: QUIET }
     },
     looks,
   )
+  return [...rows, [span(formatTimeAxis(range.to - range.from, first.length).padStart(area.width), QUIET)]]
 }
+
+/** The end of an axis, with some room above the highest value. */
+export const axisTop = (highest: number): number => Math.ceil(highest + Math.max(1, highest / 5))
+
+/** Labels at round times before `now`, all in one unit. Each label ends at its time. */
+function formatTimeAxis(spanMs: number, columns: number): string {
+  const columnMs = spanMs / columns
+  const { size, unit, unitMs } = STEPS.find(step => step.size * step.unitMs >= LABEL_COLUMNS * columnMs) ?? {
+    ...DAYS,
+    size: Math.ceil((LABEL_COLUMNS * columnMs) / DAYS.unitMs),
+  }
+  let axis = 'now'
+  for (let count = size; ; count += size) {
+    const longer = `-${count} ${unit}${axis.padStart(Math.round((count * unitMs) / columnMs))}`
+    if (longer.length > columns) return axis
+    axis = longer
+  }
+}
+
+const LABEL_COLUMNS = 10
+const DAYS = { unit: 'd', unitMs: 86_400_000 }
+const STEPS = [
+  ...[1, 2, 5, 10, 15, 30].map(size => ({ size, unit: 's', unitMs: 1000 })),
+  ...[1, 2, 5, 10, 15, 30].map(size => ({ size, unit: 'min', unitMs: 60_000 })),
+  ...[1, 2, 3, 6, 12].map(size => ({ size, unit: 'h', unitMs: 3_600_000 })),
+]
 
 /** How many points a chart of this width has. `max`: the greatest number on its axis. */
 export const countChartPoints = (width: number, max: number): number => Math.max(2, width - measureAxis(max) - 1)
@@ -46,11 +70,7 @@ export const countChartPoints = (width: number, max: number): number => Math.max
 /** blessed-contrib's line chart gives the numbers of the axis five cells, or as many as they need. */
 const measureAxis = (max: number): number => Math.max(5, String(max).length)
 
-const formatTimeLabel = (ms: number): string => (ms < 1000 ? 'now' : `-${formatShortDuration(ms)}`)
-
 const BLANK: DrawingCell = { character: ' ', ink: null }
-
-const isLine = ({ ink }: DrawingCell) => ink === 'first' || ink === 'second'
 
 /** The chart only draws numbers. A gap repeats the last value, and its cells are cleared afterwards. */
 function fillGaps(numbers: readonly (number | null)[]): readonly number[] {

@@ -41,6 +41,11 @@ const reservedOf = memoize((cluster: Cluster): ReservedResources => {
   }
 })
 
+export function hasReservations(cluster: Cluster): boolean {
+  const { nanoCpus, memoryBytes } = reservedOf(cluster).reserved
+  return nanoCpus + memoryBytes > 0
+}
+
 export function reservedTitle(cluster: Cluster): Row {
   const { reserved, capacity, nodes } = reservedOf(cluster)
   return [

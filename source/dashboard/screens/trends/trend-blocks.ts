@@ -16,7 +16,7 @@ import {
   WARNING,
 } from '../../drawing/theme.ts'
 import type { TrendSample } from '../../state/observations.ts'
-import { countChartPoints, lineChartRows } from './line-chart.ts'
+import { axisTop, countChartPoints, lineChartRows } from './line-chart.ts'
 import { type TimeRange, type TrendPoint, trendPoints } from './trend-points.ts'
 
 /** The same for all charts over time. */
@@ -35,8 +35,7 @@ const [ROUND_TRIP_LOOK] = SERIES
 export function runningBlock(context: TrendContext, area: Area): readonly Row[] {
   const { samples, range, looks } = context
   const shown = samplesIn(samples, range)
-  const numbers = shown.flatMap(({ running, desired }) => [running, desired])
-  const { min, max } = axisRange(numbers)
+  const max = axisTop(Math.max(...shown.flatMap(({ running, desired }) => [running, desired])))
   const points = trendPoints(samples, range, countChartPoints(area.width, max))
   return [
     runningTitle(shown, range, area.width, looks),
@@ -44,8 +43,10 @@ export function runningBlock(context: TrendContext, area: Area): readonly Row[] 
       ...context,
       area,
       first: points.map(point => point?.running ?? null),
-      second: points.map(point => point?.desired ?? null),
-      min,
+      second: {
+        values: points.map(point => point?.desired ?? null),
+        pen: { look: PLAIN, sign: glyphsOf(looks).dotted },
+      },
       max,
       look: GOOD,
     }),
@@ -55,7 +56,7 @@ export function runningBlock(context: TrendContext, area: Area): readonly Row[] 
 /** Response times: a title, and a chart with the size of `area`. */
 export function roundTripBlock(context: TrendContext, area: Area): readonly Row[] {
   const { samples, range } = context
-  const max = Math.ceil(Math.max(1, ...samplesIn(samples, range).map(({ roundTripMs }) => roundTripMs)) * 1.2) + 1
+  const max = axisTop(Math.max(1, ...samplesIn(samples, range).map(({ roundTripMs }) => roundTripMs)))
   const points = trendPoints(samples, range, countChartPoints(area.width, max))
   return [
     roundTripTitle(context),
@@ -63,7 +64,6 @@ export function roundTripBlock(context: TrendContext, area: Area): readonly Row[
       ...context,
       area,
       first: points.map(point => (point === null ? null : Math.round(point.roundTripMs))),
-      min: 0,
       max,
       look: ROUND_TRIP_LOOK,
     }),
@@ -146,14 +146,7 @@ function barsRow(
 const LOWEST_BAR = '▁'
 const SECOND_BAR = '▂'
 
-const samplesIn = (samples: readonly TrendSample[], { from, to }: TimeRange): readonly TrendSample[] =>
+export const samplesIn = (samples: readonly TrendSample[], { from, to }: TimeRange): readonly TrendSample[] =>
   samples.filter(({ at }) => at > from && at <= to)
 
 const formatAgo = (ms: number): string => (ms < 1000 ? 'just now' : `${formatShortDuration(ms)} ago`)
-
-/** The axis need not start at 0: one missing task must be visible among 10,000. */
-function axisRange(numbers: readonly number[]): { readonly min: number; readonly max: number } {
-  const [lowest, highest] = [Math.min(...numbers), Math.max(...numbers)]
-  const margin = Math.max(1, Math.ceil((highest - lowest) / 4))
-  return { min: Math.max(0, lowest - margin), max: highest + margin }
-}

@@ -1,5 +1,5 @@
 import type { TrendSample } from '../../state/observations.ts'
-import { findPeakUse } from '../../state/trends.ts'
+import { findPeakUse, findWorstRequests } from '../../state/trends.ts'
 
 /** The values of one part of the time. `null` if the engine could not be read. */
 export type TrendPoint = Omit<TrendSample, 'from' | 'at'> | null
@@ -54,6 +54,7 @@ function mergeSamples(samples: readonly TrendSample[], to: number): TrendPoint {
     failures: samples.reduce((sum, { at, failures }) => sum + (at <= to ? failures : 0), 0),
     roundTripMs: Math.max(...samples.map(({ roundTripMs }) => roundTripMs)),
     ...findPeakUse(samples),
+    ...findWorstRequests(samples),
   }
 }
 

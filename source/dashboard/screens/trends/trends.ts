@@ -11,13 +11,14 @@ import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
-import { nodeGauges, reservedTitle, ringRows, sharePercents } from './reserved-block.ts'
+import { requestBars, requestsBlock } from './request-blocks.ts'
+import { hasReservations, nodeGauges, reservedTitle, ringRows, sharePercents } from './reserved-block.ts'
 import { failureBars, roundTripBars, roundTripBlock, runningBlock, type TrendContext } from './trend-blocks.ts'
 import { type TimeRange, trendRange } from './trend-points.ts'
 import { CHART_GAP, layoutTrends, type TrendsLayout } from './trends-layout.ts'
 import { usageBars } from './usage-bars.ts'
 
-/** Charts of running tasks, failures and response times, and the used and the reserved resources. */
+/** Charts of running tasks, simulated requests, failures and response times, and the used and the reserved resources. */
 export const TRENDS: Panel<never, 'trends'> = {
   name: 'trends',
   title: 'Trends',
@@ -52,13 +53,18 @@ function chartRows(state: State, range: TimeRange | null, area: Area, looks: Loo
   const plain = plainLooks(isAscii, hasConsoleFont)
   const width = area.width - BORDER_COLUMNS
   const usage = area.height >= MIN_HEIGHT_WITH_USAGE ? usageBars(state, range, width, plain) : []
-  const layout = layoutOf(width, area.height - BORDER_ROWS, cluster?.nodes.length ?? 0, usage.length)
+  const gauges = cluster !== null && hasReservations(cluster) ? cluster.nodes.length : 0
+  const hasRings = cluster !== null && sharePercents(cluster).some(percent => percent >= MIN_RING_PERCENT)
+  const hasRequests = swarm.trends.some(({ at, requests }) => requests !== undefined && at > (range?.from ?? 0))
+  const layout = layoutOf(width, area.height - BORDER_ROWS, gauges, hasRings, usage.length, hasRequests)
   const { from, to } = range ?? { from: 0, to: 0 }
   const overTime = drawOverTime(swarm.trends, charts, from, to, layout, plain)
   return cluster === null ? overTime : [...overTime, ...usage, ...drawReserved(cluster, charts, layout, plain)]
 }
 
 const MIN_HEIGHT_WITH_USAGE = 14
+/** A smaller share looks like an empty ring. */
+const MIN_RING_PERCENT = 5
 
 /** Charts are drawn again only if their data or their size changes. */
 const drawOverTime = memoizeLast(
@@ -78,8 +84,9 @@ const drawRings = memoizeLast((charts: Charts, cpu: number, memory: number, heig
 )
 
 /** The same objects for the same values, because charts are cached by them. */
-const layoutOf = memoizeArguments((width: number, height: number, nodes: number, usageRows: number) =>
-  layoutTrends({ width, height }, nodes, usageRows),
+const layoutOf = memoizeArguments(
+  (width: number, height: number, gauges: number, hasRings: boolean, usageRows: number, hasRequests: boolean) =>
+    layoutTrends({ width, height }, { gauges, hasRings, usageRows, hasRequests }),
 )
 const plainLooks = memoizeArguments(
   (isAscii: boolean, hasConsoleFont: boolean): Looks => ({ isAscii, hasConsoleFont, theme: 'safe', depth: 1 }),
@@ -93,22 +100,24 @@ function memoizeArguments<R extends readonly unknown[], V>(compute: (...rest: R)
 
 function overTimeRows(context: TrendContext, layout: TrendsLayout): readonly Row[] {
   const { looks, range } = context
-  const { running, roundTrip, barsWidth, hasBarsSideBySide } = layout
+  const { running, second, hasRequestBars, barsWidth, hasBarsSideBySide } = layout
   if (range.to === range.from) return noDataRows(layout)
   const between = span(CHART_GAP)
   const beside = (left: readonly Row[], width: number, right: readonly Row[]): readonly Row[] =>
     left.map((row, index) => [...fitRow(row, width, looks), between, ...(right[index] ?? [])])
   const first = runningBlock(context, running)
   const failures = failureBars(context, barsWidth)
-  if (roundTrip !== null) return [...beside(first, running.width, roundTripBlock(context, roundTrip)), ...failures, []]
+  if (second?.name === 'round-trip')
+    return [...beside(first, running.width, roundTripBlock(context, second.area)), ...failures, []]
+  const charts = second === null ? first : beside(first, running.width, requestsBlock(context, second.area))
   const trips = roundTripBars(context, barsWidth)
-  return hasBarsSideBySide ? [...first, ...beside(failures, barsWidth, trips), []] : [...first, ...failures, ...trips]
+  if (hasBarsSideBySide) return [...charts, ...beside(failures, barsWidth, trips), []]
+  return [...charts, ...(hasRequestBars ? requestBars(context, barsWidth) : []), ...failures, ...trips]
 }
 
 /** Has as many rows as the charts, so that the rows below do not move when the first data arrives. */
-function noDataRows({ running, roundTrip, hasBarsSideBySide }: TrendsLayout): readonly Row[] {
-  const rows = running.height + 1 + (roundTrip !== null || hasBarsSideBySide ? 3 : 4)
-  return Array.from({ length: rows }, (_, index) => (index === 0 ? [span('Not enough data yet', QUIET)] : []))
+function noDataRows({ overTimeRows }: TrendsLayout): readonly Row[] {
+  return Array.from({ length: overTimeRows }, (_, index) => (index === 0 ? [span('Not enough data yet', QUIET)] : []))
 }
 
 function reservedRows(
@@ -120,6 +129,7 @@ function reservedRows(
 ): readonly Row[] {
   if (reserved === null) return []
   const title = reservedTitle(cluster)
+  if (reserved.height === 0) return [title]
   const ringsWidth = ringRows === 0 ? 0 : charts.donutsWidth(2, ringRows)
   const area = { width: reserved.width - ringsWidth, height: reserved.height }
   const gauges = nodeGauges(charts, cluster.nodes, area, looks)

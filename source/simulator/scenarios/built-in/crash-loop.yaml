@@ -28,6 +28,7 @@ services:
   importer:
     image: shop/importer:1.9
     replicas: 3
+    load: 30
     restart: { condition: any, delay: 5s }
     update: { parallelism: 0, on-failure: continue }
 

@@ -7,6 +7,6 @@ machines:
 images:
   api: { create: 3s..6s }
 
-# Requests for the service of the exercise: 300,000 in five minutes.
+# Requests for the two services of the exercise: 300,000 in five minutes.
 timeline:
-  - { at: 0s, load: { swarm_api: 1000 } }
+  - { at: 0s, load: { api: 1000, swarm_api: 1000 } }

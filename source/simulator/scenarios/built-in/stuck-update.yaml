@@ -25,6 +25,7 @@ services:
     image: shop/web:1.9
     replicas: 5
     ports: [8080:80]
+    load: 100
     update: { parallelism: 1, delay: 5s, on-failure: pause }
   api:
     image: shop/api:4.8

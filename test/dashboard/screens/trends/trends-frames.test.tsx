@@ -47,6 +47,12 @@ const reservedReading: Partial<ApiReading> = {
   ),
 }
 
+/** A sixth of the requests fail while tasks are missing. */
+const trendsWithRequests = eventfulTrends.map(sample => {
+  const failed = sample.running < 48 ? 200 : 0
+  return { ...sample, requests: { served: 1200 - failed, failed } }
+})
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: Parameters<typeof stateOf>[0], isAscii = false) =>
     test(`${name} at ${columns}x${rows}`, () => {
@@ -56,6 +62,7 @@ for (const [columns, rows] of SIZES) {
 
   testFrame('trends', { reading: reservedReading, change: { trends: eventfulTrends } })
   testFrame('trends-ascii', { reading: reservedReading, change: { trends: eventfulTrends } }, true)
+  testFrame('trends-requests', { reading: reservedReading, change: { trends: trendsWithRequests } })
   testFrame('trends-large', { reading: largeReading, change: { trends: eventfulTrends } })
   testFrame('trends-none-yet', { reading: troubledReading, change: { trends: [trendSample()] } })
 }
