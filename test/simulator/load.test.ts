@@ -94,7 +94,7 @@ test('a service may have any name that Swarm accepts', () => {
   setLoad(swarm.simulator.world, 'constructor', 10)
   swarm.pass(10_000)
   assert.deepEqual(readLoad(swarm.simulator.world), [
-    { service: 'constructor', requestsPerSecond: 10, requests: 100, failures: 100 },
+    { service: 'constructor', requestsPerSecond: 10, backends: 0, answeringBackends: 0, requests: 100, failures: 100 },
   ])
 })
 
