@@ -14,7 +14,7 @@ import { stackOf } from '../../swarm/snapshot/service.ts'
 import { replaceQuestion, withQuestion } from '../actions/ask-question.ts'
 import { NO_DATA_YET, withOperations } from '../actions/send-operation.ts'
 import type { PromptCommand } from '../state/action.ts'
-import { notify } from '../state/change-state.ts'
+import { notify, withNavigation } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import type { CommandRequest } from '../state/operations.ts'
 import { explainReadOnlyPast } from '../state/read-only-reason.ts'
@@ -72,7 +72,8 @@ function findOpenRequest({ swarm: { operations } }: State): CommandRequest | nul
 export function onCommandPlanned(state: State, requestId: number, result: CommandPlanResult): Step {
   const request = findOpenRequest(state)
   if (request?.requestId !== requestId) return stay(state)
-  const planned = withOperations(state, { commandPlanId: null })
+  // The notice may say that the plan is not ready.
+  const planned = withNavigation(withOperations(state, { commandPlanId: null }), { notice: null })
   const asked = andThen(replaceQuestion(planned, { ...request, result }), next => {
     const { question } = next.swarm.operations
     if (question === null || request.changedNames.length === 0) return stay(next)

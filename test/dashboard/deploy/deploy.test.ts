@@ -90,6 +90,7 @@ describe(':deploy', () => {
     session.on.press('y')
     assert.match(session.screen, /Planning on a copy of the swarm/)
     assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web · Takes about/)
+    assert.doesNotMatch(session.screen, /not ready/)
     session.on.press('?')
     assert.match(session.screen, /~ shop_api +image api:1 → api:2/)
     assert.deepEqual(session.commands('run-command'), [])
