@@ -362,4 +362,16 @@ export const readingFactsSchema: z.ZodType<ReadingFacts> = z.object({
   running: count,
   desired: count,
   short: count,
+  loads: z
+    .array(
+      z.object({
+        service: text,
+        requestsPerSecond: z.number().min(0),
+        backends: count,
+        answeringBackends: count,
+        requests: z.number().min(0),
+        failures: z.number().min(0),
+      }),
+    )
+    .optional(),
 })

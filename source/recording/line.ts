@@ -2,6 +2,7 @@ import { isJsonObject } from '../basics/objects.ts'
 import type { ApiCluster, ApiInfo, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiService, ApiServiceSpec } from '../swarm/api/service.ts'
+import type { ApiLoad } from '../swarm/api/simulation.ts'
 import type { ApiTask, ApiTaskSpec } from '../swarm/api/task.ts'
 import type { NodeHealth } from '../swarm/nodes/health.ts'
 import type { NodeUsage } from '../swarm/nodes/usage.ts'
@@ -71,6 +72,8 @@ export type ReadingFacts = {
   readonly desired: number
   /** The number of services with fewer running slots than desired. */
   readonly short: number
+  /** The requests to the services of a simulation. Omitted if there are none. */
+  readonly loads?: readonly ApiLoad[] | undefined
 }
 
 /**

@@ -76,8 +76,11 @@ export function createRecordingScrubber(createRoot: (at: number) => string): Rec
     }
   }
 
-  function scrubFacts({ roundTripMs, host, pace, running, desired, short }: ReadingFacts): ReadingFacts {
-    return { roundTripMs, host: names.replaceHost(host), pace, running, desired, short }
+  function scrubFacts({ roundTripMs, host, pace, running, desired, short, loads }: ReadingFacts): ReadingFacts {
+    return {
+      ...{ roundTripMs, host: names.replaceHost(host), pace, running, desired, short },
+      ...(loads && { loads: loads.map(load => ({ ...load, service: names.replaceName('service', load.service) })) }),
+    }
   }
 
   function scrubState(state: RecordedState): RecordedState {

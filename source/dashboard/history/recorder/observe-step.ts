@@ -81,7 +81,13 @@ export const readingFactsOf = (state: State, { cluster, roundTripMs, host }: Rea
   running: cluster.running,
   desired: cluster.desired,
   short: cluster.services.filter(({ isBelowTarget }) => isBelowTarget).length,
+  ...loadsOf(state),
 })
+
+function loadsOf({ swarm: { trends } }: State): Pick<ReadingFacts, 'loads'> {
+  const loads = trends.at(-1)?.loads
+  return loads === undefined ? {} : { loads }
+}
 
 function nodeReportIn(event: AppEvent, before: State, after: State): NodeReport | null {
   const isStored = event.kind === 'node-answered' && after.swarm.nodeReports !== before.swarm.nodeReports

@@ -236,6 +236,7 @@ export class ReplayState {
         at,
         isSameSwarm: before?.snapshot.clusterId === clusterId,
         link: derived.link,
+        loads: facts.loads,
         counts: { running, desired, failures: 0, roundTripMs, ...measureUsedShares(derived.nodeReports, this.at) },
       }),
       taskHistory: nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections),
