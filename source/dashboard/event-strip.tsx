@@ -12,19 +12,21 @@ import { progressRow } from './screens/operations/progress-row.ts'
 import { trackedOperations } from './screens/operations/tracked-operations.ts'
 import { isRoutine } from './state/journal.ts'
 import type { JournalEntry } from './state/observations.ts'
+import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 
 type Props = { readonly state: State; readonly rows: number; readonly looks: Looks }
 
 /**
  * Breadcrumbs, running operations and the latest events. A strip of one row joins several of them; a higher strip has
- * one in each row. While a prompt is open, the last row shows its completions. A notice with a command has its text there.
+ * one in each row. While a prompt is open, the last row shows its completions. A notice is shown there if a prompt
+ * or its command takes the key bar.
  */
 export function EventStrip({ state, rows, looks }: Props) {
   const width = state.ui.size.columns
   const { notice, prompt } = state.ui.navigation
-  const hasCommand = prompt === null && notice?.command !== undefined
-  const lastRow = hasCommand ? noticeRow(notice, looks) : candidatesRow(state, width - 2, looks)
+  const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
+  const lastRow = hasNotice ? noticeRow(notice, looks) : candidatesRow(state, width - 2, looks)
   const strip = stripRows(state, rows, looks)
   return (lastRow === null ? strip : [...strip.slice(0, -1), lastRow]).map((row, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a row of the strip has no identity but its position.
@@ -76,8 +78,8 @@ function singleRow(state: State, width: number, looks: Looks): Row {
 /** Fits the start of a message. */
 const MIN_MESSAGE_WIDTH = 30
 
-const orPlaceholder = (rows: readonly Row[], { swarm: { reading } }: State): readonly Row[] =>
-  rows.length === 0 && reading !== null ? [[span(NO_EVENTS, QUIET)]] : rows
+const orPlaceholder = (rows: readonly Row[], state: State): readonly Row[] =>
+  rows.length === 0 && state.swarm.reading !== null && !isEventListShown(state) ? [[span(NO_EVENTS, QUIET)]] : rows
 
 function reminderRows(state: State): readonly Row[] {
   const reminder = maintenanceReminder(state)
@@ -91,11 +93,14 @@ function reminderRows(state: State): readonly Row[] {
 function stripEntries(state: State): readonly JournalEntry[] {
   const { past } = state
   const { journal } = state.swarm
-  const latest = listLatestEntries(journal)
+  const latest = isEventListShown(state) ? [] : listLatestEntries(journal)
   const first =
     past === null ? findNewResult(state) : (journal.find(({ number }) => number === past.foundEntry) ?? null)
   return first === null ? latest : [first, ...latest.filter(entry => entry !== first)]
 }
+
+/** The strip does not repeat the list above it. */
+const isEventListShown = (state: State): boolean => currentView(state).focus === 'events'
 
 /** The result of the latest operation, until the next key. */
 const findNewResult = ({ swarm: { journal }, past, ui: { navigation } }: State): JournalEntry | null =>
