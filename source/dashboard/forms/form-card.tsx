@@ -21,7 +21,7 @@ export function FormCard({ state, prompt, body, looks }: Props) {
   const lower = [
     ...messageRows(prompt, width, looks),
     ...(typeof preview === 'string'
-      ? paragraph(preview, width, looks, QUIET, '  ')
+      ? paragraph(preview === prompt.error ? '' : preview, width, looks, QUIET, '  ')
       : commandRows(preview.command, width, looks)),
     ...(definition.explain === undefined ? [] : paragraph(definition.explain(state), width, looks, QUIET, '  ')),
   ]
@@ -52,7 +52,7 @@ function fieldRow(field: FormField, filled: FilledForm, prompt: FormPrompt, widt
   const text = isFocused ? editedRow(value, prompt.caret ?? value.length, room, looks) : [span(value, STRONG)]
   const gap = ' '.repeat(Math.max(2, HINT_COLUMN - rowWidth(text, looks)))
   const hinted = [...text, span(gap + (field.hint ?? ''), QUIET)]
-  return [...start, ...(value === '' || rowWidth(hinted, looks) <= room ? hinted : text)]
+  return [...start, ...(value === '' || (isFocused && rowWidth(hinted, looks) <= room) ? hinted : text)]
 }
 
 const HINT_COLUMN = 22
