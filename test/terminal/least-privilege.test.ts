@@ -56,8 +56,10 @@ describe('access to the Docker API', () => {
     terminal.press('2 d')
     await terminal.waitForScreen(READ_ONLY)
     for (const screen of '123456789') {
-      // In a log, the number keys do not open other screens.
-      for (const key of EVERY_KEY.filter(key => key !== 'l')) terminal.press(`${key} enter y end ${screen}`)
+      // In a log and in a form, the number keys do not open other screens.
+      terminal.press('+ enter esc')
+      for (const key of EVERY_KEY.filter(key => key !== 'l' && key !== '+'))
+        terminal.press(`${key} enter y end ${screen}`)
     }
     for (const [name, shown] of SCREENS) await openScreen(terminal, name, shown)
     await openScreen(terminal, 'node node1', /memory reserved \S+, used [<\d]/)

@@ -40,7 +40,8 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string): Ste
   const filled = fillForm(state, prompt)
   const { fields, focused, values, isCopyOnly } = filled
   const form = { ...prompt.form, values }
-  if (key === 'esc') return stay(withNavigation(state, { prompt: null, serviceDraft: null }))
+  if (key === 'esc' || (isCopyOnly && key === 'q'))
+    return stay(withNavigation(state, { prompt: null, serviceDraft: null }))
   if (key === COPY_KEY || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
   if (key === 'enter') return submit(state, form, filled)
   const focusStep = FOCUS_STEPS.get(key)
