@@ -1,4 +1,3 @@
-import { isTypedInto } from './actions/ask-question.ts'
 import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys } from './bar-keys.ts'
 import { commandInRow } from './drawing/command-rows.ts'
 import { Line } from './drawing/lines.tsx'
@@ -44,28 +43,10 @@ export function noticeRow(notice: Notice, looks: Looks): Row {
   return [span(sign + notice.text, weightLook(notice.weight))]
 }
 
-/** The keys of the top layer: the question, the help, the recovery card or the screen. */
+/** The keys of the top layer: the help, the recovery card or the screen. A question has its keys in its card. */
 function keysRow(state: State, looks: Looks): Row {
   const { navigation } = state.ui
-  const { operations } = state.swarm
-  if (operations.question?.question.obstacle !== undefined) return keyRows([['Esc', 'close']])
-  if (operations.question?.isConfirmed === true) return keyRows([['Esc', 'take back']])
-  if (operations.question?.question.confirmation.kind === 'type')
-    return keyRows([
-      ['Enter', 'confirm'],
-      ['Esc', 'cancel'],
-    ])
-  if (operations.question !== null && isTypedInto(operations.question))
-    return keyRows([
-      ['y', 'twice for yes'],
-      ['Esc', 'no'],
-    ])
-  if (operations.question !== null)
-    return keyRows([
-      ['y', 'yes'],
-      ['n', 'no'],
-      ['Esc', 'no'],
-    ])
+  if (state.swarm.operations.question !== null) return []
   if (navigation.isHelpOpen) {
     const scroll: readonly BarKey[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
     return barRow(state, scroll, [['Esc', helpSearch(state) === '' ? 'close' : 'clear']], looks)

@@ -8,7 +8,10 @@ import { visibleText } from '../drawing/visible-text.ts'
 /** Effects start in the same column as the text of a warning. */
 const INDENT = '  '
 const MAX_EFFECT_ROWS = 2
-export const MAX_RISK_ROWS = 6
+
+/** The most rows for the risks. Dangers get more room than warnings. */
+export const countRiskRows = (risks: readonly Consequence[]): number =>
+  risks.some(({ weight }) => weight === 'danger') ? 6 : 4
 
 /** The first effect, and as many of the others as fit beside it. */
 export function effectRows(effects: readonly Consequence[], width: number, looks: Looks): readonly Row[] {

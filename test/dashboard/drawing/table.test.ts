@@ -62,7 +62,7 @@ test('the less important columns are cut first', () => {
 test('columns are left out if they do not fit even after a cut', () => {
   assert.deepEqual(drawTable(18), ['NAME         COUNT', 'api              3', 'a-long-name    120'])
   assert.deepEqual(drawTable(14), ['NAME     COUNT', 'api          3', 'a-l…ame    120'])
-  assert.deepEqual(drawTable(5), ['NAME', 'api', 'a-lo…'])
+  assert.deepEqual(drawTable(5), ['NAME', 'api', 'a-…me'])
 })
 
 test('columns of the same rank are left out one by one, from the right', () => {

@@ -101,7 +101,7 @@ for (const [scenario, seconds, expected] of [
     'crash-loop',
     150,
     [
-      /^backup 2 min backup.1 is not restarted: .*exit \(2\), 4 failures$/,
+      /^backup 2 min not restarted: task: non-zero exit \(2\), 4 failures$/,
       /^importer 2 min task: non-zero exit \(1\), \d\d failures$/,
     ],
   ],

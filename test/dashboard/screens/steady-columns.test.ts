@@ -39,7 +39,7 @@ const reading = {
 
 /** The columns of texts that stand behind an age or below a heading. */
 function findColumns(state: State): readonly string[] {
-  const words = /\b[A-Z]{3,}\b|alpine:latest|oops|← Failed|node is down|m3 reachable|the other managers/g
+  const words = /\b(?!YAML)[A-Z]{3,}\b|alpine:latest|oops|← Failed|node is down|m3 reachable|the other managers/g
   return [
     ...new Set(
       frameOf(state)

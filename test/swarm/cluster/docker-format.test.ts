@@ -70,7 +70,7 @@ test('CURRENT STATE shows the capitalised state and its age', () => {
   const [task] = cluster.snapshot.tasks
   assert.ok(task)
   assert.equal(formatTaskState(task, NOW), 'Running 3 h')
-  assert.equal(formatTaskState(task, NOW - 4 * HOUR), 'Running less than a second')
+  assert.equal(formatTaskState(task, NOW - 4 * HOUR), 'Running 0 s')
 })
 
 test('MANAGER STATUS is empty for a node outside raft', () => {

@@ -1,7 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
-import { findCurrentDownReason, findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
+import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import { formatFailureReason } from '../../../swarm/cluster/failures.ts'
 import { formatShortageCause } from '../../../swarm/cluster/problems.ts'
 import { findWorstSlot, hasFailed, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
@@ -61,6 +61,9 @@ export function formatSlotCause(slot: Slot, cluster: Cluster): string {
   const blocker = findReplacementBlocker(slot)
   if (blocker !== null) return `update waits: ${formatShortageCause([{ ...slot, downReason: blocker }], cluster)}`
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
+  if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
+    return `not restarted: ${reason.error === '' ? `its task ended as ${reason.state}` : formatFailureReason(reason)}`
+  }
   // A slot in a crash loop runs between two failures.
   const failed = reason === null || reason.kind === 'failing' ? slot.tasks.find(hasFailed) : undefined
   if (failed !== undefined) return formatFailureReason(failed)
