@@ -35,8 +35,8 @@ function rankInBar(state: State, binding: KeyBinding): number {
 const COMMON_ORDER: readonly string[] = [
   ...['skip', 'change-manner'],
   ...['logs', 'scale', 'force-update', 'shell', 'change-image', 'roll-back', 'open', 'why', 'remove-stack'],
-  ...['next-panel', 'overview', 'lanes', 'inspect', 'to-service', 'to-node', 'pause', 'cut', 'sort'],
-  ...['pause-time', 'step-back', 'slower', 'faster', 'step'],
+  ...['create-service', 'next-panel', 'overview', 'join', 'lanes', 'inspect', 'to-service', 'to-node'],
+  ...['pause', 'cut', 'shut-down', 'sort', 'pause-time', 'step-back', 'slower', 'faster', 'step'],
 ]
 
 function toBarKey(state: State, binding: KeyBinding): BarKey {

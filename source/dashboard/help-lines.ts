@@ -9,7 +9,6 @@ import type { PromptCommand } from './state/action.ts'
 import { withNavigation } from './state/change-state.ts'
 import type { KeyBinding } from './state/key-bindings.ts'
 import { formatKey, KEY_GROUP_TITLES, type KeyGroup } from './state/key-groups.ts'
-import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { bodySize } from './state/terminal-size.ts'
 
@@ -37,7 +36,7 @@ export function listHelpLines(state: State): readonly HelpLine[] {
     .slice(1)
 }
 
-export const helpSearch = (state: State): string => currentView(state).helpSearch ?? ''
+export const helpSearch = (state: State): string => state.ui.navigation.helpSearch
 
 type Section = { readonly title: string; readonly entries: readonly HelpEntry[]; readonly legend?: readonly HelpLine[] }
 

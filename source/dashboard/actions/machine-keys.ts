@@ -1,4 +1,4 @@
-import type { MachineAction } from '../../swarm/api/simulation.ts'
+import type { ApiMachine, MachineAction } from '../../swarm/api/simulation.ts'
 import { findShownNodeId } from '../screens/shown-service.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
@@ -7,15 +7,35 @@ import { explainReadOnlyPast } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { askForFault } from './ask-question.ts'
 
+const isOn = (state: State): boolean => (findMachine(state)?.power ?? 'off') !== 'off'
+const isOff = (state: State): boolean => findMachine(state)?.power === 'off'
+const isCut = (state: State): boolean => findMachine(state)?.isCut === true
+
 /** Faults in the machines of a simulation. */
 export const MACHINE_KEYS: readonly Action[] = [
-  machineKey('kill', 'K', () => 'kill', { description: 'kill its machine', effect: 'kills the machine of a node' }),
-  machineKey('start', 'S', () => 'start', { description: 'start its machine', effect: 'starts the machine of a node' }),
-  machineKey('cut', 'X', cutOrHeal, { description: 'cut or heal its network', effect: 'cuts the network of a node' }),
+  machineKey('kill', 'K', () => 'kill', {
+    description: 'kill its machine',
+    effect: 'kills the machine of a node',
+    isUseful: isOn,
+  }),
+  machineKey('start', 'S', () => 'start', {
+    description: 'start its machine',
+    effect: 'starts the machine of a node',
+    isUseful: isOff,
+    isUrgent: isOff,
+  }),
+  machineKey('cut', 'X', cutOrHeal, {
+    description: 'cut or heal its network',
+    effect: 'cuts the network of a node',
+    isUseful: state => isOn(state) || isCut(state),
+    isUrgent: isCut,
+    formatBarLabel: state => (isCut(state) ? 'heal' : 'cut'),
+  }),
   {
     ...machineKey('shut-down', 'P', () => 'stop', {
       description: 'shut its machine down cleanly',
       effect: 'shuts down the machine of a node',
+      isUseful: isOn,
     }),
     barLabel: 'shut down',
     yieldsKeys: true,
@@ -26,14 +46,14 @@ function machineKey(
   name: string,
   key: string,
   chooseAction: (state: State, machine: string) => MachineAction,
-  texts: Pick<Action, 'description' | 'effect'>,
+  more: Pick<Action, 'description' | 'effect' | 'isUseful' | 'isUrgent' | 'formatBarLabel'>,
 ): Action {
   return {
     name,
     keys: [key],
     group: 'machine',
     barLabel: name,
-    ...texts,
+    ...more,
     run: state => injectFault(state, chooseAction),
     whyNot: explainReadOnlyPast,
   }
@@ -45,6 +65,14 @@ function injectFault(state: State, chooseAction: (state: State, machine: string)
   const machine = state.swarm.reading?.cluster.nodeById.get(nodeId)?.node.hostname
   if (machine === undefined) return stay(notify(state, 'warning', 'Nothing is selected here'))
   return askForFault(state, { kind: 'fault', action: chooseAction(state, machine), nodeId, machine })
+}
+
+/** The machine of the selected node, if the user may change it. */
+function findMachine(state: State): ApiMachine | undefined {
+  if (state.settings.isReadOnly) return undefined
+  const { reading, simulation } = state.swarm
+  const hostname = reading?.cluster.nodeById.get(findShownNodeId(state) ?? '')?.node.hostname
+  return simulation?.status?.machines.find(({ name }) => name === hostname)
 }
 
 function cutOrHeal({ swarm: { simulation } }: State, machine: string): MachineAction {

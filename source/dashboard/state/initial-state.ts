@@ -28,6 +28,7 @@ export function createInitialState(options: {
         savedViews: view === null ? {} : { [screenKey(OVERVIEW.screen)]: OVERVIEW },
         isHelpOpen: false,
         helpOffset: 0,
+        helpSearch: '',
         prompt: null,
         commandHistory: [],
         serviceDraft: null,

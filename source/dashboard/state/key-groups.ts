@@ -80,7 +80,7 @@ const KEY_NAMES: Readonly<Record<string, string>> = {
   pagedown: 'PgDn',
   home: 'Home',
   end: 'End',
-  f5: 'F5',
+  ...Object.fromEntries(Array.from({ length: 12 }, (_, index) => [`f${index + 1}`, `F${index + 1}`])),
   space: 'Space',
   backspace: 'Backspace',
   delete: 'Delete',

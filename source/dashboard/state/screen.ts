@@ -43,8 +43,6 @@ export type View = {
   readonly rebalanceChoice?: RebalanceChoice
   /** For inspected objects. Omitted until the user changes an option. */
   readonly documentOptions?: DocumentOptions
-  /** The search in the help, while the help covers this screen. */
-  readonly helpSearch?: string
 }
 
 /** `since`: the `choice` of the key intent `log-since`. `search`: `''` if there is none. */

@@ -180,6 +180,8 @@ export type Navigation = {
   readonly isHelpOpen: boolean
   /** The first visible line of the help. */
   readonly helpOffset: number
+  /** `''` if the help is not searched. */
+  readonly helpSearch: string
   readonly prompt: Prompt | null
   /** The commands that the user entered, without duplicates, newest last. */
   readonly commandHistory: readonly string[]
