@@ -71,7 +71,7 @@ export const FOREIGN_KEYS: readonly ForeignKey[] = [
   { keys: ['N'], names: ['sort'], isTaken: true },
   { keys: ['<'], names: ['sort', 'first'], isTaken: true },
   { keys: ['>'], names: ['sort', 'last'], isTaken: true },
-  { keys: ['+', '_', '=', 'f7', 'f8'], names: ['scale', 'fold', 'full'], isTaken: true },
+  { keys: ['_', '=', 'f7', 'f8'], names: ['scale', 'fold', 'full'], isTaken: true },
   { keys: ['0'], names: ['services'] },
   { keys: ['ctrl+u'], names: ['page-up', 'filter'] },
   { keys: ['backspace'], names: ['back'] },

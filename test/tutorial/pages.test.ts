@@ -84,7 +84,7 @@ const OTHER_KEYS = [...Object.values(SWITCH_KEYS), COPY_KEY, ...FOREIGN_KEYS.fla
 
 /** Signs and names of one letter that the pages speak of, and the key by which every program is put aside. */
 const { states, unknown } = UNICODE_GLYPHS
-const NO_KEYS: readonly string[] = ['…', 'Q', 'Ctrl+Z', ...'+~-=✗!', unknown, ...Object.values(states)]
+const NO_KEYS: readonly string[] = ['…', 'Q', 'Ctrl+Z', ...'+~-=✗!≥▲─▒', unknown, ...Object.values(states)]
 
 function linksOf(text: string): readonly string[] {
   return Array.from(withoutBlocks(text).matchAll(/\]\((?!https?:)([^)\s]+)\)/g), ([, link = '']) => link)
