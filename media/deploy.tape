@@ -1,9 +1,9 @@
-# The plan of a deploy is the question. After the answer, the dashboard follows the services until all run.
+# The plan of a deploy is the question.
 Output media/deploy.svg
 Set Scenario media/deploy-swarm.yaml
 Set Columns 100
 Set Rows 27
-Set LoopOffset 25%
+Set LoopOffset 70%
 
 Hide
 Sleep 1s
@@ -22,13 +22,4 @@ Sleep 500ms
 Enter
 Sleep 3s
 Type "?"
-Sleep 3s
-
-# With --prune, the mailer is removed. A removal needs the name of the stack.
-Ctrl+P
-Sleep 6s
-Type@150ms "shop"
-Sleep 500ms
-Enter
-Wait+Screen@90s /4 services run as planned/
-Sleep 4s
+Sleep 7s

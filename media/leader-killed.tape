@@ -12,10 +12,10 @@ Sleep 3s
 Type "K"
 Wait+Screen /electing a leader/
 Sleep 2s
-Wait+Screen@30s /m[23] leader/
+Wait+Screen@30s /m[23] .* Leader/
 Sleep 6s
 
 # It comes back, as one of the others.
 Type "S"
-Wait+Screen@30s /m1 reachable/
+Wait+Screen@30s /3 of 3 managers/
 Sleep 5s

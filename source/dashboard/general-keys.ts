@@ -182,7 +182,10 @@ export const GENERAL_KEYS: readonly Action[] = [
     run: state => stay(sortByNext(state)),
     isUseful: state => sortableColumns(focusedPanel(state)).length > 0 && countRows(state) > 1,
   }),
-  key('flip-sort', ['O'], 'reverse the sort', { run: state => stay(flipSort(state)) }),
+  key('flip-sort', ['O'], 'reverse the sort', {
+    run: state => stay(flipSort(state)),
+    isUseful: state => countRows(state) > 1,
+  }),
   key('mark', ['space'], 'mark several rows, to act on all of them', {
     run: state => stay(markSelected(state)),
     isUseful: state => countRows(state) > 0,
