@@ -36,7 +36,7 @@ const COMMON_ORDER: readonly string[] = [
   ...['skip', 'change-manner'],
   ...['logs', 'scale', 'force-update', 'shell', 'change-image', 'roll-back', 'open', 'why', 'remove-stack'],
   ...['create-service', 'next-panel', 'overview', 'join', 'lanes', 'inspect', 'to-service', 'to-node'],
-  ...['pause', 'cut', 'shut-down', 'sort', 'pause-time', 'step-back', 'slower', 'faster', 'step'],
+  ...['pause', 'cut', 'shut-down', 'remove-node', 'sort', 'pause-time', 'step-back', 'slower', 'faster', 'step'],
 ]
 
 function toBarKey(state: State, binding: KeyBinding): BarKey {

@@ -37,7 +37,11 @@ function wasWarned({ swarm: { operations }, now }: State): boolean {
 /** Operations that were sent continue in the swarm. The remaining steps of a sequence are never sent. */
 function explainUnfinished(state: State): string {
   const tracked = trackedOperations(state)
-  const operations = tracked.flatMap(({ name, sequence }) => (sequence === null ? [name] : []))
+  const { pendingMembership: pending } = state.swarm.operations
+  const operations = [
+    ...tracked.flatMap(({ name, sequence }) => (sequence === null ? [name] : [])),
+    ...(pending === null ? [] : [`the ${pending.action} of ${pending.name}`]),
+  ]
   const sequences = tracked.flatMap(({ sequence }) => sequence ?? [])
   return [
     ...sequences.map(formatUnfinishedSequence),

@@ -15,6 +15,7 @@ export function runCommand(state: State, text: string): Step {
   const { word, argument } = splitCommandLine(text)
   if (word === '') return stay(state)
   const [command, other] = findCommands(word)
+  if (word === 'docker') return warn(state, 'To run a docker command, put plan before it: :plan docker …')
   if (command === undefined) {
     return warn(state, `There is no command "${word}"${suggest(word, PROMPT_COMMAND_NAMES)}`)
   }

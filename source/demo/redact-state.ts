@@ -138,8 +138,13 @@ function keepIfSame<T extends { readonly text: string; readonly error?: string }
  */
 const maskTypedText = (text: string): string =>
   maskLabels(
-    text.replace(/(:\/\/[^/@:\s]*:)(?!\d{1,5}\/)[^\s"]+/g, `$1${MASK}`).replace(/(:\/\/)[^/@:\s"]+$/, `$1${MASK}`),
+    text
+      .replace(ENVIRONMENT_OPTION, `$1${MASK}`)
+      .replace(/(:\/\/[^/@:\s]*:)(?!\d{1,5}\/)[^\s"]+/g, `$1${MASK}`)
+      .replace(/(:\/\/)[^/@:\s"]+$/, `$1${MASK}`),
   )
+
+const ENVIRONMENT_OPTION = /(--env[= ]+["']?[^\s=]+=)(?:[^\s"']|"[^"]*"?|'[^']*'?)+/g
 
 /** Masks secret values in labels such as `zone=a password="two words"`. The closing quote may not be typed yet. */
 const maskLabels = (text: string): string =>

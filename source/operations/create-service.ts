@@ -1,5 +1,7 @@
+import { formatList } from '../basics/name-lists.ts'
 import { getField } from '../basics/objects.ts'
 import { MASKED_VALUE } from '../basics/shell-command.ts'
+import type { ApiPort } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { formatMaskedCommand } from '../swarm/masking/mask-variables.ts'
 import { repositoryOf } from '../swarm/rules/images.ts'
@@ -64,12 +66,12 @@ function explainCreation(operation: CreateService): readonly Consequence[] {
   const ports = buildServiceSpec(operation).EndpointSpec?.Ports ?? []
   return [
     ...(operation.name === '' ? [info('Docker chooses a name')] : []),
-    ...ports.map(({ PublishedPort, TargetPort, PublishMode }) => {
-      const nodes = PublishMode === 'host' ? 'the nodes of its tasks' : 'every node'
-      return info(`${PublishedPort ? `Port ${PublishedPort}` : 'A free port'} of ${nodes} leads to port ${TargetPort}`)
-    }),
+    ...(ports.length === 0 ? [] : [info(`Publishes ${formatList(ports.map(formatPort))}`)]),
   ]
 }
+
+const formatPort = ({ PublishedPort, TargetPort, PublishMode }: ApiPort): string =>
+  `${TargetPort} as ${PublishedPort ? `port ${PublishedPort}` : 'a free port'}${PublishMode === 'host' ? ' on the nodes of its tasks' : ''}`
 
 function* calls(operation: CreateService): Calls {
   const created = yield {
@@ -101,7 +103,8 @@ function followCreation(operation: CreateService, watch: WatchedOperation): Prog
     return wasSeen ? failed({ kind: 'service-removed', service: operation.name }) : AWAITING_READING
   }
   const progress = RUNS_COMMAND.follow({ services: [entry.service.name] }, watch)
-  return progress.kind === 'converged' ? converged({ kind: 'running', running: entry.running }) : progress
+  if (progress.kind === 'converged') return converged({ kind: 'running', running: entry.running })
+  return progress.kind === 'running' ? { ...progress, text: `${entry.running} of ${entry.desired} running` } : progress
 }
 
 /** Recordings have no commands of services and no values of variables. */

@@ -12,6 +12,6 @@ export const runCommand: OperationDefinition<RunCommand> = {
   ...RUNS_COMMAND,
   fields: { name: 'program', services: 'services' },
   format: ({ name }) => name,
-  title: () => 'Run this command on the real swarm?',
+  title: () => 'Run this command?',
   command: ({ name }) => formatShellCommand([...name.split(' '), { maskedAfter: '' }]),
 }

@@ -63,7 +63,7 @@ export function simulateOperations(
     const outcome = performOnSimulator(simulator, copy, operation)
     isAnswered = outcome !== null
     if (outcome === null) break
-    if (outcome.kind === 'refused') refused.push({ operation, detail: outcome.detail })
+    if (outcome.kind === 'refused') refused.push({ operation: requested, detail: outcome.detail })
     else isStable = advanceUntilStable(isLast ? STABLE_MS : NEXT_OPERATION_DELAY_MS)
     if (stuckBefore !== null) blocked ??= findBlock(operation, stuckBefore, findStuckSlots(swarm))
     trial.recordTolerance(toleranceAfter(operation, copy))

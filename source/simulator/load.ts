@@ -14,11 +14,13 @@ import { machineOfNode, type ServiceLoad, type World } from './state/world.ts'
 export function setLoad(world: World, service: string, requestsPerSecond: number): void {
   const before = getField(world.loads, service)
   if (before !== undefined) countRequests(world, before)
-  const none = { backends: {}, backendCount: 0, answeringCount: 0, countedAt: world.now, requests: 0, failures: 0 }
+  const none = { backends: {}, backendCount: 0, answeringCount: 0, countedAt: world.now, ...NO_REQUESTS }
   const load = { ...(before ?? none), requestsPerSecond }
   world.loads[service] = load
   updateAllBackends(world, service, load)
 }
+
+const NO_REQUESTS = { requests: 0, failures: 0, hasAnswered: false }
 
 /** Returns the counts up to now, in whole requests. */
 export function readLoad(world: World): readonly ApiLoad[] {
@@ -63,7 +65,7 @@ export function updateLoads(world: World, swarm: Swarm, changes: readonly Change
       if (load !== undefined) updateAllBackends(world, name, load)
     } else if (kind === 'service' && before === null) {
       const load = getField(world.loads, after?.spec.Name ?? '')
-      if (load !== undefined) Object.assign(load, { countedAt: world.now, requests: 0, failures: 0 })
+      if (load !== undefined) Object.assign(load, { countedAt: world.now, ...NO_REQUESTS })
     }
   }
 }
@@ -107,7 +109,10 @@ function setBackend(load: ServiceLoad, taskId: string, answers: boolean | null):
   }
   load.backends[taskId] = answers
   load.backendCount++
-  if (answers) load.answeringCount++
+  if (!answers) return
+  load.answeringCount++
+  // The first start of a service is no outage.
+  if (!load.hasAnswered) Object.assign(load, NO_REQUESTS, { hasAnswered: true })
 }
 
 /**

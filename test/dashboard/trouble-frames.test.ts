@@ -63,10 +63,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
   new: {
     ...MOCK_CASES['stuck-tasks'],
     service: 'tiny_echo',
-    expectedTexts: [
-      /tiny_echo\.1 is not running\. New 2 hours/,
-      /tiny_default \(10\.135\.0\.0\/30\) has no free address/,
-    ],
+    expectedTexts: [/tiny_echo\.1 is not running\. New 2 h/, /tiny_default \(10\.135\.0\.0\/30\) has no free address/],
   },
   pending: {
     reading: createReading(
@@ -82,16 +79,16 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
   assigned: {
     ...MOCK_CASES['stuck-tasks'],
     service: 'agent',
-    expectedTexts: [/agent\.w1 is not running\. Assigned 3 hours: w1 has not accepted it/, /the engine on w1 hangs/],
+    expectedTexts: [/agent\.w1 is not running\. Assigned 3 h: w1 has not accepted it/, /the engine on w1 hangs/],
   },
   preparing: {
     ...MOCK_CASES['stuck-tasks'],
     service: 'queue',
-    expectedTexts: [/queue\.1 is not running\. Preparing 39 minutes on w1/, /a large image, a slow registry/],
+    expectedTexts: [/queue\.1 is not running\. Preparing 39 min on w1/, /a large image, a slow registry/],
   },
   starting: {
     reading: withHealthCheck(createReading({}, { state: 'starting', node: 'w1', createdAgoMs: 20 * MINUTE })),
-    expectedTexts: [/shop\.1 is not running\. Starting 20 minutes on w1/, /a health check that cannot pass/],
+    expectedTexts: [/shop\.1 is not running\. Starting 20 min on w1/, /a health check that cannot pass/],
   },
   rejected: {
     ...MOCK_CASES['slow-and-old'],

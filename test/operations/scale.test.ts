@@ -146,7 +146,7 @@ describe('the progress', () => {
   test('counts the running tasks', () => {
     assert.deepEqual(follow(2, [task(1), task(2, { state: 'preparing', createdAgoMs: 2 * SECOND })]), {
       kind: 'running',
-      text: '1 of 2 running, api.2 preparing 2 seconds on w1',
+      text: '1 of 2 running, api.2 preparing 2 s on w1',
       done: 1,
       total: 2,
     })

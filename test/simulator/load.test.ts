@@ -13,7 +13,7 @@ test('requests are counted without being simulated, and fail while no task answe
   ])
   swarm.create(spec({ replicas: 2 }))
   swarm.pass(5_000)
-  assert.equal(readLoad(swarm.simulator.world)[0]?.requests, 500)
+  assert.equal(readLoad(swarm.simulator.world)[0]?.failures, 0)
   assert.equal(failuresIn(swarm, 60_000), 0)
   setLoad(swarm.simulator.world, 'web', 0)
   const before = readLoad(swarm.simulator.world)[0]?.requests

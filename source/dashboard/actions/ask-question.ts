@@ -137,10 +137,11 @@ export function refreshQuestion(state: State, running: OperationsState['running'
   }
   const baseQuestion = review.question
   const isSameAction = JSON.stringify(baseQuestion.action) === JSON.stringify(openQuestion.baseQuestion.action)
-  const planRequest = isSameAction ? openQuestion.planRequest : null
   const operations = listOperations(baseQuestion.action)
   const specFingerprints = fingerprintSpecs(operations, state.swarm.reading.cluster)
   const changedNames = findOutsideChanges(operations, openQuestion.specFingerprints, specFingerprints, running)
+  // The plan for the old spec would contradict the new question.
+  const planRequest = isSameAction && changedNames === '' ? openQuestion.planRequest : null
   const updated = { ...openQuestion, baseQuestion, planRequest, specFingerprints }
   const newRisks = [
     ...(changedNames === '' ? [] : [`someone else changed ${changedNames}`]),

@@ -5,7 +5,7 @@ import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { State } from '../state/state.ts'
 import { requestChange } from './ask-question.ts'
-import { explainNoChange, findLinkProblem } from './review-membership.ts'
+import { explainNoChange, findLinkProblem, isConnectedToWorker } from './review-membership.ts'
 import { NO_DATA_YET } from './send-operation.ts'
 import { targetNodes } from './targets.ts'
 
@@ -26,10 +26,10 @@ export const LEAVE_SWARM: Action = {
   },
 }
 
-/** Where no node is selected, the connected engine leaves, as with `docker swarm leave`. */
+/** Without a selected node, the connected engine leaves, as with `docker swarm leave`. */
 function leaveSelected(state: State): Step {
   const cluster = state.swarm.reading?.cluster
-  if (cluster === undefined) return leaveAsWorker(state)
+  if (cluster === undefined || isConnectedToWorker(state)) return leaveAsWorker(state)
   if (!activeKeyGroups(state).includes('node'))
     return askToLeave(state, cluster.nodeById.get(cluster.snapshot.self.nodeId))
   const [nodeId = '', other] = targetNodes(state)

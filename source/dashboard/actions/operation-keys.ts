@@ -84,6 +84,8 @@ export const NODE_EDIT_KEYS: readonly Action[] = [
     keys: ['ctrl+d'],
     description: 'remove from the swarm',
     effect: 'removes a node',
+    barLabel: 'remove',
+    isUrgent: isOnDownNode,
   }),
 ]
 
@@ -289,6 +291,11 @@ function askForAll(state: State, ids: readonly string[], create: (id: string) =>
   return ids.length === 0
     ? stay(notify(state, 'warning', 'Nothing is selected here'))
     : askForOperations(state, ids.map(create))
+}
+
+function isOnDownNode(state: State): boolean {
+  const [id = ''] = targetNodes(state)
+  return state.swarm.reading?.cluster.nodeById.get(id)?.node.state === 'down'
 }
 
 /** Removing a Ready node needs `--force`; the question says so. */

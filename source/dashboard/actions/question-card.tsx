@@ -45,7 +45,7 @@ function summaryRows(question: Question, planning: readonly Row[], area: Area, l
   const { width, height } = area
   const { effects, risks } = summariseQuestion(question)
   const effect = effectRows(effects, width, looks)
-  const room = Math.max(2, Math.min(countRiskRows(risks), height - effect.length - planning.length - 2))
+  const room = Math.max(2, Math.min(countRiskRows(risks, width, looks), height - effect.length - planning.length - 2))
   const text = [...effect, ...riskRows(risks, width, room, looks), ...planning]
   const [first = '', ...others] = question.commands
   const wanted = Math.max(MAX_COMMAND_ROWS, commandRows(first, width, looks).length + Math.min(1, others.length))

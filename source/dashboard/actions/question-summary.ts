@@ -9,9 +9,15 @@ import { visibleText } from '../drawing/visible-text.ts'
 const INDENT = '  '
 const MAX_EFFECT_ROWS = 2
 
-/** The most rows for the risks. Dangers get more room than warnings. */
-export const countRiskRows = (risks: readonly Consequence[]): number =>
-  risks.some(({ weight }) => weight === 'danger') ? 6 : 4
+/** The most rows for the risks. Dangers are shown in full, with a row that counts the warnings. */
+export function countRiskRows(risks: readonly Consequence[], width: number, looks: Looks): number {
+  const dangers = risks.filter(({ weight }) => weight === 'danger').slice(0, MAX_RISK_ROWS)
+  const needed = dangers.flatMap(({ text }) => wrapText(text, width - INDENT.length, looks)).length + 1
+  return Math.min(MAX_RISK_ROWS, Math.max(USUAL_RISK_ROWS, needed))
+}
+
+const USUAL_RISK_ROWS = 4
+const MAX_RISK_ROWS = 9
 
 /** The first effect, and as many of the others as fit beside it. */
 export function effectRows(effects: readonly Consequence[], width: number, looks: Looks): readonly Row[] {

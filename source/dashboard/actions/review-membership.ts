@@ -45,23 +45,32 @@ export function explainNoReading(state: State): string | null {
 export const findLinkProblem = ({ swarm: { polling } }: State): EngineProblem | null =>
   polling.link.kind === 'failed' ? polling.link.problem : null
 
+/** A last reading from the time when the engine was a manager says nothing about it. */
+export const isConnectedToWorker = (state: State): boolean =>
+  state.settings.hosts.length === 1 && findLinkProblem(state)?.kind === 'worker'
+
 /** The simulated machines that run and are in no swarm. */
 export const listFreeMachines = ({ swarm: { simulation } }: State): readonly ApiMachine[] =>
   (simulation?.status?.machines ?? []).filter(({ power, swarm }) => power === 'on' && swarm === 'inactive')
 
 function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   const { reading } = state.swarm
-  if (reading === null) {
-    const isWorker = findLinkProblem(state)?.kind === 'worker'
-    return isWorker ? askBeforeLeave(change, formatHost(state, change.host), null) : NO_DATA_YET
+  if (isConnectedToWorker(state)) {
+    const isOwn = change.nodeId === null && !change.isForced
+    return isOwn
+      ? askBeforeLeave(change, formatHost(state, change.host), null)
+      : 'This engine is no longer a manager: try :leave again'
   }
+  if (reading === null) return NO_DATA_YET
   const { cluster } = reading
   const entry = cluster.nodeById.get(change.nodeId ?? cluster.snapshot.self.nodeId)
   if (entry === undefined) return `Node ${change.name} is no longer in the swarm`
   if (change.nodeId === null && change.host !== reading.host)
     return 'The connection changed to another manager: try again'
   const engine = entry.isSelf ? formatHost(state, change.host) : formatNodeHost(state, entry.node.hostname)
-  return explainNoLeave(state, entry) ?? askBeforeLeave(change, engine, { entry, cluster })
+  const { kind } = state.swarm.polling.link
+  const hasQuorum = cluster.quorum.hasQuorum && (kind === 'live' || kind === 'late')
+  return explainNoLeave(state, entry) ?? askBeforeLeave(change, engine, { entry, cluster, hasQuorum })
 }
 
 function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode): string | null {

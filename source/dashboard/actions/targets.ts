@@ -3,6 +3,7 @@ import type { OnNode } from '../../operations/changes/node-operation.ts'
 import type { OnService } from '../../operations/changes/service-operation.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { selectedId } from '../screens/registry.ts'
+import { findSelectedTask } from '../screens/selection.ts'
 import { findShownNodeId, findShownService, listMarkedSubjects } from '../screens/shown-service.ts'
 import { TASKS } from '../screens/tasks/tasks.ts'
 import { currentView, serviceIdOf } from '../state/screen.ts'
@@ -21,11 +22,15 @@ export function targetServices(state: State): readonly string[] {
   return markedOrShown(state, ['services', 'matrix'], idsOf(listMarkedSubjects(state), 'service'), service?.id ?? null)
 }
 
-/** The key bar asks once for each service key, and the list can have 10,000 tasks. */
+/** The key bar asks once for each service key, and the list can have 100,000 tasks. */
 const servicesOfTasks = memoize((state: State): readonly string[] => {
-  const taskIds = new Set(markedOrShown(state, ['tasks'], [], selectedId(state, 'tasks')))
-  const serviceIds = TASKS.rows(state).flatMap(({ task }) => (taskIds.has(task.id) ? task.serviceId : []))
-  return [...new Set(serviceIds)].filter(id => state.swarm.reading?.cluster.serviceById.has(id))
+  const marked = new Set(currentView(state).marks.tasks)
+  const tasks =
+    marked.size === 0
+      ? [findSelectedTask(state)]
+      : TASKS.rows(state).flatMap(({ task }) => (marked.has(task.id) ? task : []))
+  const serviceIds = new Set(tasks.map(task => task?.serviceId ?? ''))
+  return [...serviceIds].filter(id => state.swarm.reading?.cluster.serviceById.has(id))
 })
 
 const idsOf = (subjects: readonly Subject[], kind: 'node' | 'service'): readonly string[] => [

@@ -88,7 +88,9 @@ function explainLoss(state: State): string {
   const { settings } = state
   const [first, ...others] = trackedOperations(state)
   const more = others.length === 0 ? '' : ` and ${others.length} more`
+  const { pendingMembership: pending } = state.swarm.operations
   const losses = [
+    ...(pending === null ? [] : [`the result of the ${pending.action} of ${pending.name} would be lost`]),
     ...(first === undefined ? [] : [`${first.name}${more} would no longer be tracked`]),
     ...(settings.source.kind === 'simulator' ? ['the simulation would stop'] : []),
   ]

@@ -148,11 +148,11 @@ const GAP = 2
 type MeasuredColumn<T> = { readonly column: DrawnColumn<T> } & Readonly<Record<WidthKind, number>>
 type WidthKind = 'minWidth' | 'wholeWidth' | 'fullWidth'
 
-/** The width in which no name or image is cut, and only minor columns are left out. */
+/** The width in which no name or image is cut, and only minor and optional columns are left out. */
 export const measureTable = <T>(columns: readonly DrawnColumn<T>[], items: readonly T[], looks: Looks): number =>
   sumWidths(
     measureColumns(
-      columns.filter(({ isMinor }) => !isMinor),
+      columns.filter(({ isMinor, isOptional }) => !isMinor && !isOptional),
       items,
       looks,
     ),
@@ -165,25 +165,26 @@ function measureColumns<T>(
   { isAscii, nodeDomain = '' }: Looks,
 ): readonly MeasuredColumn<T>[] {
   return columns.flatMap(column => {
-    const measure = (domain: string) => measureWidestCell(column.cell, items, isAscii, domain)
-    const widest = measure('')
+    const isName = column.nameOf !== undefined
+    const { widest, withoutDomain } = measureCells(column.cell, items, isAscii, isName ? nodeDomain : '')
     if (column.isOptional && widest === 0) return []
     const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
     const fullWidth = Math.max(narrowest, widest)
-    const isName = column.nameOf !== undefined
-    const wholeWidth = isName && nodeDomain !== '' ? Math.max(narrowest, measure(nodeDomain)) : fullWidth
+    const wholeWidth = Math.max(narrowest, withoutDomain)
     const minWidth = Math.min(wholeWidth, column.minWidth ?? fullWidth)
     return { column, minWidth, wholeWidth: isName || column.isImage ? wholeWidth : minWidth, fullWidth }
   })
 }
 
-/** Cached, because most columns have the same cells in every frame. `domain` is not counted. */
-const measureWidestCell = memoizeLast(
-  (cell: DrawnColumn<never>['cell'], items: readonly unknown[], isAscii: boolean, domain: string) =>
-    items.slice(0, MEASURED_ROWS).reduce<number>((widest, item) => {
-      const { text } = cell(item as never)
-      return Math.max(widest, rowWidth([span(domain === '' ? text : text.replace(domain, ''))], { isAscii }))
-    }, 0),
+/** Cached, because most columns have the same cells in every frame. */
+const measureCells = memoizeLast(
+  (cell: DrawnColumn<never>['cell'], items: readonly unknown[], isAscii: boolean, domain: string) => {
+    const texts = items.slice(0, MEASURED_ROWS).map(item => cell(item as never).text)
+    const measure = (all: readonly string[]) =>
+      all.reduce((widest, text) => Math.max(widest, rowWidth([span(text)], { isAscii })), 0)
+    const widest = measure(texts)
+    return { widest, withoutDomain: domain === '' ? widest : measure(texts.map(text => text.replace(domain, ''))) }
+  },
 )
 
 function dropMinorColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly MeasuredColumn<T>[] {

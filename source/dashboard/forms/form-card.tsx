@@ -19,7 +19,7 @@ export function FormCard({ state, prompt, body, looks }: Props) {
   const width = cardTextWidth(body)
   const preview = definition.preview(state, values)
   const lower = [
-    ...messageRows(prompt, width, looks),
+    ...messageRows(prompt, definition.warn?.(state, values) ?? '', width, looks),
     ...(typeof preview === 'string'
       ? paragraph(preview === prompt.error ? '' : preview, width, looks, QUIET, '  ')
       : commandRows(preview.command, width, looks)),
@@ -34,8 +34,9 @@ export function FormCard({ state, prompt, body, looks }: Props) {
 const MIN_LOWER_ROWS = 4
 
 /** A blank row if there is nothing to report. */
-function messageRows({ error, form }: FormPrompt, width: number, looks: Looks): readonly Row[] {
-  if (error !== undefined) return paragraph(error, width, looks, WARNING, `${glyphsOf(looks).warning} `)
+function messageRows({ error, form }: FormPrompt, warning: string, width: number, looks: Looks): readonly Row[] {
+  const text = error ?? (form.isCopied ? '' : warning)
+  if (text !== '') return paragraph(text, width, looks, WARNING, `${glyphsOf(looks).warning} `)
   return [form.isCopied ? [span('  Copied', GOOD)] : []]
 }
 

@@ -6,13 +6,15 @@ import type { Prompt, State } from '../state/state.ts'
 /** Defines a form: its fields, the docker command for their values, and what Enter does. */
 export type FormDefinition = {
   readonly title: string
-  /** What Enter does. Omitted if a question follows. */
+  /** The label of Enter. Omitted if a question follows. */
   readonly submitLabel?: string
   readonly listFields: (state: State) => readonly FormField[]
   /** The command that does the same, or a sentence that says why there is none yet. */
   readonly preview: (state: State, values: FormValues) => { readonly command: string } | string
   /** A sentence below the command. */
   readonly explain?: (state: State) => string
+  /** A risk of these values, for a form without a question; `''` if there is none. */
+  readonly warn?: (state: State, values: FormValues) => string
   /** Whether Enter copies the command instead of calling `submit`. */
   readonly isCopyOnly?: (state: State) => boolean
   /** `state` has the form closed. After an error, the form stays open. */

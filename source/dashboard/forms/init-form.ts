@@ -28,7 +28,11 @@ export const INIT_SWARM: Action = {
     argument: 'text',
     description: 'create a swarm: init, or init 192.168.99.100',
     runWith: (state, text) => {
-      const result = INIT_FORM.submit(state, { address: text.replace(/^--advertise-addr[= ]/, '') })
+      const values = { address: text.replace(/^--advertise-addr[= ]/, '') }
+      // The user has to choose one of several real engines.
+      const hasChoice = state.swarm.simulation === null && listEngines(state).length > 1
+      if (hasChoice) return stay(showForm(state, { kind: 'init', focus: 'engine', values: { ...values, engine: '' } }))
+      const result = INIT_FORM.submit(state, values)
       return 'error' in result ? stay(notify(state, 'warning', result.error)) : result
     },
   },
@@ -60,7 +64,10 @@ export const INIT_FORM: FormDefinition = {
 
 function readInit(state: State, values: FormValues): InitSwarm | string {
   const address = (values.address ?? '').trim()
-  if (!/^(?:[\w[:][\w.:%@[\]-]*)?$/.test(address)) {
+  const [host = ''] = address.split(':')
+  const isWrongIp =
+    /^[\d.]+$/.test(host) && host.includes('.') && !/^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)(?:\.(?!$)|$)){4}$/.test(host)
+  if (isWrongIp || !/^(?:[\w[:][\w.:%@[\]-]*)?$/.test(address)) {
     return `"${address}" is not an address: type an IP address or an interface, such as 10.0.0.1 or eth0`
   }
   const engines = listEngines(state)

@@ -1,3 +1,4 @@
+import { explainManagerCount, toleranceWithNewMember } from '../../operations/consequences/tolerance.ts'
 import { findJoinAddress, formatJoinCommand } from '../../operations/membership/membership-change.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeRole } from '../../swarm/snapshot/node.ts'
@@ -67,6 +68,10 @@ export const JOIN_FORM: FormDefinition = {
     return state.swarm.simulation === null || state.settings.isReadOnly
       ? 'Run it on the new machine. Anyone with the token can join.'
       : 'No machine of this simulation is running outside the swarm.'
+  },
+  warn: ({ swarm: { reading } }, values) => {
+    if (reading === null || roleOf(values) !== 'manager') return ''
+    return explainManagerCount(toleranceWithNewMember(reading.cluster.quorum))[0]?.text ?? ''
   },
   isCopyOnly: state => listJoinable(state).length === 0,
   submit: (state, values) => {

@@ -1,4 +1,4 @@
-import { memoize, memoizePair } from '../../basics/memoize.ts'
+import { memoize, memoizeLast, memoizePair } from '../../basics/memoize.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { type Filter, NO_FILTER, passesFilter, searchesProblems } from '../state/filter.ts'
 import { currentView, type Sort } from '../state/screen.ts'
@@ -26,15 +26,20 @@ const LISTS: readonly string[] = ['nodes', 'services']
 export function findSelectedId<T>(state: State, panel: Panel<T>): string | null {
   const rows = listRows(state, panel)
   const chosen = currentView(state).selection[panel.name] ?? panel.preselected?.(state) ?? null
-  if (chosen !== null && rows.some(row => panel.idOf(row) === chosen)) return chosen
+  if (chosen !== null && findRow(rows, panel, chosen) !== undefined) return chosen
   const [first] = rows
   return first === undefined ? null : panel.idOf(first)
 }
 
 export function findSelectedRow<T>(state: State, panel: Panel<T>): T | null {
   const id = findSelectedId(state, panel)
-  return listRows(state, panel).find(row => panel.idOf(row) === id) ?? null
+  return id === null ? null : ((findRow(listRows(state, panel), panel, id) as T | undefined) ?? null)
 }
+
+/** One frame asks for the selected row many times, and a list can have 100,000 rows. */
+const findRow = memoizeLast((rows: readonly unknown[], panel: Panel, id: string) =>
+  rows.find(row => panel.idOf(row) === id),
+)
 
 /** An empty list says if that is because of the filter. */
 export function emptyText<T>(state: State, { name, empty }: Panel<T>): string {

@@ -1,7 +1,7 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { type Consequence, compareBySeverity, danger, info, warning } from '../consequences/consequence.ts'
+import type { Cluster, ClusterNode, QuorumMember } from '../../swarm/cluster/cluster.ts'
+import { type Consequence, compareBySeverity, danger, effect, info, warning } from '../consequences/consequence.ts'
 import { listAllTasks, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from '../consequences/tolerance.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
@@ -25,17 +25,14 @@ export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boole
   }
 }
 
+/** The last reading. `hasQuorum`: the swarm can be changed now, which an old reading does not show. */
+type KnownNode = { readonly entry: ClusterNode; readonly cluster: Cluster; readonly hasQuorum: boolean }
+
 /** `known`: `null` for a worker that the dashboard is connected to, because a worker can't see its swarm. */
-export function askBeforeLeave(
-  action: LeaveSwarm,
-  engine: string,
-  known: { readonly entry: ClusterNode; readonly cluster: Cluster } | null,
-): Question {
+export function askBeforeLeave(action: LeaveSwarm, engine: string, known: KnownNode | null): Question {
   const { name } = action
   const consequences =
-    known === null
-      ? [warning(`Stops all tasks on ${name}`), explainListing(name)]
-      : explainLeave(known.entry, known.cluster)
+    known === null ? [warning(`Stops all tasks on ${name}`), explainListing(name)] : explainLeave(known)
   return {
     action,
     title: `Let ${name} leave the swarm?`,
@@ -46,29 +43,32 @@ export function askBeforeLeave(
 }
 
 /** The managers are not informed. Source: moby/moby daemon/cluster/swarm.go (Leave) */
-function explainLeave(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
+function explainLeave({ entry, cluster, hasQuorum }: KnownNode): readonly Consequence[] {
   const { name, node } = entry
   const { members } = cluster.quorum
   const member = members.find(({ nodeId }) => nodeId === node.id)
   if (member !== undefined && members.length === 1) return explainLastManager(name, cluster)
   const services = listAllTasks(tasksOnNode(entry, cluster)).map(({ service }) => service.service.name)
+  const advice = hasQuorum ? `Drain ${name} first to avoid a gap.` : "Without a leader, they aren't replaced."
   const stopped = `Stops ${formatCount(services.length, 'task')} of ${formatNames(services)} at once`
-  const after = member === undefined ? null : toleranceWithoutHosts(cluster.quorum, [member])
   return [
-    ...(after === null
-      ? []
-      : after.canLose < 0
-        ? [
-            danger(
-              `Loses the quorum (${formatTolerance(after)}): you can't change the swarm any more. Demote ${name} first.`,
-            ),
-          ]
-        : [warning(`${name} still counts as a manager (${formatTolerance(after)}). Demote it first.`)]),
-    services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. Drain ${name} first to avoid a gap.`),
+    ...(member === undefined ? [] : [hasQuorum ? explainLostVote(member, cluster) : explainLostState(name)]),
+    services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. ${advice}`),
     ...explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster),
     explainListing(name),
   ]
 }
+
+function explainLostVote(member: QuorumMember, { quorum }: Cluster): Consequence {
+  const after = toleranceWithoutHosts(quorum, [member])
+  const tolerance = formatTolerance(after)
+  return after.canLose < 0
+    ? danger(`Loses the quorum (${tolerance}): you can't change the swarm any more. Demote ${member.name} first.`)
+    : warning(`${member.name} still counts as a manager (${tolerance}). Demote it first.`)
+}
+
+const explainLostState = (name: string): Consequence =>
+  danger(`No leader answers, and ${name} may have the last copy of the swarm. Leaving deletes it. See :recovery first.`)
 
 function explainLastManager(name: string, { services, nodes }: Cluster): readonly Consequence[] {
   const workers = nodes.filter(({ node }) => node.state === 'ready' && node.manager === null).length
@@ -79,4 +79,5 @@ function explainLastManager(name: string, { services, nodes }: Cluster): readonl
   ]
 }
 
-const explainListing = (name: string): Consequence => info(`${name} stays listed as Down until you remove it`)
+const explainListing = (name: string): Consequence =>
+  effect(`${name} leaves, and stays listed as Down until you remove it`)

@@ -22,11 +22,12 @@ export function parseCreateArguments(text: string): ParsedCreation {
   while (words[0]?.startsWith('-')) {
     const word = words.shift() ?? ''
     if (word === '--') break
+    if (word === '--help') return invalid(word, 'works in a shell: run docker service create --help there')
     if (IMPLIED_OPTIONS.includes(word)) continue
-    const [, typed = word, joined] = /^(--[^=]+|-[a-zA-Z])(?:=?(.+)|=)?$/s.exec(word) ?? []
+    const [, typed = word, assigned, joined] = /^(--[^=]+|-[a-zA-Z])(?:=(.*)|(.+))?$/s.exec(word) ?? []
     const option = getField(LONG_NAMES, typed) ?? typed
     if (option !== '--name' && getField(SERVICE_OPTIONS, option) === undefined) return needsCli(typed)
-    const value = joined ?? (word.endsWith('=') ? '' : (words.shift() ?? ''))
+    const value = assigned ?? joined ?? words.shift() ?? ''
     if (value !== '' && getField(SERVICE_OPTIONS, option)?.needsCli?.test(value)) return needsCli(`this ${typed}`)
     if (option === '--name') name = value
     else options.push(option, value)
@@ -61,21 +62,29 @@ export function checkServiceArguments({
     return invalid('--name', 'needs up to 63 letters, digits, - and _, with a letter or digit at each end')
   }
   const operation = { kind: 'create-service', name, image, options: checked, args, isPartial: false } as const
-  const { Global, Replicated } = buildServiceSpec(operation).Mode ?? {}
-  return Global !== undefined && Replicated !== undefined
-    ? invalid('--replicas', "can't be used with --mode global, which runs one task on each node")
+  const counted = ['--replicas', '--replicas-max-per-node'].find(key =>
+    pairOptions(checked).some(([own]) => own === key),
+  )
+  return counted !== undefined && buildServiceSpec(operation).Mode?.Global !== undefined
+    ? invalid(counted, "can't be used with --mode global, which runs one task on each node")
     : { kind: 'valid', operation }
 }
 
 /** Source: moby/swarmkit manager/controlapi/common.go (isValidDNSName) */
 const SERVICE_NAME = /^[a-z\d](?:[\w-]{0,61}[a-z\d])?$/i
 
-/** Splits a line into words as a shell does. Variables, pipes and other syntax need a real shell. */
+/**
+ * Splits a line into words as a shell does. Variables need a real shell. Syntax that runs programs or writes files is
+ * refused: it is usually meant for the container, and a plan would carry it out on this machine before any question.
+ */
 export function splitArguments(text: string): string[] | Exclude<ParsedCreation, { readonly kind: 'valid' }> {
   const line = text.trim()
   const unquoted = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\.|[^$`]/gs, '') : '_'))
   if (/['"]/.test(unquoted)) return invalid('A quote', 'is not closed')
-  const [syntax] = /[$`;&|<>()]|(?<!\S)[#~]/.exec(unquoted) ?? []
+  const expanded = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\./gs, '') : '_'))
+  const [action] = /\$\(|`/.exec(expanded) ?? /[;&|<>()]/.exec(unquoted) ?? []
+  if (action !== undefined) return invalid(action, "needs a shell: for one in the container, write sh -c '…'")
+  const [syntax] = /\$|(?<!\S)[#~]/.exec(unquoted) ?? []
   if (syntax !== undefined) return needsCli(`the shell's ${syntax}`)
   const singleQuoted = line.replace(QUOTED, part =>
     part.startsWith('"')

@@ -32,6 +32,7 @@ const COUNT: ValueType<number> = {
 const DURATION_NS: ValueType<number> = {
   expects: 'a duration such as 10s or 1m30s',
   parse: text => scale(text.startsWith('-') ? null : parseDuration(text), 1e6),
+  needsCli: /\d[nuµ]s/,
   normalise: text => (/^(?:[\d.]+(?:ms|s|m|h))+$/.test(text) ? text : `${(parseDuration(text) ?? 0) / 1000}s`),
 }
 
@@ -62,7 +63,7 @@ const CONSTRAINT: ValueType<string> = {
 const PORT: ValueType<ApiPort> = {
   expects: 'PUBLISHED:TARGET from 1 to 65535, such as 8080:80 or 53:53/udp',
   parse: parsePort,
-  needsCli: /\d-\d/,
+  needsCli: /\d-\d|[A-Z]/,
 }
 
 const oneOf = (...words: readonly string[]): ValueType<string> => ({
@@ -144,7 +145,7 @@ export function buildServiceSpec({ name, image, options, args }: ServiceArgument
   const Image = /[:@][^/]*$/.test(image) ? image : `${image}:latest`
   const defaults: readonly ApiServiceSpec[] = [
     { Name: name, Labels: {}, EndpointSpec: { Mode: 'vip' } },
-    container({ Image, ...(args.length > 0 && { Args: args }) }),
+    container({ Image, Init: false, ...(args.length > 0 && { Args: args }) }),
     parts.some(({ Mode }) => Mode !== undefined) ? {} : { Mode: { Replicated: {} } },
     parts.some(({ UpdateConfig }) => UpdateConfig !== undefined) ? { UpdateConfig: DEFAULT_UPDATE_CONFIG } : {},
     parts.some(part => part.TaskTemplate?.RestartPolicy) ? task({ RestartPolicy: DEFAULT_RESTART_POLICY }) : {},

@@ -39,11 +39,12 @@ export function addPlanToQuestion(question: Question, plan: Plan): Question {
 function summariseEffects(plan: Plan, own: readonly Consequence[]): readonly Consequence[] {
   const known = own.filter(({ isGuess }) => isGuess !== true)
   const isCounted = known.length > 0 && plan.operations.every(({ kind }) => kind === 'force-update')
+  const isCreation = plan.operations.some(({ kind }) => kind === 'create-service')
   const tasks = isCounted ? [] : summarisePlannedMoves(plan)
   return [
     ...known,
     ...explainQuorum(plan),
-    ...(plan.moves.length === 0 && isComplete(plan) ? [NO_TASKS_AFFECTED] : tasks),
+    ...(plan.moves.length === 0 && isComplete(plan) && !isCreation ? [NO_TASKS_AFFECTED] : tasks),
     ...explainDuration(plan),
   ].filter(consequence => !isRisk(consequence))
 }
@@ -163,7 +164,9 @@ function explainRefusals({ refusals, operations }: Plan): readonly Consequence[]
   return refusals.map(({ operation, detail }) => {
     const laterCount = operations.length - operations.indexOf(operation) - 1
     const rest = laterCount > 0 ? `; ${formatCount(laterCount, 'later operation')} will not start` : ''
-    return danger(`The swarm will refuse this for ${operation.name}: ${formatResultDetail(detail)}${rest}`)
+    return danger(
+      `The swarm will refuse this${operation.name && ` for ${operation.name}`}: ${formatResultDetail(detail)}${rest}`,
+    )
   })
 }
 

@@ -145,6 +145,8 @@ export type ServiceLoad = {
   countedAt: number
   requests: number
   failures: number
+  /** Whether a task of the service has ever answered. */
+  hasAnswered: boolean
 }
 
 /** The random decisions in a copied swarm. They show whether another run might have had another result. */

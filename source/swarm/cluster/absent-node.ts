@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { formatDockerDuration } from '../../basics/durations.ts'
+import { formatShortDuration } from '../../basics/durations.ts'
 import { removePort } from '../rules/subnets.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Node, NodeState } from '../snapshot/node.ts'
@@ -51,14 +51,14 @@ export const isAwaitingFirstReport = ({ state, stateMessage, manager, updatedAt 
 const FIRST_REPORT_LIMIT_MS = 60_000
 
 /**
- * Explains why the current state of a task is unknown, without a full stop: `Node w1 is down (5 minutes)`. `null` if
+ * Explains why the current state of a task is unknown, without a full stop: `Node w1 is down (5 min)`. `null` if
  * the state is known. `now`: by the swarm's clock.
  */
 export function explainAbsence({ task, nodeLostAt }: ObservedTask, cluster: NodeStates, now: number): string | null {
   const state = findAbsentNodeState(task, cluster)
   if (state === null) return null
   const name = cluster.nodeById.get(task.nodeId)?.name ?? task.nodeId
-  const age = nodeLostAt === null || nodeLostAt === 0 ? '' : formatDockerDuration(now - nodeLostAt)
+  const age = nodeLostAt === null || nodeLostAt === 0 ? '' : formatShortDuration(now - nodeLostAt)
   const duration = age === '' ? '' : ` (${age})`
   switch (state) {
     case 'down':

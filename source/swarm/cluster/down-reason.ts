@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { formatDockerDuration } from '../../basics/durations.ts'
+import { formatShortDuration } from '../../basics/durations.ts'
 import { capitalise } from '../../basics/text.ts'
 import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -144,7 +144,7 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
     case 'failing':
       return reason.times === 1
         ? `Failed once${formatFailure(reason)} (on ${nodeName(reason.nodeId)})`
-        : `Failed ${reason.times} times${formatFailure(reason)} (in${formatTimeSince(reason, now)}, last on ${nodeName(reason.nodeId)})`
+        : `Failed ${reason.times} times${formatFailure(reason)} (within${formatTimeSince(reason, now)}, last on ${nodeName(reason.nodeId)})`
     case 'ended':
       return `${capitalise(reason.state)}, not restarted${formatFailure(reason)} (${[formatTimeSince(reason, now, '', ' ago').trim(), `on ${nodeName(reason.nodeId)}`].filter(Boolean).join(' ')})`
     case 'no-task':
@@ -177,7 +177,7 @@ export function formatStartupState(state: StartupState, node: string): string {
 
 /** Begins with a space. `''` if the time is unknown, as for a node that was removed. */
 const formatTimeSince = ({ since }: { readonly since: number }, now: number, before = '', after = '') =>
-  since === 0 ? '' : ` ${before}${formatDockerDuration(now - since)}${after}`
+  since === 0 ? '' : ` ${before}${formatShortDuration(now - since)}${after}`
 
 function formatFailure({ error, exitCode }: { readonly error: string; readonly exitCode: number | null }): string {
   const failure = error || (exitCode === null ? '' : `exit code ${exitCode}`)

@@ -1,5 +1,7 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findReplacementBlocker, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
+import { hasFailed } from '../cluster/task-life.ts'
 import { findTaskThatStoppedUpdate, isUpdating } from '../cluster/update-progress.ts'
 import type { Finding } from './finding.ts'
 import type { Subject } from './subject.ts'
@@ -14,7 +16,7 @@ export type BrokenObject = {
   readonly severity: 'critical' | 'degraded'
   /** The most severe first, each with only the subjects that belong to this object. */
   readonly findings: readonly Finding[]
-  /** The slots of a service that keep failing, or that do not run and are not simply starting. */
+  /** The slots of a service that have just failed or keep failing, or that do not run and are not simply starting. */
   readonly slots: readonly Slot[]
 }
 
@@ -23,13 +25,16 @@ export type BrokenObject = {
  * although the doctor waits until it lasts or repeats.
  */
 export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]): ReadonlyMap<string, BrokenObject> {
+  const now = cluster.snapshot.takenAt
   const byOwner = groupByOwner(findings.filter(({ severity }) => severity !== 'advice'))
   const services = cluster.services.flatMap(entry => {
     const { id, name } = entry.service
     const all = byOwner.get(id) ?? []
-    const isRolledBack = hasRecentlyFailedUpdate(entry, cluster.snapshot.takenAt)
-    if (!entry.isBelowTarget && !isUpdating(entry.service) && all.length === 0 && !isRolledBack) return []
-    const slots = findBrokenSlots(entry, all, cluster.snapshot.takenAt)
+    const isRolledBack = hasRecentlyFailedUpdate(entry, now)
+    const isSuspect =
+      entry.isBelowTarget || isUpdating(entry.service) || now - findLastFailureTime(entry) < RECENT_FAILURE_MS
+    if (!isSuspect && !isRolledBack && all.length === 0) return []
+    const slots = findBrokenSlots(entry, all, now)
     // A new service is below its target while its tasks start.
     const own = all.filter(({ kind }) => kind !== 'short' || slots.length > 0)
     return slots.length + own.length === 0 && !isRolledBack ? [] : [createObject('service', id, name, own, slots)]
@@ -90,9 +95,25 @@ function findBrokenSlots(entry: ClusterService, findings: readonly Finding[], no
   return entry.slots.filter(
     slot =>
       reported.has(slot.key) ||
+      now - findFailureTime(slot) < RECENT_FAILURE_MS ||
       findReplacementBlocker(slot) !== null ||
       (entry.isBelowTarget && isBroken(slot, entry, now)),
   )
+}
+
+/** A slot that runs again stays a problem for this long. Otherwise a crash loop would flicker until the doctor reports it. */
+const RECENT_FAILURE_MS = 30_000
+
+const findLastFailureTime = memoize(({ slots }: ClusterService): number =>
+  slots.reduce((latest, slot) => Math.max(latest, findFailureTime(slot)), 0),
+)
+
+/** When the task before the live one failed in the same version; 0 if it did not. */
+function findFailureTime({ liveTask, tasks: [, last] }: Slot): number {
+  if (liveTask === null || last === undefined || !hasFailed(last)) return 0
+  const isSameVersion = last.image === liveTask.image && last.forceUpdate === liveTask.forceUpdate
+  // A node that returns reports its old tasks as failed, long after they were replaced.
+  return isSameVersion ? Math.min(last.stateAt, liveTask.createdAt) : 0
 }
 
 function isBroken({ downReason }: Slot, { service, running }: ClusterService, now: number): boolean {

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { maskUserSecrets } from '../../../source/demo/redact-state.ts'
+import { apiManager } from '../../helpers/api-builders.ts'
+import { appWith } from '../../helpers/app.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
@@ -50,12 +52,39 @@ test('the question about a manager says when the quorum is lost', async t => {
   await press('esc')
 })
 
+const THREE_MANAGERS = { nodes: [apiManager('m1', { isLeader: true }), apiManager('m2'), apiManager('m3')] }
+
+test('a manager that leaves while no leader answers may take the last copy of the swarm with it', () => {
+  const frame = frameOf(appWith(THREE_MANAGERS).refuse(60).press(':').type('leave').press('enter').state)
+  assert.match(frame, /No leader answers, and m1 may have the last copy of the swarm/)
+  assert.doesNotMatch(frame, /Demote/)
+})
+
+test('quitting warns about a leave that is still running', async t => {
+  const { press, enter, screen } = await startSimulatedProgram(t, 'maintenance')
+  await enter(':leave node2')
+  await enter('node2')
+  await press('ctrl+c')
+  assert.match(screen(), /The leave of node2 will continue in the background/)
+})
+
+test('a cast has no value of a variable that is typed', () => {
+  for (const option of ['-e DB=hunter2', '--env DB=hunter2', '--env=DB=hunter2', '--env "DB=hunter2"']) {
+    const { state } = appWith(THREE_MANAGERS).press(':').type(`create ${option} redis`)
+    assert.doesNotMatch(frameOf(maskUserSecrets(state)), /hunter2/, option)
+  }
+})
+
 test('a worker leaves and joins again as a manager', async t => {
-  const { press, enter, pass, state } = await startSimulatedProgram(t, 'lifecycle')
+  const { press, enter, pass, screen, state } = await startSimulatedProgram(t, 'lifecycle')
   await press('2 G E')
   await enter('dev02')
   await pass(20_000)
+  assert.match(screen(), /remove/)
+  await press('1')
+  assert.match(screen(), /dev02 .* has left the swarm/)
   await press('+ right')
+  assert.match(screen(), /2 managers are no safer than 1/)
   await press('enter')
   await pass(5000)
   const nodes = state().swarm.reading?.cluster.nodes.map(({ node }) => `${node.hostname} ${node.role} ${node.state}`)

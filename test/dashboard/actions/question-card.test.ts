@@ -54,18 +54,28 @@ const LONG = 'a long text '.repeat(8).trim()
 
 test('the summary leaves out warnings before it cuts a danger', () => {
   const lines = drawRisks([...repeat(2, danger, LONG), ...repeat(4, warning, 'warning')])
-  assert.deepEqual(lines.slice(3), ['long text a long text 2', '▲ warning 1', '▲ 3 more warnings: press ?'])
+  assert.deepEqual(lines.slice(3), ['long text a long text 2', '▲ 4 more warnings: press ?'])
 })
 
 test('the summary cuts dangers to one row before it leaves one out', () => {
-  const lines = drawRisks(repeat(6, danger, LONG))
-  assert.equal(lines.filter(line => /^▲ a long text.*…$/.test(line)).length, 6)
+  const lines = drawRisks(repeat(9, danger, LONG))
+  assert.equal(lines.filter(line => /^▲ a long text.*…$/.test(line)).length, 9)
 })
 
 test('many dangers of one topic leave room for the other topics, and the rest is counted', () => {
   const lines = drawRisks(rankRisks([repeat(9, danger, 'data'), [warning('leader'), danger('quorum')]]))
   assert.deepEqual(
     lines.map(line => line.slice(2)),
-    ['data 1', 'quorum', 'data 2', 'data 3', 'data 4', '5 more dangers, 1 more warning: press ?'],
+    [
+      'data 1',
+      'quorum',
+      'data 2',
+      'data 3',
+      'data 4',
+      'data 5',
+      'data 6',
+      'data 7',
+      '2 more dangers, 1 more warning: press ?',
+    ],
   )
 })

@@ -232,10 +232,7 @@ test(':plan runs any command after a confirmation, and keeps its arguments out o
   const line = 'docker service update --env-add KEY=hunter2 other'
   const requests: Requests = client => client.changeService('other', withContainer({ Env: ['KEY=hunter2'] }))
   const session = new Session().enter(`plan ${line}`).plan(requests, { words: line.split(' ') })
-  assert.match(
-    session.screen,
-    /Run this command on the real swarm\?[^$]*environment KEY added[^$]*\$ docker .* KEY=\S+MASKED/,
-  )
+  assert.match(session.screen, /Run this command\?[^$]*environment KEY added[^$]*\$ docker .* KEY=\S+MASKED/)
   session.on.press('y')
   assert.deepEqual(session.commands('run-command'), [line])
   session.run(requests).waitForJournal(/^docker service update: .*1 service runs/m)

@@ -28,9 +28,9 @@ test('the bar and the text of a slot both show that its node is absent', () => {
   const slots = linesOf({ focus: 'services' }, '▕')
   const expected = [
     /m1 ▕─+▏ Running 3 h/,
-    /w1 ▕\?+▏ Node w1 is down \(about an hour\)/,
-    /w2 ▕─+\?+▏ Node w2 does not report \(5 minutes\)/,
-    /w3 ▕─+\?+▏ Node w3 is disconnected \(5 minutes\)/,
+    /w1 ▕\?+▏ Node w1 is down \(60 min\)/,
+    /w2 ▕─+\?+▏ Node w2 does not report \(5 min\)/,
+    /w3 ▕─+\?+▏ Node w3 is disconnected \(5 min\)/,
     /node-removed ▕\?+▏ Node node-removed was removed/,
   ]
   assert.equal(slots.length, expected.length)
@@ -43,7 +43,7 @@ test('the history shows the last known state of a task on an absent node', () =>
     focus: 'lanes',
   }
   const lines = linesOf({ ...view, selection: { lanes: nodeIdOf('w1') } }, 'last known state')
-  assert.match(lines.join(), /Node w1 is down \(about an hour\) · last known state: running/)
+  assert.match(lines.join(), /Node w1 is down \(60 min\) · last known state: running/)
 })
 
 test('a node that does not report to a new leader counts as absent after minutes, but not after seconds', () => {

@@ -147,7 +147,46 @@ const failing = (name: string) =>
 test('problems that do not fit are named in the last row', () => {
   const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
   const reading = { services: names.map(name => apiService({ name, status: [0, 1] })), tasks: names.map(failing) }
-  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s3 .*\n│ +and 5 more: s4, s5, s6, s7, s8 /)
+  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s4 .*\n│ +and 4 more: s5, s6, s7, s8 /)
+})
+
+test('a node that is down is shown among many broken services', () => {
+  const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
+  const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state: 'down' })]
+  const reading = {
+    nodes,
+    services: names.map(name => apiService({ name, status: [0, 1] })),
+    tasks: names.map(failing),
+  }
+  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ w1 .*node is down/)
+})
+
+test('a crash loop stays listed from its first failure on, and its age only grows', async t => {
+  const program = await startSimulatedProgram(t, 'crash-loop', SMALL)
+  const ages: number[] = []
+  for (let second = 0; second < 60; second += 1) {
+    await program.pass(SECOND)
+    const age = /▲ importer +(\d+) s/.exec(program.screen())?.[1]
+    if (age !== undefined || ages.length > 0) ages.push(Number(age))
+  }
+  assert.ok(ages.length > 40)
+  assert.ok(
+    ages.every((age, index) => age >= (ages[index - 1] ?? 0)),
+    ages.join(' '),
+  )
+})
+
+test('a pending task has waited since its creation, although its reason has changed', () => {
+  const task = apiTask({
+    service: 'web',
+    slot: 1,
+    state: 'pending',
+    error: 'no room',
+    createdAgoMs: 180 * MINUTE,
+    stateAgoMs: SECOND,
+  })
+  const reading = { services: [apiService({ name: 'web', status: [0, 1] })], tasks: [task] }
+  assertProblems(frameOf(stateOf({ ...SMALL, reading })), [/^web 3 h no room$/])
 })
 
 const ONE_OF_EACH = withHealthyServices({

@@ -62,11 +62,25 @@ describe('everything else is left to the docker CLI', () => {
     ['-p 80-82:80-82 nginx', 'this -p'],
     ['--mode replicated-job alpine', 'this --mode'],
     ['-e A="$HOME" nginx', "the shell's $"],
-    ['nginx; ls', "the shell's ;"],
+    ['-p 80:80/TCP nginx', 'this -p'],
   ]
   for (const [typed, argument] of cases) {
     test(typed, () => assert.deepEqual(parseCreateArguments(typed), { kind: 'needs-cli', argument }))
   }
+})
+
+test('shell syntax that would run on this machine is refused, and so is an empty value', () => {
+  for (const [typed, argument] of [
+    ['alpine echo hi > notes.txt', '>'],
+    ['-e A=$HOME nginx; ls', ';'],
+    ['-e "A=$(id)" nginx', '$('],
+    ['-e A=`id` nginx', '`'],
+    ['--user= nginx', '--user'],
+    ['--mode global --replicas-max-per-node 1 nginx', '--replicas-max-per-node'],
+  ] as const) {
+    assert.partialDeepStrictEqual(parseCreateArguments(typed), { kind: 'invalid', argument }, typed)
+  }
+  assert.deepEqual(parse("alpine sh -c 'echo $(id) > a'").args, ['sh', '-c', 'echo $(id) > a'])
 })
 
 test('repeated options add up or replace each other, and a section that is begun gets its defaults', () => {
@@ -79,6 +93,7 @@ test('repeated options add up or replace each other, and a section that is begun
     TaskTemplate: {
       ContainerSpec: {
         Image: 'r:5000/a:latest',
+        Init: false,
         Args: ['b'],
         Env: ['A=1', 'B=2'],
         Healthcheck: { Test: ['CMD-SHELL', 'y'] },

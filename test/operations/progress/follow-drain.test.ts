@@ -49,7 +49,7 @@ describe('a drain waits', () => {
     const tasks = [oldTask(1, 'shutdown'), newTask(1, { node: 'w2' }), oldTask(2, 'shutdown'), pending, staying]
     assert.deepEqual(follow({ tasks }), {
       kind: 'running',
-      text: '1 of 2 tasks moved, api.2 pending 3 seconds: no suitable node (2 nodes not available for new tasks)',
+      text: '1 of 2 tasks moved, api.2 pending 3 s: no suitable node (2 nodes not available for new tasks)',
       done: 1,
       total: 2,
     })

@@ -27,7 +27,7 @@ describe('a running update', () => {
     [
       'updating',
       [oldTask(1, { desired: 'shutdown' }), newTask(1, { state: 'preparing' }), oldTask(2)],
-      '0 of 2 tasks replaced, api.1 preparing 2 seconds on w1',
+      '0 of 2 tasks replaced, api.1 preparing 2 s on w1',
       0,
     ],
     ['updating', [newTask(1), oldTask(2)], '1 of 2 tasks replaced', 1],

@@ -52,31 +52,28 @@ test('a running slot has no reason, even after failures', () => {
 test('no node accepts the task: the reason is the error of the scheduler', () => {
   const error = 'no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)'
   const pending = apiTask({ service: 'api', slot: 1, state: 'pending', createdAgoMs: 40 * SECOND, error })
-  assert.equal(explain(pending), `Pending 40 seconds: ${error}`)
-  assert.equal(explain(pending, failed(MINUTE, 1)), `Pending 40 seconds: ${error}`)
+  assert.equal(explain(pending), `Pending 40 s: ${error}`)
+  assert.equal(explain(pending, failed(MINUTE, 1)), `Pending 40 s: ${error}`)
 })
 
 test('each early startup state explains what the task waits for', () => {
   const unplaced = { service: 'api', slot: 1, createdAgoMs: 2 * SECOND }
-  assert.equal(explain(apiTask({ ...unplaced, state: 'new' })), 'New 2 seconds: no network address or port yet')
-  assert.equal(
-    explain(apiTask({ ...unplaced, state: 'allocated' })),
-    'Allocated 2 seconds: no node has been chosen yet',
-  )
-  assert.equal(explain(apiTask({ ...unplaced, state: 'pending' })), 'Pending 2 seconds: no node has been chosen yet')
+  assert.equal(explain(apiTask({ ...unplaced, state: 'new' })), 'New 2 s: no network address or port yet')
+  assert.equal(explain(apiTask({ ...unplaced, state: 'allocated' })), 'Allocated 2 s: no node has been chosen yet')
+  assert.equal(explain(apiTask({ ...unplaced, state: 'pending' })), 'Pending 2 s: no node has been chosen yet')
   const placed = { createdAgoMs: 2 * SECOND }
-  assert.equal(explain(task('assigned', placed)), 'Assigned 2 seconds: w1 has not accepted it')
-  assert.equal(explain(task('accepted', placed)), 'Accepted 2 seconds on w1')
+  assert.equal(explain(task('assigned', placed)), 'Assigned 2 s: w1 has not accepted it')
+  assert.equal(explain(task('accepted', placed)), 'Accepted 2 s on w1')
 })
 
 test('each later startup state names the node', () => {
   const since = { createdAgoMs: HOUR, stateAgoMs: 12 * SECOND }
-  assert.equal(explain(task('preparing', since)), 'Preparing 12 seconds on w1')
-  assert.equal(explain(task('starting', since)), 'Starting 12 seconds on w1')
-  assert.equal(explain(task('ready', since)), 'Ready 12 seconds on w1')
+  assert.equal(explain(task('preparing', since)), 'Preparing 12 s on w1')
+  assert.equal(explain(task('starting', since)), 'Starting 12 s on w1')
+  assert.equal(explain(task('ready', since)), 'Ready 12 s on w1')
   assert.equal(
     explain(task('ready', { ...since, desired: 'ready' })),
-    'Waiting to start on w1 (12 seconds): restart delay, or the old task is still stopping',
+    'Waiting to start on w1 (12 s): restart delay, or the old task is still stopping',
   )
 })
 
@@ -85,12 +82,12 @@ test('after a drain, the new task waits until the old one has stopped', () => {
   const stopping = task('running', { desired: 'shutdown', createdAgoMs: HOUR })
   assert.equal(
     explain(waiting, stopping),
-    'Waiting to start on w2 (3 seconds): restart delay, or the old task is still stopping',
+    'Waiting to start on w2 (3 s): restart delay, or the old task is still stopping',
   )
 })
 
 test('the node of the task is down or was removed', () => {
-  assert.equal(explain(task('running', { node: 'w3' })), 'Node w3 is down (about an hour)')
+  assert.equal(explain(task('running', { node: 'w3' })), 'Node w3 is down (60 min)')
   assert.equal(explain(task('running', { node: 'gone' })), `Node ${nodeIdOf('gone')} is no longer in the swarm`)
 })
 
@@ -104,7 +101,7 @@ test('repeated failures with the same error are counted, with the last node and 
   const history = [failed(10 * SECOND, 137, { node: 'w2' }), failed(MINUTE, 137), failed(2 * MINUTE, 137)]
   assert.equal(
     explain(waiting, ...history, failed(3 * MINUTE, 1), failed(4 * MINUTE, 137)),
-    'Failed 3 times: task: non-zero exit (137), killed (SIGKILL), often out of memory (in 2 minutes, last on w2)',
+    'Failed 3 times: task: non-zero exit (137), killed (SIGKILL), often out of memory (within 2 min, last on w2)',
   )
 })
 
@@ -116,19 +113,19 @@ test('the last task was rejected and the new one waits for the restart delay', (
 test('the count of failures starts again after a new image, a forced update or a task that was stopped', () => {
   const preparing = task('preparing', { createdAgoMs: SECOND })
   const old = failed(MINUTE, 1)
-  assert.equal(explain({ ...preparing, Spec: { ContainerSpec: { Image: 'api:2' } } }, old), 'Preparing 1 second on w1')
-  assert.equal(explain(task('preparing', { createdAgoMs: SECOND, forceUpdate: 1 }), old), 'Preparing 1 second on w1')
-  assert.equal(explain(preparing, task('shutdown', { createdAgoMs: 30 * SECOND }), old), 'Preparing 1 second on w1')
+  assert.equal(explain({ ...preparing, Spec: { ContainerSpec: { Image: 'api:2' } } }, old), 'Preparing 1 s on w1')
+  assert.equal(explain(task('preparing', { createdAgoMs: SECOND, forceUpdate: 1 }), old), 'Preparing 1 s on w1')
+  assert.equal(explain(preparing, task('shutdown', { createdAgoMs: 30 * SECOND }), old), 'Preparing 1 s on w1')
 })
 
 test('the task ended and is not restarted', () => {
   assert.equal(
     explain(failed(2 * MINUTE, 1), failed(3 * MINUTE, 1)),
-    'Failed, not restarted: task: non-zero exit (1) (2 minutes ago on w1)',
+    'Failed, not restarted: task: non-zero exit (1) (2 min ago on w1)',
   )
   assert.equal(
     explain(task('complete', { desired: 'shutdown', exitCode: 0, createdAgoMs: 2 * MINUTE })),
-    'Complete, not restarted: exit code 0 (2 minutes ago on w1)',
+    'Complete, not restarted: exit code 0 (2 min ago on w1)',
   )
 })
 
@@ -137,7 +134,7 @@ test('the slot has never had a task', () => {
 })
 
 test('a node clock that is ahead does not give a negative age', () => {
-  assert.equal(explain(task('starting', { createdAgoMs: -5 * SECOND })), 'Starting less than a second on w1')
+  assert.equal(explain(task('starting', { createdAgoMs: -5 * SECOND })), 'Starting 0 s on w1')
 })
 
 const EXITS: readonly (readonly [exitCode: number | null, error: string, text: string])[] = [

@@ -49,13 +49,17 @@ function drawGrid({ state, area, looks }: PanelPlace, maxRows: number): readonly
   const width = area.width - BORDER_COLUMNS
   const problems = problemsOf(state)
   const rank = ({ node }: ClusterNode) => (problems.has(node.id) ? 0 : node.manager !== null ? 1 : 2)
-  const candidates =
-    nodes.length <= 2 * maxRows
-      ? nodes
-      : [0, 1, 2].flatMap(one => nodes.filter(entry => rank(entry) === one)).slice(0, MAX_CELLS)
-  const cells = drawCells(state, candidates, width, looks)
-  const cellWidth = rowWidth(cells[0] ?? [], looks)
-  const perRow = Math.max(1, Math.floor((width + GAP.text.length) / (cellWidth + GAP.text.length)))
+  const candidates = [0, 1, 2].flatMap(one => nodes.filter(entry => rank(entry) === one)).slice(0, MAX_CELLS)
+  const place = (nameWidth: number) => {
+    const cells = drawCells(state, candidates, nameWidth, looks)
+    const cellWidth = rowWidth(cells[0] ?? [], looks)
+    return { cells, perRow: Math.max(1, Math.floor((width + GAP.text.length) / (cellWidth + GAP.text.length))) }
+  }
+  // Names are cut only to make room for a second node in each row.
+  const whole = place(Math.min(MAX_NAME_WIDTH, width - CELL_WITHOUT_NAME))
+  const isEnough = whole.perRow > 1 || nodes.length <= maxRows
+  const narrow = isEnough ? whole : place(Math.floor((width - GAP.text.length) / 2) - CELL_WITHOUT_NAME)
+  const { cells, perRow } = narrow.perRow > 1 ? narrow : whole
   const capacity = Math.max(1, Math.min(perRow * maxRows, MAX_CELLS))
   const count = Math.max(1, capacity - 1)
   const shown =
@@ -69,12 +73,15 @@ function drawGrid({ state, area, looks }: PanelPlace, maxRows: number): readonly
 
 const GAP = span('    ')
 const MAX_CELLS = 18
+const MAX_NAME_WIDTH = 32
+/** `● `, ` * manager` and the number of tasks. */
+const CELL_WITHOUT_NAME = 15
 
 /** `● node1 *  leader  5`, all equally wide. The number counts the running tasks. */
-function drawCells(state: State, nodes: readonly ClusterNode[], width: number, looks: Looks): readonly Row[] {
+function drawCells(state: State, nodes: readonly ClusterNode[], nameWidth: number, looks: Looks): readonly Row[] {
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return []
-  const shorten = shortenNames(nodeNames(cluster), Math.floor(width / 4), looks)
+  const shorten = shortenNames(nodeNames(cluster), nameWidth, looks)
   const { dot, circle } = glyphsOf(looks)
   const parts = nodes.map(entry => {
     const status = drawStatus(state, entry)

@@ -35,19 +35,20 @@ function layoutOverview(state: State, body: Area, looks: Looks): readonly Band[]
     area: { width, height: Math.floor(body.height * PROBLEMS_SHARE) },
   })
   const rest = { width, height: body.height - problemsHeight }
-  const isStacked =
+  const canStack =
     width >= STACKED_COLUMNS &&
-    width < VERY_WIDE_COLUMNS &&
     measureTable(state, NODES) + measureTable(state, SERVICES) + ROWS_BESIDE_TABLES <= body.height
+  const prefersStack = canStack && width < VERY_WIDE_COLUMNS
+  const nodesWidth = prefersStack || body.height < MIN_ROWS_FOR_QUORUM ? null : measureNodesWidth(state, body, looks)
   const bands =
-    isStacked || (width >= WIDE_COLUMNS && body.height >= MIN_ROWS_FOR_QUORUM)
-      ? layoutWithQuorum(state, rest, isStacked, looks)
+    canStack || nodesWidth !== null
+      ? layoutWithQuorum(state, rest, nodesWidth, looks)
       : layoutCompact(state, rest, looks)
   return [...stack(width, [PROBLEMS, problemsHeight]), ...bands]
 }
 
-const PROBLEMS_SHARE = 0.34
-/** From these widths on, the tables of nodes and services can be stacked, can be side by side, and always are. */
+const PROBLEMS_SHARE = 0.39
+/** From these widths on, the tables of nodes and services can be stacked, can be side by side, and are so if they fit. */
 const STACKED_COLUMNS = 100
 const WIDE_COLUMNS = 110
 const VERY_WIDE_COLUMNS = 150
@@ -55,12 +56,30 @@ const VERY_WIDE_COLUMNS = 150
 const ROWS_BESIDE_TABLES = 13
 const MIN_ROWS_FOR_QUORUM = 19
 
-function layoutWithQuorum(state: State, { width, height }: Area, isStacked: boolean, looks: Looks): readonly Band[] {
+/** The width of the nodes beside the services; `null` if a name or an image would be cut there. */
+function measureNodesWidth(state: State, { width, height }: Area, looks: Looks): number | null {
+  if (width < WIDE_COLUMNS) return null
+  const place = { state, looks, area: { width: Math.floor(width / 2), height } }
+  const room = width - measurePanelWidth(SERVICES, place) - UPDATE_COLUMNS
+  const needed = measurePanelWidth(NODES, place)
+  return needed > room ? null : Math.min(room, Math.max(needed, MIN_NODES_WIDTH, Math.floor(width * 0.4)))
+}
+
+/** Kept free for `updating 1/4`, so that an update does not change the arrangement. */
+const UPDATE_COLUMNS = 14
+
+/** `nodesWidth`: `null` puts the nodes above the services. */
+function layoutWithQuorum(
+  state: State,
+  { width, height }: Area,
+  nodesWidth: number | null,
+  looks: Looks,
+): readonly Band[] {
   const quorumHeight = Math.min(quorumRows(state, width, looks).length, 4) + BORDER_ROWS
   const top = stack(width, [QUORUM, quorumHeight])
   const left = height - quorumHeight
   const nodesHeight = measureTable(state, NODES)
-  if (isStacked) {
+  if (nodesWidth === null) {
     const shared = Math.min(
       nodesHeight,
       Math.max(MIN_TABLE_ROWS, left - Math.min(measureTable(state, SERVICES), Math.floor(left / 2))),
@@ -68,8 +87,6 @@ function layoutWithQuorum(state: State, { width, height }: Area, isStacked: bool
     return [...top, ...stack(width, [NODES, shared]), ...layoutServices(state, { width, height: left - shared })]
   }
   const upperHeight = shareWithSlots(state, Math.max(nodesHeight, measureTable(state, SERVICES)), left)
-  const needed = measurePanelWidth(NODES, { state, looks, area: { width: Math.floor(width / 2), height } })
-  const nodesWidth = Math.min(Math.max(needed, MIN_NODES_WIDTH, Math.floor(width * 0.4)), Math.floor(width / 2))
   return [
     ...top,
     [

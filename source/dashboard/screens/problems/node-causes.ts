@@ -20,10 +20,26 @@ export function listNodeCauses(
   return findings
     .filter(({ kind }) => kind !== 'quorum-lost')
     .map(finding => ({
-      text: formatFinding(finding, entry, cluster, swarmNow(state)),
+      text:
+        isDownFinding(finding) && hasLeft(state, entry)
+          ? 'has left the swarm, and is listed until you remove it'
+          : formatFinding(finding, entry, cluster, swarmNow(state)),
       age: measureFindingAge(state, finding, entry),
     }))
 }
+
+const isDownFinding = ({ kind }: Finding): boolean => kind === 'node-down' || kind === 'manager-down'
+
+/** To the managers, a node that has left looks like one that has failed. */
+const hasLeft = ({ swarm: { journal } }: State, { name, node }: ClusterNode): boolean =>
+  journal.some(
+    entry =>
+      entry.kind === 'membership' &&
+      entry.action === 'leave' &&
+      entry.result.kind === 'done' &&
+      entry.name === name &&
+      entry.at > node.createdAt,
+  )
 
 /** The texts of the doctor, without the name of the node, which stands beside them. */
 function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Cluster, now: number): string {

@@ -28,10 +28,11 @@ export function measureProblemsHeight(place: PanelPlace): number {
 }
 
 /** Causes are explained only for the entries that are drawn. */
-type Entry = Pick<BrokenObject, 'name' | 'severity'> & { readonly explain: () => Cause }
+type Entry = Pick<BrokenObject, 'kind' | 'name' | 'severity'> & { readonly explain: () => Cause }
 
 function listEntries(state: State): readonly Entry[] {
   const broken = [...problemsOf(state).values()].map(problem => ({
+    kind: problem.kind,
     name: problem.name,
     severity: problem.severity,
     explain: () => explainProblem(state, problem),
@@ -39,7 +40,7 @@ function listEntries(state: State): readonly Entry[] {
   const { link } = state.swarm.polling
   if (link.kind !== 'no-leader') return broken
   const severity = link.phase === 'no-quorum' ? 'critical' : 'degraded'
-  return [{ name: 'managers', severity, explain: () => explainMissingLeader(state) }, ...broken]
+  return [{ kind: 'swarm', name: 'managers', severity, explain: () => explainMissingLeader(state) }, ...broken]
 }
 
 /** Only a simulation reports its machines. A real swarm without a leader reports nothing. */
@@ -74,9 +75,9 @@ function drawProblems(context: PanelContext): DrawnPanel {
 function drawRows({ area, looks }: PanelPlace, entries: readonly Entry[]): readonly Row[] {
   const room = Math.max(1, area.height - BORDER_ROWS)
   const width = area.width - BORDER_COLUMNS
-  const shown = entries.length <= room || room === 1 ? entries.slice(0, room) : entries.slice(0, room - 1)
-  const others = room === 1 ? [] : entries.slice(shown.length)
-  const names = drawNames(shown, Math.floor(width / 4), looks)
+  const shown = chooseEntries(entries, entries.length <= room || room === 1 ? room : room - 1)
+  const others = room === 1 ? [] : entries.filter(entry => !shown.includes(entry))
+  const names = drawNames(shown, Math.max(Math.floor(width / 4), width - MIN_WIDTH_BESIDE_NAME), looks)
   let spare = room - shown.length - Math.min(1, others.length)
   const rows = shown.flatMap((entry, index) => {
     const { text, age } = entry.explain()
@@ -91,6 +92,17 @@ function drawRows({ area, looks }: PanelPlace, entries: readonly Entry[]): reado
 }
 
 const MAX_CAUSE_ROWS = 3
+/** The cause matters more than the middle of a long name. */
+const MIN_WIDTH_BESIDE_NAME = 76
+
+/** Services and nodes take turns, so that many broken services do not hide the node that broke them. */
+function chooseEntries(entries: readonly Entry[], count: number): readonly Entry[] {
+  const chosen = [...Map.groupBy(entries, ({ kind }) => kind).values()]
+    .flatMap(alike => alike.slice(0, count).map((entry, turn) => ({ entry, turn })))
+    .toSorted((one, other) => one.turn - other.turn)
+    .slice(0, count)
+  return entries.filter(entry => chosen.some(one => one.entry === entry))
+}
 
 function drawNames(entries: readonly Entry[], maxWidth: number, looks: Looks): readonly Row[] {
   const shorten = shortenNames(

@@ -27,7 +27,8 @@ export function listServiceCauses(
   const ofUpdate = problem.findings.flatMap(finding => explainUpdate(state, finding, entry, worst === undefined) ?? [])
   if (worst === undefined) return ofUpdate.length > 0 ? ofUpdate : explainRollback(state, entry, cluster)
   const { failures, since, isMinimum } = summarizeSlots(problem, entry, state.swarm.taskHistory)
-  const count = failures < 2 ? '' : `, ${failures} failures`
+  const isOver = failures === 1 && problem.slots.every(({ isRunning }) => isRunning)
+  const count = isOver ? ', runs again' : failures < 2 ? '' : `, ${failures} failures`
   return [...ofUpdate, { text: formatSlotCause(worst, cluster) + count, age: measureAge(state, since, isMinimum) }]
 }
 
@@ -85,16 +86,21 @@ function measureTrouble(slot: Slot, observed: readonly ObservedTask[], service: 
   const reason = slot.downReason ?? findReplacementBlocker(slot)
   const series = reason === null || reason.kind === 'failing' || reason.kind === 'ended' ? findFailureSeries(tasks) : []
   const first = series.at(-1)
-  if (first === undefined) {
-    return {
-      failures: 0,
-      since: reason !== null && 'since' in reason ? reason.since : service.updatedAt,
-      isMinimum: false,
-    }
+  if (first !== undefined) {
+    return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
   }
-  // Swarm keeps only the last tasks of a slot.
-  const isMinimum = first === tasks.at(-1) && first.createdAt - service.updatedAt > FIRST_TASK_WITHIN_MS
-  return { failures: series.length, since: first.stateAt, isMinimum }
+  // The scheduler dates a pending task again whenever its reason changes.
+  const since =
+    reason?.kind === 'pending' ? slot.liveTask?.createdAt : reason !== null && 'since' in reason ? reason.since : null
+  return { failures: 0, since: since ?? service.updatedAt, isMinimum: false }
+}
+
+/** Swarm keeps only the last tasks of a slot, so earlier failures may be missing. */
+function isFirstFailure(task: Task, tasks: readonly Task[], service: Service): boolean {
+  const before = tasks[tasks.indexOf(task) + 1]
+  const hasRunLong = task.stateAt - task.createdAt > MAX_FAILURE_GAP_MS
+  const followsChange = task.createdAt - service.updatedAt < FIRST_TASK_WITHIN_MS
+  return hasRunLong || followsChange || (before !== undefined && task.createdAt - before.stateAt < FIRST_TASK_WITHIN_MS)
 }
 
 const FIRST_TASK_WITHIN_MS = 5_000

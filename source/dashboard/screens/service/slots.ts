@@ -94,9 +94,16 @@ function drawSlots(context: PanelContext): DrawnPanel {
     below: drawOtherBrokenSlots(context, area.height - BORDER_ROWS - Math.max(1, props.items.length) - 1),
     note: rowContext === null || rowContext.scale.cells === 0 ? [] : [span(formatTimeWindow(state), QUIET)],
     marks: [],
-    selectedId: props.isFocused ? props.selectedId : null,
+    showsPosition: true,
+    selectedId: props.isFocused ? props.selectedId : findHiddenBrokenSlot(state, props.items, area),
     rowOf: slot => (rowContext === null ? [] : slotRow(slot, rowContext)),
   })
+}
+
+/** Without the focus, a list that is too long scrolls to its first broken slot. */
+function findHiddenBrokenSlot(state: State, slots: readonly Slot[], { height }: Area): string | null {
+  const [broken] = problemsOf(state).get(findShownService(state)?.service.id ?? '')?.slots ?? []
+  return broken !== undefined && slots.indexOf(broken) >= height - BORDER_ROWS ? broken.key : null
 }
 
 /** On the overview, rows that are left show the broken slots of the services that are not selected. */
@@ -143,7 +150,8 @@ function createRowContext(
   const width = listWidth(area)
   const now = swarmNow(state)
   const measured = [...slots.slice(0, MEASURED_ROWS), ...slots.slice(-1)]
-  const shortName = shortenNames(nodeNames(cluster), MAX_NODE_WIDTH, looks)
+  const maxNodeWidth = Math.max(MIN_NODE_WIDTH, Math.floor(width / 4))
+  const shortName = shortenNames(nodeNames(cluster), maxNodeWidth, looks)
   const nodeName = (slot: Slot) => shortName(nodeOf(slot, cluster))
   return {
     cluster,
@@ -153,12 +161,13 @@ function createRowContext(
     tasksOf: slot => bySlot.get(slot.key) ?? [],
     labelWidth: Math.max(1, ...measured.map(slot => labelOf(slot).length)),
     nodeName,
-    nodeWidth: Math.min(MAX_NODE_WIDTH, Math.max(1, ...measured.map(slot => measureText(nodeName(slot), looks)))),
+    nodeWidth: Math.min(maxNodeWidth, Math.max(1, ...measured.map(slot => measureText(nodeName(slot), looks)))),
     looks,
   }
 }
 
-const MAX_NODE_WIDTH = 16
+/** Longer names of nodes can take a quarter of the row. */
+const MIN_NODE_WIDTH = 16
 
 function slotRow(slot: Slot, rowContext: RowContext): Row {
   const { now, scale, looks } = rowContext

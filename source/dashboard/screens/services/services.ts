@@ -97,6 +97,9 @@ export const SERVICES: Panel<ClusterService, 'services'> = {
       title: 'UPDATE',
       rank: 2,
       isOptional: true,
+      isMinor: state =>
+        isOwnScreen(state) &&
+        listServices(state).every(({ service }) => (service.update?.state ?? 'completed') === 'completed'),
       sortBy: ({ service }) => service.update?.state ?? '~',
       cell: drawUpdate,
     },
@@ -183,7 +186,7 @@ function drawReplicas(entry: ClusterService, { state, looks }: CellContext): Spa
   return span(`${mark} ${counts}${mode}`, lookOfService(state, service.id))
 }
 
-/** A completed update is shown for some minutes. After that it would only take room from the image. */
+/** The overview shows a completed update only for some minutes. */
 function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
   const { update } = entry.service
   const cluster = state.swarm.reading?.cluster
@@ -193,7 +196,7 @@ function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
     !isUpdating(entry.service) &&
     described.problem === null &&
     cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS
-  if (isOld) return span(update.state === 'completed' ? '' : described.text, QUIET)
+  if (isOld) return span(update.state === 'completed' && !isOwnScreen(state) ? '' : described.text, QUIET)
   return span(`${described.text}${described.counts}`, updateLook(update.state, described.problem))
 }
 

@@ -129,7 +129,7 @@ test('a service without an update shows the result of the last one and the slots
     'last update: completed 3 minutes ago, took 2 min',
     'message: update completed',
     '# Not running',
-    'api.2: Pending about a minute: no suitable node',
+    'api.2: Pending 60 s: no suitable node',
   ])
   const idle = factsOf(apiService({ name: 'api', status: [1, 1] }), [oldTask(1)])
   assert.deepEqual(linesOf(idle), ['# Idle', 'running: [100] 1 of 1', 'last update: never'])

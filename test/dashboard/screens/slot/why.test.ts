@@ -94,7 +94,7 @@ describe('a slot whose tasks keep exiting without an error', () => {
 
   test('shows how often they exited, and that the next one is starting', () => {
     assert.deepEqual(explainSlot(slot), [
-      'now: api.1 is not running. Starting 2 seconds on w1',
+      'now: api.1 is not running. Starting 2 s on w1',
       'exited: 2 × in 12 s on m1, w1: exit code 0, no error; last 5 s ago, about every 12 s',
       'next: Starting again',
       'service: 0 of 1 running',
@@ -126,7 +126,7 @@ describe('a slot without a suitable node', () => {
   test('shows the message of the scheduler, the unavailable nodes and those that may fit', () => {
     const lines = explainSlot({ tasks: [pending('no suitable node (2 nodes not available for new tasks)')] })
     assert.deepEqual(lines, [
-      'now: api.1 is not running. Pending 40 seconds: no suitable node (2 nodes not available for new tasks)',
+      'now: api.1 is not running. Pending 40 s: no suitable node (2 nodes not available for new tasks)',
       `may fit: ${all.m1}, ${all.w1} (plugins, cluster volumes and generic resources are not checked)`,
       ...unavailable,
       'next: Starts once a node fits: fix one of the reasons above',
@@ -252,7 +252,7 @@ describe('a slot on a node that is down', () => {
 
   test('may still be running there while Swarm starts a replacement', () => {
     assert.deepEqual(explainSlot({ tasks: [onW3] }), [
-      'now: api.1 is not running. Node w3 is down (about an hour)',
+      'now: api.1 is not running. Node w3 is down (60 min)',
       "next: w3 can't be reached (heartbeat failure). The container may still be running there.",
       ': Swarm starts a new task on another node 5 s after w3 went down. The old one is stopped when w3 is back.',
       'service: 0 of 1 running; docker counts 1/1: 1 task on w3, which is down',
@@ -341,7 +341,7 @@ test('a new task without a suitable node is explained while the old one still ru
   const held = { ...pending('no suitable node (max replicas per node limit exceed)'), image: 'api:2' }
   const lines = explainSlot({ service: { maxReplicasPerNode: 1 }, tasks: [held, { node: 'w1', image: 'api:1' }] })
   assert.equal(lines[0], 'now: api.1 is running on w1')
-  assert.equal(lines[1], 'new task: Pending 40 seconds: no suitable node (max replicas per node limit exceed)')
+  assert.equal(lines[1], 'new task: Pending 40 s: no suitable node (max replicas per node limit exceed)')
   assert.match(lines[2] ?? '', /^may fit: m1/)
   assert.match(lines[3] ?? '', /^unsuitable: w1: already has 1 replica, the limit per node/)
 })
