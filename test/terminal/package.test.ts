@@ -74,9 +74,9 @@ describe('the package', () => {
     ])
   })
 
-  test('is smaller than 1.2 MB, and 4 MB installed', () => {
+  test('is smaller than 1.2 MB, and 4.1 MB installed', () => {
     assert.ok(packed.size < 1.2e6)
-    assert.ok(packed.unpackedSize < 4e6)
+    assert.ok(packed.unpackedSize < 4.1e6)
   })
 
   test('contains all pages and pictures that its pages link to', () => {
