@@ -40,7 +40,7 @@ test('by keys: leave, init, a join command that works, and a running service', a
   enter('5s')
   await showsQuestion('Create the service web?')
   terminal.press('y')
-  await shows('create web', 'of monitoring left')
+  await shows('create web: 2 of 2 running')
   const format =
     '{{.Spec.Mode.Replicated.Replicas}} {{.Spec.TaskTemplate.ContainerSpec.Args}} {{.Spec.UpdateConfig.Delay}}'
   assert.equal(await lab.docker('node1', 'service', 'inspect', '--format', format, 'web'), '2 [sleep 999] 5s')

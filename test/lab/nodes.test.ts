@@ -116,9 +116,14 @@ async function useShell(dashboard: Terminal, node: string): Promise<void> {
   await shows(dashboard, pointedAt(`agent\\.${node}`))
   dashboard.press('x')
   await shows(dashboard, `ash in agent.${node} of the service agent on ${node}`, '/ #')
-  dashboard.type('until stty size | grep -q "^30 100"; do sleep 0.1; done; echo re"sized"; sleep 600\r')
-  dashboard.resize(100, 30)
-  await shows(dashboard, 'resized')
+  dashboard.type('until stty size | grep -q "^3[01] 100"; do sleep 0.1; done; echo re"sized"; sleep 600\r')
+  // The docker CLI on the node misses a change of size in the moment after it has attached.
+  let tries = 0
+  await waitFor('the new size in the container', async () => {
+    tries += 1
+    dashboard.resize(100, 30 + (tries % 2))
+    return dashboard.screen().includes('resized')
+  })
   dashboard.press('ctrl+c')
   await shows(dashboard, /\^C\s+\/ #/)
   dashboard.type('exit\r')
