@@ -23,7 +23,8 @@ test('by keys: leave, init, a join command that works, and a running service', a
   enter('eth0')
   await showsQuestion('Create a swarm on node1?')
   terminal.press('y')
-  await shows('● live', 'n creates one')
+  // A reading can arrive before the answer to the init, which starts the dashboard over.
+  await shows('node1 created a swarm', '● live', 'n creates one')
 
   terminal.press('+')
   await shows('SWMTKN-1-')
