@@ -72,9 +72,14 @@ function formatCompletions({ service, dockerCounts }: ClusterService): string | 
 /** The IMAGE column, without the digest. */
 export const formatImage = (image: string): string => image.split('@')[0] ?? image
 
-/** The CURRENT STATE column: `Running 3 min`. `now`: by the swarm's clock. */
-export const formatTaskState = (task: Task, now: number): string =>
-  `${capitalise(task.state)} ${formatShortDuration(now - task.stateAt)}`
+/**
+ * The CURRENT STATE column: `Running 3 min`. Seconds are counted only in the first minute, because each change costs a
+ * frame. `now`: by the swarm's clock.
+ */
+export function formatTaskState(task: Task, now: number): string {
+  const ageMs = now - task.stateAt
+  return `${capitalise(task.state)} ${Math.floor(ageMs / 60_000) === 1 ? '1 min' : formatShortDuration(ageMs)}`
+}
 
 /** Fits every state at every age. */
 export const TASK_STATE_WIDTH = 'Preparing '.length + SHORT_DURATION_WIDTH

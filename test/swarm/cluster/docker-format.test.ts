@@ -71,6 +71,7 @@ test('CURRENT STATE shows the capitalised state and its age', () => {
   assert.ok(task)
   assert.equal(formatTaskState(task, NOW), 'Running 3 h')
   assert.equal(formatTaskState(task, NOW - 4 * HOUR), 'Running 0 s')
+  assert.equal(formatTaskState(task, task.stateAt + 119_000), 'Running 1 min')
 })
 
 test('MANAGER STATUS is empty for a node outside raft', () => {
