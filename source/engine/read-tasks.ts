@@ -1,5 +1,5 @@
 import type { Clock } from '../basics/clock.ts'
-import { isSameList } from '../basics/objects.ts'
+import { applyChanges, diffLists, type Groups, sortById, updateGroups } from '../basics/sorted-lists.ts'
 import type { ApiTask } from '../swarm/api/task.ts'
 import type { EngineCall, EngineClient } from './client.ts'
 import { type EngineResult, okResult } from './engine.ts'
@@ -13,6 +13,8 @@ export class TaskReader {
   readonly #client: EngineClient
   readonly #list = new ListParser<ApiTask>()
   #tasks: readonly ApiTask[] | null = null
+  /** Made when a part is read, so never for a small swarm. */
+  #index: TaskIndex = { tasks: [], byService: new Map() }
 
   constructor(client: EngineClient) {
     this.#client = client
@@ -29,7 +31,8 @@ export class TaskReader {
     const part = await this.#request({ ...options, query: { filters: { service: services } } }, true)
     // If one of the services has been removed, the engine refuses the call.
     if (!part.ok) return part.problem.kind === 'http' ? this.#readAll(options) : part
-    this.#tasks = replaceTasks(this.#tasks, new Set(services), part.value)
+    this.#index = replaceTasks(updateIndex(this.#index, this.#tasks), new Set(services), part.value)
+    this.#tasks = this.#index.tasks
     return okResult(this.#tasks)
   }
 
@@ -47,17 +50,28 @@ export class TaskReader {
   }
 }
 
-/**
- * Replaces the tasks of these services. Sorts by ID, like the engine, and returns the same list if nothing has changed.
- * `answered` may contain tasks of other services, because a proxy may remove the filter.
- */
-function replaceTasks(
-  all: readonly ApiTask[],
-  services: ReadonlySet<string>,
-  answered: readonly ApiTask[],
-): readonly ApiTask[] {
-  const isReplaced = ({ ServiceID = '' }: ApiTask) => services.has(ServiceID)
-  const part = answered.filter(isReplaced)
-  if (isSameList(all.filter(isReplaced), part)) return all
-  return [...all.filter(task => !isReplaced(task)), ...part].toSorted((one, other) => (one.ID < other.ID ? -1 : 1))
+/** `tasks`: sorted by ID, as the engine sends them. */
+type TaskIndex = { readonly tasks: readonly ApiTask[]; readonly byService: Groups<ApiTask> }
+
+function updateIndex(index: TaskIndex, all: readonly ApiTask[]): TaskIndex {
+  const tasks = sortById(all, idOf, index.tasks)
+  const changes = diffLists(index.tasks, tasks, idOf)
+  return { tasks, byService: updateGroups(index.byService, changes, serviceOf, idOf).groups }
 }
+
+/**
+ * Replaces the tasks of these services. The list stays the same object if nothing has changed. `answered` may contain
+ * tasks of other services, because a proxy may remove the filter.
+ */
+function replaceTasks(index: TaskIndex, services: ReadonlySet<string>, answered: readonly ApiTask[]): TaskIndex {
+  const before = [...services].flatMap(id => index.byService.get(id) ?? [])
+  const after = answered.filter(task => services.has(serviceOf(task)))
+  const changes = diffLists(sortById(before, idOf), sortById(after, idOf), idOf)
+  return {
+    tasks: applyChanges(index.tasks, changes, idOf),
+    byService: updateGroups(index.byService, changes, serviceOf, idOf).groups,
+  }
+}
+
+const idOf = ({ ID }: ApiTask): string => ID
+const serviceOf = ({ ServiceID = '' }: ApiTask): string => ServiceID
