@@ -1,3 +1,5 @@
+import { isSameData } from './objects.ts'
+
 /**
  * Caches one result for each object, until the object is garbage-collected. So a value of the cluster is computed once
  * for each reading, not for each frame. The result may depend on the object only.
@@ -42,6 +44,18 @@ const holdWeakly = (part: unknown): unknown => (typeof part === 'object' && part
 
 const isSameArgument = (kept: unknown, part: unknown): boolean =>
   kept instanceof WeakRef ? part !== undefined && kept.deref() === part : kept === part
+
+/**
+ * Returns a function that replaces a value by the last one if both have the same content. Results that are cached for
+ * that value then stay valid.
+ */
+export function createReuser<V>(): (value: V) => V {
+  let last: { readonly value: V } | null = null
+  return value => {
+    if (last === null || !isSameData(last.value, value)) last = { value }
+    return last.value
+  }
+}
 
 /** Returns a function that creates the value at its first call and returns the same value later. */
 export function lazy<Value>(make: () => Value): () => Value {

@@ -37,6 +37,18 @@ export function isSameList<Item>(
   return before.length === after.length && after.every((item, index) => isSame(before[index] as Item, item))
 }
 
+/** Compares lists and plain objects by their content. Parts that are the same objects are not entered. */
+export function isSameData(one: unknown, other: unknown): boolean {
+  if (Object.is(one, other)) return true
+  if (Array.isArray(one) && Array.isArray(other)) return isSameList(one, other, isSameData)
+  if (!isPlainObject(one) || !isPlainObject(other)) return false
+  const names = Object.keys(one)
+  return isSameList(names, Object.keys(other)) && names.every(name => isSameData(one[name], other[name]))
+}
+
+const isPlainObject = (value: unknown): value is JsonObject =>
+  isJsonObject(value) && Object.getPrototypeOf(value) === Object.prototype
+
 /**
  * A table without a prototype, for keys that come from outside. With thousands of keys, V8 also fills it faster than
  * `{}`.

@@ -12,7 +12,7 @@ export type ProcessedReading = { readonly cluster: Cluster; readonly previous: C
  * thousand tasks would block key presses for too long.
  */
 export function* processReading(reading: ApiReading, options: ClusterOptions): Generator<undefined, ProcessedReading> {
-  const snapshot = yield* readSnapshotInSteps(reading)
+  const snapshot = yield* readSnapshotInSteps(reading, options.previous?.snapshot)
   const cluster = yield* buildClusterInSteps(snapshot, options)
   yield* prepareDiagnosis(cluster)
   return { cluster, previous: options.previous ?? null }

@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { ClusterService, SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { findShownService } from '../screens/shown-service.ts'
@@ -33,11 +34,10 @@ export function servicesToRead(state: State): readonly string[] | null {
   if (operations.question !== null || operations.running.length > 0 || maintenance.run !== null) return null
   const { snapshot, services, serviceById, nodeById } = reading.cluster
   if (polling.needsAllTasks || now - polling.allTasksReadAt >= allTasksIntervalMs(snapshot.tasks.length)) return null
-  // Engines before API 1.41 report no task counts, so changes cannot be detected.
-  if (services.some(({ service }) => service.status === null)) return null
+  const changingIds = findChangingIds(services)
+  if (changingIds === null) return null
   const { screen } = currentView(state)
   const nodeTasks = screen.kind === 'node' ? (nodeById.get(screen.ref?.id ?? '')?.tasks ?? []) : []
-  const changingIds = services.filter(isChanging).map(({ service }) => service.id)
   const otherIds = [...new Set([...nodeTasks.map(({ serviceId }) => serviceId), ...changingIds])]
   const offset = (polling.lastRequestId * (MAX_SERVICES - 1)) % Math.max(1, otherIds.length)
   const shownId = findShownService(state)?.service.id ?? ''
@@ -45,14 +45,21 @@ export function servicesToRead(state: State): readonly string[] | null {
   return [...ids].filter(id => serviceById.has(id)).slice(0, MAX_SERVICES)
 }
 
+/** `null` if changes cannot be detected: engines before API 1.41 report no task counts. */
+const findChangingIds = memoize((services: readonly ClusterService[]): readonly string[] | null =>
+  services.some(({ service }) => service.status === null)
+    ? null
+    : services.filter(isChanging).map(({ service }) => service.id),
+)
+
 /**
  * The manager's own count of running tasks is part of every reading. It differs from the known tasks after a change.
  */
-function isChanging({ service, slots, isBelowTarget }: ClusterService): boolean {
+const isChanging = memoize(({ service, slots, isBelowTarget }: ClusterService): boolean => {
   if (isBelowTarget || isUpdateRunning(service)) return true
   const knownCount = slots.reduce((sum, { tasks }) => sum + tasks.filter(({ state }) => state === 'running').length, 0)
   return knownCount !== service.status?.running
-}
+})
 
 /** Whether the event may have changed tasks of several services, or of a service that no longer exists. */
 export function concernsAllTasks({ kind }: SwarmEvent): boolean {

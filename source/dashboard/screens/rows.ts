@@ -1,4 +1,4 @@
-import { memoize, memoizeLast, memoizePair } from '../../basics/memoize.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { type Filter, NO_FILTER, passesFilter, searchesProblems } from '../state/filter.ts'
 import { currentView, type Sort } from '../state/screen.ts'
@@ -56,8 +56,9 @@ function arrangeRows<T>(
 ): readonly T[] {
   if (filter.terms.length === 0 && sort === undefined) return all
   const isByUsage = panel.columns?.some(({ name, isUsage }) => isUsage && name === sort?.column)
-  const data = isByUsage ? state.swarm.nodeReports : all
-  const cached = arrangedRowsOf(all, searchesProblems(filter) ? problemsOf(state) : all)(data)
+  const { reading, nodeReports } = state.swarm
+  const dependsOnTime = isByUsage || searchesProblems(filter)
+  const cached = arrangedRowsOf(all, problemsOf(state), dependsOnTime ? reading : null, isByUsage ? nodeReports : null)
   const key = JSON.stringify([filter.terms, sort])
   const known = cached.get(key) as readonly T[] | undefined
   if (known !== undefined) return known
@@ -68,9 +69,10 @@ function arrangeRows<T>(
   return arranged
 }
 
-/** Keys are pressed more often than rows change. The other objects have the data that filter and order depend on. */
-const arrangedRowsOf = memoizePair((_rows: readonly unknown[], _filtered: object) =>
-  memoize((_sorted: object) => new Map<string, readonly unknown[]>()),
+/** Keys are pressed more often than rows change. Filter and order can also depend on the other arguments. */
+const arrangedRowsOf = memoizeLast(
+  (_rows: readonly unknown[], _problems: object, _reading: object | null, _usage: object | null) =>
+    new Map<string, readonly unknown[]>(),
 )
 const MAX_CACHED = 8
 

@@ -1,4 +1,5 @@
 import type { CopyOnWrite } from '../../basics/copy-on-write.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
 import { isAwaitingFirstReport } from '../../swarm/cluster/absent-node.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
@@ -32,11 +33,8 @@ export function updateNodeAbsences(
   const store = (id: string, ofNode: readonly Absence[]) => {
     if (absences.get(id) !== ofNode) absences = copies.mutableMap(absences).set(id, ofNode)
   }
-  for (const node of nodes) store(node.id, updateAbsences(known.get(node.id) ?? NO_ABSENCES, node, takenAt))
-  if (absences.size === nodes.length) return absences
-
-  const present = new Set(nodes.map(({ id }) => id))
-  const removed = [...absences.keys()].filter(id => !present.has(id))
+  const { unsettled, removed } = compareWithNodes(nodes, known)
+  for (const node of unsettled) store(node.id, updateAbsences(known.get(node.id) ?? NO_ABSENCES, node, takenAt))
   for (const id of removed) store(id, addAbsence(absences.get(id) ?? NO_ABSENCES, 'down', takenAt))
   if (removed.length > MAX_REMOVED_NODES) {
     const left = copies.mutableMap(absences)
@@ -45,6 +43,20 @@ export function updateNodeAbsences(
   }
   return absences
 }
+
+/**
+ * `unsettled`: the nodes that are new, away or just back. Cached, because most readings have the same list of nodes as
+ * the one before.
+ */
+const compareWithNodes = memoizeLast((nodes: readonly NodeStatus[], known: NodeAbsences) => {
+  const present = new Set(nodes.map(({ id }) => id))
+  return {
+    unsettled: nodes.filter(
+      ({ id, state }) => state !== 'ready' || !known.has(id) || known.get(id)?.at(-1)?.isOver === false,
+    ),
+    removed: [...known.keys()].filter(id => !present.has(id)),
+  }
+})
 
 const NO_ABSENCES: readonly Absence[] = []
 

@@ -1,25 +1,34 @@
-import { memoize } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { NodeStatusTimes, StatusTimes } from './observations.ts'
 
 /** The parts of a cluster that have a status time. */
 export type ClusterStatus = {
-  readonly nodes: readonly { readonly node: Pick<Node, 'id' | 'state' | 'manager' | 'availability'> }[]
+  readonly snapshot: { readonly nodes: readonly NodeStatus[] }
   readonly quorum: { readonly leader: { readonly nodeId: string } | null }
 }
+
+type NodeStatus = Pick<Node, 'id' | 'state' | 'manager' | 'availability'>
 
 /**
  * Updates the times after a reading. Returns the same object if no status changed. `now`: by the clock of `displayNow`.
  */
 export function updateStatusTimes(before: StatusTimes, cluster: ClusterStatus, now: number): StatusTimes {
   const leader = updateLeaderTime(before, cluster, now)
-  const nodes = cluster.nodes.map(({ node }) => [node.id, updateNodeTimes(before.nodes[node.id], node, now)] as const)
-  const isSame =
-    leader === before.leader &&
-    nodes.length === Object.keys(before.nodes).length &&
-    nodes.every(([id, times]) => times === before.nodes[id])
-  return isSame ? before : { leader, nodes: Object.fromEntries(nodes) }
+  const { nodes } = cluster.snapshot
+  if (areUpToDate(nodes, before.nodes)) return leader === before.leader ? before : { ...before, leader }
+  return {
+    leader,
+    nodes: Object.fromEntries(nodes.map(node => [node.id, updateNodeTimes(before.nodes[node.id], node, now)])),
+  }
 }
+
+/** Cached, because most readings have the same list of nodes as the one before. */
+const areUpToDate = memoizeLast(
+  (nodes: readonly NodeStatus[], times: StatusTimes['nodes']): boolean =>
+    nodes.length === Object.keys(times).length &&
+    nodes.every(node => updateNodeTimes(times[node.id], node, 0) === times[node.id]),
+)
 
 function updateLeaderTime(before: StatusTimes, cluster: ClusterStatus, now: number): StatusTimes['leader'] {
   const { leader } = cluster.quorum
@@ -28,11 +37,7 @@ function updateLeaderTime(before: StatusTimes, cluster: ClusterStatus, now: numb
   return { nodeId: leader.nodeId, since: now, isExact: before.leader !== null }
 }
 
-function updateNodeTimes(
-  before: NodeStatusTimes | undefined,
-  node: ClusterStatus['nodes'][number]['node'],
-  now: number,
-): NodeStatusTimes {
+function updateNodeTimes(before: NodeStatusTimes | undefined, node: NodeStatus, now: number): NodeStatusTimes {
   const { state, availability } = node
   const reachability = node.manager?.reachability ?? ''
   const isSame = {

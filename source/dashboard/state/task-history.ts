@@ -123,13 +123,11 @@ function compareTasks(before: Snapshot, after: Snapshot): TaskDifference {
   const removed: Task[] = []
   const added: Task[] = []
   const changed: Task[] = []
-  diffTasks(before, after, {
-    onAdded: task => added.push(task),
-    onKept: (was, is) => {
-      if (hasStateChanged(was, is)) changed.push(was)
-    },
-    onRemoved: task => removed.push(task),
-  })
+  for (const { before: was, after: is } of diffTasks(before, after)) {
+    if (was === null) added.push(is)
+    else if (is === null) removed.push(was)
+    else if (hasStateChanged(was, is)) changed.push(was)
+  }
   return { removed, added, changed }
 }
 

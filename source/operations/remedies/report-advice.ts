@@ -1,7 +1,9 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../swarm/doctor/diagnose.ts'
 import { explainFinding, explainSubject } from '../../swarm/doctor/explain-finding.ts'
 import type { DiagnosisContext, Finding } from '../../swarm/doctor/finding.ts'
+import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { findRemedies } from './find-remedies.ts'
@@ -40,11 +42,15 @@ export function diagnoseWithMaintenance(
   cluster: Cluster,
   context: Omit<DiagnosisContext, 'maintainedBy'>,
 ): readonly Finding[] {
-  const maintainedBy = new Map(
-    cluster.nodes.flatMap(({ node }) => {
-      const lock = readLock(node)
-      return lock === null ? [] : [[node.id, lock.by]]
-    }),
-  )
-  return diagnose(cluster, { ...context, maintainedBy })
+  return diagnose(cluster, { ...context, maintainedBy: findOperators(cluster.snapshot.nodes) })
 }
+
+const findOperators = memoize(
+  (nodes: readonly Node[]): DiagnosisContext['maintainedBy'] =>
+    new Map(
+      nodes.flatMap(node => {
+        const lock = readLock(node)
+        return lock === null ? [] : [[node.id, lock.by]]
+      }),
+    ),
+)

@@ -1,9 +1,11 @@
 import { sum } from '../../basics/amounts.ts'
-import { memoize, memoizePair } from '../../basics/memoize.ts'
+import { memoize } from '../../basics/memoize.ts'
 import { countAddressesIn, parseIpv4Address, parseSubnet, subnetContains } from '../rules/subnets.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Network, NetworkSubnet } from '../snapshot/network.ts'
-import type { Cluster } from './cluster.ts'
+import type { Task } from '../snapshot/task.ts'
+import { memoizeUntilChanged } from './build-cluster.ts'
+import type { JoinedParts } from './cluster.ts'
 
 /**
  * The addresses of an overlay network that tasks, services and nodes use. `total` is `used` plus `free`, and infinite
@@ -22,19 +24,24 @@ export type AddressUse = {
 }
 
 /** Measures the overlay networks of the swarm, by network ID. Networks without a subnet are left out. */
-export const findAddressUse = memoizePair(
-  (networks: readonly Network[], cluster: Cluster): ReadonlyMap<string, AddressUse> =>
-    new Map(
-      networks
-        .filter(({ driver, scope, subnets }) => driver === 'overlay' && scope === 'swarm' && subnets.length > 0)
-        .map(network => [network.id, measureAddressUse(network, cluster)]),
-    ),
+export const findAddressUse = (networks: readonly Network[], cluster: JoinedParts): ReadonlyMap<string, AddressUse> =>
+  measureNetworks(networks)(cluster)
+
+const measureNetworks = memoize((networks: readonly Network[]) =>
+  memoizeUntilChanged(
+    cluster =>
+      new Map(
+        networks
+          .filter(({ driver, scope, subnets }) => driver === 'overlay' && scope === 'swarm' && subnets.length > 0)
+          .map(network => [network.id, measureAddressUse(network, cluster)]),
+      ),
+  ),
 )
 
 /** Whether at least 80 % of the addresses are used. */
 export const isNearlyFull = ({ used, total }: AddressUse): boolean => used >= total * 0.8
 
-function measureAddressUse(network: Network, cluster: Cluster): AddressUse {
+function measureAddressUse(network: Network, cluster: JoinedParts): AddressUse {
   const { name, subnets, isIngress } = network
   const total = sum(subnets.map(countAddresses))
   const reported = sum(subnets.map(({ freeAddresses }) => freeAddresses ?? Number.NaN))
@@ -68,27 +75,24 @@ function countAddresses({ subnet, range, gateway }: NetworkSubnet): number {
  * manager/allocator/network.go (getNodeNetworks)
  * Leaves out: containers that `docker run` attaches to the network; no list of the Engine API has them.
  */
-function countUsed({ id, name, isIngress }: Network, cluster: Cluster): number {
+function countUsed({ id, name, isIngress }: Network, cluster: JoinedParts): number {
   const { tasks, nodes, services } = countAddressHolders(cluster)
   if (isIngress) return (tasks.get(id) ?? 0) + cluster.nodes.length + services.publishing
   const attached = (services.attached.get(id) ?? 0) + (services.attached.get(name) ?? 0)
-  return (tasks.get(id) ?? 0) + (nodes.get(id)?.size ?? 0) + attached
+  return (tasks.get(id) ?? 0) + (nodes.get(id) ?? 0) + attached
 }
 
 /**
  * The number of tasks, nodes and services with an address, by network. A service can refer to a network by name or by
  * ID.
  */
-const countAddressHolders = memoize(({ snapshot, nodeById, services }: Cluster) => {
+const countAddressHolders = memoizeUntilChanged(({ tasksByNode, nodeById, services }) => {
   const tasks = new Map<string, number>()
-  const nodes = new Map<string, Set<string>>()
-  for (const { state, nodeId, networkIds } of snapshot.tasks) {
-    if (networkIds.length === 0 || isTerminal(state)) continue
-    for (const id of networkIds) {
-      increment(tasks, id)
-      if (!nodeById.has(nodeId)) continue
-      const nodesInNetwork = nodes.get(id) ?? new Set()
-      nodes.set(id, nodesInNetwork.add(nodeId))
+  const nodes = new Map<string, number>()
+  for (const [nodeId, onNode] of tasksByNode) {
+    for (const [id, count] of countTasksByNetwork(onNode)) {
+      increment(tasks, id, count)
+      if (nodeById.has(nodeId)) increment(nodes, id)
     }
   }
   const withVirtualIp = services.filter(({ service }) => service.settings.endpointMode === 'vip')
@@ -98,6 +102,12 @@ const countAddressHolders = memoize(({ snapshot, nodeById, services }: Cluster) 
   return { tasks, nodes, services: { attached, publishing } }
 })
 
-function increment(counts: Map<string, number>, name: string): void {
-  counts.set(name, (counts.get(name) ?? 0) + 1)
+const countTasksByNetwork = memoize((tasks: readonly Task[]): readonly (readonly [id: string, count: number])[] => {
+  const counts = new Map<string, number>()
+  for (const { state, networkIds } of tasks) if (!isTerminal(state)) for (const id of networkIds) increment(counts, id)
+  return [...counts]
+})
+
+function increment(counts: Map<string, number>, name: string, by = 1): void {
+  counts.set(name, (counts.get(name) ?? 0) + by)
 }

@@ -1,15 +1,16 @@
 import { sum } from '../../basics/amounts.ts'
-import { lazy } from '../../basics/memoize.ts'
-import { isSameList } from '../../basics/objects.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
+import { isSameData } from '../../basics/objects.ts'
+import { type Change, changedItem, diffLists, type Groups, updateGroups } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
-import { compareNaturally } from '../../basics/text.ts'
-import type { Node } from '../snapshot/node.ts'
+import { compareNaturally, compareTexts } from '../../basics/text.ts'
+import { createNodeNames, type Node } from '../snapshot/node.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
-import { buildNodesInSteps } from './build-nodes.ts'
+import { buildNode, compareNodes, createTaskOrder } from './build-nodes.ts'
 import { buildService, type NodeLookup } from './build-service.ts'
-import type { Cluster, ClusterNode, ClusterService } from './cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, JoinedParts } from './cluster.ts'
 import { determineVerdict, findSwarmProblems } from './problems.ts'
 import { assessQuorum } from './quorum.ts'
 
@@ -20,8 +21,9 @@ import { assessQuorum } from './quorum.ts'
 export type ClusterOptions = { readonly zoneLabel?: string; readonly previous?: Cluster | null }
 
 /**
- * Links the nodes, services and tasks of a snapshot, and finds the problems. Takes time linear in the number of tasks.
- * Parts that have not changed since `previous` stay the same objects. `previous` has no other effect on the result.
+ * Links the nodes, services and tasks of a snapshot, and finds the problems. Only the nodes and services that a change
+ * since `previous` affects are built. All other parts, lists included, stay the same objects. `previous` has no other
+ * effect on the result.
  */
 export const buildCluster = (snapshot: Snapshot, options: ClusterOptions = {}): Cluster =>
   runToEnd(buildClusterInSteps(snapshot, options))
@@ -31,43 +33,149 @@ export function* buildClusterInSteps(
   snapshot: Snapshot,
   { zoneLabel = '', previous = null }: ClusterOptions,
 ): Generator<undefined, Cluster> {
-  const unchanged = previous === null ? NOTHING_REUSABLE : findUnchangedParts(previous, snapshot)
-  const nodes = yield* buildNodesInSteps(snapshot, unchanged.node)
-  const nodeById = new Map(nodes.map(node => [node.node.id, node]))
-  const services = yield* buildServices(snapshot, createNodeLookup(nodes, nodeById), unchanged.service)
+  const before = previous ?? NOTHING_JOINED
+  const changes = yield* findChanges(before, snapshot)
+  const nodes = yield* updateNodes(before, snapshot, changes)
+  const nodeById = indexNodes(nodes)
+  const services = yield* updateServices(before, snapshot, changes, createNodeLookup(nodes, nodeById))
+  const quorum = assessQuorumOnce(nodes, zoneLabel)
   yield
-  const quorum = assessQuorum(nodes, zoneLabel)
   const problems = findSwarmProblems({ snapshot, nodes, services, quorum, nodeById })
-  const servicesWithoutJobs = services.filter(({ service }) => !isJob(service))
   return {
     snapshot,
     nodes,
     services,
     quorum,
-    problems,
+    problems: previous !== null && isSameData(previous.problems, problems) ? previous.problems : problems,
     verdict: determineVerdict(problems),
     nodeById,
-    serviceById: new Map(services.map(service => [service.service.id, service])),
-    running: sum(servicesWithoutJobs.map(({ running }) => running)),
-    desired: sum(servicesWithoutJobs.map(({ desired }) => desired)),
+    tasksByNode: changes.byNode.groups,
+    tasksByService: changes.byService.groups,
+    ...summarizeServices(services),
   }
 }
 
-function* buildServices(
+type Previous = JoinedParts & { readonly snapshot: Pick<Snapshot, 'nodes' | 'services' | 'tasks'> }
+
+/** The first reading is a change of an empty swarm. */
+const NOTHING_JOINED: Previous = {
+  snapshot: { nodes: [], services: [], tasks: [] },
+  nodes: [],
+  services: [],
+  nodeById: new Map(),
+  serviceById: new Map(),
+  tasksByNode: new Map(),
+  tasksByService: new Map(),
+}
+
+type ChangedGroups = { readonly groups: Groups<Task>; readonly changedKeys: readonly string[] }
+
+type Changes = {
+  readonly nodes: readonly Change<Node>[]
+  readonly services: readonly Change<Service>[]
+  readonly byNode: ChangedGroups
+  readonly byService: ChangedGroups
+}
+
+function* findChanges(before: Previous, after: Snapshot): Generator<undefined, Changes> {
+  const tasks = diffTasks(before.snapshot, after)
+  yield
+  const byNode = updateGroups(before.tasksByNode, tasks, task => task.nodeId, idOf)
+  yield
+  const byService = updateGroups(before.tasksByService, tasks, task => task.serviceId, idOf)
+  yield
+  const nodes = diffLists(before.snapshot.nodes, after.nodes, idOf)
+  return { nodes, services: diffLists(before.snapshot.services, after.services, idOf), byNode, byService }
+}
+
+/** The tasks that were added, changed or removed between two readings, in the order of their IDs. */
+export const diffTasks = (before: Pick<Snapshot, 'tasks'>, after: Pick<Snapshot, 'tasks'>): readonly Change<Task>[] =>
+  diffLists(before.tasks, after.tasks, idOf)
+
+const idOf = ({ id }: { readonly id: string }): string => id
+const idOfChange = (change: Change<{ readonly id: string }>): string => changedItem(change).id
+
+/**
+ * A node depends on its tasks, and on the names of their services, by which they are sorted. Its own name depends on the
+ * hostnames of the other nodes.
+ */
+function* updateNodes(
+  before: Previous,
   snapshot: Snapshot,
-  nodeLookup: NodeLookup,
-  findReusable: UnchangedParts['service'],
-): Generator<undefined, readonly ClusterService[]> {
-  const tasksByService = lazy(() => Map.groupBy(snapshot.tasks, task => task.serviceId))
-  const clusterServices: ClusterService[] = []
-  for (const service of snapshot.services) {
-    clusterServices.push(
-      findReusable(service) ?? buildService(service, tasksByService().get(service.id) ?? [], nodeLookup),
-    )
+  { nodes, services, byNode, byService }: Changes,
+): Generator<undefined, readonly ClusterNode[]> {
+  const names = nameNodes(snapshot.nodes)
+  const renamedNodes = nodes.length === 0 ? [] : before.nodes.filter(({ node, name }) => names.get(node.id) !== name)
+  const renamedServices = services.filter(change => change.before?.name !== change.after?.name)
+  const [selfBefore, selfId] = [findSelfId(before.nodes), snapshot.self.nodeId]
+  const outdated = new Set([
+    ...nodes.map(idOfChange),
+    ...byNode.changedKeys,
+    ...renamedNodes.map(({ node }) => node.id),
+    ...collectFromTasks(renamedServices, byService.groups, task => task.nodeId),
+    ...(selfBefore === selfId ? [] : [selfBefore, selfId]),
+  ])
+  if (outdated.size === 0) return before.nodes
+  const tasksOf = ({ id }: Node) => byNode.groups.get(id) ?? []
+  const rebuilt = snapshot.nodes.filter(({ id }) => outdated.has(id))
+  const order = createTaskOrder(rebuilt.map(tasksOf), snapshot.services)
+  const entries = before.nodes.filter(({ node }) => !outdated.has(node.id))
+  if (rebuilt.length === 0 && entries.length === before.nodes.length) return before.nodes
+  for (const node of rebuilt) {
+    entries.push(buildNode(node, names.get(node.id) ?? node.id, tasksOf(node).toSorted(order), selfId))
     yield
   }
-  return clusterServices.toSorted((a, b) => compareNaturally(a.service.name, b.service.name))
+  return entries.sort(compareNodes)
 }
+
+/** A service depends on its tasks and on the states of their nodes. A global service depends on all nodes. */
+function* updateServices(
+  before: Previous,
+  snapshot: Snapshot,
+  { nodes, services, byNode, byService }: Changes,
+  nodeLookup: NodeLookup,
+): Generator<undefined, readonly ClusterService[]> {
+  const outdated = new Set([
+    ...services.map(idOfChange),
+    ...byService.changedKeys,
+    ...collectFromTasks(nodes, byNode.groups, task => task.serviceId),
+    ...(nodes.length === 0 ? [] : snapshot.services.filter(isGlobal).map(idOf)),
+  ])
+  if (outdated.size === 0) return before.services
+  const entries = before.services.filter(({ service }) => !outdated.has(service.id))
+  for (const service of snapshot.services.filter(({ id }) => outdated.has(id))) {
+    entries.push(buildService(service, byService.groups.get(service.id) ?? [], nodeLookup))
+    yield
+  }
+  return entries.sort(({ service: a }, { service: b }) => compareNaturally(a.name, b.name) || compareTexts(a.id, b.id))
+}
+
+const isGlobal = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
+
+/** Collects an ID from each task of the changed nodes or services. */
+function collectFromTasks(
+  changes: readonly Change<{ readonly id: string }>[],
+  groups: Groups<Task>,
+  pickId: (task: Task) => string,
+): ReadonlySet<string> {
+  const ids = new Set<string>()
+  for (const change of changes) for (const task of groups.get(idOfChange(change)) ?? []) ids.add(pickId(task))
+  return ids
+}
+
+const nameNodes = memoize(createNodeNames)
+const assessQuorumOnce = memoizeLast(assessQuorum)
+const findSelfId = memoize((nodes: readonly ClusterNode[]) => nodes.find(({ isSelf }) => isSelf)?.node.id ?? '')
+const indexNodes = memoize((nodes: readonly ClusterNode[]) => new Map(nodes.map(entry => [entry.node.id, entry])))
+
+const summarizeServices = memoize((services: readonly ClusterService[]) => {
+  const withoutJobs = services.filter(({ service }) => !isJob(service))
+  return {
+    serviceById: new Map(services.map(entry => [entry.service.id, entry])),
+    running: sum(withoutJobs.map(({ running }) => running)),
+    desired: sum(withoutJobs.map(({ desired }) => desired)),
+  }
+})
 
 /** The API does not report since when a node has been down. It has been down at least since its last update. */
 export const createNodeLookup = (
@@ -82,89 +190,18 @@ export const createNodeLookup = (
   },
 })
 
-/**
- * Returns the node or service of an earlier cluster if building it again would give the same result, otherwise `null`.
- */
-type UnchangedParts = {
-  readonly node: (node: Node, name: string) => ClusterNode | null
-  readonly service: (service: Service) => ClusterService | null
-}
-
-const NOTHING_REUSABLE: UnchangedParts = { node: () => null, service: () => null }
-
-/**
- * Finds the parts that have not changed, by object identity. The slots of a service depend on the states and labels of
- * the nodes, so all services are built again if any node has changed.
- */
-function findUnchangedParts(before: Cluster, after: Snapshot): UnchangedParts {
-  const changed = findChangedTasks(before.snapshot, after)
-  const isSameEngine = before.snapshot.self.nodeId === after.self.nodeId
-  const hasSameServiceNames = isSameList(before.snapshot.services, after.services, hasSameName)
-  const areNodesUnchanged = isSameList(before.snapshot.nodes, after.nodes)
-  return {
-    node: (node, name) => {
-      const known =
-        isSameEngine && hasSameServiceNames && !changed.nodes.has(node.id) ? before.nodeById.get(node.id) : undefined
-      return known?.node === node && known.name === name ? known : null
+/** Caches a result until a node, a service or a task changes. `compute` has no access to the time of the reading. */
+export function memoizeUntilChanged<Value>(compute: (parts: JoinedParts) => Value): (parts: JoinedParts) => Value {
+  const cached = memoizeLast(
+    (
+      nodes: JoinedParts['nodes'],
+      services: JoinedParts['services'],
+      tasksByNode: JoinedParts['tasksByNode'],
+      tasksByService: JoinedParts['tasksByService'],
+    ) => {
+      const [nodeById, { serviceById }] = [indexNodes(nodes), summarizeServices(services)]
+      return compute({ nodes, services, nodeById, serviceById, tasksByNode, tasksByService })
     },
-    service: service => {
-      const known =
-        areNodesUnchanged && !changed.services.has(service.id) ? before.serviceById.get(service.id) : undefined
-      return known?.service === service ? known : null
-    },
-  }
-}
-
-/** The tasks of a node are sorted by the names of their services, so a new name changes their order. */
-const hasSameName = (previous: Service, current: Service): boolean =>
-  previous.id === current.id && previous.name === current.name
-
-/** The IDs of services with changed tasks, and of the nodes of these tasks. */
-function findChangedTasks(before: Snapshot, after: Snapshot) {
-  const nodes = new Set<string>()
-  const services = new Set<string>()
-  const addIds = ({ nodeId, serviceId }: Task) => {
-    nodes.add(nodeId)
-    services.add(serviceId)
-  }
-  diffTasks(before, after, {
-    onAdded: addIds,
-    onRemoved: addIds,
-    onKept: (previous, current) => {
-      if (previous === current) return
-      addIds(previous)
-      addIds(current)
-    },
-  })
-  return { nodes, services }
-}
-
-/** `onKept` is also called for tasks that have not changed. */
-type TaskHandlers = {
-  readonly onAdded: (task: Task) => void
-  readonly onKept: (was: Task, is: Task) => void
-  readonly onRemoved: (task: Task) => void
-}
-
-type Tasks = Pick<Snapshot, 'tasks'>
-
-/**
- * Compares the tasks of two readings. Both lists are sorted by ID, so one pass through both is enough. Finding each of
- * ten thousand tasks by its ID, once a second, would take many times as long.
- */
-export function diffTasks(before: Tasks, after: Tasks, { onAdded, onKept, onRemoved }: TaskHandlers): void {
-  let index = 0
-  for (const task of before.tasks) {
-    let next = after.tasks[index]
-    while (next !== undefined && next.id < task.id) {
-      onAdded(next)
-      next = after.tasks[++index]
-    }
-    if (next?.id !== task.id) onRemoved(task)
-    else {
-      onKept(task, next)
-      index++
-    }
-  }
-  for (const task of after.tasks.slice(index)) onAdded(task)
+  )
+  return ({ nodes, services, tasksByNode, tasksByService }) => cached(nodes, services, tasksByNode, tasksByService)
 }

@@ -1,45 +1,17 @@
-import { lazy } from '../../basics/memoize.ts'
-import { runToEnd } from '../../basics/steps.ts'
-import { compareNaturally } from '../../basics/text.ts'
+import { compareNaturally, compareTexts } from '../../basics/text.ts'
 import { holdsResources, isLive } from '../rules/task-states.ts'
-import { createNodeNames, type Node, type Resources } from '../snapshot/node.ts'
-import type { Snapshot } from '../snapshot/snapshot.ts'
+import type { Node, Resources } from '../snapshot/node.ts'
+import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode } from './cluster.ts'
 
-/** Links the nodes of a snapshot with their tasks: nodes in `docker node ls` order, tasks in `docker node ps` order. */
-export const buildNodes = (snapshot: Snapshot): readonly ClusterNode[] =>
-  runToEnd(buildNodesInSteps(snapshot, () => null))
-
-/**
- * Like `buildNodes`, but yields between small steps. `findReusable`: returns the node of an earlier
- * cluster if building it again would give the same result.
- */
-export function* buildNodesInSteps(
-  snapshot: Snapshot,
-  findReusable: (node: Node, name: string) => ClusterNode | null,
-): Generator<undefined, readonly ClusterNode[]> {
-  const names = createNodeNames(snapshot.nodes)
-  const findTasks = lazy(() => {
-    const tasksByNode = Map.groupBy(snapshot.tasks, task => task.nodeId)
-    const order = byNameThenNewest(rankServices(snapshot))
-    return (nodeId: string) => tasksByNode.get(nodeId)?.toSorted(order) ?? []
-  })
-  const clusterNodes: ClusterNode[] = []
-  for (const node of snapshot.nodes) {
-    const name = names.get(node.id) ?? node.id
-    clusterNodes.push(findReusable(node, name) ?? buildNode(node, name, findTasks()(node.id), snapshot))
-    yield
-  }
-  return clusterNodes.toSorted((a, b) => compareNaturally(a.node.hostname, b.node.hostname))
-}
-
-function buildNode(node: Node, name: string, tasks: readonly Task[], snapshot: Snapshot): ClusterNode {
+/** Links a node with its tasks. `selfId`: the node whose engine answered. */
+export function buildNode(node: Node, name: string, tasks: readonly Task[], selfId: string): ClusterNode {
   const reserved = sumReservations(tasks)
   return {
     node,
     name,
-    isSelf: node.id === snapshot.self.nodeId,
+    isSelf: node.id === selfId,
     tasks,
     running: tasks.filter(task => task.state === 'running' && isLive(task.desired)).length,
     reserved,
@@ -47,14 +19,29 @@ function buildNode(node: Node, name: string, tasks: readonly Task[], snapshot: S
   }
 }
 
-/** Tasks of a global service have no slot number, so those on one node all have the same name. */
-const byNameThenNewest = (ranks: ReadonlyMap<string, number>) => (a: Task, b: Task) =>
-  (ranks.get(a.serviceId) ?? 0) - (ranks.get(b.serviceId) ?? 0) || a.slot - b.slot || b.createdAt - a.createdAt
+/** The order of `docker node ls`. */
+export const compareNodes = ({ node: a }: ClusterNode, { node: b }: ClusterNode): number =>
+  compareNaturally(a.hostname, b.hostname) || compareTexts(a.id, b.id)
+
+/**
+ * Returns the order of `docker node ps` for the tasks in these lists: by name, then newest first. Tasks of a global
+ * service have no slot number, so those on one node all have the same name.
+ */
+export function createTaskOrder(
+  lists: readonly (readonly Task[])[],
+  services: readonly Service[],
+): (a: Task, b: Task) => number {
+  const ranks = rankServices(lists, services)
+  return (a, b) =>
+    (ranks.get(a.serviceId) ?? 0) - (ranks.get(b.serviceId) ?? 0) || a.slot - b.slot || b.createdAt - a.createdAt
+}
 
 /** The position of each service in the order of names, by ID. A removed service is sorted by its ID. */
-function rankServices({ services, tasks }: Snapshot): ReadonlyMap<string, number> {
-  const names = new Map(services.map(({ id, name }) => [id, `${name || id}.`]))
-  for (const { serviceId } of tasks) if (!names.has(serviceId)) names.set(serviceId, `${serviceId}.`)
+function rankServices(lists: readonly (readonly Task[])[], services: readonly Service[]): ReadonlyMap<string, number> {
+  const names = new Map<string, string>()
+  for (const tasks of lists)
+    for (const { serviceId } of tasks) if (!names.has(serviceId)) names.set(serviceId, `${serviceId}.`)
+  for (const { id, name } of services) if (name !== '' && names.has(id)) names.set(id, `${name}.`)
   const ordered = [...names].toSorted(([, a], [, b]) => compareNaturally(a, b))
   const ranks = new Map<string, number>()
   let rank = 0

@@ -1,3 +1,4 @@
+import type { Groups } from '../../basics/sorted-lists.ts'
 import type { TaskState } from '../rules/task-states.ts'
 import type { Node, NodeAvailability, NodeRole, NodeState } from '../snapshot/node.ts'
 import type { Service, UpdateState } from '../snapshot/service.ts'
@@ -17,10 +18,19 @@ export type Cluster = {
   readonly verdict: Verdict
   readonly nodeById: ReadonlyMap<string, ClusterNode>
   readonly serviceById: ReadonlyMap<string, ClusterService>
+  /** All tasks by `nodeId` and by `serviceId`, including those without a node and those of removed objects. */
+  readonly tasksByNode: Groups<Task>
+  readonly tasksByService: Groups<Task>
   /** Sums over all services except jobs. */
   readonly running: number
   readonly desired: number
 }
+
+/** The parts of a cluster that do not depend on the time of the reading. */
+export type JoinedParts = Pick<
+  Cluster,
+  'nodes' | 'services' | 'nodeById' | 'serviceById' | 'tasksByNode' | 'tasksByService'
+>
 
 export type Verdict = 'healthy' | 'degraded' | 'critical'
 

@@ -52,12 +52,21 @@ const ORDER = {
 function findNodeEvents(before: ComparableCluster, after: ComparableCluster): readonly SwarmEvent[] {
   return [
     ...findManagerEvents(before, after),
-    ...after.nodes.flatMap(node => compareNode(before.nodeById.get(node.node.id), node, after.snapshot.takenAt)),
-    ...before.nodes
-      .filter(({ node }) => !after.nodeById.has(node.id))
-      .map(({ name }) => ({ at: after.snapshot.takenAt, kind: 'node-removed', node: name }) as const),
+    ...dropUnchanged(after.nodes, before.nodes).flatMap(node =>
+      compareNode(before.nodeById.get(node.node.id), node, after.snapshot.takenAt),
+    ),
+    ...findRemovedNodes(before, after).map(
+      ({ name }) => ({ at: after.snapshot.takenAt, kind: 'node-removed', node: name }) as const,
+    ),
   ]
 }
+
+const findRemovedNodes = (before: ComparableCluster, after: ComparableCluster): readonly ClusterNode[] =>
+  dropUnchanged(before.nodes, after.nodes).filter(({ node }) => !after.nodeById.has(node.id))
+
+/** Leaves out the entries that the other reading has at the same position. That is nearly all of them. */
+const dropUnchanged = <Entry>(entries: readonly Entry[], others: readonly Entry[]): readonly Entry[] =>
+  entries === others ? [] : entries.filter((entry, index) => entry !== others[index])
 
 function findManagerEvents(before: ComparableCluster, after: ComparableCluster): readonly SwarmEvent[] {
   const at = after.snapshot.takenAt
@@ -106,8 +115,10 @@ function isCausedByLeaderChange(previous: Node, current: Node): boolean {
 
 function findServiceEvents(before: ComparableCluster, after: ComparableCluster): readonly SwarmEvent[] {
   return [
-    ...after.services.flatMap(entry => compareService(before.serviceById.get(entry.service.id)?.service, entry, after)),
-    ...before.services
+    ...dropUnchanged(after.services, before.services).flatMap(entry =>
+      compareService(before.serviceById.get(entry.service.id)?.service, entry, after),
+    ),
+    ...dropUnchanged(before.services, after.services)
       .filter(({ service }) => !after.serviceById.has(service.id))
       .map(({ service }) => ({ at: after.snapshot.takenAt, kind: 'service-removed', service: service.name }) as const),
   ]
@@ -190,15 +201,12 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster): re
     if (current.state === 'complete') finished.push(current)
     else if (isTerminal(current.state) && !hasFailedOrWasLost(current)) stopped.push(current)
   }
-  diffTasks(before.snapshot, after.snapshot, {
-    onAdded: task => addTask(undefined, task),
-    onKept: (previous, current) => {
-      if (previous.state !== current.state || previous.error !== current.error) addTask(previous, current)
-    },
-    onRemoved: task => {
-      if (task.state === 'running' && isOfService(task)) removed.push(task)
-    },
-  })
+  for (const { before: previous, after: current } of diffTasks(before.snapshot, after.snapshot)) {
+    if (previous === null) addTask(undefined, current)
+    else if (current === null) {
+      if (previous.state === 'running' && isOfService(previous)) removed.push(previous)
+    } else if (previous.state !== current.state || previous.error !== current.error) addTask(previous, current)
+  }
   return [
     ...taskEvents,
     ...groupTaskEvents('tasks-started', started, names, before),
@@ -210,7 +218,7 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster): re
 
 /** The names for the tasks of removed nodes, which end with their node. */
 function withRemovedNodes(before: ComparableCluster, after: ComparableCluster): NameLookup {
-  const removed = before.nodes.filter(({ node }) => !after.nodeById.has(node.id))
+  const removed = findRemovedNodes(before, after)
   if (removed.length === 0) return after
   const removedById = removed.map(entry => [entry.node.id, entry] as const)
   return { serviceById: after.serviceById, nodeById: new Map([...after.nodeById, ...removedById]) }

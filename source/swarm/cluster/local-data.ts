@@ -56,6 +56,12 @@ export function findMissingData(slot: Slot, cluster: ClusterParts): MissingData 
   }
 }
 
+/** Whether a service with local data has a slot that ran on several nodes. Only then can its data be missing. */
+export const hasMovedWithData = memoize(
+  (entry: ClusterService): boolean =>
+    findPersistentMounts(entry).length > 0 && entry.slots.some(({ tasks }) => findStays(tasks).length > 1),
+)
+
 const hasRunOn = (nodeId: string, task: Task): boolean => task.nodeId === nodeId && hasRun(task)
 
 /** A period in which all tasks of a slot ran on the same node. `since`: when the first of them was created. */

@@ -2,7 +2,6 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatDockerDuration } from '../../basics/durations.ts'
 import { capitalise, formatCount } from '../../basics/text.ts'
 import { MAX_MANAGERS } from '../rules/quorum.ts'
-import { isLive } from '../rules/task-states.ts'
 import { isJob } from '../snapshot/service.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { findEngineAddresses } from './absent-node.ts'
@@ -22,6 +21,7 @@ import type {
 import { findCurrentDownReason, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
 import { formatFailureReason } from './failures.ts'
 import { findStuckSlots, type StuckSlot } from './stuck-slots.ts'
+import { findNotableNodes, findTroubledServices } from './troubled.ts'
 import { explainStoppedUpdate } from './update-progress.ts'
 import { findStalledUpdate, type StalledUpdate } from './updates.ts'
 
@@ -32,13 +32,13 @@ type ClusterParts = Pick<Cluster, 'snapshot' | 'nodes' | 'services' | 'quorum' |
 export function findSwarmProblems(cluster: ClusterParts): readonly SwarmProblem[] {
   const problems = [
     ...findQuorumProblems(cluster.quorum).map(found => ({ ...found, object: { kind: 'quorum' } as const })),
-    ...cluster.nodes.flatMap(node =>
+    ...findNotableNodes(cluster.nodes).flatMap(node =>
       findNodeProblems(node, cluster).map(found => ({
         ...found,
         object: { kind: 'node', id: node.node.id, name: node.name } as const,
       })),
     ),
-    ...cluster.services.flatMap(service =>
+    ...findTroubledServices(cluster.services).flatMap(service =>
       findServiceProblems(service, cluster).map(found => ({
         ...found,
         object: { kind: 'service', id: service.service.id, name: service.service.name } as const,
@@ -135,7 +135,7 @@ function formatManagerChange(change: ManagerChange | null): string {
 }
 
 function findNodeProblems(entry: ClusterNode, { snapshot }: ClusterParts): readonly FoundProblem[] {
-  const { node, name, tasks } = entry
+  const { node, name, running } = entry
   const isUnreachable = node.manager !== null && node.manager.reachability !== 'reachable'
   const message = node.stateMessage && `: ${node.stateMessage}`
   if (node.state === 'down' && entry.isSelf) {
@@ -157,9 +157,8 @@ function findNodeProblems(entry: ClusterNode, { snapshot }: ClusterParts): reado
       jsonText: `${name} should be a manager and is no member of the raft`,
     })
   }
-  const remaining = tasks.filter(task => task.state === 'running' && isLive(task.desired)).length
-  if (node.availability === 'drain' && remaining > 0) {
-    problems.push({ severity: 'advice', text: `${name} is drained and still runs ${formatCount(remaining, 'task')}` })
+  if (node.availability === 'drain' && running > 0) {
+    problems.push({ severity: 'advice', text: `${name} is drained and still runs ${formatCount(running, 'task')}` })
   }
   return problems
 }

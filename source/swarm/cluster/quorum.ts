@@ -1,4 +1,4 @@
-import { memoize } from '../../basics/memoize.ts'
+import { lazy, memoize } from '../../basics/memoize.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { checkManagerCount, faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
 import type { ManagerStatus, Node } from '../snapshot/node.ts'
@@ -29,9 +29,13 @@ export function assessQuorum(nodes: readonly ClusterNode[], zoneLabel: string): 
     .map(({ node, name }) => ({ nodeId: node.id, name }))
   const selfId = nodes.find(({ isSelf }) => isSelf)?.node.id
   const managers = members.map(member => ({ ...member, isSelf: member.nodeId === selfId }))
-  const candidates = nodes
-    .filter(canBePromoted)
-    .map(({ node, name, running }): Candidate => ({ nodeId: node.id, name, running, zone: findZone(node, zoneLabels) }))
+  const candidates = lazy(() =>
+    nodes
+      .filter(canBePromoted)
+      .map(
+        ({ node, name, running }): Candidate => ({ nodeId: node.id, name, running, zone: findZone(node, zoneLabels) }),
+      ),
+  )
   return {
     members,
     reachable,
@@ -44,7 +48,7 @@ export function assessQuorum(nodes: readonly ClusterNode[], zoneLabel: string): 
       ...findAdvice(managers, toleratedLosses),
       ...findZoneAdvice(members).map(advice => ({
         ...advice,
-        move: planZoneMove(managers, candidates, advice.zone),
+        move: planZoneMove(managers, candidates(), advice.zone),
       })),
     ],
     recommendedChange: toleratedLosses >= 0 ? planManagerChange(managers, unjoinedManagers, candidates) : null,
@@ -135,13 +139,15 @@ export const canBePromoted = (entry: ClusterNode): boolean => {
 function planManagerChange(
   members: readonly Manager[],
   unjoined: readonly NodeIdentity[],
-  candidates: readonly Candidate[],
+  findCandidates: () => readonly Candidate[],
 ): ManagerChange | null {
   const judgement = checkManagerCount(members.length)
   if (judgement === 'too-many') return { kind: 'demote', nodes: chooseDemoted(members, members.length - MAX_MANAGERS) }
   const unreachable = members.filter(({ isReachable }) => !isReachable)
   const missing = unreachable.length > 0 ? unreachable : unjoined
   if (missing.length > 0) return { kind: 'restore', nodes: missing.map(toNodeIdentity) }
+  if (judgement === null) return null
+  const candidates = findCandidates()
   switch (judgement) {
     case 'single':
       return candidates.length < 2
@@ -151,8 +157,6 @@ function planManagerChange(
       if (candidates.length > 0) return { kind: 'promote', nodes: choosePromoted(members, candidates, 1) }
       return members.length === 2 ? { kind: 'join', count: 1 } : { kind: 'demote', nodes: chooseDemoted(members, 1) }
     }
-    case null:
-      return null
   }
 }
 

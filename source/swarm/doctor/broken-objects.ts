@@ -1,7 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
+import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findReplacementBlocker, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { hasFailed } from '../cluster/task-life.ts'
+import { findTroubledServices } from '../cluster/troubled.ts'
 import { findTaskThatStoppedUpdate, isUpdating } from '../cluster/update-progress.ts'
 import type { Finding } from './finding.ts'
 import type { Subject } from './subject.ts'
@@ -27,7 +29,7 @@ export type BrokenObject = {
 export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]): ReadonlyMap<string, BrokenObject> {
   const now = cluster.snapshot.takenAt
   const byOwner = groupByOwner(findings.filter(({ severity }) => severity !== 'advice'))
-  const services = cluster.services.flatMap(entry => {
+  const services = findTroubledServices(cluster.services).flatMap(entry => {
     const { id, name } = entry.service
     const all = byOwner.get(id) ?? []
     const isRolledBack = hasRecentlyFailedUpdate(entry, now)
@@ -39,10 +41,10 @@ export function findBrokenObjects(cluster: Cluster, findings: readonly Finding[]
     const own = all.filter(({ kind }) => kind !== 'short' || slots.length > 0)
     return slots.length + own.length === 0 && !isRolledBack ? [] : [createObject('service', id, name, own, slots)]
   })
-  const nodes = cluster.nodes.flatMap(({ node: { id }, name }) => {
-    const own = byOwner.get(id)
-    return own === undefined ? [] : [createObject('node', id, name, own)]
-  })
+  const nodes = [...byOwner.keys()]
+    .flatMap(id => cluster.nodeById.get(id) ?? [])
+    .toSorted(compareNodes)
+    .map(({ node: { id }, name }) => createObject('node', id, name, byOwner.get(id) ?? []))
   const others = [...byOwner].flatMap(([id, own]) => {
     const subject = own[0]?.subjects[0]
     return subject?.kind === 'network' || subject?.kind === 'swarm'

@@ -4,6 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, QuorumAdvice, QuorumMember } from '../cluster/cluster.ts'
 import { formatLostMajority } from '../cluster/problems.ts'
+import { findNotableNodes } from '../cluster/troubled.ts'
 import { faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
 import { removePort } from '../rules/subnets.ts'
 import { readRootCertificates } from '../snapshot/swarm-settings.ts'
@@ -56,14 +57,16 @@ export function checkManagers(cluster: Cluster): readonly CheckResult[] {
 }
 
 const findMovedManagers = ({ nodes }: Cluster): readonly CheckResult[] =>
-  nodes.filter(hasOutdatedRaftAddress).map(entry => ({
-    id: `manager-moved ${entry.node.id}`,
-    kind: 'manager-moved',
-    severity: 'degraded',
-    subjects: [nodeSubject(entry)],
-    listed: entry.node.manager?.address ?? '',
-    own: entry.node.address,
-  }))
+  findNotableNodes(nodes)
+    .filter(hasOutdatedRaftAddress)
+    .map(entry => ({
+      id: `manager-moved ${entry.node.id}`,
+      kind: 'manager-moved',
+      severity: 'degraded',
+      subjects: [nodeSubject(entry)],
+      listed: entry.node.manager?.address ?? '',
+      own: entry.node.address,
+    }))
 
 /**
  * Whether the other managers contact this manager at an old address. A worker reports its new address when its engine
@@ -76,7 +79,7 @@ function hasOutdatedRaftAddress({ node, isSelf }: ClusterNode): boolean {
 }
 
 function findDownButAnswers({ nodes, snapshot }: Cluster): readonly CheckResult[] {
-  const self = nodes.find(({ isSelf, node }) => isSelf && node.state === 'down')
+  const self = findNotableNodes(nodes).find(({ isSelf, node }) => isSelf && node.state === 'down')
   if (self === undefined) return []
   const { listed, own } = findEngineAddresses(self, snapshot)
   return [{ kind: 'down-but-answers', severity: 'degraded', subjects: [nodeSubject(self)], listed, own }]

@@ -1,9 +1,10 @@
 import { memoize } from '../../basics/memoize.ts'
 import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterNode } from '../cluster/cluster.ts'
+import type { Cluster, ClusterNode, JoinedParts } from '../cluster/cluster.ts'
 import { findTasksOfRemovedNodes, formatDockerRatio } from '../cluster/docker-format.ts'
 import { isAgentProbablyStopped } from '../cluster/quorum.ts'
+import { findNotableNodes } from '../cluster/troubled.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import {
@@ -24,10 +25,10 @@ import {
   serviceSubject,
 } from './subject.ts'
 
-/** Finds problems of nodes, and tasks that `docker service ls` counts although their node is down or removed. */
+/** Finds nodes that are not ready and active. */
 export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonly CheckResult[] {
-  const { nodes } = cluster
-  const staleNodes = findStaleNodes(nodes)
+  const nodes = findNotableNodes(cluster.nodes)
+  const staleNodes = findStaleNodes(cluster.nodes)
   const availabilitySinceOf = ({ node }: ClusterNode) =>
     Math.min(context.availabilitySince.get(node.id) ?? Number.POSITIVE_INFINITY, node.updatedAt)
   const subjectsWhere = (
@@ -92,12 +93,19 @@ export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonl
       kind: 'agent-stuck',
       severity: 'degraded',
     }),
-    ...findMixedEngines(nodes),
-    ...findUnreservedOnManagers(cluster),
-    ...findCountedTasksOnDownNodes(cluster),
-    ...findCountedTasksOfRemovedNodes(cluster),
   ]
 }
+
+/**
+ * Finds different versions of the engine, risky tasks on managers, and tasks that `docker service ls` counts although
+ * their node is down or removed.
+ */
+export const checkNodeSetup = (cluster: JoinedParts): readonly CheckResult[] => [
+  ...findMixedEngines(cluster.nodes),
+  ...findUnreservedOnManagers(cluster),
+  ...findCountedTasksOnDownNodes(cluster),
+  ...findCountedTasksOfRemovedNodes(cluster),
+]
 
 /** Summarizes how Swarm replaces the tasks of these nodes. */
 function summarizeReplacement(downWorkers: readonly ClusterNode[], { serviceById }: Cluster) {
@@ -121,8 +129,9 @@ const isDown = ({ node }: ClusterNode): boolean => node.state === 'down'
 
 /** A machine that joins again becomes a new node. Its old node stays Down until it is removed. */
 function findStaleNodes(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
-  const newest = newestNodeByHostname(nodes)
-  return nodes.filter(entry => isDown(entry) && !entry.isSelf && isNewer(newest.get(entry.node.hostname), entry))
+  return findNotableNodes(nodes).filter(
+    entry => isDown(entry) && !entry.isSelf && isNewer(newestNodeByHostname(nodes).get(entry.node.hostname), entry),
+  )
 }
 
 /** Returns the new node of a machine that has joined again; null if this node's machine has not. */
@@ -169,10 +178,10 @@ function findMixedEngines(nodes: readonly ClusterNode[]): readonly CheckResult[]
 }
 
 /** With only one node, services have no other place to run. */
-function findUnreservedOnManagers({ nodes, serviceById }: Cluster): readonly CheckResult[] {
+function findUnreservedOnManagers({ nodes, serviceById }: JoinedParts): readonly CheckResult[] {
   if (nodes.length < 2) return []
   return groupIntoFinding(
-    nodes.flatMap(entry => {
+    findNotableNodes(nodes).flatMap(entry => {
       if (entry.node.manager === null || isDown(entry)) return []
       const unbounded = new Map<string, string>()
       for (const task of entry.tasks) {
@@ -197,11 +206,12 @@ const isUnbounded = ({ reservation, settings }: Service): boolean =>
  * A task on a node that is down stays `running` for a day, and the daemon counts it.
  * Source: moby/swarmkit manager/controlapi/service.go (ListServiceStatuses)
  */
-function findCountedTasksOnDownNodes({ nodes, serviceById }: Cluster): readonly CheckResult[] {
-  const down = nodes.filter(entry => isDown(entry) && !entry.isSelf)
+function findCountedTasksOnDownNodes({ nodes, services, serviceById }: JoinedParts): readonly CheckResult[] {
+  const down = findNotableNodes(nodes).filter(entry => isDown(entry) && !entry.isSelf)
   const tasks = down.flatMap(entry => entry.tasks.filter(({ state }) => state === 'running'))
   const tasksByService = Map.groupBy(tasks, ({ serviceId }) => serviceId)
-  const subjects = [...serviceById.values()].flatMap(service => {
+  if (tasks.length === 0) return []
+  const subjects = services.flatMap(service => {
     const count = tasksByService.get(service.service.id)?.length ?? 0
     return count === 0 ? [] : [serviceSubject(service, { count, detail: formatDockerRatio(service) })]
   })
@@ -213,11 +223,16 @@ function findCountedTasksOnDownNodes({ nodes, serviceById }: Cluster): readonly 
   })
 }
 
-function findCountedTasksOfRemovedNodes(cluster: Cluster): readonly CheckResult[] {
-  const subjects = cluster.services.flatMap(service => {
-    const count = findTasksOfRemovedNodes(service, cluster).length
-    return count === 0 ? [] : [serviceSubject(service, { count, detail: formatDockerRatio(service) })]
-  })
+function findCountedTasksOfRemovedNodes(cluster: JoinedParts): readonly CheckResult[] {
+  const { services, nodeById, tasksByNode } = cluster
+  const removedIds = [...tasksByNode.keys()].filter(id => !nodeById.has(id))
+  const serviceIds = new Set(removedIds.flatMap(id => tasksByNode.get(id) ?? []).map(({ serviceId }) => serviceId))
+  const subjects = services
+    .filter(({ service }) => serviceIds.has(service.id))
+    .flatMap(service => {
+      const count = findTasksOfRemovedNodes(service, cluster).length
+      return count === 0 ? [] : [serviceSubject(service, { count, detail: formatDockerRatio(service) })]
+    })
   return groupIntoFinding(subjects, { kind: 'removed-counted', severity: 'advice' })
 }
 

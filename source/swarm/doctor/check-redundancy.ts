@@ -1,6 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../cluster/cluster.ts'
+import type { ClusterNode, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import { canTakeTasks, isPlatformSupported, toPlacementNode } from '../cluster/placement.ts'
 import { meetsConstraints, parseConstraints } from '../rules/constraints.ts'
 import type { Node } from '../snapshot/node.ts'
@@ -14,7 +14,7 @@ type Weakness = 'placement' | 'host-port' | 'max-replicas' | 'all-on-one-node' |
  * Finds replicated services that the loss of one node can stop, or leave with a pending replica. Each service is
  * reported once, for its most severe reason. Swarms with one node are not checked.
  */
-export function checkRedundancy(cluster: Cluster): readonly CheckResult[] {
+export function checkRedundancy(cluster: JoinedParts): readonly CheckResult[] {
   if (cluster.nodes.length < 2) return []
   const countPossibleNodes = createNodeCounter(cluster.nodes)
   const byWeakness = Map.groupBy(
@@ -65,7 +65,7 @@ const runningNodeIdsOf = memoize(
     new Set(slots.flatMap(({ isRunning, liveTask }) => (isRunning && liveTask !== null ? [liveTask.nodeId] : []))),
 )
 
-const nameRunningNodes = (service: ClusterService, { nodeById }: Cluster): string =>
+const nameRunningNodes = (service: ClusterService, { nodeById }: JoinedParts): string =>
   [...runningNodeIdsOf(service)].map(id => nodeById.get(id)?.name ?? id).join()
 
 /**

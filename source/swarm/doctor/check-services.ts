@@ -1,8 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
 import { type AddressUse, isNearlyFull } from '../cluster/address-use.ts'
-import type { Cluster, ClusterService } from '../cluster/cluster.ts'
-import { explainMissingData, findMissingData } from '../cluster/local-data.ts'
+import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
+import { explainMissingData, findMissingData, hasMovedWithData } from '../cluster/local-data.ts'
+import { findTroubledServices } from '../cluster/troubled.ts'
 import { isUpdating } from '../cluster/update-progress.ts'
 import { isLive } from '../rules/task-states.ts'
 import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
@@ -12,7 +13,7 @@ import { type Subject, type Subjects, serviceSubject, slotSubject } from './subj
  * Finds image tags that run with several digests. The docker CLI stores the digest of a tag when a service is created
  * or updated. Images without a stored digest cannot be compared.
  */
-export function checkImages({ services }: Cluster): readonly CheckResult[] {
+export function checkImages({ services }: JoinedParts): readonly CheckResult[] {
   return [...findMovedTags(services), ...services.flatMap(findMixedDigests)]
 }
 
@@ -69,7 +70,8 @@ const shortDigest = (digest: string): string => digest.slice(0, 19)
 
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
-  cluster.services.flatMap(entry => {
+  findTroubledServices(cluster.services).flatMap(entry => {
+    if (!hasMovedWithData(entry)) return []
     const [first, ...others] = entry.slots.flatMap(slot => findMissingData(slot, cluster) ?? [])
     if (first === undefined) return []
     return groupIntoFinding(

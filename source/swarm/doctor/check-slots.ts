@@ -1,5 +1,4 @@
 import { formatShortDuration } from '../../basics/durations.ts'
-import { memoize } from '../../basics/memoize.ts'
 import { capitalise, capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState } from '../cluster/down-reason.ts'
@@ -13,7 +12,8 @@ import {
   formatStuckJob,
 } from '../cluster/problems.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
-import { hasFailed, hasFailedOrWasLost, toObservedTask } from '../cluster/task-life.ts'
+import { hasFailed, toObservedTask } from '../cluster/task-life.ts'
+import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
 import { explainStoppedUpdate } from '../cluster/update-progress.ts'
 import { findStalledUpdate, type StalledUpdate } from '../cluster/updates.ts'
 import { isJob } from '../snapshot/service.ts'
@@ -24,7 +24,7 @@ import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 /** Finds slots that should run and do not. Slots of a service with the same reason share a finding. */
 export function checkSlots(cluster: Cluster): readonly CheckResult[] {
   const { services, snapshot } = cluster
-  return services.flatMap(service => {
+  return findTroubledServices(services).flatMap(service => {
     const causes = [
       ...findCrashLoops(service, snapshot.takenAt),
       ...findPending(service, snapshot.takenAt),
@@ -32,17 +32,12 @@ export function checkSlots(cluster: Cluster): readonly CheckResult[] {
     ]
     return [
       ...causes,
-      ...(causes.length === 0 || service.slots.some(hasEnded) ? findBelowTarget(service, cluster) : []),
+      ...(causes.length === 0 || findTroubledSlots(service).some(hasEnded) ? findBelowTarget(service, cluster) : []),
       ...reportPausedUpdate(service, cluster),
       ...reportStalledUpdate(service, cluster),
     ]
   })
 }
-
-/** Most slots have no problem. This finds the others once for all checks. */
-const findTroubledSlots = memoize(({ slots }: ClusterService) =>
-  slots.filter(({ downReason, tasks }) => downReason !== null || tasks.some(hasFailedOrWasLost)),
-)
 
 /** A task that is pending for longer is reported even without an error. */
 const LONG_PENDING_MS = 60_000

@@ -1,8 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
+import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa } from './check-managers.ts'
-import { checkNodes } from './check-nodes.ts'
+import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkFreeAddresses, checkImages, checkLocalData } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
@@ -18,8 +19,7 @@ export const EMPTY_CONTEXT: DiagnosisContext = {
 
 /**
  * Returns all problems and risks of a swarm, the most severe first. Similar problems are one finding with many
- * subjects. The run time is linear in the number of tasks. Without a quorum or a list of nodes, the findings describe
- * the last known state.
+ * subjects. Without a quorum or a list of nodes, the findings describe the last known state.
  */
 export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CONTEXT): readonly Finding[] {
   const results: readonly CheckResult[] = [
@@ -52,9 +52,11 @@ function separateMaintained(result: CheckResult, { maintainedBy }: DiagnosisCont
 }
 
 /** These checks need only the cluster, so their results are memoized. */
-const CLUSTER_CHECKS = [checkManagers, checkRootCa, checkSlots, checkLocalData, checkRedundancy, checkImages].map(
-  check => memoize(check),
-)
+const CLUSTER_CHECKS: readonly ((cluster: Cluster) => readonly CheckResult[])[] = [
+  // These depend on the clock, and examine only the troubled services and the notable nodes.
+  ...[checkManagers, checkRootCa, checkSlots, checkLocalData].map(check => memoize(check)),
+  ...[checkRedundancy, checkImages, checkNodeSetup].map(check => memoizeUntilChanged(check)),
+]
 
 /** Runs and memoizes most checks of `diagnose`. Yields after each check, so that other work can run. */
 export function* prepareDiagnosis(cluster: Cluster): Generator<undefined, void> {

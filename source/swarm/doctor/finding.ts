@@ -141,7 +141,7 @@ export type Explanations = {
 /** Facts that the checks need and that are not in a single reading. */
 export type DiagnosisContext = {
   /** When each node was first seen with its present availability, by node ID. Times are by the swarm's clock. */
-  readonly availabilitySince: ReadonlyMap<string, number>
+  readonly availabilitySince: Pick<ReadonlyMap<string, number>, 'get'>
   /** The operators of nodes in maintenance, by node ID. Untrusted text. */
   readonly maintainedBy: ReadonlyMap<string, string>
   /** The address use of overlay networks, by network ID. Empty if the networks were not read. */

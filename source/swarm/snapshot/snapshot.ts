@@ -1,7 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
+import { type ConvertedList, convertList, NOTHING_CONVERTED } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
-import { compareTexts } from '../../basics/text.ts'
 import type { ApiReading } from '../api/info.ts'
 import { type Node, readNode } from './node.ts'
 import { asCount, asList, asObject, asText, asTexts } from './read-field.ts'
@@ -44,8 +44,8 @@ export type Snapshot = {
  */
 export const readSnapshot = (reading: ApiReading): Snapshot => runToEnd(readSnapshotInSteps(reading))
 
-/** Like `readSnapshot`, in steps for `runInSteps`. */
-export function* readSnapshotInSteps(reading: ApiReading): Generator<undefined, Snapshot> {
+/** Like `readSnapshot`, in steps for `runInSteps`. With the `previous` snapshot, unchanged objects are found faster. */
+export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): Generator<undefined, Snapshot> {
   const info = asObject(reading.info)
   const version = asObject(reading.version)
   const swarm = asObject(info.Swarm)
@@ -70,9 +70,9 @@ export function* readSnapshotInSteps(reading: ApiReading): Generator<undefined, 
     remoteManagers: asList(swarm.RemoteManagers)
       .map(manager => ({ nodeId: asText(asObject(manager).NodeID), address: asText(asObject(manager).Addr) }))
       .filter(({ address }) => address !== ''),
-    nodes: yield* readNodes(asList(reading.nodes)),
-    services: yield* readServices(asList(reading.services)),
-    tasks: yield* readTasks(asList(reading.tasks)),
+    nodes: yield* readNodes(asList(reading.nodes), previous?.nodes),
+    services: yield* readServices(asList(reading.services), previous?.services),
+    tasks: yield* readTasks(asList(reading.tasks), previous?.tasks),
   }
 }
 
@@ -80,27 +80,16 @@ const readNodes = createListReader(readNode)
 const readServices = createListReader(readService)
 const readTasks = createListReader(readTask)
 
-/** Creates a reader for lists. It caches its result for each list and each object. */
-function createListReader<Raw extends object, Item extends Identified>(read: (raw: Raw) => Item) {
-  const readCached = memoize(read)
-  const readItem = (raw: Raw) => (typeof raw === 'object' && raw !== null ? readCached(raw) : read(raw))
-  const lists = new WeakMap<readonly Raw[], readonly Item[]>()
-  return function* (list: readonly Raw[]): Generator<undefined, readonly Item[]> {
-    const cached = lists.get(list)
-    if (cached !== undefined) return cached
-    const found: Item[] = []
-    for (const raw of list) {
-      found.push(readItem(raw))
-      if (found.length % ITEMS_PER_STEP === 0) yield
-    }
-    const items = isSortedById(found) ? found : sortAndDeduplicate(found)
-    lists.set(list, items)
-    return items
+/** Creates a reader for lists. It caches its result for each object. */
+function createListReader<Raw extends { readonly ID: string }, Item>(read: (raw: Raw) => Item) {
+  const conversion = { idOf: (raw: Raw) => asText(asObject(raw).ID), convert: memoize(read) }
+  const origins = new WeakMap<readonly Item[], ConvertedList<Raw, Item>>()
+  return function* (list: readonly Raw[], previous: readonly Item[] = []): Generator<undefined, readonly Item[]> {
+    const converted = yield* convertList<Raw, Item>(origins.get(previous) ?? NOTHING_CONVERTED, list, conversion)
+    origins.set(converted.results, converted)
+    return converted.results
   }
 }
-
-/** The number of objects in one step. Reading them takes less than a millisecond. */
-const ITEMS_PER_STEP = 100
 
 /** Simulated engines have a label with the name of their scenario. */
 export function readScenarioLabel(labels: ApiReading['info']['Labels']): string {
@@ -109,18 +98,6 @@ export function readScenarioLabel(labels: ApiReading['info']['Labels']): string 
 }
 
 const SCENARIO_LABEL = 'swarmtop.simulation='
-
-type Identified = { readonly id: string }
-
-/** Engines send each object once, sorted by ID. This check avoids sorting them again. */
-const isSortedById = (items: readonly Identified[]): boolean =>
-  items.every(({ id }, index) => id > (items[index - 1]?.id ?? ''))
-
-function sortAndDeduplicate<Item extends Identified>(items: readonly Item[]): readonly Item[] {
-  const found = new Map<string, Item>()
-  for (const item of items) if (item.id !== '' && !found.has(item.id)) found.set(item.id, item)
-  return [...found.values()].toSorted((a, b) => compareTexts(a.id, b.id))
-}
 
 /**
  * Returns one sentence about a manager that answers although its state is `error`, otherwise null. Docker sets this

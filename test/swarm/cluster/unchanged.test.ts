@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { runToEnd } from '../../../source/basics/steps.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
+import { findBrokenObjects } from '../../../source/swarm/doctor/broken-objects.ts'
+import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
+import { type ProcessedReading, processReading } from '../../../source/swarm/process-reading.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { apiManager, apiNode, apiReading, apiService, apiTask } from '../../helpers/api-builders.ts'
+import { apiManager, apiNode, apiReading, apiService, apiTask, timeAgo } from '../../helpers/api-builders.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 const SERVICES = [apiService({ name: 'api', replicas: 2 }), apiService({ name: 'db' })]
@@ -35,10 +39,13 @@ const CASES: readonly (readonly [change: string, overrides: Partial<ApiReading>,
   ['a removed task', { tasks: TASKS.slice(1) }, ['w1', 'api']],
   ['a service', { services: [apiService({ name: 'api', replicas: 3 }), ...SERVICES.slice(1)] }, ['api']],
   [
-    'a node, on which every service may depend',
-    { nodes: [...NODES.slice(0, 2), apiNode({ name: 'w2', state: 'down' })] },
-    ['w2', 'api', 'db'],
+    'a node, on which the services of its tasks depend',
+    { nodes: NODES.with(1, apiNode({ name: 'w1', state: 'down' })) },
+    ['w1', 'api'],
   ],
+  ['a new node', { nodes: [...NODES, apiNode({ name: 'w3' })] }, ['w3']],
+  ['a new service', { services: [...SERVICES, apiService({ name: 'web' })] }, ['web']],
+  ['a removed service, by whose name the tasks of a node are sorted', { services: SERVICES.slice(0, 1) }, ['w2']],
 ]
 
 for (const [change, overrides, rebuilt] of CASES) {
@@ -50,35 +57,56 @@ for (const [change, overrides, rebuilt] of CASES) {
 }
 
 test('the earlier cluster does not affect the result', () => {
-  const some = <Item>(items: readonly Item[]) => fc.subarray([...items])
   const states = ['running', 'failed', 'shutdown', 'pending'] as const
   const tasks = ['api', 'db', 'gone'].flatMap(service =>
     [1, 2].flatMap(slot =>
-      ['w1', 'w2'].flatMap(node =>
-        states.map(state => apiTask({ service, slot, node, state, id: `${service}${slot}${node}` })),
+      ['w1', 'w2', 'w3'].flatMap(node =>
+        states.map(state => apiTask({ service, slot, node, state, id: `${service}${slot}${node === 'w1'}` })),
       ),
     ),
   )
-  const reading = fc.record({
-    nodes: some([
-      ...NODES,
-      apiNode({ name: 'w3' }),
-      apiNode({ name: 'w1', state: 'down' }),
-      apiNode({ name: 'w2', id: 'other' }),
-    ]),
-    services: some([...SERVICES, apiService({ name: 'api', mode: { Global: {} } }), apiService({ name: 'gone' })]),
-    tasks: fc.shuffledSubarray(tasks),
-  })
+  const nodes = [
+    ...NODES,
+    apiNode({ name: 'w3' }),
+    apiNode({ name: 'w1', state: 'down' }),
+    apiNode({ name: 'w2', id: 'other' }),
+  ]
+  const services = [
+    ...SERVICES,
+    apiService({ name: 'api', mode: { Global: {} } }),
+    apiService({ name: 'gone' }),
+    { ...apiService({ name: 'a-renamed-db' }), ID: apiService({ name: 'db' }).ID },
+  ]
+  const { info } = apiReading({})
+  const change = fc.record(
+    {
+      nodes: fc.shuffledSubarray(nodes),
+      services: fc.shuffledSubarray(services),
+      tasks: fc.shuffledSubarray(tasks, { maxLength: 12 }),
+      info: fc.record({ node: fc.constantFrom(...nodes), agoMs: fc.nat(600_000) }).map(({ node, agoMs }) => ({
+        ...info,
+        SystemTime: timeAgo(-agoMs),
+        Swarm: { ...info.Swarm, NodeID: node.ID },
+      })),
+    },
+    { requiredKeys: [] },
+  )
   fc.assert(
-    fc.property(fc.array(reading, { minLength: 2, maxLength: 4 }), readings => {
-      let before: Cluster | null = null
-      for (const overrides of readings) {
-        const snapshot = readSnapshot(apiReading(overrides))
-        const cluster: Cluster = buildCluster(snapshot, { previous: before })
-        assert.deepEqual(cluster, buildCluster(snapshot))
-        before = cluster
+    fc.property(fc.array(change, { minLength: 2, maxLength: 8, size: 'max' }), changes => {
+      let previous: Cluster | null = null
+      let reading = apiReading({ nodes: NODES, services: SERVICES, tasks: TASKS })
+      for (const overrides of changes) {
+        reading = { ...reading, ...overrides }
+        const { cluster }: ProcessedReading = runToEnd(processReading(reading, { previous }))
+        assert.deepEqual(listResults(cluster), listResults(buildCluster(readSnapshot(structuredClone(reading)))))
+        previous = cluster
       }
     }),
-    { seed: 1 },
+    { seed: 1, numRuns: 200 },
   )
 })
+
+function listResults(cluster: Cluster) {
+  const findings = diagnose(cluster)
+  return { cluster, findings, broken: [...findBrokenObjects(cluster, findings)] }
+}

@@ -271,7 +271,7 @@ function toClusterStatus(nodes: readonly Node[]): ClusterStatus {
   const leaders = nodes.filter(({ manager }) => manager?.isLeader)
   const [leader] = leaders.length < 2 ? leaders : leaders.toSorted((a, b) => compareNaturally(a.hostname, b.hostname))
   return {
-    nodes: nodes.map(node => ({ node })),
+    snapshot: { nodes },
     quorum: { leader: leader === undefined ? null : { nodeId: leader.id } },
   }
 }

@@ -82,20 +82,11 @@ function findNewFailures({
   before,
   after,
 }: ClusterDiff): readonly { readonly task: Task; readonly previous: Task | null }[] {
-  const found: { readonly task: Task; readonly previous: Task | null }[] = []
-  if (before.snapshot.clusterId !== after.snapshot.clusterId) return found
-  const check = (previous: Task | null, task: Task) => {
-    const isNew = previous === null || !hasFailedOrWasLost(previous)
-    if (isNew && hasFailedOrWasLost(task) && after.serviceById.has(task.serviceId)) found.push({ task, previous })
-  }
-  diffTasks(before.snapshot, after.snapshot, {
-    onAdded: task => check(null, task),
-    onKept: (previous, task) => {
-      if (previous.state !== task.state) check(previous, task)
-    },
-    onRemoved: () => {},
+  if (before.snapshot.clusterId !== after.snapshot.clusterId) return []
+  return diffTasks(before.snapshot, after.snapshot).flatMap(({ before: previous, after: task }) => {
+    const isNew = task !== null && hasFailedOrWasLost(task) && (previous === null || !hasFailedOrWasLost(previous))
+    return isNew && after.serviceById.has(task.serviceId) ? [{ task, previous }] : []
   })
-  return found
 }
 
 /**

@@ -5,8 +5,7 @@ import { applyPatch, type Patch } from '../../../recording/patch.ts'
 import type { ApiInfo } from '../../../swarm/api/info.ts'
 import type { ApiNode } from '../../../swarm/api/node.ts'
 import type { ApiTaskSpec } from '../../../swarm/api/task.ts'
-import { createNodeLookup } from '../../../swarm/cluster/build-cluster.ts'
-import { buildNodes } from '../../../swarm/cluster/build-nodes.ts'
+import { buildCluster, createNodeLookup } from '../../../swarm/cluster/build-cluster.ts'
 import { buildService } from '../../../swarm/cluster/build-service.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, Quorum } from '../../../swarm/cluster/cluster.ts'
 import { assessQuorum } from '../../../swarm/cluster/quorum.ts'
@@ -115,9 +114,10 @@ export class IncrementalCluster {
       services: [],
       tasks: [],
     })
-    this.#nodes = buildNodes(snapshot)
-    this.#nodeById = new Map(this.#nodes.map(node => [node.node.id, node]))
-    this.#quorum = assessQuorum(this.#nodes, '')
+    const { nodes, nodeById, quorum } = buildCluster(snapshot)
+    this.#nodes = nodes
+    this.#nodeById = nodeById
+    this.#quorum = quorum
   }
 
   /** Ignores a service whose ID is not its key. Only an edited recording has one. */

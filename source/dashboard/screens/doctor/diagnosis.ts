@@ -1,5 +1,7 @@
-import { memoizeLast } from '../../../basics/memoize.ts'
+import { createReuser, memoizeLast } from '../../../basics/memoize.ts'
+import { getField } from '../../../basics/objects.ts'
 import { diagnoseWithMaintenance } from '../../../operations/remedies/report-advice.ts'
+import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
 import { addressUseOf } from '../../state/address-use.ts'
@@ -8,7 +10,7 @@ import { findAllHealth } from '../../state/node-reports.ts'
 import type { StatusTimes } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
 
-/** The doctor's findings in the last reading. Empty before the first one. */
+/** The doctor's findings in the last reading. Empty before the first one. The same list while nothing changes. */
 export function diagnosisOf(state: State): readonly Finding[] {
   const { reading, statusTimes } = state.swarm
   if (reading === null) return NO_FINDINGS
@@ -31,12 +33,14 @@ const diagnoseCached = memoizeLast(
     clockOffsetMs: number,
     addressUse: DiagnosisContext['addressUse'],
     health: DiagnosisContext['health'],
-  ) =>
-    diagnoseWithMaintenance(cluster, {
-      addressUse,
-      health,
-      availabilitySince: new Map(
-        Object.entries(nodes).map(([id, { availabilitySince }]) => [id, availabilitySince - clockOffsetMs]),
-      ),
-    }),
+  ) => {
+    const get = (id: string) => {
+      const times = getField(nodes, id)
+      return times === undefined ? undefined : times.availabilitySince - clockOffsetMs
+    }
+    return reuserOf(cluster)(diagnoseWithMaintenance(cluster, { addressUse, health, availabilitySince: { get } }))
+  },
 )
+
+/** Findings refer to tasks and slots, so they are reused only while those are the same objects. */
+const reuserOf = memoizeUntilChanged(createReuser<readonly Finding[]>)

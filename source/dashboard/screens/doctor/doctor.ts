@@ -42,7 +42,7 @@ export const DOCTOR: Panel<DoctorRow, 'doctor'> = {
   isCounted: true,
   command: { aliases: ['dr'], argument: null, description: 'problems and tips' },
   keys: state => KEYS_FOR_SUBJECT[findSelectedRow(state, DOCTOR)?.subject?.kind ?? 'managers'],
-  rows: state => listFindings(diagnosisOf(state), currentView(state).selectedParts.doctor ?? ''),
+  rows: state => listFindings(diagnosisOf(state), currentView(state).selectedParts.doctor ?? '', takenAt(state)),
   idOf: ({ id }) => id,
   fieldsOf: ({ finding, subject }, state) => {
     const subjects = subject === null ? finding.subjects : [subject]
@@ -146,15 +146,17 @@ const SEVERITIES: readonly Finding['severity'][] = ['critical', 'degraded', 'adv
 
 const takenAt = ({ swarm: { reading } }: State): number => reading?.cluster.snapshot.takenAt ?? 0
 
-const listFindings = memoizeLast((findings: readonly Finding[], unfolded: string): readonly DoctorRow[] =>
-  findings.flatMap(finding => {
-    const { id, subjects } = finding
-    const [first] = subjects
-    if (subjects.length === 1) return [{ id, finding, subject: first, isPart: false }]
-    if (first.kind === 'slot') return [{ id, finding, subject: serviceOf(finding, first), isPart: false }]
-    const parts = id === unfolded ? subjects.map(subject => partOf(finding, subject)) : []
-    return [{ id, finding, subject: null, isPart: false }, ...parts]
-  }),
+/** The texts that the filter searches contain ages, so each reading has a list of its own. */
+const listFindings = memoizeLast(
+  (findings: readonly Finding[], unfolded: string, _takenAt: number): readonly DoctorRow[] =>
+    findings.flatMap(finding => {
+      const { id, subjects } = finding
+      const [first] = subjects
+      if (subjects.length === 1) return [{ id, finding, subject: first, isPart: false }]
+      if (first.kind === 'slot') return [{ id, finding, subject: serviceOf(finding, first), isPart: false }]
+      const parts = id === unfolded ? subjects.map(subject => partOf(finding, subject)) : []
+      return [{ id, finding, subject: null, isPart: false }, ...parts]
+    }),
 )
 
 /** Slots in one finding belong to one service. Its page shows them all. */

@@ -1,4 +1,5 @@
-import { memoizeLast } from '../../../basics/memoize.ts'
+import { createReuser, memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { type BrokenObject, findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -19,8 +20,11 @@ const NONE: Problems = new Map()
 /** All healthy swarms share one result, so that lists and filters stay cached. */
 const findCached = memoizeLast((cluster: Cluster, findings: readonly Finding[]): Problems => {
   const problems = findBrokenObjects(cluster, findings)
-  return problems.size === 0 ? NONE : problems
+  return problems.size === 0 ? NONE : indexById(reuserOf(cluster)([...problems.values()]))
 })
+
+const reuserOf = memoizeUntilChanged(createReuser<readonly BrokenObject[]>)
+const indexById = memoize((problems: readonly BrokenObject[]): Problems => new Map(problems.map(one => [one.id, one])))
 
 export const problemLook = ({ severity }: Pick<BrokenObject, 'severity'>): Look =>
   severity === 'critical' ? DANGER : WARNING
@@ -31,7 +35,8 @@ export function putProblemsFirst<T>(rows: readonly T[], idOf: (row: T) => string
 }
 
 const sortCached = memoizeLast((rows: readonly unknown[], idOf: (row: unknown) => string, problems: Problems) => {
-  const broken = new Map(rows.flatMap(row => (problems.has(idOf(row)) ? [[idOf(row), row]] : [])))
+  if (problems.size === 0) return rows
+  const broken = new Map(rows.filter(row => problems.has(idOf(row))).map(row => [idOf(row), row]))
   if (broken.size === 0) return rows
   return [...[...problems.keys()].flatMap(id => broken.get(id) ?? []), ...rows.filter(row => !broken.has(idOf(row)))]
 })

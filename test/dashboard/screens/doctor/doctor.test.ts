@@ -36,11 +36,12 @@ const rows = (app: App): readonly string[] =>
     ({ finding, subject, isPart }) => `${isPart ? '  ' : ''}${finding.kind} ${subject?.name ?? '…'}`,
   )
 
-test('the diagnosis is computed once per reading', () => {
+test('the diagnosis stays the same list until the swarm changes', () => {
   const app = openDoctor(oneDrained)
   const first = diagnosisOf(app.state)
   assert.equal(diagnosisOf(app.press('down').pass(100).state), first)
-  assert.notEqual(diagnosisOf(app.readNext(oneDrained).state), first)
+  assert.equal(diagnosisOf(app.readNext(oneDrained).state), first)
+  assert.notEqual(diagnosisOf(app.readNext(wellReading).state), first)
 })
 
 describe('a network without free addresses', () => {

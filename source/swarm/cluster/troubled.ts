@@ -1,0 +1,38 @@
+import { memoize } from '../../basics/memoize.ts'
+import type { ClusterNode, ClusterService, Slot } from './cluster.ts'
+import { findReplacementBlocker } from './down-reason.ts'
+import { hasMovedWithData } from './local-data.ts'
+import { isAgentProbablyStopped } from './quorum.ts'
+import { hasFailedOrWasLost } from './task-life.ts'
+
+/**
+ * The services that can have a problem, now or when time has passed. Checks that depend on the clock run for every
+ * reading, but only on these services. A check for a new kind of problem may need a new condition here.
+ */
+export const findTroubledServices = memoize((services: readonly ClusterService[]): readonly ClusterService[] =>
+  services.filter(isTroubled),
+)
+
+const isTroubled = memoize(
+  (entry: ClusterService): boolean =>
+    entry.isBelowTarget ||
+    (entry.service.update?.state ?? 'completed') !== 'completed' ||
+    findTroubledSlots(entry).length > 0 ||
+    hasMovedWithData(entry),
+)
+
+/** The slots that do not run, cannot be updated, or have a failed task. */
+export const findTroubledSlots = memoize(({ slots }: ClusterService): readonly Slot[] =>
+  slots.filter(
+    slot => slot.downReason !== null || slot.tasks.some(hasFailedOrWasLost) || findReplacementBlocker(slot) !== null,
+  ),
+)
+
+/** Like `findTroubledServices`: the managers, and the workers that are not simply ready and active. */
+export const findNotableNodes = memoize((nodes: readonly ClusterNode[]): readonly ClusterNode[] =>
+  nodes.filter(entry => {
+    const { role, manager, state, availability } = entry.node
+    const isManager = role === 'manager' || manager !== null
+    return isManager || state !== 'ready' || availability !== 'active' || isAgentProbablyStopped(entry)
+  }),
+)
