@@ -8,11 +8,13 @@ import { RECORDERS } from '../../source/recording/allowed-fields.ts'
 import type { RecordedState } from '../../source/recording/line.ts'
 import { applyPatch, diffJson } from '../../source/recording/patch.ts'
 import {
-  EMPTY_RECORDED_STATE,
+  EMPTY_RECORDER_STATE,
   type RecordedChange,
+  type RecorderState,
   recordReading,
   recordResource,
   recordState,
+  toRecordedState,
 } from '../../source/recording/record-state.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
@@ -204,18 +206,19 @@ describe('specs that differ only in parts that are not recorded', () => {
 
   test('equal values have the same number, different values have different numbers', () => {
     const numbers: unknown[] = []
-    let state = EMPTY_RECORDED_STATE
+    let state = EMPTY_RECORDER_STATE
     for (const value of ['a', 'b', 'b', 'a']) {
       state = recordAtOnce(state, withContainer({ Env: [`PASSWORD=${value}`] })).state
-      const key = state.services[serviceId]?.PreviousSpec?.TaskTemplate ?? ''
-      numbers.push(state.specs[key]?.LeftOut?.['ContainerSpec.Env'])
+      const { services, specs } = fullStateOf(state)
+      const key = services[serviceId]?.PreviousSpec?.TaskTemplate ?? ''
+      numbers.push(specs[key]?.LeftOut?.['ContainerSpec.Env'])
     }
     assert.deepEqual(numbers, [1, 2, 2, 1])
   })
 })
 
 test('unchanged parts stay the same objects in records and in restored readings', () => {
-  const before = recordState(completeReading(troubledReading))
+  const before = recordAtOnce(EMPTY_RECORDER_STATE, completeReading(troubledReading)).state
   const [first, ...others] = structuredClone(troubledReading.tasks ?? [])
   assert.ok(first !== undefined)
   const changed = { ...first, Status: { ...first.Status, State: 'failed' } }
@@ -226,9 +229,7 @@ test('unchanged parts stay the same objects in records and in restored readings'
   assert.deepEqual(patch, {
     set: { tasks: { set: { [first.ID]: { set: { Status: { set: { State: { is: 'failed' } } } } } } } },
   })
-  assert.equal(state.nodes, before.nodes)
-  assert.equal(state.services, before.services)
-  const [old, now] = [restoreReading(before), restoreReading(state)]
+  const [old, now] = [restoreReading(fullStateOf(before)), restoreReading(fullStateOf(state))]
   assert.equal(now.nodes[0], old.nodes[0])
   assert.equal(now.services[0], old.services[0])
   const same = now.tasks.filter((task, index) => task === old.tasks[index]).length
@@ -236,7 +237,7 @@ test('unchanged parts stay the same objects in records and in restored readings'
 })
 
 test('the patch for a resource names it even if it has not changed', () => {
-  const before = recordState(completeReading({}), { networks: [{ Id: 'n1', Name: 'net', Labels: {} }] })
+  const before = recordResource(EMPTY_RECORDER_STATE, 'networks', [{ Id: 'n1', Name: 'net', Labels: {} }]).state
   const { state, patch } = recordResource(before, 'networks', [{ Id: 'n1', Name: 'net', Labels: {} }])
   assert.deepEqual(patch, { set: { networks: {} } })
   assert.equal(state, before)
@@ -263,7 +264,7 @@ test('patches in order reproduce the states of a running swarm', () => {
   for (const name of ['crash-loop', 'stuck-update', 'lost-leader']) {
     const swarm = createScenarioSwarm(name)
     const known = new Map<string, unknown>()
-    let state = EMPTY_RECORDED_STATE
+    let state = EMPTY_RECORDER_STATE
     for (let second = 0; second < 60; second += 1) {
       swarm.pass(1_000)
       const info = swarm.call('GET', '/info')
@@ -315,7 +316,7 @@ const anyReading = fc
 test('patches in order reproduce the states, whatever an engine answers', () => {
   fc.assert(
     fc.property(fc.array(anyReading, { minLength: 1, maxLength: 4 }), readings => {
-      readings.reduce(recordAndCheck, EMPTY_RECORDED_STATE)
+      readings.reduce(recordAndCheck, EMPTY_RECORDER_STATE)
     }),
     { seed: 17, numRuns: 200 },
   )
@@ -346,16 +347,27 @@ const RECORDED_BY = [
 ] as const
 
 /** Records a reading as a change, and checks that the state is the same as without a previous state. */
-function recordAndCheck(before: RecordedState, reading: ApiReading): RecordedState {
-  const kept = JSON.stringify(before)
+function recordAndCheck(before: RecorderState, reading: ApiReading): RecorderState {
+  const kept = JSON.stringify(fullStateOf(before))
   const { state, patch } = recordAtOnce(before, reading)
+  const full = fullStateOf(state)
   const fromNothing = recordState(structuredClone(reading))
-  const { specs: _, ...rest } = restored(state)
-  assert.deepEqual(rest, restored(fromNothing))
-  assert.deepEqual(applyPatch(JSON.parse(kept), JSON.parse(JSON.stringify(patch))), state)
-  assert.equal(JSON.stringify(before), kept)
+  assert.deepEqual(restored(full), restored(fromNothing))
+  assert.deepEqual(new Set(Object.keys(full.specs)), listUsedTemplates(full))
+  assert.deepEqual(applyPatch(JSON.parse(kept), JSON.parse(JSON.stringify(patch))), full)
+  assert.equal(JSON.stringify(fullStateOf(before)), kept)
   return state
 }
+
+const listUsedTemplates = ({ services, tasks }: RecordedState): ReadonlySet<string> =>
+  new Set(
+    [
+      ...Object.values(services).flatMap(({ Spec, PreviousSpec }) => [Spec?.TaskTemplate, PreviousSpec?.TaskTemplate]),
+      ...Object.values(tasks).map(({ Spec }) => Spec),
+    ].filter(key => key !== undefined),
+  )
+
+const fullStateOf = (state: RecorderState): RecordedState => runToEnd(toRecordedState(state))
 
 const restored = (state: RecordedState): Record<string, unknown> => {
   const { nodes, services, tasks, info, version } = restoreReading(state)
@@ -367,5 +379,5 @@ const restored = (state: RecordedState): Record<string, unknown> => {
 const withoutNumbers = (value: Record<string, unknown>): Record<string, unknown> =>
   JSON.parse(JSON.stringify(value, (name, part) => (name === 'LeftOut' ? Object.keys(part) : part)))
 
-const recordAtOnce = (before: RecordedState, reading: ApiReading): RecordedChange =>
+const recordAtOnce = (before: RecorderState, reading: ApiReading): RecordedChange =>
   runToEnd(recordReading(before, reading))

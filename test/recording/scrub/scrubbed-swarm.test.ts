@@ -3,7 +3,12 @@ import { test } from 'node:test'
 import { runToEnd } from '../../../source/basics/steps.ts'
 import type { RecordedEntry, RecordedLine, RecordedState } from '../../../source/recording/line.ts'
 import { applyPatch } from '../../../source/recording/patch.ts'
-import { recordReading, recordState } from '../../../source/recording/record-state.ts'
+import {
+  EMPTY_RECORDER_STATE,
+  recordReading,
+  recordState,
+  toRecordedState,
+} from '../../../source/recording/record-state.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
@@ -62,7 +67,8 @@ type RecordedChanges = { readonly lines: readonly RecordedLine[]; readonly last:
 
 function recordChanges(): RecordedChanges {
   let swarm = simulatedSwarm({ images: { redis: {}, missing: { isMissing: true } } })
-  let state = recordState(readingOf(swarm))
+  let recorder = runToEnd(recordReading(EMPTY_RECORDER_STATE, readingOf(swarm))).state
+  let state = runToEnd(toRecordedState(recorder))
   const lines: RecordedLine[] = [header(EPOCH_MS), full(EPOCH_MS, state)]
   for (const [index, changeSwarm] of CHANGES.entries()) {
     changeSwarm(swarm)
@@ -70,9 +76,10 @@ function recordChanges(): RecordedChanges {
     const { machines } = swarm.simulator.world
     const asked = ['node2', 'node3', 'node1'].find(name => machines[name]?.power === 'on')
     swarm = driveSwarm(swarm.simulator, asked)
-    const change = runToEnd(recordReading(state, readingOf(swarm)))
+    const change = runToEnd(recordReading(recorder, readingOf(swarm)))
     const before = state
-    state = change.state
+    recorder = change.state
+    state = runToEnd(toRecordedState(recorder))
     const at = EPOCH_MS + index * STEP_MS
     lines.push({ kind: 'difference', at, patch: change.patch, reading: facts })
     lines.push({ kind: 'told', at, entries: findEvents(before, state) })

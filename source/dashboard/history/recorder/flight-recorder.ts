@@ -154,9 +154,10 @@ class Recorder implements FlightRecorder {
    * A new segment starts with a header and the full state. They replace the first line, the difference of this reading.
    * Stops recording if the lines take more than half of the size limit, because two full states must fit.
    */
-  async #writeLines({ lines, opening, isOpening }: LineBatch): Promise<void> {
-    const isNewSegment = opening !== null && this.#chain.isFull
-    const written: readonly RecordedLine[] = isNewSegment && !isOpening ? [...opening, ...lines.slice(1)] : lines
+  async #writeLines({ lines, makeOpening, isOpening }: LineBatch): Promise<void> {
+    const isNewSegment = makeOpening !== null && this.#chain.isFull
+    const written: readonly RecordedLine[] =
+      isNewSegment && !isOpening ? [...(await makeOpening()), ...lines.slice(1)] : lines
     const pieces: string[] = []
     await runInSteps(formatLines(written, pieces))
     const bytes = await this.#measureBytes(pieces)

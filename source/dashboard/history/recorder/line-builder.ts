@@ -1,12 +1,14 @@
 import { setImmediate } from 'node:timers/promises'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { runInSteps } from '../../../basics/steps.ts'
-import { FORMAT_VERSION, type HeaderLine, type RecordedLine, type RecordedState } from '../../../recording/line.ts'
+import { FORMAT_VERSION, type HeaderLine, type RecordedLine } from '../../../recording/line.ts'
 import {
-  EMPTY_RECORDED_STATE,
+  EMPTY_RECORDER_STATE,
   type RecordedResource,
+  type RecorderState,
   recordReading,
   recordResource,
+  toRecordedState,
 } from '../../../recording/record-state.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { ObservedReading, StepObservation } from './observe-step.ts'
@@ -15,10 +17,10 @@ import type { ObservedReading, StepObservation } from './observe-step.ts'
 export type LineBatch = {
   readonly lines: readonly RecordedLine[]
   /**
-   * A header and the full state after the reading, so that a new segment can start here. The full state replaces the
+   * Makes a header and the full state after the reading, so that a new segment can start here. The full state replaces the
    * reading's difference. `null` if the observation has no reading.
    */
-  readonly opening: readonly [HeaderLine, FullLine] | null
+  readonly makeOpening: (() => Promise<readonly [HeaderLine, FullLine]>) | null
   /** `true` if `lines` already has a header and a full state: a run has started, or the swarm is another one. */
   readonly isOpening: boolean
 }
@@ -48,7 +50,7 @@ export function createLineBuilder(options: {
   const { tool, onLines, onError } = options
   const waiting: StepObservation[] = []
   let processing: Promise<void> | null = null
-  let state: RecordedState = EMPTY_RECORDED_STATE
+  let state = EMPTY_RECORDER_STATE
   let header: HeaderLine | null = null
   const heldLines: RecordedLine[] = []
 
@@ -78,22 +80,28 @@ export function createLineBuilder(options: {
     if (entries.length > 0) lines.push({ kind: 'told', at, entries })
     if (link !== null) lines.push({ kind: 'link', at, ...link })
     if (header === null) heldLines.push(...lines.splice(0))
-    return { lines, opening: fromReading?.opening ?? null, isOpening: fromReading?.isOpening ?? false }
+    return { lines, makeOpening: fromReading?.makeOpening ?? null, isOpening: fromReading?.isOpening ?? false }
   }
 
   async function makeReadingLines(at: number, { api, facts, run }: ObservedReading): Promise<LineBatch> {
     const isOpening = header?.clusterId !== run.clusterId
-    if (isOpening) state = EMPTY_RECORDED_STATE
+    if (isOpening) state = EMPTY_RECORDER_STATE
     const earlierLines = heldLines.splice(0)
     const begunAt = isOpening || header === null ? (earlierLines[0]?.at ?? at) : header.begunAt
     const change = await recordReadingOnce(api, state)
     state = change.state
-    header = { kind: 'header', format: FORMAT_VERSION, at, begunAt, tool, ...run, isScrubbed: false }
-    const opening = [header, { kind: 'full', at, state, reading: facts }] as const
+    const current: HeaderLine = { kind: 'header', format: FORMAT_VERSION, at, begunAt, tool, ...run, isScrubbed: false }
+    header = current
+    const makeFullLine = async (): Promise<FullLine> => ({
+      kind: 'full',
+      at,
+      state: await runInSteps(toRecordedState(change.state)),
+      reading: facts,
+    })
     const lines = isOpening
-      ? [{ ...header, at: begunAt }, ...earlierLines, opening[1]]
+      ? [{ ...current, at: begunAt }, ...earlierLines, await makeFullLine()]
       : [{ kind: 'difference', at, patch: change.patch, reading: facts } as const]
-    return { lines, opening, isOpening }
+    return { lines, makeOpening: async () => [current, await makeFullLine()], isOpening }
   }
 
   return {
@@ -109,10 +117,10 @@ export function createLineBuilder(options: {
 }
 
 /** Cached, because the history in memory and `--record` each make lines of the same readings. */
-const recordReadingOnce = memoizeLast((api: ApiReading, before: RecordedState) =>
+const recordReadingOnce = memoizeLast((api: ApiReading, before: RecorderState) =>
   runInSteps(recordReading(before, api)),
 )
-const recordResourceOnce = memoizeLast((before: RecordedState, name: RecordedResource, answer: unknown) =>
+const recordResourceOnce = memoizeLast((before: RecorderState, name: RecordedResource, answer: unknown) =>
   recordResource(before, name, answer),
 )
 

@@ -7,12 +7,12 @@ import { apiTask } from '../../../helpers/api-builders.ts'
 import { everySecretResources } from '../../../helpers/every-secret.ts'
 import { RecordedApp } from '../../../helpers/recorded-app.ts'
 
-test('two line builders share the recorded states', async () => {
+test('two line builders share the recorded objects', async () => {
   const statesOfBuilders: [RecordedState[], RecordedState[]] = [[], []]
   const builders = statesOfBuilders.map(states =>
     createLineBuilder({
       tool: '',
-      onLines: ({ opening }) => void (opening !== null && states.push(opening[1].state)),
+      onLines: async ({ makeOpening }) => void (makeOpening !== null && states.push((await makeOpening())[1].state)),
       onError: assert.ifError,
     }),
   )
@@ -29,7 +29,10 @@ test('two line builders share the recorded states', async () => {
   const [one, other] = statesOfBuilders
   assert.equal(one.length, 2)
   assert.notEqual(one[1]?.networks, null)
-  for (const [index, state] of one.entries()) assert.equal(state, other[index])
+  assert.deepEqual(one, other)
+  for (const [index, { tasks }] of one.entries()) {
+    assert.equal(Object.values(tasks)[0] ?? assert.fail(), Object.values(other[index]?.tasks ?? {})[0])
+  }
 })
 
 test('lines from before the first reading are written after it, because only the reading has the ID of the swarm', async () => {
