@@ -22,7 +22,13 @@ export class ListParser<Item extends { readonly ID: string }> {
   readonly #entries = new Map<string, Entry<Item>>()
   #lastOrder: readonly Entry<Item>[] = []
   #lastItems: readonly Item[] = []
-  #readingNumber = 0;
+  #lastAnswer: Buffer | undefined
+  #readingNumber = 0
+
+  /** The last answer with the whole list. Parsing this buffer again takes no time. */
+  get lastAnswer(): Buffer | undefined {
+    return this.#lastAnswer
+  }
 
   /**
    * Parses a whole answer in steps. Returns `null` and keeps the cache if the answer is not a list of objects with an
@@ -30,28 +36,28 @@ export class ListParser<Item extends { readonly ID: string }> {
    * the list, so the others stay in the cache.
    */
   *parse(answer: Buffer, isPart = false): Generator<undefined, readonly Item[] | null> {
+    if (answer === this.#lastAnswer) return this.#lastItems
     if (answer[0] !== OPEN_LIST) return null
     const order: Entry<Item>[] = []
     let at = 1
     let likelyIndex = 0
     while (answer[at] === OPEN_OBJECT) {
       const cached = this.#findEntry(answer, at, likelyIndex)
-      const entry =
-        cached !== null && isUnchangedAt(cached, answer, at)
-          ? moveEntry(cached, answer, at)
-          : readObject<Item>(answer, at)
+      const entry = cached !== null && isUnchangedAt(cached, answer, at) ? cached : readObject<Item>(answer, at)
       if (entry === null) return null
       // The next object is usually the one that followed in the last answer.
       if (cached !== null) likelyIndex = cached.index + 1
       order.push(entry)
-      at = entry.end
+      // Entries that referred to parts would keep many old answers in memory.
+      if (!isPart) moveEntry(entry, answer, at)
+      at += entry.end - entry.start
       // During this pause, another reading may change the cache entries.
       if (order.length % OBJECTS_PER_STEP === 0) yield
       if (answer[at] !== COMMA) break
       at += 1
     }
     if (answer[at] !== CLOSE_LIST || answer[at - 1] === COMMA || !isBlank(answer, at + 1)) return null
-    if (!isPart) return this.#replaceAll(order)
+    if (!isPart) return this.#replaceAll(order, answer)
     for (const entry of order) this.#entries.set(entry.item.ID, entry)
     return order.map(({ item }) => item)
   }
@@ -67,7 +73,8 @@ export class ListParser<Item extends { readonly ID: string }> {
       : (this.#entries.get(readIdAt(answer, start)) ?? null)
   }
 
-  #replaceAll(order: readonly Entry<Item>[]): readonly Item[] {
+  #replaceAll(order: readonly Entry<Item>[], answer: Buffer): readonly Item[] {
+    this.#lastAnswer = answer
     this.#readingNumber += 1
     let index = 0
     for (const entry of order) {
@@ -89,11 +96,10 @@ export class ListParser<Item extends { readonly ID: string }> {
 const isUnchangedAt = ({ answer: previous, start, end }: Entry<unknown>, answer: Buffer, at: number): boolean =>
   at + end - start <= answer.length && answer.compare(previous, start, end, at, at + end - start) === 0
 
-function moveEntry<Item>(entry: Entry<Item>, answer: Buffer, start: number): Entry<Item> {
+function moveEntry(entry: Entry<unknown>, answer: Buffer, start: number): void {
   entry.end += start - entry.start
   entry.start = start
   entry.answer = answer
-  return entry
 }
 
 /**

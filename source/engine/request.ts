@@ -4,6 +4,7 @@ import type { Clock } from '../basics/clock.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import { runInSteps } from '../basics/steps.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import { AnswerBuffer } from './answer-buffer.ts'
 import { diagnoseErrorAnswer } from './answer-problem.ts'
 import type { EngineCall, EngineClient } from './client.ts'
 import { type EngineResult, failedResult, okResult } from './engine.ts'
@@ -23,13 +24,13 @@ export async function requestText(client: EngineClient, call: RequestCall): Prom
   return body.ok ? okResult(body.value.toString()) : body
 }
 
-async function requestBytes(client: EngineClient, call: RequestCall): Promise<EngineResult<Buffer>> {
+async function requestBytes(client: EngineClient, call: RequestCall, last?: Buffer): Promise<EngineResult<Buffer>> {
   const answer = await client.send(call)
   if (!answer.ok) return answer
   call.onHeaders?.(answer.value.headers)
   call.onProgress?.()
   const { statusCode: status = 0 } = answer.value
-  const body = await readAnswerBody(answer.value, call)
+  const body = await readAnswerBody(answer.value, call, last)
   if (!body.ok || (status >= 200 && status < 300)) return body
   return failedResult(diagnoseErrorAnswer({ status, path: call.path, body: body.value.toString() }, client))
 }
@@ -56,7 +57,7 @@ export async function requestList<T extends { readonly ID: string }>(
   parser: ListParser<T>,
   isPart = false,
 ): Promise<EngineResult<readonly T[]>> {
-  const body = await requestBytes(client, call)
+  const body = await requestBytes(client, call, isPart ? undefined : parser.lastAnswer)
   if (!body.ok) return body
   const items = await runInSteps(parser.parse(body.value, isPart), call.clock)
   return items === null ? parseIrregularList<T>(body.value.toString(), call) : okResult(items)
@@ -108,22 +109,22 @@ type BodyOptions = {
 
 /**
  * Reads the whole body of an answer. A body that is incomplete, too large or aborted is a problem that contains `path`.
+ * If the body is equal to `last`, the result is that buffer.
  */
 export function readAnswerBody(
   answer: IncomingMessage,
   { path, signal, onProgress }: BodyOptions,
+  last?: Buffer,
 ): Promise<EngineResult<Buffer>> {
-  const chunks: Buffer[] = []
-  let sizeBytes = 0
+  const body = new AnswerBuffer(last)
   return new Promise(resolve => {
     answer.on('error', error => resolve(failedResult({ kind: 'closed', path, detail: error.message })))
     answer.on('close', () => resolve(failedResult({ kind: 'closed', path, detail: 'before the answer was complete' })))
-    answer.on('end', () => resolve(okResult(Buffer.concat(chunks))))
+    answer.on('end', () => resolve(okResult(body.finish())))
     answer.on('data', (chunk: Buffer) => {
       onProgress?.()
-      sizeBytes += chunk.length
-      if (sizeBytes <= MAX_BODY_BYTES) {
-        chunks.push(chunk)
+      if (body.sizeBytes + chunk.length <= MAX_BODY_BYTES) {
+        body.append(chunk)
         return
       }
       resolve(failedResult({ kind: 'bad-answer', path, detail: `more than ${MAX_BODY_BYTES / 1024 / 1024} MiB` }))
