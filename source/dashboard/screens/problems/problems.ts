@@ -10,10 +10,11 @@ import { diagnosisOf } from '../doctor/diagnosis.ts'
 /** The broken services and nodes of the last reading by their IDs, the worst first. */
 export type Problems = ReadonlyMap<string, BrokenObject>
 
-export function problemsOf(state: State): Problems {
+/** Cached for each state, because a frame asks for every cell of a table. */
+export const problemsOf = memoize((state: State): Problems => {
   const { reading } = state.swarm
   return reading === null ? NONE : findCached(reading.cluster, diagnosisOf(state))
-}
+})
 
 const NONE: Problems = new Map()
 
