@@ -22,12 +22,13 @@ export function diffLists<Item>(
   const changes: Change<Item>[] = []
   if (before === after) return changes
   let index = 0
-  for (const item of after) {
-    if (before[index] === item) {
-      index += 1
-      continue
-    }
-    const id = idOf(item)
+  for (let position = 0; position < after.length; position += 1) {
+    const shared = countShared(before, index, after, position)
+    index += shared
+    position += shared
+    if (position === after.length) break
+    const item = after[position] as Item
+    const id = index < before.length ? idOf(item) : ''
     while (index < before.length && idOf(before[index] as Item) < id) {
       changes.push({ before: before[index++] as Item, after: null })
     }
@@ -39,6 +40,14 @@ export function diffLists<Item>(
   return changes
 }
 
+/** The number of items that are the same in both lists, from these positions on. */
+function countShared(one: readonly unknown[], start: number, other: readonly unknown[], otherStart: number): number {
+  const limit = Math.min(one.length - start, other.length - otherStart)
+  let count = 0
+  while (count < limit && one[start + count] === other[otherStart + count]) count += 1
+  return count
+}
+
 /** The next version of a list. `changes`: in the order of their IDs. */
 export function applyChanges<Item>(
   list: readonly Item[],
@@ -46,23 +55,57 @@ export function applyChanges<Item>(
   idOf: IdOf<Item>,
 ): readonly Item[] {
   if (changes.length === 0) return list
-  const result: Item[] = []
-  let index = 0
+  const growth = changes.reduce((sum, { before, after }) => sum + Number(before === null) - Number(after === null), 0)
+  const result = new ListWriter(list, list.length + growth)
   for (const change of changes) {
-    const position = index === list.length ? index : findPosition(list, idOf(changedItem(change)), index, idOf)
-    while (index < position) result.push(list[index++] as Item)
-    if (change.before !== null) index += 1
-    if (change.after !== null) result.push(change.after)
+    result.keepUntil(findPosition(list, changedItem(change), result.index, idOf))
+    if (change.before !== null) result.skip()
+    if (change.after !== null) result.add(change.after)
   }
-  while (index < list.length) result.push(list[index++] as Item)
-  return result
+  return result.finish()
+}
+
+/** Writes the next version of a list. Its length is known at the start, because a long list is slow to grow. */
+class ListWriter<Item> {
+  readonly #old: readonly Item[]
+  readonly #items: Item[]
+  #count = 0
+  /** The next item of the old list. */
+  index = 0
+
+  constructor(old: readonly Item[], length: number) {
+    this.#old = old
+    this.#items = new Array(length)
+  }
+
+  keepUntil(end: number): void {
+    const [old, items, offset] = [this.#old, this.#items, this.#count - this.index]
+    for (let index = this.index; index < end; index += 1) items[index + offset] = old[index] as Item
+    this.#count = end + offset
+    this.index = end
+  }
+
+  skip(): Item {
+    return this.#old[this.index++] as Item
+  }
+
+  add(item: Item): void {
+    this.#items[this.#count++] = item
+  }
+
+  finish(): readonly Item[] {
+    this.keepUntil(this.#old.length)
+    return this.#items
+  }
 }
 
 /** The new version of the item, or the last one if it was removed. */
 export const changedItem = <Item>({ before, after }: Change<Item>): Item => (after ?? before) as Item
 
-/** The index of the first item from `start` on whose ID is not lower than `id`. */
-function findPosition<Item>(list: readonly Item[], id: string, start: number, idOf: IdOf<Item>): number {
+/** The index of the first item from `start` on whose ID is not lower than that of `item`. */
+function findPosition<Item>(list: readonly Item[], item: Item, start: number, idOf: IdOf<Item>): number {
+  if (start === list.length) return start
+  const id = idOf(item)
   let [low, high] = [start, list.length]
   while (low < high) {
     const middle = (low + high) >>> 1
@@ -120,19 +163,18 @@ export function sortById<Item>(list: readonly Item[], idOf: IdOf<Item>, known: r
   return [...byId.keys()].sort(compareTexts).map(id => byId.get(id) as Item)
 }
 
-/** Two items that are neighbours in `known` too are in order. */
+/** A run of items that `known` has too is in order. */
 function isSorted<Item>(list: readonly Item[], idOf: IdOf<Item>, known: readonly Item[]): boolean {
   let next = 0
-  let isPreviousKnown = true
+  let previousId = ''
   for (let index = 0; index < list.length; index += 1) {
-    const item = list[index] as Item
-    if (!isPreviousKnown || next === known.length || known[next] !== item) {
-      const id = idOf(item)
-      if (id <= (index === 0 ? '' : idOf(list[index - 1] as Item))) return false
-      while (next < known.length && idOf(known[next] as Item) < id) next += 1
-      isPreviousKnown = next < known.length && known[next] === item
-    }
-    if (isPreviousKnown) next += 1
+    const id = idOf(list[index] as Item)
+    if (id <= previousId) return false
+    while (next < known.length && idOf(known[next] as Item) < id) next += 1
+    const shared = countShared(known, next, list, index)
+    next += shared
+    index += Math.max(0, shared - 1)
+    previousId = shared > 1 ? idOf(list[index] as Item) : id
   }
   return true
 }
@@ -161,22 +203,18 @@ export function* convertList<Item, Result>(
 ): Generator<undefined, ConvertedList<Item, Result>> {
   if (source === before.source) return before
   const sorted = sortById(source, idOf, before.sorted)
-  const results: Result[] = []
-  let index = 0
+  const changes = diffLists(before.sorted, sorted, idOf)
+  if (changes.length === 0) return { ...before, source }
+  const results = new ListWriter(before.results, sorted.length)
   let count = 0
-  const keepUntil = (end: number) => {
-    while (index < end) results.push(before.results[index++] as Result)
-  }
-  for (const change of diffLists(before.sorted, sorted, idOf)) {
-    keepUntil(findPosition(before.sorted, idOf(changedItem(change)), index, idOf))
-    const previous = change.before === null ? undefined : before.results[index++]
-    if (change.after !== null) results.push(convert(change.after, previous))
+  for (const change of changes) {
+    results.keepUntil(findPosition(before.sorted, changedItem(change), results.index, idOf))
+    const previous = change.before === null ? undefined : results.skip()
+    if (change.after !== null) results.add(convert(change.after, previous))
     else onRemoved?.(changedItem(change), previous as Result)
     if (++count % ITEMS_PER_STEP === 0) yield
   }
-  if (count === 0) return { ...before, source }
-  keepUntil(before.results.length)
-  return { source, sorted, results }
+  return { source, sorted, results: results.finish() }
 }
 
 /** Converting this many objects of an engine takes about a millisecond. */

@@ -2,6 +2,7 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ResourceRef } from '../../swarm/api/references.ts'
 import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import { notify, withNavigation } from '../state/change-state.ts'
 import { toDisplayTime } from '../state/display-clock.ts'
@@ -238,7 +239,7 @@ export function withPast(state: State, change: Partial<PastState>): State {
 function restoreReading(state: State, { reading }: PastMoment): Reading | null {
   if (reading === null) return null
   const { api, receivedAt, roundTripMs, host, pace } = reading
-  const cluster = buildMomentCluster(api, state.ui.preferences.zoneLabel)
+  const cluster = buildMomentCluster(api, state)
   const { takenAt } = cluster.snapshot
   return {
     cluster,
@@ -251,9 +252,15 @@ function restoreReading(state: State, { reading }: PastMoment): Reading | null {
 }
 
 /** Most moments lie between the same two readings. */
-const buildMomentCluster = memoizeLast((api: ApiReading, zoneLabel: string) =>
-  buildCluster(readSnapshot(api), { zoneLabel }),
-)
+function buildMomentCluster(api: ApiReading, state: State): Cluster {
+  const { zoneLabel } = state.ui.preferences
+  const previous = state.swarm.reading?.cluster ?? null
+  const cache = clusterCacheOf(api, zoneLabel)
+  cache.cluster ??= buildCluster(readSnapshot(api, previous?.snapshot), { zoneLabel, previous })
+  return cache.cluster
+}
+
+const clusterCacheOf = memoizeLast((_api: ApiReading, _zoneLabel: string): { cluster?: Cluster } => ({}))
 
 /** The resources that were known at the moment, without requests in flight. */
 const restoreResources = memoize((resources: PastMoment['resources']): State['swarm']['resources'] =>

@@ -102,7 +102,7 @@ const idOfChange = (change: Change<{ readonly id: string }>): string => changedI
 function* updateNodes(
   before: Previous,
   snapshot: Snapshot,
-  { nodes, services, byNode, byService }: Changes,
+  { nodes, services, byNode }: Changes,
 ): Generator<undefined, readonly ClusterNode[]> {
   const names = nameNodes(snapshot.nodes)
   const renamedNodes = nodes.length === 0 ? [] : before.nodes.filter(({ node, name }) => names.get(node.id) !== name)
@@ -112,7 +112,7 @@ function* updateNodes(
     ...nodes.map(idOfChange),
     ...byNode.changedKeys,
     ...renamedNodes.map(({ node }) => node.id),
-    ...collectFromTasks(renamedServices, byService.groups, task => task.nodeId),
+    ...collectFromTasks(renamedServices, before.tasksByService, task => task.nodeId),
     ...(selfBefore === selfId ? [] : [selfBefore, selfId]),
   ])
   if (outdated.size === 0) return before.nodes
@@ -132,13 +132,13 @@ function* updateNodes(
 function* updateServices(
   before: Previous,
   snapshot: Snapshot,
-  { nodes, services, byNode, byService }: Changes,
+  { nodes, services, byService }: Changes,
   nodeLookup: NodeLookup,
 ): Generator<undefined, readonly ClusterService[]> {
   const outdated = new Set([
     ...services.map(idOfChange),
     ...byService.changedKeys,
-    ...collectFromTasks(nodes, byNode.groups, task => task.serviceId),
+    ...collectFromTasks(nodes, before.tasksByNode, task => task.serviceId),
     ...(nodes.length === 0 ? [] : snapshot.services.filter(isGlobal).map(idOf)),
   ])
   if (outdated.size === 0) return before.services
@@ -152,7 +152,7 @@ function* updateServices(
 
 const isGlobal = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
 
-/** Collects an ID from each task of the changed nodes or services. */
+/** Collects an ID from each task of the changed nodes or services. Tasks that changed too need not be in `groups`. */
 function collectFromTasks(
   changes: readonly Change<{ readonly id: string }>[],
   groups: Groups<Task>,

@@ -1,5 +1,4 @@
 import { parseTime } from '../../basics/durations.ts'
-import { memoize } from '../../basics/memoize.ts'
 import { type ConvertedList, convertList, NOTHING_CONVERTED } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
@@ -40,11 +39,12 @@ export type Snapshot = {
 /**
  * Converts the answers of an engine to a snapshot. All defaults of optional fields are set here. Never throws, even if
  * the answers are invalid: a field of the wrong type gets its default, and objects without an ID or with a duplicate ID
- * are left out. Objects that are identical to those of the previous reading are not converted again.
+ * are left out. Objects that are identical to those in the reading of `previous` are not converted again.
  */
-export const readSnapshot = (reading: ApiReading): Snapshot => runToEnd(readSnapshotInSteps(reading))
+export const readSnapshot = (reading: ApiReading, previous?: Snapshot): Snapshot =>
+  runToEnd(readSnapshotInSteps(reading, previous))
 
-/** Like `readSnapshot`, in steps for `runInSteps`. With the `previous` snapshot, unchanged objects are found faster. */
+/** Like `readSnapshot`, in steps for `runInSteps`. */
 export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): Generator<undefined, Snapshot> {
   const info = asObject(reading.info)
   const version = asObject(reading.version)
@@ -80,9 +80,9 @@ const readNodes = createListReader(readNode)
 const readServices = createListReader(readService)
 const readTasks = createListReader(readTask)
 
-/** Creates a reader for lists. It caches its result for each object. */
+/** Creates a reader for lists. It stores for each result the list from which it was made. */
 function createListReader<Raw extends { readonly ID: string }, Item>(read: (raw: Raw) => Item) {
-  const conversion = { idOf: (raw: Raw) => asText(asObject(raw).ID), convert: memoize(read) }
+  const conversion = { idOf: (raw: Raw) => asText(asObject(raw).ID), convert: read }
   const origins = new WeakMap<readonly Item[], ConvertedList<Raw, Item>>()
   return function* (list: readonly Raw[], previous: readonly Item[] = []): Generator<undefined, readonly Item[]> {
     const converted = yield* convertList<Raw, Item>(origins.get(previous) ?? NOTHING_CONVERTED, list, conversion)

@@ -18,8 +18,9 @@ const TASKS = [
   apiTask({ service: 'api', slot: 2, node: 'w2' }),
   apiTask({ service: 'db', slot: 1, node: 'w2' }),
 ]
-const readingOf = (overrides: Partial<ApiReading> = {}) =>
-  readSnapshot(apiReading({ nodes: NODES, services: SERVICES, tasks: TASKS, ...overrides }))
+const buildNext = (previous: Cluster | null, overrides: Partial<ApiReading> = {}): Cluster =>
+  runToEnd(processReading(apiReading({ nodes: NODES, services: SERVICES, tasks: TASKS, ...overrides }), { previous }))
+    .cluster
 
 /** The names of the nodes and services that were built again. */
 function findRebuilt(before: Cluster, after: Cluster): readonly string[] {
@@ -50,8 +51,8 @@ const CASES: readonly (readonly [change: string, overrides: Partial<ApiReading>,
 
 for (const [change, overrides, rebuilt] of CASES) {
   test(`only changed nodes and services are built again: ${change}`, () => {
-    const before = buildCluster(readingOf())
-    const after = buildCluster(readingOf(overrides), { previous: before })
+    const before = buildNext(null)
+    const after = buildNext(before, overrides)
     assert.deepEqual(findRebuilt(before, after), rebuilt)
   })
 }

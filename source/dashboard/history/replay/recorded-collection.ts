@@ -7,11 +7,12 @@ import { applyPatch, type Patch } from '../../../recording/patch.ts'
  * one of the two collections changes. The items themselves are immutable.
  */
 export class RecordedCollection<Item extends object> {
-  #items: Map<string, Item>
+  #items = new Map<string, Item>()
   #isShared = false
 
-  constructor(items: Iterable<readonly [string, Item]> = []) {
-    this.#items = new Map(items)
+  constructor(items: Collection<Item> = {}) {
+    // `Object.entries` takes twice as long for 100,000 tasks.
+    for (const id of Object.keys(items)) this.#items.set(id, items[id] as Item)
   }
 
   get size(): number {

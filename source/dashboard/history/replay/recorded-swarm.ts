@@ -33,10 +33,10 @@ export class RecordedSwarm {
     const { info, version, nodes, services, tasks, specs, ...otherResources } = state
     this.#info = info
     this.#version = version
-    this.#nodes = new RecordedCollection(Object.entries(nodes))
-    this.#services = new RecordedCollection(Object.entries(services))
-    this.#tasks = new RecordedCollection(Object.entries(tasks))
-    this.#specs = new RecordedCollection(Object.entries(specs))
+    this.#nodes = new RecordedCollection(nodes)
+    this.#services = new RecordedCollection(services)
+    this.#tasks = new RecordedCollection(tasks)
+    this.#specs = new RecordedCollection(specs)
     this.#otherResources = otherResources
   }
 
