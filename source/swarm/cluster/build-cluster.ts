@@ -190,18 +190,24 @@ export const createNodeLookup = (
   },
 })
 
+/** Returns the same object until a node, a service or a task changes. */
+export const joinedPartsOf = ({ nodes, services, tasksByNode, tasksByService }: JoinedParts): JoinedParts =>
+  collectParts(nodes, services, tasksByNode, tasksByService)
+
+const collectParts = memoizeLast(
+  (
+    nodes: JoinedParts['nodes'],
+    services: JoinedParts['services'],
+    tasksByNode: Groups<Task>,
+    tasksByService: Groups<Task>,
+  ): JoinedParts => {
+    const { serviceById } = summarizeServices(services)
+    return { nodes, services, nodeById: indexNodes(nodes), serviceById, tasksByNode, tasksByService }
+  },
+)
+
 /** Caches a result until a node, a service or a task changes. `compute` has no access to the time of the reading. */
 export function memoizeUntilChanged<Value>(compute: (parts: JoinedParts) => Value): (parts: JoinedParts) => Value {
-  const cached = memoizeLast(
-    (
-      nodes: JoinedParts['nodes'],
-      services: JoinedParts['services'],
-      tasksByNode: JoinedParts['tasksByNode'],
-      tasksByService: JoinedParts['tasksByService'],
-    ) => {
-      const [nodeById, { serviceById }] = [indexNodes(nodes), summarizeServices(services)]
-      return compute({ nodes, services, nodeById, serviceById, tasksByNode, tasksByService })
-    },
-  )
-  return ({ nodes, services, tasksByNode, tasksByService }) => cached(nodes, services, tasksByNode, tasksByService)
+  const cached = memoize(compute)
+  return parts => cached(joinedPartsOf(parts))
 }

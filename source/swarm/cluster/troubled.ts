@@ -1,5 +1,6 @@
 import { memoize } from '../../basics/memoize.ts'
-import type { ClusterNode, ClusterService, Slot } from './cluster.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
 import { findReplacementBlocker } from './down-reason.ts'
 import { hasMovedWithData } from './local-data.ts'
 import { isAgentProbablyStopped } from './quorum.ts'
@@ -35,4 +36,19 @@ export const findNotableNodes = memoize((nodes: readonly ClusterNode[]): readonl
     const isManager = role === 'manager' || manager !== null
     return isManager || state !== 'ready' || availability !== 'active' || isAgentProbablyStopped(entry)
   }),
+)
+
+/**
+ * The time of the oldest failure of a task that is still recent; infinite if there is none. A view of recent failures
+ * can be cached by this time, which changes much less often than the clock.
+ */
+export const findOldestRecentFailure = ({ tasksByService }: JoinedParts, isRecent: (at: number) => boolean): number =>
+  listFailureTimes(tasksByService).find(isRecent) ?? Number.POSITIVE_INFINITY
+
+const listFailureTimes = memoize((groups: JoinedParts['tasksByService']): readonly number[] =>
+  [...groups.values()].flatMap(listFailureTimesIn).sort((one, other) => one - other),
+)
+
+const listFailureTimesIn = memoize((tasks: readonly Task[]): readonly number[] =>
+  tasks.filter(hasFailedOrWasLost).map(({ stateAt }) => stateAt),
 )

@@ -78,6 +78,6 @@ export function tasksOfLog(cluster: Cluster, sources: readonly LogSource[]): rea
   })
 }
 
-export const taskById = memoize(
-  ({ snapshot }: Cluster): ReadonlyMap<string, Task> => new Map(snapshot.tasks.map(task => [task.id, task])),
-)
+export const taskById = ({ snapshot }: Cluster): ReadonlyMap<string, Task> => indexTasks(snapshot.tasks)
+
+const indexTasks = memoize((tasks: readonly Task[]) => new Map(tasks.map(task => [task.id, task])))

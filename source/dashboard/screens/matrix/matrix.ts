@@ -1,6 +1,8 @@
-import { memoize } from '../../../basics/memoize.ts'
-import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { joinedPartsOf } from '../../../swarm/cluster/build-cluster.ts'
+import type { Cluster, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { hasFailedOrWasLost, isWaiting } from '../../../swarm/cluster/task-life.ts'
+import { findOldestRecentFailure } from '../../../swarm/cluster/troubled.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -31,15 +33,22 @@ export const NO_NODE = ''
 /** How long a failure stays in the matrix. */
 const RECENT_FAILURE_MS = 5 * 60_000
 
-/** Services by nodes. Cached for each reading. */
+/** Services by nodes. Cached until the swarm changes or a failure is no longer recent. */
 export const matrixOf = memoize((cluster: Cluster): Matrix => {
   const now = readingTime(cluster)
+  return buildMatrix(
+    joinedPartsOf(cluster),
+    findOldestRecentFailure(cluster, at => now - at < RECENT_FAILURE_MS),
+  )
+})
+
+const buildMatrix = memoizeLast((cluster: JoinedParts, failuresSince: number): Matrix => {
   const rows = new Map<string, ReadonlyMap<string, MatrixCell>>()
   const runningOn = new Map<string, number>()
   const signs = new Set<TaskSign>()
   let maxTasksPerCell = 0
   for (const entry of cluster.services) {
-    const row = rowOf(entry, cluster, now)
+    const row = rowOf(entry, cluster, failuresSince)
     rows.set(entry.service.id, row)
     for (const [nodeId, cell] of row) {
       maxTasksPerCell = Math.max(maxTasksPerCell, cell.length)
@@ -62,7 +71,11 @@ export const matrixOf = memoize((cluster: Cluster): Matrix => {
 })
 
 /** The cells of a service, by node. Each cell has the order of `TASK_SIGNS`. */
-function rowOf({ service, slots }: ClusterService, cluster: Cluster, now: number): ReadonlyMap<string, MatrixCell> {
+function rowOf(
+  { service, slots }: ClusterService,
+  cluster: JoinedParts,
+  failuresSince: number,
+): ReadonlyMap<string, MatrixCell> {
   const cells = new Map<string, TaskSign[]>()
   const isOfJob = isJob(service)
   for (const { tasks } of slots) {
@@ -70,7 +83,7 @@ function rowOf({ service, slots }: ClusterService, cluster: Cluster, now: number
       if (isOfJob && task.jobIteration !== service.jobIteration) continue
       const node = cluster.nodeById.get(task.nodeId)
       const isDown = node === undefined ? task.nodeId !== '' : node.node.state === 'down'
-      const sign = signOf(task, { isJob: isOfJob, isDown, now })
+      const sign = signOf(task, { isJob: isOfJob, isDown, failuresSince })
       if (sign === null) continue
       const nodeId = node === undefined ? NO_NODE : task.nodeId
       const cell = cells.get(nodeId)
@@ -106,11 +119,11 @@ function readingTime({ snapshot }: Cluster): number {
   return snapshot.takenAt !== 0 ? snapshot.takenAt : snapshot.tasks.reduce((at, task) => Math.max(at, task.stateAt), 0)
 }
 
-type TaskContext = { readonly isJob: boolean; readonly isDown: boolean; readonly now: number }
+type TaskContext = { readonly isJob: boolean; readonly isDown: boolean; readonly failuresSince: number }
 
 /** `null` for a task that is over. Only recent failures and completed tasks of jobs stay visible. */
-function signOf(task: Task, { isJob, isDown, now }: TaskContext): TaskSign | null {
-  if (hasFailedOrWasLost(task)) return now - task.stateAt < RECENT_FAILURE_MS ? 'failed' : null
+function signOf(task: Task, { isJob, isDown, failuresSince }: TaskContext): TaskSign | null {
+  if (hasFailedOrWasLost(task)) return task.stateAt >= failuresSince ? 'failed' : null
   if (task.state === 'complete') return isJob ? 'complete' : null
   if (isTerminal(task.state)) return null
   if (!isLive(task.desired)) return isDown ? null : 'leaving'

@@ -1,9 +1,10 @@
 import { formatCores, formatMemory, formatPercent, sum } from '../../../basics/amounts.ts'
 import { formatDockerDuration, formatShortDuration } from '../../../basics/durations.ts'
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import { isNodeAbsent } from '../../../swarm/cluster/absent-node.ts'
+import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatManagerStatus, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
@@ -169,7 +170,7 @@ function taskFacts({ tasks, node }: ClusterNode, cluster: Cluster): readonly Fac
 type PinnedService = { readonly service: ClusterService; readonly constraint: string }
 
 /** Services with a constraint on the ID or hostname of one node. They cannot run anywhere else. */
-const pinnedServices = memoize((cluster: Cluster): ReadonlyMap<string, readonly PinnedService[]> => {
+const pinnedServices = memoizeUntilChanged((cluster): ReadonlyMap<string, readonly PinnedService[]> => {
   const pins = cluster.services.flatMap(service =>
     nodeConstraints(service).flatMap(({ key, value }) =>
       cluster.nodes

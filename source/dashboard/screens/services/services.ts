@@ -1,6 +1,7 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
-import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
+import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   formatImage,
   formatLabels,
@@ -146,8 +147,8 @@ function idOfService({ service }: ClusterService): string {
 const NONE: readonly ClusterService[] = []
 
 /** `''` holds the services that are in no stack. */
-export const servicesByStack = memoize(
-  (cluster: Cluster): ReadonlyMap<string, readonly ClusterService[]> =>
+export const servicesByStack = memoizeUntilChanged(
+  (cluster): ReadonlyMap<string, readonly ClusterService[]> =>
     Map.groupBy(cluster.services, ({ service }) => stackOf(service)),
 )
 

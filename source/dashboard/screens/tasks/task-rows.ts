@@ -1,7 +1,9 @@
-import { memoize } from '../../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
-import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { findMostRelevantTask, hasFailedOrWasLost, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
+import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'
@@ -49,10 +51,14 @@ export function listTaskRows(state: State): readonly TaskRow[] {
       const service = cluster.serviceById.get(ref.serviceId)
       return service === undefined ? NONE : (tasksBySlot(service).get(ref.slot) ?? NONE)
     }
-    case 'stack':
-      return tasksByStack(cluster).get(ref.id) ?? NONE
-    case 'node':
-      return tasksByNode(cluster).get(ref.id) ?? NONE
+    case 'stack': {
+      const services = servicesByStack(cluster).get(ref.id)
+      return services === undefined ? NONE : tasksOfServices(services)
+    }
+    case 'node': {
+      const node = cluster.nodeById.get(ref.id)
+      return node === undefined ? NONE : tasksOfNode(cluster)(node)
+    }
     default:
       return allTasks(cluster)
   }
@@ -71,28 +77,28 @@ const tasksOfService = memoize((service: ClusterService): readonly TaskRow[] =>
   [...tasksBySlot(service).values()].flat(),
 )
 
-const tasksByStack = memoize(
-  (cluster: Cluster): ReadonlyMap<string, readonly TaskRow[]> =>
-    new Map([...servicesByStack(cluster)].map(([stack, services]) => [stack, services.flatMap(tasksOfService)])),
+const tasksOfServices = memoize((services: readonly ClusterService[]): readonly TaskRow[] =>
+  services.flatMap(tasksOfService),
 )
 
-const tasksByNode = memoize(
-  (cluster: Cluster): ReadonlyMap<string, readonly TaskRow[]> =>
-    new Map(cluster.nodes.map(({ node, tasks }) => [node.id, markHistory(cluster, tasks)])),
-)
+const tasksOfNode = memoizeUntilChanged(cluster => memoize(({ tasks }: ClusterNode) => markHistory(cluster, tasks)))
+
+function allTasks(cluster: Cluster): readonly TaskRow[] {
+  const since = findOldestRecentFailure(cluster, at => at >= cluster.snapshot.takenAt - RECENT_MS)
+  return orderAllTasks(joinedPartsOf(cluster), since)
+}
 
 /**
  * Problems first: for each slot that should run and does not, its most relevant task, by urgency. Then recent failures, the
  * latest first. Then all other tasks in their usual order.
  */
-const allTasks = memoize((cluster: Cluster): readonly TaskRow[] => {
+const orderAllTasks = memoizeLast((cluster: JoinedParts, since: number): readonly TaskRow[] => {
   const rows = [...cluster.services.flatMap(tasksOfService), ...tasksWithoutService(cluster)]
   const urgencies = new Map<Task, number>()
-  for (const slot of cluster.services.flatMap(({ slots }) => slots)) {
+  for (const slot of findTroubledServices(cluster.services).flatMap(findTroubledSlots)) {
     const task = slot.downReason === null ? null : findMostRelevantTask(slot)
     if (task !== null) urgencies.set(task, rateSlotUrgency(slot))
   }
-  const since = cluster.snapshot.takenAt - RECENT_MS
   const isRecentFailure = ({ task }: TaskRow) =>
     hasFailedOrWasLost(task) && task.stateAt >= since && !urgencies.has(task)
   const urgent = rows
@@ -105,8 +111,8 @@ const allTasks = memoize((cluster: Cluster): readonly TaskRow[] => {
 })
 
 /** Swarm keeps tasks of a removed service until they have stopped. */
-function tasksWithoutService(cluster: Cluster): readonly TaskRow[] {
-  const tasks = cluster.snapshot.tasks.filter(({ serviceId }) => !cluster.serviceById.has(serviceId))
+function tasksWithoutService(cluster: JoinedParts): readonly TaskRow[] {
+  const tasks = [...cluster.tasksByService].flatMap(([id, ofService]) => (cluster.serviceById.has(id) ? [] : ofService))
   const byName = Map.groupBy(tasks, task => formatTaskName(task, cluster))
   return [...byName]
     .toSorted(([one], [other]) => compareNaturally(one, other))
@@ -127,7 +133,7 @@ function markGroups(rows: readonly TaskRow[]): readonly TaskRow[] {
   return rows.map((row, index) => (row.isHistory && rows[index - 1]?.name !== row.name ? clearHistoryMark(row) : row))
 }
 
-function markHistory(cluster: Cluster, tasks: readonly Task[]): readonly TaskRow[] {
+function markHistory(cluster: JoinedParts, tasks: readonly Task[]): readonly TaskRow[] {
   let above = ''
   return tasks.map(task => {
     const name = formatTaskName(task, cluster)
