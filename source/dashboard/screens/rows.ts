@@ -57,8 +57,9 @@ function arrangeRows<T>(
   if (filter.terms.length === 0 && sort === undefined) return all
   const isByUsage = panel.columns?.some(({ name, isUsage }) => isUsage && name === sort?.column)
   const { reading, nodeReports } = state.swarm
-  const dependsOnTime = isByUsage || searchesProblems(filter)
-  const cached = arrangedRowsOf(all, problemsOf(state), dependsOnTime ? reading : null, isByUsage ? nodeReports : null)
+  // The texts of problems and the validity of usage depend on time. Other fields can contain the names of nodes.
+  const source = isByUsage || searchesProblems(filter) ? reading : reading?.cluster.snapshot.nodes
+  const cached = arrangedRowsOf(all, problemsOf(state), source, isByUsage ? nodeReports : null)
   const key = JSON.stringify([filter.terms, sort])
   const known = cached.get(key) as readonly T[] | undefined
   if (known !== undefined) return known
@@ -71,7 +72,7 @@ function arrangeRows<T>(
 
 /** Keys are pressed more often than rows change. Filter and order can also depend on the other arguments. */
 const arrangedRowsOf = memoizeLast(
-  (_rows: readonly unknown[], _problems: object, _reading: object | null, _usage: object | null) =>
+  (_rows: readonly unknown[], _problems: object, _source: unknown, _usage: unknown) =>
     new Map<string, readonly unknown[]>(),
 )
 const MAX_CACHED = 8
