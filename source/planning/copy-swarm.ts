@@ -142,9 +142,7 @@ function copyClusterSpec({ info }: ApiReading): Swarm['cluster']['spec'] {
 function storeTasks(swarm: Swarm, tasks: readonly Task[]): void {
   for (const task of tasks.toSorted((one, other) => one.createdAt - other.createdAt)) {
     swarm.tasks[task.id] = task
-    // `newRecord` instead of `{}`: V8 would create a hidden class for each of ten thousand tables with one key, which
-    // takes a quarter of the time.
-    indexTask(swarm, task, newRecord)
+    indexTask(swarm, task)
   }
 }
 

@@ -18,7 +18,7 @@ import { initialiseScheduler } from './scheduler/scheduler.ts'
 import type { Machine, ManagerState } from './state/machine.ts'
 import { newLeaderMemory } from './state/new-swarm.ts'
 import { drawWithin } from './state/random.ts'
-import type { Swarm } from './state/swarm.ts'
+import type { Swarm, TaskIndex } from './state/swarm.ts'
 import { setLeaderTimer, setTimer } from './state/timers.ts'
 import { linkBetween, machineOfNode, swarmOf, type World } from './state/world.ts'
 
@@ -235,9 +235,9 @@ function copyStoreForOldLeader(world: World, swarm: Swarm): void {
     secrets: { ...swarm.secrets },
     configs: { ...swarm.configs },
     volumes: { ...swarm.volumes },
-    tasksByService: copyLists(swarm.tasksByService),
-    tasksByNode: copyLists(swarm.tasksByNode),
-    tasksBySlot: copyLists(swarm.tasksBySlot),
+    tasksByService: copyIndex(swarm.tasksByService),
+    tasksByNode: copyIndex(swarm.tasksByNode),
+    tasksBySlot: copyIndex(swarm.tasksBySlot),
     raft: { ...raft, members: { ...raft.members }, unreachableNoticedAt: { ...raft.unreachableNoticedAt } },
     leaderMemory: newLeaderMemory(),
     pendingChanges: [],
@@ -245,10 +245,8 @@ function copyStoreForOldLeader(world: World, swarm: Swarm): void {
   }
 }
 
-type TaskLists = Swarm['tasksByNode']
-
-function copyLists(lists: TaskLists): TaskLists {
-  return Object.fromEntries(Object.entries(lists).map(([key, ids]) => [key, { ...ids }]))
+function copyIndex(index: TaskIndex): TaskIndex {
+  return Object.fromEntries(Object.entries(index).map(([key, ids]) => [key, [...ids]]))
 }
 
 /**

@@ -335,9 +335,14 @@ function checkCounts(world: World): void {
   const counted: SchedulerMemory = { ...swarm.leaderMemory.scheduler, nodes: {} }
   for (const task of Object.values(swarm.tasks)) {
     updateNodeUsage(counted, task, 1)
-    assert.ok(swarm.tasksByService[task.serviceId]?.[task.id])
-    assert.ok(swarm.tasksBySlot[slotKey(task)]?.[task.id])
-    if (task.nodeId !== '') assert.ok(swarm.tasksByNode[task.nodeId]?.[task.id])
+    assert.ok(swarm.tasksByService[task.serviceId]?.includes(task.id))
+    assert.ok(swarm.tasksBySlot[slotKey(task)]?.includes(task.id))
+    if (task.nodeId !== '') assert.ok(swarm.tasksByNode[task.nodeId]?.includes(task.id))
+  }
+  const lists = [swarm.tasksByService, swarm.tasksBySlot, swarm.tasksByNode].flatMap(index => Object.values(index))
+  for (const ids of lists) {
+    assert.ok(ids.length > 0 && ids.every(id => swarm.tasks[id] !== undefined))
+    assert.equal(new Set(ids).size, ids.length)
   }
   for (const [nodeId, usage] of Object.entries(swarm.leaderMemory.scheduler.nodes)) {
     const empty = { nanoCpus: 0, memoryBytes: 0, activeTasks: 0, activeByService: {} }

@@ -1,5 +1,5 @@
 import { type Node, type Service, type StoredObject, slotKey, type Task } from './objects.ts'
-import type { Change, Cluster, Kind, Stored, Swarm } from './swarm.ts'
+import type { Change, Cluster, Kind, Stored, Swarm, TaskIndex } from './swarm.ts'
 import type { World } from './world.ts'
 
 /** The fields that the store sets itself. */
@@ -92,14 +92,11 @@ export function tasksOfSlot(swarm: Swarm, slot: string): Task[] {
   return findTasks(swarm, swarm.tasksBySlot[slot])
 }
 
-/** `newList` makes the table of task IDs for a service, a slot or a node without tasks. */
-export function indexTask(swarm: Swarm, task: Task, newList: () => TaskIds = () => ({})): void {
-  addToIndex(swarm.tasksByService, task.serviceId, task.id, newList)
-  addToIndex(swarm.tasksBySlot, slotKey(task), task.id, newList)
-  if (task.nodeId !== '') addToIndex(swarm.tasksByNode, task.nodeId, task.id, newList)
+export function indexTask(swarm: Swarm, task: Task): void {
+  addToIndex(swarm.tasksByService, task.serviceId, task.id)
+  addToIndex(swarm.tasksBySlot, slotKey(task), task.id)
+  if (task.nodeId !== '') addToIndex(swarm.tasksByNode, task.nodeId, task.id)
 }
-
-type TaskIds = Record<string, true>
 
 function tableOf<K extends Kind>(swarm: Swarm, kind: K): Record<string, Stored[K]> {
   const tables: { readonly [S in Kind]: Record<string, Stored[S]> } = {
@@ -118,9 +115,9 @@ function recordChange<K extends Kind>(swarm: Swarm, kind: K, before: Stored[K] |
   swarm.pendingChanges.push({ kind, before, after } as unknown as Change)
 }
 
-function findTasks(swarm: Swarm, ids: Record<string, true> | undefined): Task[] {
+function findTasks(swarm: Swarm, ids: readonly string[] = []): Task[] {
   const tasks: Task[] = []
-  for (const id in ids) {
+  for (const id of ids) {
     const task = swarm.tasks[id]
     if (task !== undefined) tasks.push(task)
   }
@@ -136,19 +133,18 @@ function unindexTask(swarm: Swarm, task: Task): void {
 function reindexTask(swarm: Swarm, before: Task, after: Task): void {
   if (before.nodeId === after.nodeId) return
   removeFromIndex(swarm.tasksByNode, before.nodeId, after.id)
-  addToIndex(swarm.tasksByNode, after.nodeId, after.id, () => ({}))
+  addToIndex(swarm.tasksByNode, after.nodeId, after.id)
 }
 
-function addToIndex(lists: Record<string, TaskIds>, key: string, id: string, newList: () => TaskIds): void {
-  const list = lists[key] ?? newList()
-  lists[key] = list
-  list[id] = true
+function addToIndex(index: TaskIndex, key: string, id: string): void {
+  const ids = index[key]
+  if (ids === undefined) index[key] = [id]
+  else ids.push(id)
 }
 
-function removeFromIndex(lists: Record<string, Record<string, true>>, key: string, id: string): void {
-  const list = lists[key]
-  if (list === undefined) return
-  delete list[id]
-  for (const _ in list) return
-  delete lists[key]
+function removeFromIndex(index: TaskIndex, key: string, id: string): void {
+  const ids = index[key] ?? []
+  const position = ids.indexOf(id)
+  if (position >= 0) ids.splice(position, 1)
+  if (ids.length === 0) delete index[key]
 }

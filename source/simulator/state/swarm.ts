@@ -31,10 +31,10 @@ export type Swarm = {
   secrets: Record<string, Secret>
   configs: Record<string, Config>
   volumes: Record<string, ClusterVolume>
-  /** Task IDs by service, by node and by slot (`slotKey`), in the order in which they were added. */
-  tasksByService: Record<string, Record<string, true>>
-  tasksByNode: Record<string, Record<string, true>>
-  tasksBySlot: Record<string, Record<string, true>>
+  /** Task IDs by service, by node and by slot (`slotKey`). */
+  tasksByService: TaskIndex
+  tasksByNode: TaskIndex
+  tasksBySlot: TaskIndex
   raft: Raft
   leaderMemory: LeaderMemory
   /**
@@ -47,6 +47,9 @@ export type Swarm = {
   /** The number of events so far. */
   eventCount: number
 }
+
+/** Lists of task IDs, in the order in which they were added. No list is empty. */
+export type TaskIndex = Record<string, string[]>
 
 export type Cluster = StoredObject & {
   readonly spec: NonNullable<ApiCluster['Spec']>
