@@ -1,9 +1,8 @@
-import { formatEvent } from '../events/events.ts'
-import { type Filters, matchesEventFilters } from '../events/filters.ts'
+import { formatEvents, lastEvents } from '../events/events.ts'
+import type { Filters } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Machine } from '../state/machine.ts'
-import { unixNanoseconds } from '../state/time.ts'
 import { setTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { readFilters } from './filters.ts'
@@ -64,15 +63,10 @@ function replayEvents(
   filters: Filters,
 ): string {
   if (since === null && until === null) return ''
-  const from = since === null ? 0 : unixNanoseconds(world, since)
-  const to = until === null ? Number.POSITIVE_INFINITY : unixNanoseconds(world, until)
-  const first = machine.events.findLastIndex(({ timeNano = 0 }) => timeNano < from) + 1
-  return machine.events
-    .slice(first)
-    .filter(({ timeNano = 0 }) => timeNano <= to)
-    .filter(event => matchesEventFilters(filters, event))
-    .map(formatEvent)
-    .join('')
+  const events = lastEvents(machine.events)
+  const first = events.findLastIndex(({ at }) => since !== null && at < since) + 1
+  const inRange = events.slice(first).filter(({ at }) => until === null || at <= until)
+  return formatEvents(world, inRange, filters)
 }
 
 /** Converts Unix seconds, with or without a fraction, to the world's time; null if `text` is empty. */

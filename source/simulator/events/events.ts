@@ -1,11 +1,12 @@
 import { sortFields } from '../../basics/objects.ts'
 import type { ApiEvent } from '../../swarm/api/info.ts'
+import type { EngineEvent, EventAttributes } from '../state/event.ts'
 import type { Machine } from '../state/machine.ts'
-import { isReplicated, type Node, replicasOf, type Service } from '../state/objects.ts'
+import { isReplicated, type Node, replicasOf, type Service, type StoredObject } from '../state/objects.ts'
 import type { Change, Swarm } from '../state/swarm.ts'
 import { unixNanoseconds } from '../state/time.ts'
 import { machineOfNode, type World } from '../state/world.ts'
-import { matchesEventFilters } from './filters.ts'
+import { type Filters, matchesEventFilters } from './filters.ts'
 
 /** Engines and managers keep this number of events for clients that ask with `since`. */
 const MAX_EVENTS = 256
@@ -16,11 +17,14 @@ const MAX_EVENTS = 256
  * Source: moby/moby daemon/events.go, daemon/cluster/noderunner.go (watchClusterEvents)
  */
 export function publishEvents(world: World, swarm: Swarm, changes: readonly Change[]): void {
-  const events = changes.flatMap(change => describeChange(world, change))
-  if (events.length === 0 || isWithoutRegisteredNode(swarm)) return
-  swarm.recentEvents = [...swarm.recentEvents, ...events].slice(-MAX_EVENTS)
-  swarm.eventCount += events.length
-  sendNewEvents(world, swarm)
+  const countBefore = swarm.eventCount
+  for (const change of changes) {
+    const event = describeChange(world, change)
+    if (event === null || isWithoutRegisteredNode(swarm)) continue
+    keepEvent(swarm.recentEvents, event)
+    swarm.eventCount++
+  }
+  if (swarm.eventCount > countBefore) sendNewEvents(world, swarm)
 }
 
 /**
@@ -34,29 +38,58 @@ export function sendNewEvents(world: World, swarm: Swarm): void {
     // `lastLogIndex` is null only while the manager follows the leader.
     if (machine === undefined || manager == null || manager.lastLogIndex !== null || machine.power !== 'on') continue
     const count = swarm.eventCount - manager.sentEventCount
-    if (count > 0) sendEngineEvents(world, machine, swarm.recentEvents.slice(-count))
+    if (count > 0) sendEngineEvents(world, machine, lastEvents(swarm.recentEvents, count))
     manager.sentEventCount = swarm.eventCount
   }
 }
 
 /** Sends events to the clients of one engine. */
-export function sendEngineEvents(world: World, machine: Machine, events: readonly ApiEvent[]): void {
-  for (const event of events.slice(-MAX_EVENTS)) machine.events.push(event)
-  machine.events.splice(0, machine.events.length - MAX_EVENTS)
+export function sendEngineEvents(world: World, machine: Machine, events: readonly EngineEvent[]): void {
+  for (const event of events) keepEvent(machine.events, event)
   for (const stream of Object.values(world.eventStreams)) {
     if (stream.machine !== machine.name) continue
-    const text = events
-      .filter(event => matchesEventFilters(stream.filters, event))
-      .map(formatEvent)
-      .join('')
+    const text = formatEvents(world, events, stream.filters)
     if (text !== '') world.deliveries.push({ stream: stream.id, text, isLast: false })
   }
 }
 
-/** Returns one line of the response body. */
-export function formatEvent(event: ApiEvent): string {
-  const { ID, Attributes = {} } = event.Actor ?? {}
-  return `${JSON.stringify({ ...event, Actor: { ID, Attributes: sortFields(Attributes) } })}\n`
+/** Returns the newest events of a list, but never more than an engine keeps. */
+export function lastEvents(kept: readonly EngineEvent[], count = MAX_EVENTS): readonly EngineEvent[] {
+  return kept.slice(Math.max(0, kept.length - Math.min(count, MAX_EVENTS)))
+}
+
+/** Returns one line of the response body for each event that matches the filters. */
+export function formatEvents(world: World, events: readonly EngineEvent[], filters: Filters): string {
+  return events
+    .map(event => renderEvent(world, event))
+    .filter(event => matchesEventFilters(filters, event))
+    .map(event => `${JSON.stringify(event)}\n`)
+    .join('')
+}
+
+/** Drops old events in batches, because each removal moves all other events of the list. */
+function keepEvent(kept: EngineEvent[], event: EngineEvent): void {
+  kept.push(event)
+  if (kept.length >= 2 * MAX_EVENTS) kept.splice(0, kept.length - MAX_EVENTS)
+}
+
+/**
+ * Events of containers and images begin with deprecated fields.
+ *
+ * Source: moby/moby daemon/events/events.go (Log)
+ */
+function renderEvent(world: World, { scope, type, action, actorId, attributes, labels, at }: EngineEvent): ApiEvent {
+  const timeNano = unixNanoseconds(world, at)
+  return {
+    ...(type === 'container' && { status: action, id: actorId, from: attributes.image }),
+    ...(type === 'image' && { status: action, id: actorId }),
+    Type: type,
+    Action: action,
+    Actor: { ID: actorId, Attributes: sortFields({ ...labels, ...attributes }) },
+    scope,
+    time: Math.floor(timeNano / 1e9),
+    timeNano,
+  }
 }
 
 /** The first manager of a new swarm sends events only after its agent has registered. */
@@ -70,32 +103,22 @@ function isWithoutRegisteredNode({ nodes }: Swarm): boolean {
  *
  * Source: moby/moby daemon/events.go (generateClusterEvent)
  */
-function describeChange(world: World, change: Change): readonly ApiEvent[] {
+function describeChange(world: World, change: Change): EngineEvent | null {
   const subject = readSubject(change)
-  if (subject === null) return []
+  if (subject === null) return null
   const isRemoval = change.after === null
-  const action = change.before === null ? 'create' : isRemoval ? 'remove' : 'update'
-  const timeNano = unixNanoseconds(world, isRemoval ? world.now : subject.updatedAt)
-  return [
-    {
-      Type: change.kind,
-      Action: action,
-      Actor: { ID: subject.id, Attributes: { name: subject.name, ...subject.changed } },
-      scope: 'swarm',
-      time: Math.floor(timeNano / 1e9),
-      timeNano,
-    },
-  ]
+  return {
+    scope: 'swarm',
+    type: change.kind,
+    action: change.before === null ? 'create' : isRemoval ? 'remove' : 'update',
+    actorId: subject.object.id,
+    attributes: { name: subject.name, ...subject.changed },
+    labels: null,
+    at: isRemoval ? world.now : subject.object.updatedAt,
+  }
 }
 
-type Attributes = Readonly<Record<string, string>>
-
-type Subject = {
-  readonly id: string
-  readonly updatedAt: number
-  readonly name: string
-  readonly changed: Attributes
-}
+type Subject = { readonly object: StoredObject; readonly name: string; readonly changed: EventAttributes }
 
 function readSubject(change: Change): Subject | null {
   switch (change.kind) {
@@ -103,25 +126,25 @@ function readSubject(change: Change): Subject | null {
       const node = change.after ?? change.before
       if (node === null) return null
       const name = node.spec.name === '' ? node.description.hostname : node.spec.name
-      return { ...node, name, changed: nodeChanges(change.before, change.after) }
+      return { object: node, name, changed: nodeChanges(change.before, change.after) }
     }
     case 'service': {
       const service = change.after ?? change.before
       if (service === null) return null
-      return { ...service, name: service.spec.Name ?? '', changed: serviceChanges(change.before, change.after) }
+      return { object: service, name: service.spec.Name ?? '', changed: serviceChanges(change.before, change.after) }
     }
     case 'network':
     case 'secret':
     case 'config': {
       const object = change.after ?? change.before
-      return object === null ? null : { ...object, changed: {} }
+      return object === null ? null : { object, name: object.name, changed: {} }
     }
     default:
       return null
   }
 }
 
-function nodeChanges(before: Node | null, after: Node | null): Attributes {
+function nodeChanges(before: Node | null, after: Node | null): EventAttributes {
   if (before === null || after === null) return {}
   return {
     ...changedAttribute('availability', before.spec.availability, after.spec.availability),
@@ -130,7 +153,7 @@ function nodeChanges(before: Node | null, after: Node | null): Attributes {
   }
 }
 
-function serviceChanges(before: Service | null, after: Service | null): Attributes {
+function serviceChanges(before: Service | null, after: Service | null): EventAttributes {
   if (before === null || after === null) return {}
   return {
     ...changedAttribute('image', imageOf(before), imageOf(after)),
@@ -141,7 +164,7 @@ function serviceChanges(before: Service | null, after: Service | null): Attribut
 }
 
 /** Leaves out the old value if it was empty. */
-function changedAttribute(name: string, before: string, after: string): Attributes {
+function changedAttribute(name: string, before: string, after: string): EventAttributes {
   if (before === after) return {}
   return { [`${name}.new`]: after, ...(before !== '' && { [`${name}.old`]: before }) }
 }

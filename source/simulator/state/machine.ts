@@ -1,5 +1,5 @@
-import type { ApiEvent } from '../../swarm/api/info.ts'
 import type { Container, LogLoop, TimedLine } from './container.ts'
+import type { EngineEvent } from './event.ts'
 import type { ImageBehaviour } from './images.ts'
 import type {
   DesiredState,
@@ -56,8 +56,8 @@ export type Machine = MachineHealth & {
   volumes?: Record<string, LocalVolume>
   /** Missing if no container has been connected to it since the engine started. */
   bridge?: Bridge
-  /** The last 256 events, for clients that ask with `since`. */
-  events: ApiEvent[]
+  /** For clients that ask with `since`. Read with `lastEvents`. */
+  events: EngineEvent[]
 }
 
 /** Each field is missing unless a scenario sets it. */

@@ -1,5 +1,6 @@
-import type { ApiCluster, ApiEvent } from '../../swarm/api/info.ts'
+import type { ApiCluster } from '../../swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import type { EngineEvent } from './event.ts'
 import type {
   ClusterVolume,
   Config,
@@ -42,8 +43,8 @@ export type Swarm = {
    * returns.
    */
   pendingChanges: Change[]
-  /** The last 256 events. A manager that was cut off sends the events that it missed when it is connected again. */
-  recentEvents: ApiEvent[]
+  /** Read with `lastEvents`. A manager that was cut off sends the events that it missed when it is connected again. */
+  recentEvents: EngineEvent[]
   /** The number of events so far. */
   eventCount: number
 }

@@ -126,6 +126,26 @@ test('without a majority nothing is written, so there are no events', () => {
   assert.deepEqual(readKeptEvents(swarm, 'node1'), [])
 })
 
+for (const count of [255, 256, 257, 511, 512, 513]) {
+  test(`a manager replays the last 256 events at most, also those that it missed: ${count} events`, () => {
+    const swarm = simulatedSwarm()
+    const names = Array.from({ length: count }, (_, index) => `config${index}`)
+    const path = `/events?since=1&filters=${encodeURIComponent('{"type":["config"]}')}`
+    const missed = swarm.listen(path, 'node3')
+    swarm.strike('node3', 'cut')
+    for (const Name of names) swarm.call('POST', '/configs/create', { Name, Data: 'eA==' })
+    const replayed = swarm.listen(path, 'node1')
+    swarm.strike('node3', 'heal')
+    swarm.pass(2_000)
+    for (const read of [replayed, missed]) {
+      assert.deepEqual(
+        read().events.map(({ Actor }) => Actor?.Attributes?.name),
+        names.slice(-256),
+      )
+    }
+  })
+}
+
 /** The swarm events that a machine's engine has kept, as type and action. */
 function readKeptEvents(swarm: SimulatedSwarm, machine: string): readonly string[] {
   const now = (EPOCH_MS + swarm.simulator.world.now) / 1_000
