@@ -2,7 +2,7 @@ import { stateRank } from '../../swarm/rules/task-states.ts'
 import { canReachMember, findLeader, isManagerRunning } from '../raft.ts'
 import type { Machine } from '../state/machine.ts'
 import type { TaskStatus } from '../state/objects.ts'
-import type { Swarm } from '../state/swarm.ts'
+import type { Swarm, TaskReport } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { linkBetween, machineOfNode, swarmOf, type World } from '../state/world.ts'
 
@@ -16,15 +16,15 @@ const BATCH_MS = 100
 export function reportToLeader(world: World, machine: Machine, taskId: string, status: TaskStatus): void {
   machine.pendingReports[taskId] = status
   const swarm = swarmOf(world, machine)
-  if (swarm !== undefined && hasSession(world, swarm, machine)) submitReport(world, swarm, machine, taskId, status)
+  if (swarm === undefined || !hasSession(world, swarm, machine)) return
+  submitReport(world, swarm, { taskId, machine: machine.name, status, isRepeated: false })
 }
 
 /** Repeats the report of a task that has ended. The leader stores the status again although it has not changed. */
 export function repeatReport(world: World, machine: Machine, taskId: string, status: TaskStatus): void {
   const swarm = swarmOf(world, machine)
   if (swarm === undefined || !hasSession(world, swarm, machine)) return
-  submitReport(world, swarm, machine, taskId, status)
-  swarm.leaderMemory.dispatcher.reports[taskId] = { machine: machine.name, status, isRepeated: true }
+  submitReport(world, swarm, { taskId, machine: machine.name, status, isRepeated: true })
 }
 
 /**
@@ -36,7 +36,7 @@ export function reportAllTasks(world: World, swarm: Swarm, machine: Machine): vo
     if (stateRank(status.state) > stateRank('assigned')) machine.pendingReports[taskId] ??= status
   }
   for (const [taskId, status] of Object.entries(machine.pendingReports))
-    submitReport(world, swarm, machine, taskId, status)
+    submitReport(world, swarm, { taskId, machine: machine.name, status, isRepeated: false })
 }
 
 /**
@@ -65,10 +65,8 @@ export function hasSession(world: World, swarm: Swarm, machine: Machine): boolea
   return machine.membership?.session === swarm.raft.term && canAgentReachLeader(world, swarm, machine)
 }
 
-/** Adds a report to the next batch. Only the last report of each task is kept. */
-function submitReport(world: World, swarm: Swarm, machine: Machine, taskId: string, status: TaskStatus): void {
-  const { dispatcher } = swarm.leaderMemory
-  if (!dispatcher.isFlushScheduled) setLeaderTimer(world, swarm, BATCH_MS, { kind: 'flush-reports' })
-  dispatcher.isFlushScheduled = true
-  dispatcher.reports[taskId] = { machine: machine.name, status }
+function submitReport(world: World, swarm: Swarm, report: TaskReport): void {
+  const { reports } = swarm.leaderMemory.dispatcher
+  if (reports.length === 0) setLeaderTimer(world, swarm, BATCH_MS, { kind: 'flush-reports' })
+  reports.push(report)
 }

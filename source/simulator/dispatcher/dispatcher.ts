@@ -7,7 +7,7 @@ import { describeMachine, type Machine } from '../state/machine.ts'
 import type { Node, TaskStatus } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
-import type { Change, Swarm } from '../state/swarm.ts'
+import type { Change, Swarm, TaskReport } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { machineOfNode, type World } from '../state/world.ts'
 import { startHeartbeatTimeout } from './node-state.ts'
@@ -117,13 +117,12 @@ export function queueAssignments(world: World, swarm: Swarm, changes: readonly C
     if (task === null || task.nodeId === '' || stateRank(task.status.state) < stateRank('assigned')) continue
     const batch = assignments[task.nodeId]
     if (batch === undefined) {
-      assignments[task.nodeId] = { tasks: { [task.id]: true }, changes: 1, due: world.now + BATCH_MS }
+      assignments[task.nodeId] = { taskIds: [task.id], due: world.now + BATCH_MS }
       setLeaderTimer(world, swarm, BATCH_MS, { kind: 'assign', nodeId: task.nodeId })
       continue
     }
-    batch.tasks[task.id] = true
-    batch.changes++
-    if (batch.changes < BATCH_SIZE) batch.due = world.now + BATCH_MS
+    batch.taskIds.push(task.id)
+    if (batch.taskIds.length < BATCH_SIZE) batch.due = world.now + BATCH_MS
   }
 }
 
@@ -139,24 +138,24 @@ export function sendAssignments(world: World, swarm: Swarm, nodeId: string): voi
   delete assignments[nodeId]
   const machine = machineOfNode(world, swarm, nodeId)
   if (machine === undefined || !hasSession(world, swarm, machine)) return
-  for (const taskId of Object.keys(batch.tasks)) applyAssignment(world, machine, taskId, swarm.tasks[taskId] ?? null)
+  for (const taskId of new Set(batch.taskIds)) applyAssignment(world, machine, taskId, swarm.tasks[taskId] ?? null)
 }
 
 /**
- * Stores the collected reports. A report with an earlier state than the stored one is dropped, so a rejected task stays
- * rejected. A report about a task of another node is dropped too.
+ * Stores the last report of each task. A report with an earlier state than the stored one is dropped, so a rejected
+ * task stays rejected. A report about a task of another node is dropped too.
  */
 export function storeReports(world: World, swarm: Swarm): void {
   const { dispatcher } = swarm.leaderMemory
-  const { reports } = dispatcher
-  dispatcher.reports = {}
-  dispatcher.isFlushScheduled = false
+  const lastReports = new Map<string, TaskReport>()
+  for (const report of dispatcher.reports) lastReports.set(report.taskId, report)
+  dispatcher.reports = []
   transact(world, swarm, transaction => {
-    for (const [taskId, { machine, status, isRepeated }] of Object.entries(reports)) {
+    for (const { taskId, machine, status, isRepeated } of lastReports.values()) {
       acknowledge(world.machines[machine], taskId, status)
       const task = swarm.tasks[taskId]
       if (task === undefined || stateRank(status.state) < stateRank(task.status.state)) continue
-      if (isSameStatus(status, task.status) && isRepeated !== true) continue
+      if (isSameStatus(status, task.status) && !isRepeated) continue
       if (task.nodeId !== world.machines[machine]?.membership?.nodeId) continue
       transaction.updateTask(taskId, { status, appliedAt: world.now })
     }

@@ -78,8 +78,7 @@ export function newLeaderMemory(): LeaderMemory {
     reaper: { slots: {}, tasks: {}, due: null },
     allocator: null,
     dispatcher: {
-      reports: {},
-      isFlushScheduled: false,
+      reports: [],
       registering: {},
       recentRegistrations: {},
       missingNodes: {},

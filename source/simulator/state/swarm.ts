@@ -172,12 +172,8 @@ export type NodeUsage = {
 }
 
 type DispatcherMemory = {
-  /**
-   * The last report of each task since the last flush, and the name of the machine that sent it. A report that
-   * `isRepeated` is stored even if it changes nothing.
-   */
-  reports: Record<string, { machine: string; status: TaskStatus; isRepeated?: true }>
-  isFlushScheduled: boolean
+  /** The reports since the last flush, oldest first. The first one schedules the next flush. */
+  reports: TaskReport[]
   /** Nodes whose agents can reach the leader and will register soon, by ID. */
   registering: Record<string, true>
   /** The times of recent registrations, by node ID. More than three in eight seconds are refused. */
@@ -185,8 +181,17 @@ type DispatcherMemory = {
   /** Nodes without a heartbeat, by ID, and the serial of the timer that marks them down or orphans their tasks. */
   missingNodes: Record<string, number>
   missingNodeSerial: number
-  /** Changed tasks that the agents have not received yet, by node ID, and when they are sent. */
-  assignments: Record<string, { tasks: Record<string, true>; changes: number; due: number }>
+  /** Changes that the agents have not received yet, by node ID: the task of each change, and when they are sent. */
+  assignments: Record<string, { taskIds: string[]; due: number }>
+}
+
+export type TaskReport = {
+  readonly taskId: string
+  /** The name of the machine that sent the report. */
+  readonly machine: string
+  readonly status: TaskStatus
+  /** The report is stored even if it changes nothing. */
+  readonly isRepeated: boolean
 }
 
 export type AllocatorMemory = {
