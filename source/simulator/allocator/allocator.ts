@@ -1,3 +1,4 @@
+import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
 import { isTerminalTask, type Network, type NetworkAttachment, type Node, type Task } from '../state/objects.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
 import type { AllocatorMemory, Change, Swarm } from '../state/swarm.ts'
@@ -164,12 +165,12 @@ function trackTask(
   nodes: Set<string>,
 ): boolean {
   if (after !== null && before === null && after.status.state === 'new') {
-    memory.waitingTasks[after.id] = true
+    addKey(memory.waitingTasks, after.id)
     return true
   }
   const task = after ?? before
   if (task === null) return false
-  if (after === null || isTerminalTask(after)) delete memory.waitingTasks[task.id]
+  if (after === null || isTerminalTask(after)) deleteKey(memory.waitingTasks, task.id)
   const isUnattached = memory.unattachedNodes[task.nodeId] === true
   if (isUnattached) nodes.add(task.nodeId)
   if ((task.networks ?? []).length === 0) return isUnattached
@@ -208,17 +209,17 @@ function allocateMissing(world: World, swarm: Swarm, memory: AllocatorMemory, { 
   })
   const full = new Set<string>()
   transact(world, swarm, transaction => {
-    for (const id in memory.waitingTasks) {
+    for (const id of listKeys(memory.waitingTasks)) {
       const task = swarm.tasks[id]
       if (task?.status.state !== 'new') {
-        delete memory.waitingTasks[id]
+        deleteKey(memory.waitingTasks, id)
         continue
       }
       const service = swarm.services[task.serviceId]
       if (service !== undefined && !isEndpointReady(swarm, service)) continue
       const networks = allocateTaskAttachments(swarm, memory, task, full)
       if (networks === null) continue
-      delete memory.waitingTasks[id]
+      deleteKey(memory.waitingTasks, id)
       const status = { ...task.status, at: world.now, state: 'pending', message: 'pending task scheduling' } as const
       transaction.updateTask(id, { status, ...(networks.length > 0 && { networks }) })
     }
@@ -228,7 +229,7 @@ function allocateMissing(world: World, swarm: Swarm, memory: AllocatorMemory, { 
 /** Returns the changed services and the services of waiting tasks. */
 function findServicesToCheck(swarm: Swarm, memory: AllocatorMemory, ids: ReadonlySet<string>) {
   const all = new Set(ids)
-  for (const id in memory.waitingTasks) all.add(swarm.tasks[id]?.serviceId ?? '')
+  for (const id of listKeys(memory.waitingTasks)) all.add(swarm.tasks[id]?.serviceId ?? '')
   return [...all].map(id => swarm.services[id]).filter(service => service !== undefined)
 }
 

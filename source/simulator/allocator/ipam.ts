@@ -8,6 +8,7 @@ import {
   subnetContains,
   subnetsOverlap,
 } from '../../swarm/rules/subnets.ts'
+import { addKey, newKeySet } from '../state/key-set.ts'
 import { isTerminalTask, type Network, type NetworkAllocation, type Pool } from '../state/objects.ts'
 import type { AllocatedAddresses, AllocatorMemory, Swarm } from '../state/swarm.ts'
 
@@ -84,7 +85,7 @@ export function rebuildAllocatorMemory(swarm: Swarm): AllocatorMemory {
   const memory: AllocatorMemory = {
     allocatedAddresses: {},
     lastVxlanId: FIRST_VXLAN_ID - 1,
-    waitingTasks: {},
+    waitingTasks: newKeySet(),
     unattachedNodes: {},
   }
   const markUsed = (networkId: string, addresses: readonly string[]) => {
@@ -102,7 +103,7 @@ export function rebuildAllocatorMemory(swarm: Swarm): AllocatorMemory {
     for (const { networkId, addresses } of attachments) markUsed(networkId, addresses)
   }
   for (const task of Object.values(swarm.tasks)) {
-    if (task.status.state === 'new') memory.waitingTasks[task.id] = true
+    if (task.status.state === 'new') addKey(memory.waitingTasks, task.id)
     if (isTerminalTask(task)) continue
     for (const { networkId, addresses } of task.networks ?? []) markUsed(networkId, addresses)
   }

@@ -1,3 +1,4 @@
+import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
 import {
   compareByTimestamp,
   isJob,
@@ -28,13 +29,13 @@ export function notifyReaper(world: World, swarm: Swarm, changes: readonly Chang
     if (change.kind !== 'task') continue
     const { before, after } = change
     if (after === null) {
-      if (before !== null) delete reaper.tasks[before.id]
+      if (before !== null) deleteKey(reaper.tasks, before.id)
       continue
     }
-    if (before === null) reaper.slots[slotKey(after)] = true
-    else if (isRemovable(after)) reaper.tasks[after.id] = true
+    if (before === null) addKey(reaper.slots, slotKey(after))
+    else if (isRemovable(after)) addKey(reaper.tasks, after.id)
   }
-  const queued = countKeys(reaper.slots) + countKeys(reaper.tasks)
+  const queued = reaper.slots.size + reaper.tasks.size
   if (queued > BATCH_SIZE) deleteQueuedTasks(world, swarm)
   else if (queued > 0 && reaper.due === null) {
     reaper.due = world.now + BATCH_DELAY_MS
@@ -82,12 +83,14 @@ function deleteQueuedTasks(world: World, swarm: Swarm): void {
   const { reaper } = swarm.leaderMemory
   reaper.due = null
   transact(world, swarm, transaction => {
-    for (const id of Object.keys(reaper.tasks)) transaction.deleteTask(id)
-    reaper.tasks = {}
-    for (const slot of Object.keys(reaper.slots)) {
+    for (const id of listKeys(reaper.tasks)) {
+      transaction.deleteTask(id)
+      deleteKey(reaper.tasks, id)
+    }
+    for (const slot of listKeys(reaper.slots)) {
       const { excess, isStillStopping } = findExcessTasks(swarm, slot)
       for (const task of excess) transaction.deleteTask(task.id)
-      if (!isStillStopping) delete reaper.slots[slot]
+      if (!isStillStopping) deleteKey(reaper.slots, slot)
     }
   })
 }
@@ -121,10 +124,4 @@ function readHistoryLimit(swarm: Swarm, task: Task | undefined): number {
 
 function isRemovable(task: Task): boolean {
   return task.desiredState === 'remove' && (isTaskBefore(task, 'assigned') || isTerminalTask(task))
-}
-
-function countKeys(record: Readonly<Record<string, true>>): number {
-  let count = 0
-  for (const _ in record) count++
-  return count
 }

@@ -1,3 +1,4 @@
+import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
 import { isLiveTask, isTerminalTask, type Task } from '../state/objects.ts'
 import { shuffle } from '../state/random.ts'
 import { type Transaction, transact } from '../state/store.ts'
@@ -33,20 +34,18 @@ export function notifyScheduler(world: World, swarm: Swarm, changes: readonly Ch
 
     const task = after ?? before
     if (task === null) continue
-    delete memory.unassigned[task.id]
-    delete memory.bound[task.id]
+    deleteKey(memory.unassigned, task.id)
+    deleteKey(memory.bound, task.id)
     if (after?.status.state === 'pending') {
-      const list = after.nodeId === '' ? memory.unassigned : memory.bound
-      list[after.id] = true
+      addKey(after.nodeId === '' ? memory.unassigned : memory.bound, after.id)
       if (before?.status.state !== 'pending' || before.desiredState !== after.desiredState) isDue = true
     }
     const hadEnded = before !== null && isTerminalTask(before)
     if (!hadEnded && (after === null || isTerminalTask(after))) isDue = true
   }
-  // `hasEntries` is slow for long lists, so it is not called if a pass is requested already.
   if (memory.firstCommitAt !== null) return
   // Tasks that are bound to a node are checked again after every commit.
-  if ((isDue && hasEntries(memory.unassigned)) || hasEntries(memory.bound)) requestSchedulerPass(world, swarm)
+  if ((isDue && memory.unassigned.size > 0) || memory.bound.size > 0) requestSchedulerPass(world, swarm)
 }
 
 /**
@@ -93,7 +92,7 @@ type Pass = { readonly world: World; readonly swarm: Swarm; readonly placed: Tas
 
 function confirmBoundTasks(pass: Pass, transaction: Transaction): void {
   const { world, swarm } = pass
-  const ids = Object.keys(swarm.leaderMemory.scheduler.bound)
+  const ids = listKeys(swarm.leaderMemory.scheduler.bound)
   const nodeIds = new Set(ids.map(id => swarm.tasks[id]?.nodeId))
   const isNodeShared = nodeIds.size < ids.length
   // If several tasks compete for the resources of a node, Swarm checks them in random order.
@@ -117,10 +116,10 @@ function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
   const { world, swarm } = pass
   const memory = swarm.leaderMemory.scheduler
   const groups = new Map<string, Task[]>()
-  for (const id of Object.keys(memory.unassigned)) {
+  for (const id of listKeys(memory.unassigned)) {
     const task = swarm.tasks[id]
     if (task === undefined || swarm.services[task.serviceId] === undefined) {
-      delete memory.unassigned[id]
+      deleteKey(memory.unassigned, id)
       continue
     }
     const key = specKey(task)
@@ -152,7 +151,7 @@ function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
 function reportNoSuitableNode(world: World, swarm: Swarm, transaction: Transaction, task: Task, reasons: string): void {
   const service = swarm.services[task.serviceId]
   if (service !== undefined && service.specVersion > task.specVersion) {
-    delete swarm.leaderMemory.scheduler.unassigned[task.id]
+    deleteKey(swarm.leaderMemory.scheduler.unassigned, task.id)
     if (isLiveTask(task)) return
     transaction.updateTask(task.id, { status: { ...task.status, at: world.now, state: 'shutdown', error: '' } })
     return
@@ -186,9 +185,4 @@ function assignToNode(
   if (assigned === undefined) return
   updateNodeUsage(swarm.leaderMemory.scheduler, assigned, 1)
   placed.push(assigned)
-}
-
-function hasEntries(list: Readonly<Record<string, true>>): boolean {
-  for (const _ in list) return true
-  return false
 }

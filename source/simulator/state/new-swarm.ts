@@ -1,3 +1,4 @@
+import { newKeySet } from './key-set.ts'
 import type { Network } from './objects.ts'
 import { drawBase36, drawId, drawText, type RandomState } from './random.ts'
 import { digestCertificate, newTrustRoot, type TrustRoot } from './root-certificate.ts'
@@ -73,9 +74,16 @@ export function newLeaderMemory(): LeaderMemory {
     restartHistory: {},
     updates: {},
     updateSerial: 1,
-    scheduler: { unassigned: {}, bound: {}, nodes: {}, failures: {}, firstCommitAt: null, lastCommitAt: 0 },
+    scheduler: {
+      unassigned: newKeySet(),
+      bound: newKeySet(),
+      nodes: {},
+      failures: {},
+      firstCommitAt: null,
+      lastCommitAt: 0,
+    },
     heldTimers: [],
-    reaper: { slots: {}, tasks: {}, due: null },
+    reaper: { slots: newKeySet(), tasks: newKeySet(), due: null },
     allocator: null,
     dispatcher: {
       reports: [],

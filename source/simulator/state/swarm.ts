@@ -1,6 +1,7 @@
 import type { ApiCluster } from '../../swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { EngineEvent } from './event.ts'
+import type { KeySet } from './key-set.ts'
 import type {
   ClusterVolume,
   Config,
@@ -143,18 +144,18 @@ type NewTask = {
 
 type ReaperMemory = {
   /** Slots whose history may be too long, by `slotKey`. */
-  slots: Record<string, true>
+  slots: KeySet
   /** Tasks to delete, by ID. */
-  tasks: Record<string, true>
+  tasks: KeySet
   /** When the next run is due; `null` if none is planned. */
   due: number | null
 }
 
 export type SchedulerMemory = {
   /** Pending tasks without a node, by ID. */
-  unassigned: Record<string, true>
+  unassigned: KeySet
   /** Pending tasks that were created for one node, by ID. */
-  bound: Record<string, true>
+  bound: KeySet
   nodes: Record<string, NodeUsage>
   /** The times of task failures, by `specKey` and node ID. */
   failures: Record<string, Record<string, number[]>>
@@ -202,7 +203,7 @@ export type AllocatorMemory = {
   /** The last published port that the allocator chose, by protocol. */
   lastPorts?: Readonly<Record<string, number>>
   /** Tasks that wait for their own addresses or those of their service, by ID. */
-  waitingTasks: Record<string, true>
+  waitingTasks: KeySet
   /** Nodes that got no address in one of their networks because none was free, by ID. */
   unattachedNodes: Record<string, true>
 }
