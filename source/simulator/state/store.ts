@@ -5,21 +5,7 @@ import type { World } from './world.ts'
 /** The fields that the store sets itself. */
 type ObjectMeta = Exclude<keyof StoredObject, 'id'>
 
-/** Writes that are committed together. Updating or removing a missing object does nothing. */
-export type Transaction = {
-  readonly create: <K extends Kind>(kind: K, object: Omit<Stored[K], ObjectMeta>) => void
-  readonly update: <K extends Kind>(kind: K, id: string, fields: Partial<Stored[K]>) => void
-  readonly delete: (kind: Kind, id: string) => void
-  readonly updateCluster: (fields: Partial<Cluster>) => void
-  readonly createNode: (node: Omit<Node, ObjectMeta>) => void
-  readonly updateNode: (id: string, fields: Partial<Node>) => void
-  readonly createService: (service: Omit<Service, ObjectMeta>) => void
-  readonly updateService: (id: string, fields: Partial<Service>) => void
-  readonly deleteService: (id: string) => void
-  readonly createTask: (task: Omit<Task, ObjectMeta>) => void
-  readonly updateTask: (id: string, fields: Partial<Task>) => void
-  readonly deleteTask: (id: string) => void
-}
+type ChangedFields<T> = Partial<T> & { readonly [Name in keyof StoredObject]?: never }
 
 /**
  * Writes to the replicated store. Objects are replaced, never changed, and each write is added to `pendingChanges`. All
@@ -30,54 +16,94 @@ export type Transaction = {
  */
 export function transact(world: World, swarm: Swarm, write: (transaction: Transaction) => void): void {
   const countBefore = swarm.pendingChanges.length
-  const createdMeta = { version: swarm.commitIndex, createdAt: world.now, updatedAt: world.now }
-  const updatedMeta = { version: swarm.commitIndex, updatedAt: world.now }
+  write(new Transaction(swarm, world.now))
+  if (swarm.pendingChanges.length > countBefore) swarm.commitIndex++
+}
 
-  const create = <K extends Kind>(kind: K, fields: Omit<Stored[K], ObjectMeta>) => {
-    const after = { ...fields, ...createdMeta } as unknown as Stored[K]
-    tableOf(swarm, kind)[after.id] = after
-    if (kind === 'task') indexTask(swarm, after as Task)
-    recordChange(swarm, kind, null, after)
+/** Writes that are committed together. Updating or removing a missing object does nothing. */
+class Transaction {
+  readonly #swarm: Swarm
+  readonly #version: number
+  readonly #now: number
+
+  constructor(swarm: Swarm, now: number) {
+    this.#swarm = swarm
+    this.#version = swarm.commitIndex
+    this.#now = now
   }
-  const update = <K extends Kind>(kind: K, id: string, fields: Partial<Stored[K]>) => {
-    const objects = tableOf(swarm, kind)
+
+  create<K extends Kind>(kind: K, fields: Omit<Stored[K], ObjectMeta>): void {
+    const after = {
+      ...fields,
+      version: this.#version,
+      createdAt: this.#now,
+      updatedAt: this.#now,
+    } as unknown as Stored[K]
+    tableOf(this.#swarm, kind)[after.id] = after
+    if (kind === 'task') indexTask(this.#swarm, after as Task)
+    recordChange(this.#swarm, kind, null, after)
+  }
+
+  update<K extends Kind>(kind: K, id: string, fields: ChangedFields<Stored[K]>): void {
+    const objects = tableOf(this.#swarm, kind)
     const before = objects[id]
     if (before === undefined) return
-    const after = { ...before, ...fields, ...updatedMeta }
+    const after = { ...before, version: this.#version, updatedAt: this.#now, ...fields }
     objects[id] = after
-    if (kind === 'task') reindexTask(swarm, before as Task, after as Task)
-    recordChange(swarm, kind, before, after)
+    if (kind === 'task') reindexTask(this.#swarm, before as Task, after as Task)
+    recordChange(this.#swarm, kind, before, after)
   }
-  const remove = (kind: Kind, id: string) => {
-    const objects = tableOf(swarm, kind)
+
+  delete(kind: Kind, id: string): void {
+    const objects = tableOf(this.#swarm, kind)
     const before = objects[id]
     if (before === undefined) return
     delete objects[id]
-    if (kind === 'task') unindexTask(swarm, before as Task)
-    recordChange(swarm, kind, before, null)
+    if (kind === 'task') unindexTask(this.#swarm, before as Task)
+    recordChange(this.#swarm, kind, before, null)
   }
 
-  write({
-    create,
-    update,
-    delete: remove,
-    updateCluster: fields => {
-      const before = swarm.cluster
-      swarm.cluster = { ...before, ...fields, ...updatedMeta }
-      swarm.pendingChanges.push({ kind: 'cluster', before, after: swarm.cluster })
-    },
-    createNode: node => create('node', node),
-    updateNode: (id, fields) => update('node', id, fields),
-    createService: service => create('service', service),
-    updateService: (id, fields) => update('service', id, fields),
-    deleteService: id => remove('service', id),
-    createTask: task => create('task', task),
-    updateTask: (id, fields) => update('task', id, fields),
-    deleteTask: id => remove('task', id),
-  })
+  updateCluster(fields: ChangedFields<Cluster>): void {
+    const before = this.#swarm.cluster
+    const after = { ...before, version: this.#version, updatedAt: this.#now, ...fields }
+    this.#swarm.cluster = after
+    this.#swarm.pendingChanges.push({ kind: 'cluster', before, after })
+  }
 
-  if (swarm.pendingChanges.length > countBefore) swarm.commitIndex++
+  createNode(node: Omit<Node, ObjectMeta>): void {
+    this.create('node', node)
+  }
+
+  updateNode(id: string, fields: ChangedFields<Node>): void {
+    this.update('node', id, fields)
+  }
+
+  createService(service: Omit<Service, ObjectMeta>): void {
+    this.create('service', service)
+  }
+
+  updateService(id: string, fields: ChangedFields<Service>): void {
+    this.update('service', id, fields)
+  }
+
+  deleteService(id: string): void {
+    this.delete('service', id)
+  }
+
+  createTask(task: Omit<Task, ObjectMeta>): void {
+    this.create('task', task)
+  }
+
+  updateTask(id: string, fields: ChangedFields<Task>): void {
+    this.update('task', id, fields)
+  }
+
+  deleteTask(id: string): void {
+    this.delete('task', id)
+  }
 }
+
+export type { Transaction }
 
 export function tasksOfService(swarm: Swarm, serviceId: string): Task[] {
   return findTasks(swarm, swarm.tasksByService[serviceId])
@@ -98,17 +124,18 @@ export function indexTask(swarm: Swarm, task: Task): void {
   if (task.nodeId !== '') addToIndex(swarm.tasksByNode, task.nodeId, task.id)
 }
 
+const TABLE_NAMES = {
+  node: 'nodes',
+  service: 'services',
+  task: 'tasks',
+  network: 'networks',
+  secret: 'secrets',
+  config: 'configs',
+  volume: 'volumes',
+} as const satisfies Record<Kind, keyof Swarm>
+
 function tableOf<K extends Kind>(swarm: Swarm, kind: K): Record<string, Stored[K]> {
-  const tables: { readonly [S in Kind]: Record<string, Stored[S]> } = {
-    node: swarm.nodes,
-    service: swarm.services,
-    task: swarm.tasks,
-    network: swarm.networks,
-    secret: swarm.secrets,
-    config: swarm.configs,
-    volume: swarm.volumes,
-  }
-  return tables[kind] as Record<string, Stored[K]>
+  return swarm[TABLE_NAMES[kind]] as Record<string, Stored[K]>
 }
 
 function recordChange<K extends Kind>(swarm: Swarm, kind: K, before: Stored[K] | null, after: Stored[K] | null): void {
