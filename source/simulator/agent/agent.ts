@@ -1,3 +1,4 @@
+import { newRecord } from '../../basics/objects.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
@@ -119,8 +120,8 @@ export function finishBoot(world: World, machine: Machine): void {
 /** Removes all containers, tasks and reports from a machine that leaves its swarm. */
 export function resetAgent(world: World, machine: Machine): void {
   endAllContainers(world, machine, 'stopped')
-  machine.tasks = {}
-  machine.pendingReports = {}
+  machine.tasks = newRecord()
+  machine.pendingReports = newRecord()
 }
 
 /**

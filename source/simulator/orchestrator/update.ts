@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { newRecord } from '../../basics/objects.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLiveTask, isTaskBefore, isTerminalTask, type Service, slotKey, type Task } from '../state/objects.ts'
 import { tasksOfSlot, transact } from '../state/store.ts'
@@ -53,8 +54,8 @@ export function startUpdate(
     })),
     busyWorkers: 0,
     dirtySlotCount: dirty.length,
-    awaitedTasks: {},
-    newTasks: {},
+    awaitedTasks: newRecord(),
+    newTasks: newRecord(),
     uncheckedTasks: [],
     failureCount: 0,
     isStopped: false,

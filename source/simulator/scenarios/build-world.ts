@@ -1,3 +1,4 @@
+import { newRecord } from '../../basics/objects.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { initialiseAllocator } from '../allocator/allocator.ts'
 import { raftAddress } from '../membership/addresses.ts'
@@ -73,9 +74,9 @@ function buildMachine(scenario: Scenario, machine: ScenarioMachine, random: Rand
     ...machine.health,
     images: Object.fromEntries((machine.images ?? []).map(image => [withTag(image), true])),
     pulls: {},
-    containers: {},
-    pendingReports: {},
-    tasks: {},
+    containers: newRecord(),
+    pendingReports: newRecord(),
+    tasks: newRecord(),
     events: [],
   }
 }

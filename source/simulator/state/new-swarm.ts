@@ -1,3 +1,4 @@
+import { newRecord } from '../../basics/objects.ts'
 import { newKeySet } from './key-set.ts'
 import type { Network } from './objects.ts'
 import { drawBase36, drawId, drawText, type RandomState } from './random.ts'
@@ -51,14 +52,14 @@ export function newSwarm(random: RandomState, key: string, at: number, epochMs: 
     commitIndex: 11,
     nodes: {},
     services: {},
-    tasks: {},
+    tasks: newRecord(),
     networks: newDefaultNetworks(random, ingressNetworkId, at),
     secrets: {},
     configs: {},
     volumes: {},
-    tasksByService: {},
-    tasksByNode: {},
-    tasksBySlot: {},
+    tasksByService: newRecord(),
+    tasksByNode: newRecord(),
+    tasksBySlot: newRecord(),
     raft: { members: {}, leaderId: '', term: 1, leaderSince: at, unreachableNoticedAt: {} },
     leaderMemory: newLeaderMemory(),
     pendingChanges: [],
@@ -69,16 +70,16 @@ export function newSwarm(random: RandomState, key: string, at: number, epochMs: 
 
 export function newLeaderMemory(): LeaderMemory {
   return {
-    delayedStarts: {},
-    delayedStartsByOldTask: {},
+    delayedStarts: newRecord(),
+    delayedStartsByOldTask: newRecord(),
     restartHistory: {},
-    updates: {},
+    updates: newRecord(),
     updateSerial: 1,
     scheduler: {
       unassigned: newKeySet(),
       bound: newKeySet(),
       nodes: {},
-      failures: {},
+      failures: newRecord(),
       firstCommitAt: null,
       lastCommitAt: 0,
     },
@@ -91,7 +92,7 @@ export function newLeaderMemory(): LeaderMemory {
       recentRegistrations: {},
       missingNodes: {},
       missingNodeSerial: 0,
-      assignments: {},
+      assignments: newRecord(),
     },
   }
 }

@@ -10,6 +10,9 @@ import type { Timer } from './timers.ts'
 /**
  * The whole state of a simulation, as plain data that survives `JSON.stringify`. It includes the clock, the timers and
  * the random generator, so equal worlds with the same calls have the same future.
+ *
+ * Tables with the IDs of tasks or containers as keys are made with `newRecord`. In a plain `{}`, V8 creates a hidden
+ * class for each new key.
  */
 export type World = {
   readonly scenario: string
