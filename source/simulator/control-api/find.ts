@@ -9,6 +9,7 @@ import {
   type Service,
   type Task,
 } from '../state/objects.ts'
+import { listObjects } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 
 /*
@@ -50,7 +51,7 @@ function findByIdOrName<T extends { readonly id: string }>(
 ): Answer<T> {
   const exact = getField(objects, idOrName)
   if (exact !== undefined) return granted(exact)
-  const all = Object.values(objects)
+  const all = listObjects(objects)
   const named = all.filter(object => getName(object) === idOrName)
   const found = named.length > 0 ? named : all.filter(object => object.id.startsWith(idOrName))
   const [first] = found

@@ -3,7 +3,7 @@ import type { LeftOut } from '../../swarm/rules/left-out.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
 import { isJob, type Service } from '../state/objects.ts'
 import { drawBelow, type RandomState } from '../state/random.ts'
-import { transact } from '../state/store.ts'
+import { type ChangedFields, transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { takeObjectId, type World } from '../state/world.ts'
 import {
@@ -172,7 +172,12 @@ function isNameTaken(swarm: Swarm, name: string): boolean {
   return Object.values(swarm.services).some(({ spec }) => spec.Name?.toLowerCase() === wanted)
 }
 
-function replaceSpec(service: Service, spec: ApiServiceSpec, version: number, leftOut?: LeftOut): Partial<Service> {
+function replaceSpec(
+  service: Service,
+  spec: ApiServiceSpec,
+  version: number,
+  leftOut?: LeftOut,
+): ChangedFields<Service> {
   return {
     spec: withLeftOut(spec, leftOut ?? service.spec.TaskTemplate?.LeftOut),
     specVersion: version,
@@ -186,7 +191,7 @@ function withLeftOut(spec: ApiServiceSpec, LeftOut: LeftOut = {}): ApiServiceSpe
 }
 
 /** The current spec becomes the previous one, so a second rollback restores it. */
-function restorePreviousSpec(world: World, { spec, specVersion, previous }: Service): Partial<Service> {
+function restorePreviousSpec(world: World, { spec, specVersion, previous }: Service): ChangedFields<Service> {
   return {
     ...previous,
     previous: { spec, specVersion },

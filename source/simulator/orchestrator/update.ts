@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLiveTask, isTaskBefore, isTerminalTask, type Service, slotKey, type Task } from '../state/objects.ts'
-import { tasksOfSlot, transact } from '../state/store.ts'
+import { tasksOfSlot, tasksWithIds, transact } from '../state/store.ts'
 import type { Change, DirtySlot, Swarm, Update } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { pickRandomOrder, type World } from '../state/world.ts'
@@ -146,7 +146,7 @@ function finishSlot(world: World, swarm: Swarm, update: Update, task: Task): voi
   if (newTask !== undefined) {
     newTask.noticedAt = world.now
     if (task.status.state === 'running') {
-      const oldTasks = newTask.oldTaskIds.flatMap(id => swarm.tasks[id] ?? [])
+      const oldTasks = tasksWithIds(swarm, newTask.oldTaskIds)
       transact(world, swarm, transaction => shutDownTasks(transaction, oldTasks))
     }
   }
@@ -208,7 +208,7 @@ function updateSlot(
   config: UpdateConfig,
   slot: DirtySlot,
 ): 'done' | 'waits' {
-  const tasks = slot.tasks.flatMap(id => swarm.tasks[id] ?? [])
+  const tasks = tasksWithIds(swarm, slot.tasks)
   const cleanTask = findCleanTask(swarm, service, tasks)
   if (cleanTask !== undefined) return keepCleanTask(world, swarm, update, cleanTask, tasks)
 

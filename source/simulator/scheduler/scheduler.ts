@@ -1,7 +1,7 @@
 import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
 import { isLiveTask, isTerminalTask, type Task } from '../state/objects.ts'
 import { shuffle } from '../state/random.ts'
-import { type Transaction, transact } from '../state/store.ts'
+import { listObjects, type Transaction, transact } from '../state/store.ts'
 import type { Change, Swarm } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { logDraw, pickRandomOrder, type World } from '../state/world.ts'
@@ -28,8 +28,8 @@ export function notifyScheduler(world: World, swarm: Swarm, changes: readonly Ch
     if (change.kind === 'service' && change.after === null) dropFailuresOfService(memory, change.before?.id ?? '')
     if (change.kind !== 'task') continue
     const { before, after } = change
-    if (before !== null) updateNodeUsage(memory, before, -1)
     if (after !== null) updateNodeUsage(memory, after, 1)
+    if (before !== null) updateNodeUsage(memory, before, -1)
     recordTaskFailure(world, swarm, before, after)
 
     const task = after ?? before
@@ -127,7 +127,7 @@ function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
     if (group === undefined) groups.set(key, [task])
     else group.push(task)
   }
-  const candidates: readonly CandidateNode[] = Object.values(swarm.nodes).map(node => ({
+  const candidates: readonly CandidateNode[] = listObjects(swarm.nodes).map(node => ({
     node,
     usage: getNodeUsage(memory, node.id),
   }))
@@ -177,9 +177,9 @@ function assignToNode(
   const volumes = chooseVolumes(swarm, task) ?? []
   transaction.updateTask(task.id, {
     nodeId,
+    status: { ...task.status, at: world.now, state: 'assigned', message, error: '' },
     ...(claims.length > 0 && { assignedGenericResources: claims }),
     ...(volumes.length > 0 && { volumes }),
-    status: { ...task.status, at: world.now, state: 'assigned', message, error: '' },
   })
   const assigned = swarm.tasks[task.id]
   if (assigned === undefined) return

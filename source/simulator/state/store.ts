@@ -5,7 +5,7 @@ import type { World } from './world.ts'
 /** The fields that the store sets itself. */
 type ObjectMeta = Exclude<keyof StoredObject, 'id'>
 
-type ChangedFields<T> = Partial<T> & { readonly [Name in keyof StoredObject]?: never }
+export type ChangedFields<T> = Partial<T> & { readonly [Name in keyof StoredObject]?: never }
 
 /**
  * Writes to the replicated store. Objects are replaced, never changed, and each write is added to `pendingChanges`. All
@@ -105,17 +105,22 @@ class Transaction {
 
 export type { Transaction }
 
+/** Like `Object.values`, which is several times slower for tables with more than a few keys. */
+export function listObjects<T>(table: Readonly<Record<string, T>>): T[] {
+  return Object.keys(table).map(id => table[id] as T)
+}
+
 export function tasksOfService(swarm: Swarm, serviceId: string): Task[] {
-  return findTasks(swarm, swarm.tasksByService[serviceId])
+  return tasksWithIds(swarm, swarm.tasksByService[serviceId])
 }
 
 export function tasksOfNode(swarm: Swarm, nodeId: string): Task[] {
-  return findTasks(swarm, swarm.tasksByNode[nodeId])
+  return tasksWithIds(swarm, swarm.tasksByNode[nodeId])
 }
 
 /** Returns the task history of a slot, including the current task. */
 export function tasksOfSlot(swarm: Swarm, slot: string): Task[] {
-  return findTasks(swarm, swarm.tasksBySlot[slot])
+  return tasksWithIds(swarm, swarm.tasksBySlot[slot])
 }
 
 export function indexTask(swarm: Swarm, task: Task): void {
@@ -142,7 +147,8 @@ function recordChange<K extends Kind>(swarm: Swarm, kind: K, before: Stored[K] |
   swarm.pendingChanges.push({ kind, before, after } as unknown as Change)
 }
 
-function findTasks(swarm: Swarm, ids: readonly string[] = []): Task[] {
+/** Leaves out tasks that were deleted. */
+export function tasksWithIds(swarm: Swarm, ids: readonly string[] = []): Task[] {
   const tasks: Task[] = []
   for (const id of ids) {
     const task = swarm.tasks[id]
