@@ -1,3 +1,5 @@
+import { memoize, memoizePair } from '../../basics/memoize.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { matchesConstraints } from '../scheduler/filters.ts'
@@ -39,14 +41,14 @@ export function createTask(
     slot: place.kind === 'slot' ? place.number : 0,
     isBound: place.kind === 'node',
     nodeId: place.kind === 'node' ? place.nodeId : '',
-    spec: withoutRuntime(service.spec.TaskTemplate),
+    spec: taskSpecOf(service.spec),
     specVersion: service.specVersion,
     endpointSpec: service.spec.EndpointSpec ?? null,
-    ...(service.registryAuth !== undefined && { registryAuth: service.registryAuth }),
     desiredState: desired,
     status: { at: world.now, state: 'new', message: 'created', error: '', container: null, ports: [] },
     jobIteration: service.job?.iteration ?? null,
     appliedAt: null,
+    ...(service.registryAuth !== undefined && { registryAuth: service.registryAuth }),
   })
   return id
 }
@@ -74,15 +76,21 @@ export function shutDownTasks(transaction: Transaction, tasks: readonly Task[]):
  */
 export function isTaskDirty(service: Service, task: Task, node: Node | undefined): boolean {
   if (task.specVersion === service.specVersion) return false
-  const template = withoutRuntime(service.spec.TaskTemplate)
-  const isPlacementSame = isSameSpec(template.Placement, task.spec.Placement)
-  const isRestSame =
-    isSameSpec(withoutPlacement(template), withoutPlacement(task.spec)) &&
-    (service.registryAuth === task.registryAuth || hasPulledImage(task))
+  const template = taskSpecOf(service.spec)
+  const { isPlacementSame, isSameWithoutPlacement } = compareTaskSpecs(template, task.spec)
+  const isRestSame = isSameWithoutPlacement && (service.registryAuth === task.registryAuth || hasPulledImage(task))
   if (isRestSame && !isPlacementSame && node !== undefined && matchesConstraints(template, node)) return false
   const isEndpointSame = task.endpointSpec === null || isSameSpec(service.spec.EndpointSpec, task.endpointSpec)
   return !isRestSame || !isPlacementSame || !isEndpointSame
 }
+
+/** All tasks of one version of a service share their spec, so an update compares it once, not for each slot. */
+const taskSpecOf = memoize((spec: ApiServiceSpec) => withoutRuntime(spec.TaskTemplate))
+
+const compareTaskSpecs = memoizePair((one: ApiTaskSpec, other: ApiTaskSpec) => ({
+  isPlacementSame: isSameSpec(one.Placement, other.Placement),
+  isSameWithoutPlacement: isSameSpec(withoutPlacement(one), withoutPlacement(other)),
+}))
 
 function hasPulledImage(task: Task): boolean {
   return isLiveTask(task) && !isTaskBefore(task, 'ready') && !isTerminalTask(task)
