@@ -116,8 +116,11 @@ const CONTROLLERS: readonly ((world: World, swarm: Swarm, changes: readonly Chan
 ]
 
 /** Runs the controllers of every swarm until they write no more changes. */
-export function settle(world: World, onChanges: OnChanges = () => {}): void {
-  for (const swarm of Object.values(world.swarms)) runControllersOfSwarm(world, swarm, onChanges)
+export function settle(world: World, onChanges?: OnChanges): void {
+  for (const key in world.swarms) {
+    const swarm = world.swarms[key]
+    if (swarm !== undefined) runControllersOfSwarm(world, swarm, onChanges)
+  }
 }
 
 /** Receives committed changes after all controllers have reacted to them. It must not change the world. */
@@ -125,13 +128,13 @@ export type OnChanges = (swarm: Swarm, changes: readonly Change[]) => void
 
 const MAX_ROUNDS = 1_000
 
-function runControllersOfSwarm(world: World, swarm: Swarm, onChanges: OnChanges): void {
+function runControllersOfSwarm(world: World, swarm: Swarm, onChanges?: OnChanges): void {
   for (let round = 0; swarm.pendingChanges.length > 0; round++) {
     if (round === MAX_ROUNDS) throw new Error(`The controllers still write changes after ${MAX_ROUNDS} rounds`)
     const { pendingChanges } = swarm
     swarm.pendingChanges = []
     for (const runController of CONTROLLERS) runController(world, swarm, pendingChanges)
-    onChanges(swarm, pendingChanges)
+    onChanges?.(swarm, pendingChanges)
   }
 }
 

@@ -1,4 +1,4 @@
-import { addKey, deleteKey, listKeys } from '../state/key-set.ts'
+import { addKey, deleteKey, distinct, listKeys } from '../state/key-set.ts'
 import { isTerminalTask, type Network, type NetworkAttachment, type Node, type Task } from '../state/objects.ts'
 import { tasksOfNode, transact } from '../state/store.ts'
 import type { AllocatorMemory, Change, Swarm } from '../state/swarm.ts'
@@ -31,8 +31,8 @@ export function runAllocator(world: World, swarm: Swarm, changes: readonly Chang
     return
   }
   const memory = swarm.leaderMemory.allocator
-  const services = new Set<string>()
-  const nodes = new Set<string>()
+  const services: string[] = []
+  const nodes: string[] = []
   let hasWork = false
 
   for (const { kind, before, after } of changes) {
@@ -43,7 +43,7 @@ export function runAllocator(world: World, swarm: Swarm, changes: readonly Chang
         break
       case 'service':
         hasWork = true
-        if (after !== null) services.add(after.id)
+        if (after !== null) services.push(after.id)
         else if (before !== null) releaseVirtualIps(swarm, memory, before.virtualIps)
         break
       case 'node':
@@ -52,7 +52,7 @@ export function runAllocator(world: World, swarm: Swarm, changes: readonly Chang
           delete memory.unattachedNodes[before.id]
         } else if (after !== null && (needsCheck(before, after) || memory.unattachedNodes[after.id] === true)) {
           hasWork = true
-          nodes.add(after.id)
+          nodes.push(after.id)
         }
         break
       case 'task':
@@ -69,7 +69,7 @@ export function runAllocator(world: World, swarm: Swarm, changes: readonly Chang
 export function initialiseAllocator(world: World, swarm: Swarm): void {
   const memory = rebuildAllocatorMemory(swarm)
   swarm.leaderMemory.allocator = memory
-  const ids = { services: new Set(Object.keys(swarm.services)), nodes: new Set(Object.keys(swarm.nodes)) }
+  const ids = { services: Object.keys(swarm.services), nodes: Object.keys(swarm.nodes) }
   allocateMissing(world, swarm, memory, ids)
 }
 
@@ -141,10 +141,10 @@ export function allocateNodeAttachments(
 }
 
 /** Adds the nodes that were attached to the network to `nodes`, so that they are detached. */
-function releaseNetwork(swarm: Swarm, memory: AllocatorMemory, networkId: string, nodes: Set<string>): void {
+function releaseNetwork(swarm: Swarm, memory: AllocatorMemory, networkId: string, nodes: string[]): void {
   delete memory.allocatedAddresses[networkId]
   for (const { id, attachments = [] } of Object.values(swarm.nodes)) {
-    if (attachments.some(attachment => attachment.networkId === networkId)) nodes.add(id)
+    if (attachments.some(attachment => attachment.networkId === networkId)) nodes.push(id)
   }
 }
 
@@ -162,7 +162,7 @@ function trackTask(
   memory: AllocatorMemory,
   before: Task | null,
   after: Task | null,
-  nodes: Set<string>,
+  nodes: string[],
 ): boolean {
   if (after !== null && before === null && after.status.state === 'new') {
     addKey(memory.waitingTasks, after.id)
@@ -172,18 +172,19 @@ function trackTask(
   if (task === null) return false
   if (after === null || isTerminalTask(after)) deleteKey(memory.waitingTasks, task.id)
   const isUnattached = memory.unattachedNodes[task.nodeId] === true
-  if (isUnattached) nodes.add(task.nodeId)
+  if (isUnattached) nodes.push(task.nodeId)
   if ((task.networks ?? []).length === 0) return isUnattached
   const hasEnded = before !== null && !isTerminalTask(before) && (after === null || isTerminalTask(after))
   if (hasEnded) releaseAttachments(swarm, memory, task.networks ?? [])
   const isPlaced = after !== null && (before?.nodeId !== after.nodeId || before.networks !== after.networks)
-  if ((hasEnded || isPlaced) && task.nodeId !== '') nodes.add(task.nodeId)
+  if ((hasEnded || isPlaced) && task.nodeId !== '') nodes.push(task.nodeId)
   return hasEnded || isPlaced || isUnattached
 }
 
-type ChangedIds = { readonly services: Set<string>; readonly nodes: Set<string> }
+type ChangedIds = { readonly services: string[]; readonly nodes: string[] }
 
 function allocateMissing(world: World, swarm: Swarm, memory: AllocatorMemory, { services, nodes }: ChangedIds): void {
+  const waiting = listKeys(memory.waitingTasks)
   transact(world, swarm, transaction => {
     for (const network of Object.values(swarm.networks)) {
       if (network.allocation !== null) continue
@@ -193,15 +194,18 @@ function allocateMissing(world: World, swarm: Swarm, memory: AllocatorMemory, { 
       transaction.update('network', network.id, { allocation: state })
     }
   })
+  const waitingServices = new Set<string>()
   transact(world, swarm, transaction => {
-    for (const service of findServicesToCheck(swarm, memory, services)) {
-      if (isEndpointReady(swarm, service)) continue
+    for (const id of distinct([...services, ...waiting.map(id => swarm.tasks[id]?.serviceId ?? '')])) {
+      const service = swarm.services[id]
+      if (service === undefined || isEndpointReady(swarm, service)) continue
       const endpoint = allocateEndpoint(swarm, memory, service)
       if (endpoint !== null) transaction.updateService(service.id, endpoint)
+      if (!isEndpointReady(swarm, { ...service, ...endpoint })) waitingServices.add(id)
     }
   })
   transact(world, swarm, transaction => {
-    for (const id of nodes) {
+    for (const id of distinct(nodes)) {
       const node = swarm.nodes[id]
       const attachments = node === undefined ? null : allocateNodeAttachments(swarm, memory, node)
       if (attachments !== null) transaction.updateNode(id, { attachments })
@@ -209,14 +213,13 @@ function allocateMissing(world: World, swarm: Swarm, memory: AllocatorMemory, { 
   })
   const full = new Set<string>()
   transact(world, swarm, transaction => {
-    for (const id of listKeys(memory.waitingTasks)) {
+    for (const id of waiting) {
       const task = swarm.tasks[id]
       if (task?.status.state !== 'new') {
         deleteKey(memory.waitingTasks, id)
         continue
       }
-      const service = swarm.services[task.serviceId]
-      if (service !== undefined && !isEndpointReady(swarm, service)) continue
+      if (waitingServices.has(task.serviceId)) continue
       const networks = allocateTaskAttachments(swarm, memory, task, full)
       if (networks === null) continue
       deleteKey(memory.waitingTasks, id)
@@ -224,13 +227,6 @@ function allocateMissing(world: World, swarm: Swarm, memory: AllocatorMemory, { 
       transaction.updateTask(id, { status, ...(networks.length > 0 && { networks }) })
     }
   })
-}
-
-/** Returns the changed services and the services of waiting tasks. */
-function findServicesToCheck(swarm: Swarm, memory: AllocatorMemory, ids: ReadonlySet<string>) {
-  const all = new Set(ids)
-  for (const id of listKeys(memory.waitingTasks)) all.add(swarm.tasks[id]?.serviceId ?? '')
-  return [...all].map(id => swarm.services[id]).filter(service => service !== undefined)
 }
 
 function releaseAttachments(swarm: Swarm, memory: AllocatorMemory, attachments: readonly NetworkAttachment[]): void {

@@ -1,6 +1,7 @@
 import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { distinct } from '../state/key-set.ts'
 import { isIngressPort, type Network, publishedPortKey, type Service, usesIngress } from '../state/objects.ts'
 import type { AllocatorMemory, Swarm } from '../state/swarm.ts'
 import { allocateAddress, getAllocatedAddresses, releaseAddress } from './ipam.ts'
@@ -70,8 +71,12 @@ export function findTaskNetworks(
   template: ApiTaskSpec,
 ): readonly Network[] {
   const ingress = usesIngress(service?.spec.EndpointSpec) ? findIngressNetwork(swarm) : undefined
-  const requested = (template.Networks ?? []).map(({ Target = '' }) => swarm.networks[Target])
-  return [ingress, ...requested].filter(network => network !== undefined)
+  const networks = ingress === undefined ? [] : [ingress]
+  for (const { Target = '' } of template.Networks ?? []) {
+    const network = swarm.networks[Target]
+    if (network !== undefined) networks.push(network)
+  }
+  return networks
 }
 
 export function findIngressNetwork(swarm: Swarm): Network | undefined {
@@ -90,7 +95,7 @@ function hasRemovedNetwork(swarm: Swarm, { spec }: Service): boolean {
 function findVirtualIpNetworks(swarm: Swarm, service: Service): readonly string[] {
   if (service.spec.EndpointSpec?.Mode === 'dnsrr') return []
   const networks = findTaskNetworks(swarm, service, service.spec.TaskTemplate ?? {})
-  return [...new Set(networks.filter(({ isPredefined }) => !isPredefined).map(({ id }) => id))]
+  return distinct(networks.filter(({ isPredefined }) => !isPredefined).map(({ id }) => id))
 }
 
 const FIRST_DYNAMIC_PORT = 30_000

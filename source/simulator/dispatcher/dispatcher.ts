@@ -3,6 +3,7 @@ import { applyAllAssignments, applyAssignment, finishBoot } from '../agent/agent
 import { canAgentReachLeader, hasSession, reportAllTasks } from '../agent/reports.ts'
 import { scheduleLogReads } from '../logs/follow.ts'
 import { findLeader } from '../raft.ts'
+import { distinct } from '../state/key-set.ts'
 import { describeMachine, type Machine } from '../state/machine.ts'
 import type { Node, TaskStatus } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
@@ -138,7 +139,7 @@ export function sendAssignments(world: World, swarm: Swarm, nodeId: string): voi
   delete assignments[nodeId]
   const machine = machineOfNode(world, swarm, nodeId)
   if (machine === undefined || !hasSession(world, swarm, machine)) return
-  for (const taskId of new Set(batch.taskIds)) applyAssignment(world, machine, taskId, swarm.tasks[taskId] ?? null)
+  for (const taskId of distinct(batch.taskIds)) applyAssignment(world, machine, taskId, swarm.tasks[taskId] ?? null)
 }
 
 /**

@@ -46,8 +46,9 @@ export function sendNewEvents(world: World, swarm: Swarm): void {
 /** Sends events to the clients of one engine. */
 export function sendEngineEvents(world: World, machine: Machine, events: readonly EngineEvent[]): void {
   for (const event of events) keepEvent(machine.events, event)
-  for (const stream of Object.values(world.eventStreams)) {
-    if (stream.machine !== machine.name) continue
+  for (const id in world.eventStreams) {
+    const stream = world.eventStreams[id]
+    if (stream?.machine !== machine.name) continue
     const text = formatEvents(world, events, stream.filters)
     if (text !== '') world.deliveries.push({ stream: stream.id, text, isLast: false })
   }

@@ -1,6 +1,7 @@
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { matchesConstraints } from '../scheduler/filters.ts'
 import { hasGenericResources } from '../scheduler/generic-resources.ts'
+import { distinct } from '../state/key-set.ts'
 import { isLiveTask, isTerminalTask, type Node, type Task } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
 import type { Change, Swarm } from '../state/swarm.ts'
@@ -14,11 +15,11 @@ import type { World } from '../state/world.ts'
  * Source: moby/swarmkit manager/orchestrator/constraintenforcer/constraint_enforcer.go
  */
 export function enforceConstraints(world: World, swarm: Swarm, changes: readonly Change[]): void {
-  const nodes = new Set<string>()
+  const nodes: string[] = []
   for (const change of changes) {
-    if (change.kind === 'node' && change.before !== null && change.after !== null) nodes.add(change.after.id)
+    if (change.kind === 'node' && change.before !== null && change.after !== null) nodes.push(change.after.id)
   }
-  for (const id of nodes) enforceOnNode(world, swarm, id)
+  for (const id of distinct(nodes)) enforceOnNode(world, swarm, id)
 }
 
 function enforceOnNode(world: World, swarm: Swarm, nodeId: string): void {

@@ -1,4 +1,5 @@
 import { matchesConstraints } from '../scheduler/filters.ts'
+import { distinct } from '../state/key-set.ts'
 import {
   isGlobal,
   isInvalidNode,
@@ -22,19 +23,19 @@ import { startUpdate } from './update.ts'
  * Source: moby/swarmkit manager/orchestrator/global/global.go
  */
 export function orchestrateGlobalServices(world: World, swarm: Swarm, changes: readonly Change[]): void {
-  const services = new Set<string>()
-  const nodes = new Set<string>()
-  const ended = new Set<string>()
+  const services: string[] = []
+  const nodes: string[] = []
+  const ended: string[] = []
 
   for (const change of changes) {
-    if (change.kind === 'service' && change.after !== null && isGlobal(change.after)) services.add(change.after.id)
-    else if (change.kind === 'node') nodes.add((change.after ?? change.before)?.id ?? '')
-    else if (change.kind === 'task' && change.after !== null && hasEnded(change.after)) ended.add(change.after.id)
+    if (change.kind === 'service' && change.after !== null && isGlobal(change.after)) services.push(change.after.id)
+    else if (change.kind === 'node') nodes.push((change.after ?? change.before)?.id ?? '')
+    else if (change.kind === 'task' && change.after !== null && hasEnded(change.after)) ended.push(change.after.id)
   }
 
-  for (const id of services) reconcileGlobalService(world, swarm, swarm.services[id])
-  for (const id of nodes) reconcileNode(world, swarm, id)
-  if (ended.size > 0) restartGlobalTasks(world, swarm, ended)
+  for (const id of distinct(services)) reconcileGlobalService(world, swarm, swarm.services[id])
+  for (const id of distinct(nodes)) reconcileNode(world, swarm, id)
+  if (ended.length > 0) restartGlobalTasks(world, swarm, distinct(ended))
 }
 
 export function reconcileGlobalService(world: World, swarm: Swarm, service: Service | undefined): void {

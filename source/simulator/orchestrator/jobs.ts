@@ -24,13 +24,14 @@ import { createTask } from './task.ts'
  */
 export function orchestrateJobs(world: World, swarm: Swarm, changes: readonly Change[]): void {
   /** By service ID: the store index at which a run changed nothing, so that another run would not either. */
-  const unchangedIndexes = new Map<string, number>()
+  let unchangedIndexes: Map<string, number> | undefined
   for (const { kind, before, after } of changes) {
     const isEnd = kind === 'task' && before !== null && after !== null && isEndedJobTask(after)
     const id = kind === 'service' ? after?.id : isEnd ? after.serviceId : undefined
-    if (id === undefined || unchangedIndexes.get(id) === swarm.commitIndex) continue
+    if (id === undefined || unchangedIndexes?.get(id) === swarm.commitIndex) continue
     const { commitIndex } = swarm
     reconcileJob(world, swarm, swarm.services[id])
+    unchangedIndexes ??= new Map()
     if (swarm.commitIndex === commitIndex) unchangedIndexes.set(id, commitIndex)
   }
 }

@@ -1,3 +1,4 @@
+import { distinct } from '../state/key-set.ts'
 import { isInvalidNode, isLiveTask, isReplicated, replicasOf, type Service, type Task } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
 import type { Change, Swarm } from '../state/swarm.ts'
@@ -13,23 +14,23 @@ import { startUpdate } from './update.ts'
  * Source: moby/swarmkit manager/orchestrator/replicated/{replicated,services,slot,tasks}.go
  */
 export function orchestrateReplicatedServices(world: World, swarm: Swarm, changes: readonly Change[]): void {
-  const tasks = new Set<string>()
-  const services = new Set<string>()
+  const tasks: string[] = []
+  const services: string[] = []
 
   for (const change of changes) {
-    if (change.kind === 'service' && change.after !== null) services.add(change.after.id)
+    if (change.kind === 'service' && change.after !== null) services.push(change.after.id)
     else if (change.kind === 'task') {
       const task = change.after ?? change.before
       if (task === null || task.isBound || task.jobIteration !== null || !isLiveTask(task)) continue
-      if (change.after === null) services.add(task.serviceId)
-      else tasks.add(task.id)
+      if (change.after === null) services.push(task.serviceId)
+      else tasks.push(task.id)
     } else if (change.kind === 'node' && (change.after === null || isInvalidNode(change.after))) {
-      for (const task of tasksOfNode(swarm, change.before?.id ?? '').toSorted(compareBySlot)) tasks.add(task.id)
+      for (const task of tasksOfNode(swarm, change.before?.id ?? '').toSorted(compareBySlot)) tasks.push(task.id)
     }
   }
 
-  if (tasks.size > 0) restartReplicatedTasks(world, swarm, tasks)
-  for (const id of services) reconcileReplicatedService(world, swarm, swarm.services[id])
+  if (tasks.length > 0) restartReplicatedTasks(world, swarm, tasks)
+  for (const id of distinct(services)) reconcileReplicatedService(world, swarm, swarm.services[id])
 }
 
 /** Restarts the tasks that have ended, and those whose node is down, drained or removed. */

@@ -134,20 +134,20 @@ export function onStopTimeout(world: World, swarm: Swarm, taskId: string): void 
 
 /** Releases the starts that wait for a task when the task has ended, or when its node is down or removed. */
 export function releaseDelayedStarts(world: World, swarm: Swarm, changes: readonly Change[]): void {
-  const { delayedStartsByOldTask } = swarm.leaderMemory
   for (const change of changes) {
     if (change.kind === 'task') {
       const { before, after } = change
       if (after === null && before !== null) cancelDelayedStart(swarm, before.id)
-      else if (after !== null && isTerminalTask(after)) releaseStartsAfter(after.id)
+      else if (after !== null && isTerminalTask(after)) releaseStartsAfter(world, swarm, after.id)
     } else if (change.kind === 'node' && isDownOrRemoved(change.after)) {
-      for (const task of tasksOfNode(swarm, change.before?.id ?? '')) releaseStartsAfter(task.id)
+      for (const task of tasksOfNode(swarm, change.before?.id ?? '')) releaseStartsAfter(world, swarm, task.id)
     }
   }
+}
 
-  function releaseStartsAfter(oldTaskId: string): void {
-    for (const taskId of delayedStartsByOldTask[oldTaskId] ?? []) stopWaitingForOldTask(world, swarm, taskId)
-  }
+function releaseStartsAfter(world: World, swarm: Swarm, oldTaskId: string): void {
+  for (const taskId of swarm.leaderMemory.delayedStartsByOldTask[oldTaskId] ?? [])
+    stopWaitingForOldTask(world, swarm, taskId)
 }
 
 function stopWaitingForOldTask(world: World, swarm: Swarm, taskId: string): void {

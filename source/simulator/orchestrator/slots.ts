@@ -1,4 +1,4 @@
-import { compareByTimestamp, isLiveTask, type Service, slotKey, type Task } from '../state/objects.ts'
+import { compareByTimestamp, isLiveTask, type Service, type Task } from '../state/objects.ts'
 import { tasksOfService } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { pickRandomOrder, type World } from '../state/world.ts'
@@ -19,13 +19,7 @@ export function classifySlots(
   swarm: Swarm,
   service: Service,
 ): { readonly runnable: readonly TaskSlot[]; readonly dead: readonly TaskSlot[] } {
-  const bySlot = new Map<string, Task[]>()
-  for (const task of tasksOfService(swarm, service.id)) {
-    const key = slotKey(task)
-    const tasks = bySlot.get(key)
-    if (tasks === undefined) bySlot.set(key, [task])
-    else tasks.push(task)
-  }
+  const bySlot = Map.groupBy(tasksOfService(swarm, service.id), task => (task.isBound ? task.nodeId : task.slot))
   const runnable: TaskSlot[] = []
   const dead: TaskSlot[] = []
   for (const tasks of bySlot.values()) {

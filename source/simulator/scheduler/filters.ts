@@ -29,10 +29,11 @@ export type Pipeline = {
 
 /** Source: moby/swarmkit manager/scheduler/pipeline.go (Process, Explain) */
 export function preparePipeline(task: Task, swarm: Swarm): Pipeline {
-  const checks = FILTERS.flatMap(filter => {
-    const passes = filter.prepare(task, swarm)
-    return passes === null ? [] : [{ passes, explain: filter.explain }]
-  })
+  const checks: { readonly passes: Pipeline['passes']; readonly explain: Filter['explain'] }[] = []
+  for (const { prepare, explain } of FILTERS) {
+    const passes = prepare(task, swarm)
+    if (passes !== null) checks.push({ passes, explain })
+  }
   return {
     // Called for every node and task. `every` would allocate a function each time.
     passes: candidate => {
@@ -219,19 +220,18 @@ const NO_LOG_DRIVERS = ['', 'none']
 
 /** Source: moby/swarmkit manager/scheduler/filter.go (PluginFilter) */
 function findNeededPlugins(swarm: Swarm, task: Task): readonly NodePlugin[] {
-  const volumes = (task.spec.ContainerSpec?.Mounts ?? [])
-    .filter(mount => mount.Type === 'volume')
-    .map(mount => mount.VolumeOptions?.DriverConfig?.Name ?? '')
-    .filter(driver => !BUILT_IN_VOLUME_DRIVERS.includes(driver))
-  const networks = (task.spec.Networks ?? [])
-    .map(({ Target: id = '' }) => swarm.networks[id]?.driver ?? '')
-    .filter(driver => driver !== '')
+  const plugins: NodePlugin[] = []
+  for (const { Type, VolumeOptions } of task.spec.ContainerSpec?.Mounts ?? []) {
+    const Name = VolumeOptions?.DriverConfig?.Name ?? ''
+    if (Type === 'volume' && !BUILT_IN_VOLUME_DRIVERS.includes(Name)) plugins.push({ Type: 'Volume', Name })
+  }
+  for (const { Target = '' } of task.spec.Networks ?? []) {
+    const Name = swarm.networks[Target]?.driver ?? ''
+    if (Name !== '') plugins.push({ Type: 'Network', Name })
+  }
   const logDriver = task.spec.LogDriver?.Name ?? ''
-  return [
-    ...volumes.map(Name => ({ Type: 'Volume', Name })),
-    ...networks.map(Name => ({ Type: 'Network', Name })),
-    ...(NO_LOG_DRIVERS.includes(logDriver) ? [] : [{ Type: 'Log', Name: logDriver }]),
-  ]
+  if (!NO_LOG_DRIVERS.includes(logDriver)) plugins.push({ Type: 'Log', Name: logDriver })
+  return plugins
 }
 
 /** A node that lists no log plugins at all passes for every log driver. */

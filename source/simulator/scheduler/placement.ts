@@ -38,7 +38,7 @@ export function placeTaskGroup(
   const [sample] = tasks
   if (sample === undefined) return []
   const ringStart = drawBelow(world.random, Math.max(1, candidates.length))
-  const ring = [...candidates.slice(ringStart), ...candidates.slice(0, ringStart)]
+  const ring = candidates.slice(ringStart).concat(candidates.slice(0, ringStart))
   let placed = 0
   const group: TaskGroup = {
     pipeline,
@@ -157,10 +157,9 @@ function selectBestNodes(
   compare: (one: CandidateNode, other: CandidateNode) => number,
   count: number,
 ): readonly CandidateNode[] {
-  const [first, ...others] = candidates
-  if (first === undefined) return []
+  if (candidates.length === 0) return []
   if (count > 1) return candidates.toSorted(compare).slice(0, count)
-  return [others.reduce((best, candidate) => (compare(candidate, best) < 0 ? candidate : best), first)]
+  return [candidates.reduce((best, candidate) => (compare(candidate, best) < 0 ? candidate : best))]
 }
 
 function createNodeComparison(

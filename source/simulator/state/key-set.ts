@@ -26,3 +26,8 @@ export function deleteKey(set: KeySet, key: string): void {
 export function listKeys(set: KeySet): readonly string[] {
   return set.size === 0 ? [] : Object.keys(set.keys)
 }
+
+/** Keeps the first of equal keys. Most commits give a controller one key or none, which needs no `Set`. */
+export function distinct(keys: readonly string[]): readonly string[] {
+  return keys.length < 2 ? keys : [...new Set(keys)]
+}
