@@ -5,9 +5,32 @@ export const ZERO_TIME = '0001-01-01T00:00:00Z'
 
 /** RFC 3339 in UTC, without trailing zeros in the fraction, as Go formats it. */
 export function formatTime(world: World, at: number): string {
-  const text = new Date(world.epochMs + at).toISOString()
-  // Few timestamps end in 0, and a list of 10,000 tasks has 30,000 of them.
-  return text.endsWith('0Z') ? text.replace(/\.?0*Z$/, 'Z') : text
+  const ms = Math.trunc(world.epochMs + at)
+  const day = Math.floor(ms / DAY_MS)
+  const msOfDay = ms - day * DAY_MS
+  const seconds = Math.floor(msOfDay / 1_000)
+  const clock = `${twoDigits(seconds / 3_600)}:${twoDigits((seconds / 60) % 60)}:${twoDigits(seconds % 60)}`
+  return `${formatDay(day)}T${clock}${formatFraction(msOfDay % 1_000)}Z`
+}
+
+const DAY_MS = 86_400_000
+
+let lastDay = { day: Number.NaN, text: '' }
+
+/** `toISOString` is slow, and a list of 100,000 tasks has 300,000 times, most of them on the same day. */
+function formatDay(day: number): string {
+  if (day !== lastDay.day) lastDay = { day, text: new Date(day * DAY_MS).toISOString().replace(/T.*/, '') }
+  return lastDay.text
+}
+
+function twoDigits(value: number): string {
+  return `${value < 10 ? '0' : ''}${Math.floor(value)}`
+}
+
+function formatFraction(ms: number): string {
+  if (ms === 0) return ''
+  if (ms % 100 === 0) return `.${ms / 100}`
+  return `.${twoDigits(ms / 10)}${ms % 10 || ''}`
 }
 
 /**
