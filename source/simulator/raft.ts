@@ -10,7 +10,12 @@ export function canCommit(world: World, swarm: Swarm): boolean {
   const leader = findLeader(world, swarm)
   if (leader === undefined) return false
   const members = Object.keys(swarm.raft.members)
-  return members.filter(id => canReachMember(world, swarm, leader, id)).length >= majorityOf(members.length)
+  let missingVotes = majorityOf(members.length)
+  for (const id of members) {
+    if (id === swarm.raft.leaderId || canReachMember(world, swarm, leader, id)) missingVotes--
+    if (missingVotes === 0) return true
+  }
+  return false
 }
 
 /** Returns the leader's machine, or `undefined` if its manager is not running. */
@@ -22,7 +27,11 @@ export function findLeader(world: World, swarm: Swarm): Machine | undefined {
 /** Checks whether raft messages arrive, in both directions. */
 export function canReachMember(world: World, swarm: Swarm, from: Machine, nodeId: string): boolean {
   const to = machineOfNode(world, swarm, nodeId)
-  if (to === undefined || !isManagerRunning(to) || linkBetween(from, to) !== 'open') return false
+  return to !== undefined && canReachManager(from, to)
+}
+
+export function canReachManager(from: Machine, to: Machine): boolean {
+  if (!isManagerRunning(to) || linkBetween(from, to) !== 'open') return false
   return from === to || (isConnected(from) && isConnected(to))
 }
 

@@ -1,5 +1,5 @@
 import { stateRank } from '../../swarm/rules/task-states.ts'
-import { canReachMember, findLeader, isManagerRunning } from '../raft.ts'
+import { canReachManager, canReachMember, findLeader } from '../raft.ts'
 import type { Machine } from '../state/machine.ts'
 import type { TaskStatus } from '../state/objects.ts'
 import type { Swarm, TaskReport } from '../state/swarm.ts'
@@ -53,11 +53,12 @@ export function canAgentReachLeader(world: World, swarm: Swarm, machine: Machine
   if (membership.manager !== null && swarm.raft.members[membership.nodeId] !== undefined) {
     return canReachMember(world, swarm, leader, membership.nodeId)
   }
-  return Object.keys(swarm.raft.members).some(id => {
+  for (const id in swarm.raft.members) {
     const manager = machineOfNode(world, swarm, id)
-    if (manager === undefined || !isManagerRunning(manager) || linkBetween(machine, manager) !== 'open') return false
-    return canReachMember(world, swarm, leader, id)
-  })
+    if (manager === undefined || linkBetween(machine, manager) !== 'open') continue
+    if (canReachManager(leader, manager)) return true
+  }
+  return false
 }
 
 /** True if the agent has registered with the current leader and can still reach it. */

@@ -186,9 +186,11 @@ export function machineOfNode(world: World, swarm: Swarm, nodeId: string): Machi
   const machine = world.machines[world.machineNameByNodeId?.[nodeId] ?? hostname]
   if (machine !== undefined && isMachineOfNode(machine, swarm, nodeId)) return machine
   // A new node has no hostname until its agent registers.
-  return hostname === ''
-    ? Object.values(world.machines).find(other => isMachineOfNode(other, swarm, nodeId))
-    : undefined
+  return hostname === '' ? searchMachines(world, swarm, nodeId) : undefined
+}
+
+function searchMachines(world: World, swarm: Swarm, nodeId: string): Machine | undefined {
+  return Object.values(world.machines).find(machine => isMachineOfNode(machine, swarm, nodeId))
 }
 
 function isMachineOfNode({ membership }: Machine, swarm: Swarm, nodeId: string): boolean {
