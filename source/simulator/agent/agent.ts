@@ -92,7 +92,7 @@ export function endAllContainers(world: World, machine: Machine, how: 'killed' |
       container.state = 'exited'
       killExecs(world, container)
       container.pid = 0
-      container.bridgeAddress = ''
+      container.bridgeHost = null
       container.exitCode = UNKNOWN_EXIT_CODE
       container.finishedAt = world.now
     }
@@ -185,13 +185,13 @@ function createAgentTask(world: World, machine: Machine, task: Task): AgentTask 
     commandOutput: output,
     stopGraceMs: (StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6,
     hasNetwork: (task.spec.Networks ?? []).length > 0 || usesIngress(task.endpointSpec),
-    ...(missingObject !== null && { missingObject }),
     desiredState: task.desiredState,
     isDeleted: false,
     status: task.status,
     containerId: task.status.container?.id ?? '',
     step: null,
     stepSerial: 0,
+    ...(missingObject !== null && { missingObject }),
   }
 }
 

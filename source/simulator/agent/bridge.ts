@@ -17,7 +17,7 @@ const LAST_HOST = 65_534
  */
 export function hostPortsOf({ endpointSpec }: Task): readonly ApiPort[] {
   const ports = (endpointSpec?.Ports ?? []).filter(port => !isIngressPort(port))
-  return [...new Map(ports.map(port => [formatContainerPort(port), port])).values()]
+  return ports.length < 2 ? ports : [...new Map(ports.map(port => [formatContainerPort(port), port])).values()]
 }
 
 /** `80/tcp`, the container's side of a port. */
@@ -30,15 +30,20 @@ export function connectToBridge(machine: Machine, container: Container): void {
   if (container.ports.length === 0 && container.networks.length > 0) return
   machine.bridge ??= { nextHost: FIRST_HOST, freeHosts: [], usedPorts: {}, lastPorts: {} }
   container.ports = chooseHostPorts(machine.bridge, container.ports)
-  if (container.networks.length === 0) container.bridgeAddress = takeAddress(machine.bridge)
+  if (container.networks.length === 0) container.bridgeHost = takeHost(machine.bridge)
 }
 
 /** Frees the ports and the bridge address of an exited container. */
 export function disconnectFromBridge({ bridge }: Machine, container: Container): void {
   if (bridge === undefined) return
   for (const port of container.ports) delete bridge.usedPorts[publishedPortKey(port)]
-  if (container.bridgeAddress !== '') freeAddress(bridge, container.bridgeAddress)
-  container.bridgeAddress = ''
+  if (container.bridgeHost !== null) freeHost(bridge, container.bridgeHost)
+  container.bridgeHost = null
+}
+
+/** Returns `''` if the container has no address on the bridge. */
+export function formatBridgeAddress({ bridgeHost }: Pick<Container, 'bridgeHost'>): string {
+  return bridgeHost === null ? '' : `172.17.${bridgeHost >> 8}.${bridgeHost & 255}`
 }
 
 /**
@@ -67,18 +72,16 @@ function nextPort(port: number): number {
 }
 
 /**
- * Takes the lowest free address. Returns `''` if none is free.
+ * Takes the lowest free address. Returns null if none is free.
  * Source: moby/moby libnetwork/ipams/defaultipam/address_space.go (requestAddress)
  */
-function takeAddress(bridge: Bridge): string {
+function takeHost(bridge: Bridge): number | null {
   const host = bridge.freeHosts.pop() ?? bridge.nextHost
-  if (host > LAST_HOST) return ''
+  if (host > LAST_HOST) return null
   if (host === bridge.nextHost) bridge.nextHost++
-  return `172.17.${host >> 8}.${host & 255}`
+  return host
 }
 
-function freeAddress({ freeHosts }: Bridge, address: string): void {
-  const [, , high = 0, low = 0] = address.split('.').map(Number)
-  const host = high * 256 + low
+function freeHost({ freeHosts }: Bridge, host: number): void {
   freeHosts.splice(freeHosts.findLastIndex(free => free > host) + 1, 0, host)
 }

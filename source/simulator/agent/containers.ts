@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import { emitContainerEvent, emitContainerNetworkEvents, emitVolumeEvent } from '../events/local-events.ts'
 import { updateBackend } from '../load.ts'
 import { scheduleLogReads } from '../logs/follow.ts'
@@ -21,7 +22,7 @@ export function containerOf(machine: Machine, task: AgentTask): Container | unde
 export function createContainer(
   world: World,
   machine: Machine,
-  { assigned, behaviour, commandOutput }: AgentTask,
+  { assigned, behaviour, commandOutput, hasNetwork }: AgentTask,
   id: string = drawContainerId(world.random),
   createdAt: number = world.now,
 ): Container {
@@ -42,12 +43,12 @@ export function createContainer(
       'com.docker.swarm.task.id': assigned.id,
       'com.docker.swarm.task.name': name,
     },
-    networks: networksOf(swarmOf(world, machine), assigned),
+    networks: hasNetwork ? networksOf(swarmOf(world, machine), assigned) : [],
     ports: hostPortsOf(assigned),
     healthCheck: readHealthCheck(spec.Healthcheck),
     log: planLog(assigned.spec, behaviour, commandOutput, id),
     createdAt,
-    bridgeAddress: '',
+    bridgeHost: null,
     state: 'created',
     pid: 0,
     startedAt: null,
@@ -143,9 +144,9 @@ function networksOf(swarm: Swarm | undefined, task: Task): Container['networks']
 }
 
 /** Source: moby/moby container/view.go (transform) */
-function commandOf(spec: ContainerSpec): string {
+const commandOf = memoize((spec: ContainerSpec): string => {
   const { entrypoint, command } = resolveProcess(spec)
   return [...entrypoint, ...command]
     .map((word, index) => (index > 0 && word.includes(' ') ? `'${word}'` : word))
     .join(' ')
-}
+})

@@ -25,7 +25,7 @@ export function shutDownTask(world: World, machine: Machine, task: AgentTask): v
     beginContainerStop(world, machine, task, false)
     return
   }
-  const details = container === undefined ? { container: REMOVED_CONTAINER } : {}
+  const details = container === undefined ? REMOVED_CONTAINER : {}
   reportTaskStatus(world, machine, task, 'shutdown', 'shutdown', details)
 }
 

@@ -10,10 +10,8 @@ import { reportToLeader } from './reports.ts'
 /** Reports of earlier states do not include the container, even if it exists. */
 const FIRST_STATE_WITH_CONTAINER = stateRank('starting')
 
-type StatusDetails = Partial<Pick<TaskStatus, 'error' | 'missingObjectId'>> & {
-  /** Replaces the container's real values. */
-  readonly container?: Partial<ContainerStatus>
-}
+/** `pid` and `exitCode` replace the container's real values. */
+type StatusDetails = Partial<Pick<TaskStatus, 'error' | 'missingObjectId'> & Pick<ContainerStatus, 'pid' | 'exitCode'>>
 
 /** Sets the task's status and reports it to the managers. */
 export function reportTaskStatus(
@@ -22,23 +20,28 @@ export function reportTaskStatus(
   task: AgentTask,
   state: TaskState,
   message: string,
-  { container: replacedValues, ...details }: StatusDetails = {},
+  details: StatusDetails = {},
 ): void {
   const container = containerOf(machine, task)
   const latest = container ?? task.status.container
   const includesContainer = stateRank(state) >= FIRST_STATE_WITH_CONTAINER
-  task.status = {
+  const status = {
     at: world.now,
     state,
     message,
-    error: '',
+    error: details.error ?? '',
     container: includesContainer
-      ? { id: latest?.id ?? '', pid: latest?.pid ?? 0, exitCode: latest?.exitCode ?? 0, ...replacedValues }
+      ? {
+          id: latest?.id ?? '',
+          pid: details.pid ?? latest?.pid ?? 0,
+          exitCode: details.exitCode ?? latest?.exitCode ?? 0,
+        }
       : null,
     // Engines report each port twice, for IPv4 and for IPv6.
     ports: state === 'running' && container !== undefined ? container.ports.flatMap(port => [port, port]) : [],
-    ...details,
   }
+  const { missingObjectId } = details
+  task.status = missingObjectId === undefined ? status : { ...status, missingObjectId }
   updateBackend(world, task.assigned.serviceName, task.taskId)
   if (!task.isDeleted) reportToLeader(world, machine, task.taskId, task.status)
 }

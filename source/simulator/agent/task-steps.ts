@@ -99,7 +99,7 @@ export function applyDesiredState(world: World, machine: Machine, task: AgentTas
     case 'run':
     case 'container-missing':
       if (task.status.state === 'running') {
-        reportTaskStatus(world, machine, task, 'running', 'started', { container: { exitCode: -1 } })
+        reportTaskStatus(world, machine, task, 'running', 'started', { exitCode: -1 })
       }
       beginStep(world, machine, task, { kind: 'retry' }, RETRY_MS)
       return

@@ -1,3 +1,4 @@
+import { formatBridgeAddress } from '../agent/bridge.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
 import type { LocalNetwork, Network, Pool } from '../state/objects.ts'
@@ -156,10 +157,10 @@ function macAddressOf(address: string): string {
 function addressInNetwork(
   world: World,
   machine: Machine,
-  { taskId, bridgeAddress }: Container,
+  { taskId, bridgeHost }: Container,
   networkId: string,
 ): string {
-  if (bridgeAddress !== '') return `${bridgeAddress}/16`
+  if (bridgeHost !== null) return `${formatBridgeAddress({ bridgeHost })}/16`
   const attachments = swarmOf(world, machine)?.tasks[taskId]?.networks ?? []
   return attachments.find(attachment => attachment.networkId === networkId)?.addresses[0] ?? ''
 }

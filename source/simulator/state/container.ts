@@ -13,8 +13,8 @@ export type Container = {
   readonly networks: readonly { readonly id: string; readonly name: string }[]
   /** Host-mode ports. If the service does not set the published port, the engine chooses one at the start. */
   ports: readonly ApiPort[]
-  /** Address on the engine's own bridge network. `''` if the container is not running or not attached to it. */
-  bridgeAddress: string
+  /** Its address in `Bridge`, as a number. `null` if the container is not running or not attached to the bridge. */
+  bridgeHost: number | null
   readonly healthCheck: HealthCheck | null
   readonly log: ContainerLog
   readonly createdAt: number

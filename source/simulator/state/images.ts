@@ -93,7 +93,8 @@ export function behaviourKey({ serviceId, spec }: Pick<Task, 'serviceId' | 'spec
 }
 
 export function withoutDigest(image: string): string {
-  return image.split('@')[0] ?? image
+  const digestAt = image.indexOf('@')
+  return digestAt < 0 ? image : image.slice(0, digestAt)
 }
 
 /** The image without its digest. Like an engine, adds `:latest` if there is no tag. */

@@ -58,9 +58,9 @@ export function drawHex(random: RandomState, length: number): string {
 }
 
 export function drawText(random: RandomState, alphabet: string, length: number): string {
-  let text = ''
-  for (let index = 0; index < length; index++) text += alphabet[drawBelow(random, alphabet.length)]
-  return text
+  const codes = new Array<number>(length)
+  for (let index = 0; index < length; index++) codes[index] = alphabet.charCodeAt(drawBelow(random, alphabet.length))
+  return String.fromCharCode(...codes)
 }
 
 /** Derives 64 hexadecimal digits from a text. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { connectToBridge } from '../../../source/simulator/agent/bridge.ts'
+import { connectToBridge, formatBridgeAddress } from '../../../source/simulator/agent/bridge.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 test('the containers of a killed machine free their addresses', () => {
@@ -40,9 +40,9 @@ test('the bridge has 65,533 addresses for containers', () => {
   const [machine] = Object.values(swarm.simulator.world.machines)
   const [first] = Object.values(machine?.containers ?? {})
   assert.ok(machine !== undefined && first !== undefined)
-  const others = Array.from({ length: 65_533 }, () => ({ ...first, bridgeAddress: '' }))
+  const others = Array.from({ length: 65_533 }, () => ({ ...first, bridgeHost: null }))
   for (const container of others) connectToBridge(machine, container)
-  const addresses = [first, ...others].map(({ bridgeAddress }) => bridgeAddress)
+  const addresses = [first, ...others].map(formatBridgeAddress)
   assert.equal(new Set(addresses).size, 65_534)
   assert.deepEqual(addresses.slice(-2), ['172.17.255.254', ''])
 })
