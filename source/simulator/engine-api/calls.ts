@@ -133,7 +133,7 @@ function callRoute(world: World, request: Request, waitPhase: Call['waitPhase'] 
   const [, version = API_VERSION, path = fullPath] = VERSIONED_PATH.exec(fullPath) ?? []
 
   for (const route of ROUTES) {
-    if (route.method !== request.method) continue
+    if (route.method !== request.method || !path.startsWith(route.prefix)) continue
     const match = route.path.exec(path)
     if (match === null) continue
     const refusal = findVersionError(version)

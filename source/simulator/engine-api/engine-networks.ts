@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
 import type { LocalNetwork, Network } from '../state/objects.ts'
@@ -24,16 +25,18 @@ export function isPredefinedNetwork(name: string): boolean {
 
 /** The engine's built-in networks, and the local networks that users have created. */
 export function localNetworksOf(machine: Machine): readonly LocalNetwork[] {
-  return [
+  const { always, inSwarm } = builtInNetworksOf(machine)
+  return [...always, ...(machine.membership === null ? [] : inSwarm), ...Object.values(machine.networks ?? {})]
+}
+
+const builtInNetworksOf = memoize((machine: Pick<Machine, 'engineId'>) => ({
+  always: [
     builtInNetwork(machine, 'bridge', 'bridge', BRIDGE_OPTIONS, '172.17.0'),
     builtInNetwork(machine, 'host', 'host', {}, null),
     builtInNetwork(machine, 'none', 'null', {}, null),
-    ...(machine.membership === null
-      ? []
-      : [builtInNetwork(machine, 'docker_gwbridge', 'bridge', GWBRIDGE_OPTIONS, '172.18.0')]),
-    ...Object.values(machine.networks ?? {}),
-  ]
-}
+  ],
+  inSwarm: [builtInNetwork(machine, 'docker_gwbridge', 'bridge', GWBRIDGE_OPTIONS, '172.18.0')],
+}))
 
 /** The swarm's networks that a machine's engine uses: those to which its node is attached. */
 export function attachedNetworksOf(world: World, machine: Machine): readonly { swarm: Swarm; network: Network }[] {
@@ -61,7 +64,7 @@ const GWBRIDGE_OPTIONS = {
 }
 
 function builtInNetwork(
-  machine: Machine,
+  machine: Pick<Machine, 'engineId'>,
   name: string,
   driver: string,
   options: Readonly<Record<string, string>>,

@@ -97,17 +97,21 @@ type Struct<F extends Fields> = { readonly [K in keyof F]?: F[K] extends Shape<i
  * The result has its fields in the order of `fields`. An object without known fields becomes `{}` and is not omitted.
  */
 export function struct<F extends Fields>(name: string, fields: F): Shape<Struct<F>> {
-  const names = new Map(Object.keys(fields).map(field => [field.toLowerCase(), field]))
+  const known = Object.entries(fields).map(([field, shape], position) => ({ field, shape, position }))
+  const byName = new Map(
+    known.flatMap(entry => [[entry.field, entry] as const, [entry.field.toLowerCase(), entry] as const]),
+  )
   return (value, context, path) => {
     if (!isObject(value)) return reportMismatch(value, context, path, name)
-    const found: Record<string, unknown> = {}
-    for (const [key, fieldValue] of Object.entries(value)) {
-      const field = names.get(key.toLowerCase())
-      const read = field === undefined ? undefined : fields[field]?.(fieldValue, context, joinPath(path, field))
-      if (field !== undefined && read !== undefined) found[field] = read
+    const found: unknown[] = []
+    for (const key in value) {
+      const entry = byName.get(key) ?? byName.get(key.toLowerCase())
+      const read = entry?.shape(value[key], context, joinPath(path, entry.field))
+      if (entry !== undefined && read !== undefined) found[entry.position] = read
     }
-    const ordered = Object.keys(fields).filter(field => found[field] !== undefined)
-    return Object.fromEntries(ordered.map(field => [field, found[field]])) as Struct<F>
+    const result: Record<string, unknown> = {}
+    for (const { field, position } of known) if (found[position] !== undefined) result[field] = found[position]
+    return result as Struct<F>
   }
 }
 

@@ -105,7 +105,14 @@ export function findVersionError(version: string): RouteResult | null {
 }
 
 export function isVersionBelow(version: string, limit: string): boolean {
-  const [major = 0, minor = 0] = version.split('.').map(Number)
-  const [limitMajor = 0, limitMinor = 0] = limit.split('.').map(Number)
-  return major < limitMajor || (major === limitMajor && minor < limitMinor)
+  return (majorOf(version) - majorOf(limit) || minorOf(version) - minorOf(limit)) < 0
+}
+
+function majorOf(version: string): number {
+  return Number.parseInt(version, 10) || 0
+}
+
+function minorOf(version: string): number {
+  const dotAt = version.indexOf('.')
+  return dotAt < 0 ? 0 : majorOf(version.slice(dotAt + 1))
 }

@@ -38,6 +38,8 @@ import { deleteVolume, inspectVolume, listVolumes } from './volumes.ts'
 
 type Route = {
   readonly method: string
+  /** The path up to its first parameter. It rules out most routes faster than `path`. */
+  readonly prefix: string
   readonly path: RegExp
   readonly answer: (call: Call) => RouteResult
 }
@@ -123,7 +125,7 @@ function refuseToSimulate(method: string, path: string): RouteResult {
 /** `{image}` can contain slashes, `{id}` and `{name}` cannot. */
 function route(method: string, path: string, answer: (call: Call) => RouteResult): Route {
   const pattern = path.replace(/\{(id|name)\}/g, '([^/]+)').replace('{image}', '(.+)')
-  return { method, path: new RegExp(`^${pattern}$`), answer }
+  return { method, prefix: path.replace(/\{.*/, ''), path: new RegExp(`^${pattern}$`), answer }
 }
 
 /** Only managers answer these calls, with the leader's data. Without a leader, a call waits or is refused. */
