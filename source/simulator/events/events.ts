@@ -113,13 +113,15 @@ function describeChange(world: World, change: Change): EngineEvent | null {
     type: change.kind,
     action: change.before === null ? 'create' : isRemoval ? 'remove' : 'update',
     actorId: subject.object.id,
-    attributes: { name: subject.name, ...subject.changed },
+    attributes: listAttributes(subject),
     labels: null,
     at: isRemoval ? world.now : subject.object.updatedAt,
   }
 }
 
-type Subject = { readonly object: StoredObject; readonly name: string; readonly changed: EventAttributes }
+type Subject = { readonly object: StoredObject; readonly name: string; readonly values: readonly ComparedValue[] }
+
+type ComparedValue = { readonly name: string; readonly before: string; readonly after: string }
 
 function readSubject(change: Change): Subject | null {
   switch (change.kind) {
@@ -127,47 +129,54 @@ function readSubject(change: Change): Subject | null {
       const node = change.after ?? change.before
       if (node === null) return null
       const name = node.spec.name === '' ? node.description.hostname : node.spec.name
-      return { object: node, name, changed: nodeChanges(change.before, change.after) }
+      return { object: node, name, values: compareNodes(change.before, change.after) }
     }
     case 'service': {
       const service = change.after ?? change.before
       if (service === null) return null
-      return { object: service, name: service.spec.Name ?? '', changed: serviceChanges(change.before, change.after) }
+      return { object: service, name: service.spec.Name ?? '', values: compareServices(change.before, change.after) }
     }
     case 'network':
     case 'secret':
     case 'config': {
       const object = change.after ?? change.before
-      return object === null ? null : { object, name: object.name, changed: {} }
+      return object === null ? null : { object, name: object.name, values: [] }
     }
     default:
       return null
   }
 }
 
-function nodeChanges(before: Node | null, after: Node | null): EventAttributes {
-  if (before === null || after === null) return {}
-  return {
-    ...changedAttribute('availability', before.spec.availability, after.spec.availability),
-    ...changedAttribute('role', before.role, after.role),
-    ...changedAttribute('state', before.status.state, after.status.state),
-  }
+function compareNodes(before: Node | null, after: Node | null): readonly ComparedValue[] {
+  if (before === null || after === null) return []
+  return [
+    { name: 'availability', before: before.spec.availability, after: after.spec.availability },
+    { name: 'role', before: before.role, after: after.role },
+    { name: 'state', before: before.status.state, after: after.status.state },
+  ]
 }
 
-function serviceChanges(before: Service | null, after: Service | null): EventAttributes {
-  if (before === null || after === null) return {}
-  return {
-    ...changedAttribute('image', imageOf(before), imageOf(after)),
-    ...(isReplicated(after) && changedAttribute('replicas', String(replicasOf(before)), String(replicasOf(after)))),
-    ...(after.updateStatus !== null &&
-      changedAttribute('updatestate', before.updateStatus?.state ?? '', after.updateStatus.state)),
+function compareServices(before: Service | null, after: Service | null): readonly ComparedValue[] {
+  if (before === null || after === null) return []
+  const values = [{ name: 'image', before: imageOf(before), after: imageOf(after) }]
+  if (isReplicated(after)) {
+    values.push({ name: 'replicas', before: String(replicasOf(before)), after: String(replicasOf(after)) })
   }
+  if (after.updateStatus !== null) {
+    values.push({ name: 'updatestate', before: before.updateStatus?.state ?? '', after: after.updateStatus.state })
+  }
+  return values
 }
 
-/** Leaves out the old value if it was empty. */
-function changedAttribute(name: string, before: string, after: string): EventAttributes {
-  if (before === after) return {}
-  return { [`${name}.new`]: after, ...(before !== '' && { [`${name}.old`]: before }) }
+/** Has only the values that changed, and leaves out an old value that was empty. */
+function listAttributes(subject: Subject): EventAttributes {
+  const attributes: Record<string, string> = { name: subject.name }
+  for (const { name, before, after } of subject.values) {
+    if (before === after) continue
+    attributes[`${name}.new`] = after
+    if (before !== '') attributes[`${name}.old`] = before
+  }
+  return attributes
 }
 
 function imageOf(service: Service): string {

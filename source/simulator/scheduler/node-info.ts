@@ -69,6 +69,21 @@ export function updateNodeUsage(memory: SchedulerMemory, task: Task, sign: 1 | -
   else delete usage.activeByService[task.serviceId]
 }
 
+/** Most changes are steps of a task on its node, which leave the usage as it is. */
+export function applyTaskChange(memory: SchedulerMemory, before: Task | null, after: Task | null): void {
+  if (before !== null && after !== null && isSameUsage(before, after)) return
+  if (before !== null) updateNodeUsage(memory, before, -1)
+  if (after !== null) updateNodeUsage(memory, after, 1)
+}
+
+function isSameUsage(one: Task, other: Task): boolean {
+  return (
+    one.nodeId === other.nodeId &&
+    hasReservations(one) === hasReservations(other) &&
+    isLiveTask(one) === isLiveTask(other)
+  )
+}
+
 export function getNodeUsage(memory: SchedulerMemory, nodeId: string): NodeUsage {
   memory.nodes[nodeId] ??= { nanoCpus: 0, memoryBytes: 0, activeTasks: 0, activeByService: {} }
   return memory.nodes[nodeId]

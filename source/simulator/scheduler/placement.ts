@@ -38,7 +38,7 @@ export function placeTaskGroup(
   const [sample] = tasks
   if (sample === undefined) return []
   const ringStart = drawBelow(world.random, Math.max(1, candidates.length))
-  const ring = candidates.slice(ringStart).concat(candidates.slice(0, ringStart))
+  const ring = [...candidates.slice(ringStart), ...candidates.slice(0, ringStart)]
   let placed = 0
   const group: TaskGroup = {
     pipeline,

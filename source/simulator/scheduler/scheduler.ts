@@ -7,7 +7,14 @@ import { setLeaderTimer } from '../state/timers.ts'
 import { logDraw, pickRandomOrder, type World } from '../state/world.ts'
 import { type CandidateNode, chooseVolumes, preparePipeline } from './filters.ts'
 import { selectGenericResources } from './generic-resources.ts'
-import { dropFailuresOfService, getNodeUsage, recordTaskFailure, specKey, updateNodeUsage } from './node-info.ts'
+import {
+  applyTaskChange,
+  dropFailuresOfService,
+  getNodeUsage,
+  recordTaskFailure,
+  specKey,
+  updateNodeUsage,
+} from './node-info.ts'
 import { placeTaskGroup } from './placement.ts'
 
 const DEBOUNCE_MS = 50
@@ -28,8 +35,7 @@ export function notifyScheduler(world: World, swarm: Swarm, changes: readonly Ch
     if (change.kind === 'service' && change.after === null) dropFailuresOfService(memory, change.before?.id ?? '')
     if (change.kind !== 'task') continue
     const { before, after } = change
-    if (after !== null) updateNodeUsage(memory, after, 1)
-    if (before !== null) updateNodeUsage(memory, before, -1)
+    applyTaskChange(memory, before, after)
     recordTaskFailure(world, swarm, before, after)
 
     const task = after ?? before
