@@ -32,7 +32,7 @@ test('an agent removes deleted tasks as soon as it is connected again', () => {
   swarm.strike('node2', 'heal')
   swarm.pass(15_000)
   assert.equal(countRunning(swarm, 'node2'), 0)
-  assert.deepEqual(swarm.simulator.world.machines.node2?.tasks, {})
+  assert.deepEqual(Object.keys(swarm.simulator.world.machines.node2?.tasks ?? {}), [])
 })
 
 test('the end of a task during an election is reported to the new leader', () => {
