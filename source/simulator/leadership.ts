@@ -238,6 +238,7 @@ function copyStoreForOldLeader(world: World, swarm: Swarm): void {
     tasksByService: copyIndex(swarm.tasksByService),
     tasksByNode: copyIndex(swarm.tasksByNode),
     tasksBySlot: copyIndex(swarm.tasksBySlot),
+    runningTaskCounts: { ...swarm.runningTaskCounts },
     raft: { ...raft, members: { ...raft.members }, unreachableNoticedAt: { ...raft.unreachableNoticedAt } },
     leaderMemory: newLeaderMemory(),
     pendingChanges: [],

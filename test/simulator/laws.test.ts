@@ -339,6 +339,9 @@ function checkCounts(world: World): void {
     assert.ok(swarm.tasksBySlot[slotKey(task)]?.includes(task.id))
     if (task.nodeId !== '') assert.ok(swarm.tasksByNode[task.nodeId]?.includes(task.id))
   }
+  const running = Object.values(swarm.tasks).filter(({ status }) => status.state === 'running')
+  const runningCounts = [...Map.groupBy(running, task => task.serviceId)].map(([id, own]) => [id, own.length])
+  assert.deepEqual({ ...swarm.runningTaskCounts }, Object.fromEntries(runningCounts))
   const lists = [swarm.tasksByService, swarm.tasksBySlot, swarm.tasksByNode].flatMap(index => Object.values(index))
   for (const ids of lists) {
     assert.ok(ids.length > 0 && ids.every(id => swarm.tasks[id] !== undefined))

@@ -8,8 +8,16 @@ import { type Filters, matchesFilter } from '../events/filters.ts'
 import { type Answer, granted } from '../state/answer.ts'
 import { explainIgnoredLabels } from '../state/behaviour-fields.ts'
 import type { RouteResult } from '../state/call.ts'
-import { isGlobal, isGlobalJob, isJob, replicasOf, type Service, type UpdateStatus } from '../state/objects.ts'
-import { tasksOfService } from '../state/store.ts'
+import {
+  isGlobal,
+  isGlobalJob,
+  isJob,
+  isReplicated,
+  replicasOf,
+  type Service,
+  type UpdateStatus,
+} from '../state/objects.ts'
+import { listSortedById, tasksOfService } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
@@ -28,9 +36,7 @@ export function listServices(call: ClusterCall): RouteResult {
   if (!filters.ok) return toResult(filters)
   const status = isVersionBelow(call.version, STATUS_MIN_VERSION) ? granted(false) : readBoolean(call, 'status')
   if (!status.ok) return toResult(status)
-  const services = Object.values(swarm.services)
-    .filter(service => matchesFilters(filters.value, service))
-    .toSorted((one, other) => (one.id < other.id ? -1 : 1))
+  const services = listSortedById(swarm.services).filter(service => matchesFilters(filters.value, service))
   return jsonResult(
     services.map(service => {
       const counts = status.value ? countTasks(swarm, service) : undefined
@@ -160,6 +166,13 @@ function renderUpdateStatus(world: World, { state, startedAt, completedAt, messa
  * Source: moby/swarmkit manager/controlapi/service.go (ListServiceStatuses)
  */
 function countTasks(swarm: Swarm, service: Service): NonNullable<ApiService['ServiceStatus']> {
+  if (isReplicated(service)) {
+    return {
+      RunningTasks: swarm.runningTaskCounts[service.id] ?? 0,
+      DesiredTasks: replicasOf(service),
+      CompletedTasks: 0,
+    }
+  }
   const all = tasksOfService(swarm, service.id)
   const tasks = service.job === null ? all : all.filter(task => task.jobIteration === service.job?.iteration)
   const completed = tasks.filter(task => task.status.state === 'complete').length
@@ -175,7 +188,7 @@ function countDesiredTasks(service: Service, tasks: ReturnType<typeof tasksOfSer
     return tasks.filter(({ desiredState, status }) => desiredState === 'complete' && status.state !== 'complete').length
   }
   if (isJob(service)) return service.spec.Mode?.ReplicatedJob?.MaxConcurrent ?? 1
-  return isGlobal(service) ? tasks.filter(({ desiredState }) => desiredState === 'running').length : replicasOf(service)
+  return tasks.filter(({ desiredState }) => desiredState === 'running').length
 }
 
 /** A setting with its path in the spec, and the API version that introduced it. */

@@ -60,6 +60,7 @@ export function newSwarm(random: RandomState, key: string, at: number, epochMs: 
     tasksByService: newRecord(),
     tasksByNode: newRecord(),
     tasksBySlot: newRecord(),
+    runningTaskCounts: newRecord(),
     raft: { members: {}, leaderId: '', term: 1, leaderSince: at, unreachableNoticedAt: {} },
     leaderMemory: newLeaderMemory(),
     pendingChanges: [],

@@ -110,6 +110,14 @@ export function listObjects<T>(table: Readonly<Record<string, T>>): T[] {
   return Object.keys(table).map(id => table[id] as T)
 }
 
+/** Returns the objects in the order of the API's lists. */
+export function listSortedById<T>(
+  table: Readonly<Record<string, T>>,
+  ids: readonly string[] = Object.keys(table),
+): T[] {
+  return ids.toSorted().map(id => table[id] as T)
+}
+
 export function tasksOfService(swarm: Swarm, serviceId: string): Task[] {
   return tasksWithIds(swarm, swarm.tasksByService[serviceId])
 }
@@ -127,6 +135,7 @@ export function indexTask(swarm: Swarm, task: Task): void {
   addToIndex(swarm.tasksByService, task.serviceId, task.id)
   addToIndex(swarm.tasksBySlot, slotKey(task), task.id)
   if (task.nodeId !== '') addToIndex(swarm.tasksByNode, task.nodeId, task.id)
+  countIfRunning(swarm, task, 1)
 }
 
 const TABLE_NAMES = {
@@ -161,12 +170,22 @@ function unindexTask(swarm: Swarm, task: Task): void {
   removeFromIndex(swarm.tasksByService, task.serviceId, task.id)
   removeFromIndex(swarm.tasksBySlot, slotKey(task), task.id)
   if (task.nodeId !== '') removeFromIndex(swarm.tasksByNode, task.nodeId, task.id)
+  countIfRunning(swarm, task, -1)
 }
 
 function reindexTask(swarm: Swarm, before: Task, after: Task): void {
+  countIfRunning(swarm, after, 1)
+  countIfRunning(swarm, before, -1)
   if (before.nodeId === after.nodeId) return
   removeFromIndex(swarm.tasksByNode, before.nodeId, after.id)
   addToIndex(swarm.tasksByNode, after.nodeId, after.id)
+}
+
+function countIfRunning({ runningTaskCounts: counts }: Swarm, { serviceId, status }: Task, sign: 1 | -1): void {
+  if (status.state !== 'running') return
+  const count = (counts[serviceId] ?? 0) + sign
+  if (count === 0) delete counts[serviceId]
+  else counts[serviceId] = count
 }
 
 function addToIndex(index: TaskIndex, key: string, id: string): void {

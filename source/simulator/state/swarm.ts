@@ -37,6 +37,8 @@ export type Swarm = {
   tasksByService: TaskIndex
   tasksByNode: TaskIndex
   tasksBySlot: TaskIndex
+  /** The number of tasks in the state `running`, by service ID. Missing if it is 0. */
+  runningTaskCounts: Record<string, number>
   raft: Raft
   leaderMemory: LeaderMemory
   /**
