@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { ApiNode } from '../../swarm/api/node.ts'
 import { findNode } from '../control-api/find.ts'
 import { removeNode, updateNode } from '../control-api/nodes.ts'
@@ -5,13 +6,15 @@ import { type Filters, matchesFilter } from '../events/filters.ts'
 import { isMemberReachable } from '../raft.ts'
 import type { RouteResult } from '../state/call.ts'
 import { ENGINE_PLUGINS, type Node, type NodeDescription } from '../state/objects.ts'
+import type { TrustRoot } from '../state/root-certificate.ts'
+import { listSortedById } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { matchesLabels, readFilters } from './filters.ts'
 import { type ClusterCall, readBody, readLooseBoolean, readVersion } from './request.ts'
 import { nodeSpecShape } from './request-shapes.ts'
-import { EMPTY_RESULT, errorResult, jsonResult, toResult } from './result.ts'
+import { EMPTY_RESULT, errorResult, jsonListResult, jsonResult, toResult } from './result.ts'
 import { renderTlsInfo } from './swarm-info.ts'
 
 const FILTERS = ['id', 'name', 'role', 'membership', 'label', 'node.label']
@@ -25,10 +28,8 @@ export function listNodes(call: ClusterCall): RouteResult {
   if (wrongMembership !== undefined) {
     return errorResult(500, `Invalid membership filter: '${wrongMembership}'`)
   }
-  const nodes = Object.values(call.swarm.nodes)
-    .filter(node => matchesFilters(filters.value, node))
-    .toSorted((one, other) => (one.id < other.id ? -1 : 1))
-  return jsonResult(nodes.map(node => renderNode(call.world, call.swarm, node)))
+  const nodes = listSortedById(call.swarm.nodes).filter(node => matchesFilters(filters.value, node))
+  return jsonListResult(nodes.map(node => stringifyNode(call.world, call.swarm, node)))
 }
 
 export function inspectNode(call: ClusterCall): RouteResult {
@@ -58,6 +59,20 @@ function matchesFilters(filters: Filters, node: Node): boolean {
     matchesLabels(filters, 'node.label', node.spec.labels)
   )
 }
+
+/** Caches the text of workers: clients request up to 5,000 nodes every second, and most have not changed. */
+function stringifyNode(world: World, swarm: Swarm, node: Node): string {
+  if (swarm.raft.members[node.id] !== undefined) return JSON.stringify(renderNode(world, swarm, node))
+  const cache = cacheOfTrustRoot(swarm.cluster.trustRoot)
+  const cached = cache.get(node)
+  if (cached !== undefined) return cached
+  const text = JSON.stringify(renderNode(world, swarm, node))
+  cache.set(node, text)
+  return text
+}
+
+/** The text of each node contains the root certificate. */
+const cacheOfTrustRoot = memoize((_: TrustRoot) => new WeakMap<Node, string>())
 
 /** `ManagerStatus` is not stored. It is computed from the raft. Source: moby/moby daemon/cluster/convert/node.go */
 function renderNode(world: World, swarm: Swarm, node: Node): ApiNode {

@@ -8,6 +8,15 @@ export function jsonResult(value: unknown, status = 200): RouteResult {
   return { kind: 'json', status, value }
 }
 
+/** A JSON array of items that are JSON already. */
+export function jsonListResult(items: readonly string[]): RouteResult {
+  // The brackets are joined with the items. Adding them afterwards would copy up to 70 MB once more.
+  const parts = items.length === 0 ? [''] : [...items]
+  parts[0] = `[${parts[0]}`
+  parts[parts.length - 1] += ']\n'
+  return { kind: 'text', status: 200, text: parts.join(','), headers: { 'Content-Type': 'application/json' } }
+}
+
 export function errorResult(status: number, message: string): RouteResult {
   return jsonResult({ message }, status)
 }

@@ -6,13 +6,13 @@ import { isTaskDirty } from '../orchestrator/task.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
 import { formatTaskName, type Network, type NetworkAttachment, type Pool, type Task } from '../state/objects.ts'
-import { tasksOfNode, tasksOfService } from '../state/store.ts'
+import { listSortedById } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { matchesLabels, readFilters } from './filters.ts'
 import type { ClusterCall } from './request.ts'
-import { jsonResult, toResult } from './result.ts'
+import { jsonListResult, jsonResult, toResult } from './result.ts'
 
 const FILTERS = ['id', 'name', 'service', 'node', 'label', 'desired-state', 'runtime', '_up-to-date']
 
@@ -22,11 +22,10 @@ export function listTasks(call: ClusterCall): RouteResult {
   if (!filters.ok) return toResult(filters)
   const resolved = resolveFilters(swarm, filters.value)
   if (!resolved.ok) return toResult(resolved)
-  const tasks = findCandidates(swarm, resolved.value)
-    .filter(task => matchesFilters(swarm, resolved.value, task))
-    .toSorted((one, other) => (one.id < other.id ? -1 : 1))
-  const text = `[${tasks.map(task => stringifyTask(world, swarm, task)).join(',')}]\n`
-  return { kind: 'text', status: 200, text, headers: { 'Content-Type': 'application/json' } }
+  const candidates = listSortedById(swarm.tasks, findCandidateIds(swarm, resolved.value))
+  const isFiltered = Object.keys(filters.value).length > 0
+  const tasks = isFiltered ? candidates.filter(task => matchesFilters(swarm, resolved.value, task)) : candidates
+  return jsonListResult(tasks.map(task => stringifyTask(world, swarm, task)))
 }
 
 export function inspectTask(call: ClusterCall): RouteResult {
@@ -53,10 +52,10 @@ function resolveFilters(swarm: Swarm, filters: Filters): Answer<Filters> {
 }
 
 /** Uses the store's index if the filters name services or nodes: clients poll their tasks often. */
-function findCandidates(swarm: Swarm, filters: Filters): readonly Task[] {
-  if ((filters.service ?? []).length > 0) return filters.service?.flatMap(id => tasksOfService(swarm, id)) ?? []
-  if ((filters.node ?? []).length > 0) return filters.node?.flatMap(id => tasksOfNode(swarm, id)) ?? []
-  return Object.values(swarm.tasks)
+function findCandidateIds(swarm: Swarm, { service = [], node = [] }: Filters): readonly string[] {
+  if (service.length > 0) return service.flatMap(id => swarm.tasksByService[id] ?? [])
+  if (node.length > 0) return node.flatMap(id => swarm.tasksByNode[id] ?? [])
+  return Object.keys(swarm.tasks)
 }
 
 function matchesFilters(swarm: Swarm, filters: Filters, task: Task): boolean {
