@@ -39,7 +39,7 @@ export async function benchSimulator(report: Report): Promise<void> {
       world,
       value: middle('ratio'),
       unit: '× real time',
-      bar: { atLeast: nodes === 5 ? 1_000 : 1 },
+      bar: { atLeast: nodes === 5 ? 2_900 : 1 },
     })
     report({ what: 'a simulated minute', world, value: 60_000 / middle('ratio'), unit: 'ms' })
     report({ what: 'memory', world, value: middle('memoryMb'), unit: 'MB' })
