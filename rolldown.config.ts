@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs'
+import { globSync, readFileSync, realpathSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -15,7 +15,7 @@ import { SCENARIO_NAMES } from './source/simulator/scenarios/names.ts'
 /**
  * Modules that libraries load at startup, and that swarmtop never uses. dockerode and docker-modem load an SSH client
  * (swarmtop runs the system's), TLS (swarmtop's own sockets do that), BuildKit sessions and packing of build contexts.
- * These would take most of the time to the first frame. Ink loads React's developer tools if `DEV` is set.
+ * These would take most of the time to the first frame.
  */
 const UNUSED_MODULES = [
   'https',
@@ -25,7 +25,6 @@ const UNUSED_MODULES = [
   'protobufjs',
   'tar-fs',
   '@balena/dockerignore',
-  './devtools.js',
 ]
 
 /** The parts of blessed that access the terminal. swarmtop draws its charts in memory. */
@@ -40,108 +39,122 @@ const stubUnusedModules: Plugin = {
   load: id => (id.startsWith('\0unused:') ? 'module.exports = {}' : null),
 }
 
-/** Modules that must also run on old versions of Node, to report that these are too old. */
-const LOADED_FIRST = /\/source\/cli\/(compile-cache|check-node-version|prepare-environment)\.ts$/
+type Patch = readonly [found: string | RegExp, replacement: string]
 
-/**
- * An `import` of a built-in module makes Node evaluate all of its exports, which loads undici for `WebSocket` and all
- * of webcrypto. `process.getBuiltinModule` does not.
- */
-const loadBuiltinsByName: Plugin = {
-  name: 'load-builtins-by-name',
-  // The bundler's own runtime imports `node:module`.
-  resolveId: (id, importer) =>
-    isBuiltin(id) && !id.endsWith('module') && !LOADED_FIRST.test(importer ?? '')
-      ? `\0builtin:${id.replace('node:', '')}`
-      : null,
+/** Changes of libraries, by the path of a file in `node_modules`. Each leaves the results of its library as they are. */
+const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
+  // docker-modem formats each request for its debug log, even if the log is off.
+  'docker-modem/lib/modem.js': [["debug('Sending: %s'", "debug.enabled && debug('Sending: %s'"]],
+  // meow sorts lists of licence names while it loads, to normalize a package.json. swarmtop passes it a correct one.
+  'meow/build/dependencies.js': [['var normalizeExports = requireNormalize();', 'var normalizeExports = {};']],
+  'string-width/index.js': [
+    // Every frame contains line or block characters. Splitting such a text into graphemes is slow.
+    ['/^[\\u0020-\\u007E]*$/.test(string)', `/^[\\u0020-\\u007E${NARROW}]*$/.test(string)`],
+    // This expression contains every emoji. It is compiled when it is first needed.
+    [
+      'const rgiEmojiRegex = /^\\p{RGI_Emoji}$/v;',
+      'let emoji; const rgiEmojiRegex = { test: segment => (emoji ??= /^\\p{RGI_Emoji}$/v).test(segment) };',
+    ],
+  ],
+  // Ink parses all texts again for every frame, though most have not changed. It caches only their widths itself.
+  'ink/build/sanitize-ansi.js': [
+    [
+      'export default sanitizeAnsi;',
+      `import QuickLRU from 'quick-lru';
+      const sanitized = new QuickLRU({ maxSize: 128 });
+      export default text => {
+        if (!sanitized.has(text)) sanitized.set(text, sanitizeAnsi(text));
+        return sanitized.get(text);
+      };`,
+    ],
+  ],
+  // Ink also builds an object for each cell of every frame. Whole lines that have not changed need none.
+  'ink/build/output.js': [
+    [
+      'export default class Output {',
+      `let lastLines = new Map();
+      export default class OutputOfLines {
+        #texts = [];
+        constructor({ width, height }) { Object.assign(this, { width, height }); }
+        write(x, y, text) { this.#texts[y] = text; }
+        get() {
+          const lines = new Map();
+          const output = Array.from({ length: this.height }, (_, y) => {
+            const text = this.#texts[y] ?? '';
+            lines.set(text, lines.get(text) ?? lastLines.get(text) ?? this.#render(text));
+            return lines.get(text);
+          }).join('\\n');
+          lastLines = lines;
+          return { output, height: this.height };
+        }
+        #render(text) {
+          const line = new Output({ width: this.width, height: 1 });
+          line.write(0, 0, text, { transformers: [] });
+          return line.get().output;
+        }
+      }
+      class Output {`,
+    ],
+  ],
+  // The compile cache needs CommonJS, which has no `await` outside functions. Ink has one for React's developer tools.
+  'ink/build/reconciler.js': [[/process\.env\['DEV'\] === 'true'/g, 'false']],
+  // yoga has one for its WebAssembly, which is a file of its own instead of a text in the code.
+  'yoga-layout/dist/src/index.js': [
+    [
+      'const Yoga = wrapAssembly(await loadYoga());',
+      `import { readFileSync } from 'node:fs';
+      const compiled = new WebAssembly.Module(readFileSync(new URL('yoga.wasm', import.meta.url)));
+      const library = { instantiateWasm: (imports, done) => done(new WebAssembly.Instance(compiled, imports)) };
+      loadYoga(library);
+      const Yoga = wrapAssembly(library);`,
+    ],
+  ],
+}
+
+const MODULES = realpathSync(new URL('node_modules', import.meta.url))
+
+const patchLibraries: Plugin = {
+  name: 'patch-libraries',
+  transform(code, id) {
+    const patches = Object.entries(PATCHES).find(([file]) => id === join(MODULES, file))?.[1]
+    return patches?.reduce((patched, [found, replacement]) => {
+      const next = patched.replaceAll(found, () => replacement)
+      if (next === patched) throw new Error(`${id} has changed: check if it still needs the patch for ${found}`)
+      return next
+    }, code)
+  },
+}
+
+const EMBEDDED_WASM = /(?<=data:application\/octet-stream;base64,)[\w+/=]{100,}/
+
+const extractYoga: Plugin = {
+  name: 'extract-yoga',
+  transform(code, id) {
+    if (!id.endsWith('/yoga-wasm-base64-esm.js')) return null
+    const [base64] = EMBEDDED_WASM.exec(code) ?? this.error('yoga has changed: check where its WebAssembly is')
+    this.emitFile({ type: 'asset', fileName: 'yoga.wasm', source: Buffer.from(base64, 'base64') })
+    return code.replace(base64, '')
+  },
+}
+
+/** Loading these modules of Node would take a tenth of the time to the first frame. */
+const LAZY_BUILTINS = ['child_process', 'crypto', 'fs/promises', 'stream/promises', 'util', 'v8']
+
+/** All other modules lose their `node:`, which Node 12 can't `require`. */
+const loadBuiltinsLazily: Plugin = {
+  name: 'load-builtins-lazily',
+  resolveId: id => {
+    if (!isBuiltin(id)) return null
+    const name = id.replace('node:', '')
+    return LAZY_BUILTINS.includes(name) ? `\0lazy:${name}` : { id: name, external: true }
+  },
+  // The bundler's copy of a module keeps its prototype.
   load: id =>
-    id.startsWith('\0builtin:')
-      ? `module.exports = process.getBuiltinModule('node:${id.slice('\0builtin:'.length)}')`
+    id.startsWith('\0lazy:')
+      ? `module.exports = Object.create(new Proxy({}, {
+          get: (_, name) => process.getBuiltinModule('${id.slice('\0lazy:'.length)}')[name],
+        }))`
       : null,
-}
-
-/** meow sorts lists of licence names while it loads, to normalize a package.json. swarmtop passes it a correct one. */
-const NORMALIZE_IMPORT = 'var normalizeExports = requireNormalize();'
-
-const skipLicenceNormalization: Plugin = {
-  name: 'skip-licence-normalization',
-  transform: (code, id) => {
-    if (!id.endsWith('/meow/build/dependencies.js')) return null
-    if (!code.includes(NORMALIZE_IMPORT)) throw new Error('meow has changed: check if it still sorts licence names')
-    return code.replace(NORMALIZE_IMPORT, 'var normalizeExports = {};')
-  },
-}
-
-/**
- * string-width splits every text with other characters than ASCII into graphemes. Preparing that takes a tenth of the
- * time to the first frame, and every frame contains line or block characters.
- */
-const ASCII_PATH = '/^[\\u0020-\\u007E]*$/.test(string)'
-
-/**
- * Compiling this expression takes as long again, because it contains every emoji. It is compiled when it is first
- * needed.
- */
-const EMOJI_EXPRESSION = 'const rgiEmojiRegex = /^\\p{RGI_Emoji}$/v;'
-const LAZY_EMOJI_EXPRESSION =
-  'let emoji; const rgiEmojiRegex = { test: segment => (emoji ??= /^\\p{RGI_Emoji}$/v).test(segment) };'
-
-const speedUpStringWidth: Plugin = {
-  name: 'speed-up-string-width',
-  transform: (code, id) => {
-    if (!id.endsWith('/node_modules/string-width/index.js') || !code.includes('RGI_Emoji')) return null
-    if (!code.includes(ASCII_PATH)) throw new Error('string-width has changed: check if it measures lines fast')
-    if (!code.includes(EMOJI_EXPRESSION))
-      throw new Error('string-width has changed: check when it compiles its emoji expression')
-    return code
-      .replace(ASCII_PATH, `/^[\\u0020-\\u007E${NARROW}]*$/.test(string)`)
-      .replace(EMOJI_EXPRESSION, () => LAZY_EMOJI_EXPRESSION)
-  },
-}
-
-/** Ink parses all texts again for every frame, though most have not changed. It caches only their widths itself. */
-const cacheInkTexts: Plugin = {
-  name: 'cache-ink-texts',
-  transform: (code, id) => {
-    const changes = Object.entries(CACHE_PATCHES).find(([file]) => id.endsWith(file))?.[1]
-    if (changes === undefined) return null
-    return changes.reduce((changed, [pattern, replacement]) => {
-      if (!pattern.test(changed)) throw new Error(`Ink has changed: check what ${id} caches`)
-      return changed.replace(pattern, replacement)
-    }, `import QuickLRU from 'quick-lru';\n${code}`)
-  },
-}
-
-/** A frame has a few dozen texts. A parsed text takes ten kilobytes. */
-const TEXT_CACHE = 'new QuickLRU({ maxSize: 256 })'
-
-const CACHE_PATCHES: Readonly<Record<string, readonly (readonly [pattern: RegExp, replacement: string])[]>> = {
-  '/ink/build/sanitize-ansi.js': [
-    [
-      /export default sanitizeAnsi;/,
-      `const sanitized = ${TEXT_CACHE};
-export default text => {
-  if (!sanitized.has(text)) sanitized.set(text, sanitizeAnsi(text));
-  return sanitized.get(text);
-};`,
-    ],
-  ],
-  '/ink/build/output.js': [
-    [
-      /widths = new Map\(\);\s+blockWidths = new Map\(\);\s+styledChars = new Map\(\);/,
-      `widths = new QuickLRU({ maxSize: 4096 }); ${['blockWidths', 'styledChars', 'lines'].map(name => `${name} = ${TEXT_CACHE};`).join(' ')}`,
-    ],
-    [/export default class Output/, 'const caches = new OutputCaches();\n$&'],
-    [/caches = new OutputCaches\(\);(?=\s+width;)/, 'caches = caches;'],
-    [
-      /(const characterLines = \[\[\]\];.*?)let lines = (characterLines\.map\(line => styledCharsToString\(line\)\);)/s,
-      `let lines = this.caches.lines.get(text);
-if (lines === undefined) {
-  $1lines = $2
-  this.caches.lines.set(text, lines);
-}`,
-    ],
-  ],
 }
 
 const FAST_SEGMENTER = fileURLToPath(new URL('source/dashboard/drawing/fast-segmenter.ts', import.meta.url))
@@ -178,7 +191,7 @@ const supportOldNodes: Plugin = {
   name: 'support-old-nodes',
   generateBundle(_, bundle) {
     for (const output of Object.values(bundle)) {
-      if (output.type !== 'chunk' || !['cli', 'before'].includes(output.name)) continue
+      if (output.type !== 'chunk' || output.name !== 'cli') continue
       const { code } = transformSync(output.fileName, output.code, { target: 'es2018' })
       output.code = minifySync(output.fileName, code, { compress: { target: 'es2018' } }).code
     }
@@ -243,20 +256,27 @@ function formatLicence(folder: string): string {
   return `# ${name} ${version}\n\n${terms.join('\n\n')}\n`
 }
 
-/**
- * Puts the code for the first frame in two files, because each further file takes time to find. `main` sends the first
- * request to the engine, which answers while `dashboard` loads. `before` enables the compile cache, which only contains
- * files that are loaded after that. All other files are loaded when they are needed.
- */
-const FIRST_FRAME = {
-  groups: [
-    { name: 'before', test: LOADED_FIRST, priority: 3 },
-    { name: 'main', test: /\/source\/cli\/main\.ts$/, priority: 2 },
-    { name: 'dashboard', test: /\/source\/dashboard\/terminal\/run-dashboard\.tsx$/, priority: 1 },
-  ],
+/** The package itself consists of ES modules. */
+const declareCommonJs: Plugin = {
+  name: 'declare-common-js',
+  generateBundle() {
+    this.emitFile({ type: 'asset', fileName: 'package.json', source: '{ "type": "commonjs" }\n' })
+  },
 }
 
-const OUTPUT = { dir: 'dist', format: 'esm', minify: true, chunkFileNames: '[name]-[hash].js' } as const
+const OUTPUT = {
+  dir: 'dist',
+  format: 'cjs',
+  dynamicImportInCjs: false,
+  minify: true,
+  chunkFileNames: '[name]-[hash].js',
+} as const
+
+/**
+ * Puts the code for the first frame in one file, because each further file takes time to find. All other files are
+ * loaded when they are needed.
+ */
+const FIRST_FRAME = { groups: [{ name: 'main', test: /\/source\/cli\/main\.ts$/ }] }
 
 /**
  * The worker thread is a bundle of its own. Code shared with the dashboard would be a further file to load for the
@@ -273,10 +293,10 @@ export default defineConfig([
     },
     plugins: [
       stubUnusedModules,
-      loadBuiltinsByName,
-      skipLicenceNormalization,
-      speedUpStringWidth,
-      cacheInkTexts,
+      loadBuiltinsLazily,
+      patchLibraries,
+      extractYoga,
+      declareCommonJs,
       nameWidgets,
       modernizeCanvases,
       writeLicences,
@@ -290,6 +310,5 @@ export default defineConfig([
     input: { 'plan-worker': 'source/planning/worker.ts' },
     platform: 'node',
     output: OUTPUT,
-    plugins: [loadBuiltinsByName],
   },
 ])

@@ -157,20 +157,20 @@ function graphOf(imports: readonly Import[]): ReadonlyMap<string, readonly strin
 
 test('nothing heavy is loaded for the first frame', () => {
   const imports = importsOfSource('start')
-  const loaded = new Set(['cli.ts', 'cli/main.ts', 'dashboard/terminal/run-dashboard.tsx', 'cli/run-status.ts'])
+  const loaded = new Set(['cli.ts', 'cli/main.ts', 'cli/run-status.ts'])
   for (const file of loaded) {
     for (const { to } of imports.filter(({ from }) => from === file)) {
       loaded.add(to.startsWith('.') ? join(dirname(file), to) : to)
     }
   }
-  assert.ok(loaded.has('dashboard/dashboard.tsx') && loaded.has('ink'), 'the dashboard is not found by its imports')
+  assert.ok(loaded.has('dashboard/draw-dashboard.ts'), 'the dashboard is not found by its imports')
   const heavy = [...loaded].filter(file => HEAVY.test(file) && !LIGHT.has(file))
   assert.deepEqual(heavy, [])
 })
 
 /** Modules that are loaded only when they are needed. */
 const HEAVY =
-  /^(yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|demo|dashboard\/history\/(recorder|replay|report))\/|^dashboard\/drawing\/charts\/blessed/
+  /^(ink|react|yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|demo|dashboard\/history\/(recorder|replay|report))\/|^dashboard\/drawing\/charts\/blessed/
 
 /** The names of the scenarios alone, for the help. */
 const LIGHT: ReadonlySet<string> = new Set(['simulator/scenarios/names.ts'])

@@ -4,16 +4,17 @@ import { visibleText } from '../dashboard/drawing/visible-text.ts'
 import type { OpenedRecorder } from '../dashboard/history/recorder/flight-recorder.ts'
 import { connect } from '../dashboard/runtime/connect.ts'
 import { describeSource, findSource, type Source } from '../dashboard/runtime/find-source.ts'
-import { limitYoungGeneration } from '../dashboard/runtime/limit-memory.ts'
 import type { GivenOptions, Options, SourceOptions } from '../dashboard/runtime/options.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { explainUnusableTerminal } from '../dashboard/terminal/capabilities.ts'
 import { createExternalPrograms } from '../dashboard/terminal/external-program.ts'
 import { exitOnCrash } from '../dashboard/terminal/report-crash.ts'
+import { type DashboardHooks, runDashboard } from '../dashboard/terminal/run-dashboard.ts'
 import { createTerminalPort } from '../dashboard/terminal/terminal-port.ts'
 import type { openCast as createCast } from '../demo/cast-recorder.ts'
 import { readCommandLine } from './command-line.ts'
+import type { SaveCompileCache } from './compile-cache.ts'
 import { exitOnSignals } from './exit-on-signals.ts'
 import { type LoadedConfiguration, loadConfiguration } from './load-configuration.ts'
 import type { ParsedCommand } from './parsed-command.ts'
@@ -23,11 +24,15 @@ import { resolveOptions } from './resolve-options.ts'
 const EXIT_USAGE = 64
 const EXIT_INPUT = 66
 
-/**
- * Runs the command and sets the exit code. Modules that only some commands need are loaded by these commands.
- * `userEnvironment`: without the variables that swarmtop sets for its libraries. A stack file may use `NODE_ENV`.
- */
-export async function main(arguments_: readonly string[], userEnvironment = process.env): Promise<void> {
+type Start = {
+  /** Without the variables that swarmtop sets for its libraries. A stack file may use `NODE_ENV`. */
+  readonly userEnvironment: NodeJS.ProcessEnv
+  /** For commands that run until they are ended, perhaps by a kill. */
+  readonly saveCompileCache: SaveCompileCache
+}
+
+/** Runs the command and sets the exit code. Modules that only some commands need are loaded by these commands. */
+export async function main(arguments_: readonly string[], start: Start): Promise<void> {
   process.on('uncaughtException', exitOnCrash)
   process.stdout.on('error', ignoreBrokenPipe)
   const command = readCommandLine(arguments_, process.env)
@@ -66,14 +71,14 @@ export async function main(arguments_: readonly string[], userEnvironment = proc
     case 'export':
       return exportSource(command)
     case 'plan':
-      return plan(command, userEnvironment)
+      return plan(command, start.userEnvironment)
     case 'print-config':
       return runPrintConfig(command)
     case 'watch':
-      return watchForProblems(command)
+      return watchForProblems(command, start)
     case 'status':
     case 'dashboard':
-      return runStatusOrDashboard(command, userEnvironment)
+      return runStatusOrDashboard(command, start)
     default:
       return assertNever(command)
   }
@@ -143,28 +148,29 @@ async function runPrintConfig(command: ParsedCommand & { kind: 'print-config' })
   process.stdout.write(formatConfig(options, source))
 }
 
-async function watchForProblems({ command, forMs, options: given }: ParsedCommand & { kind: 'watch' }): Promise<void> {
-  limitYoungGeneration()
+async function watchForProblems(
+  { command, forMs, options: given }: ParsedCommand & { kind: 'watch' },
+  start: Start,
+): Promise<void> {
   exitOnSignals()
   const options = await loadOptions(given)
   if (options === null) return
   const source = await openSource(options.source, findSource)
   if (source === null) return
   const { runWatch } = await import('./run-watch.ts')
+  start.saveCompileCache(false)
   runWatch(options, source, { command, forMs })
 }
 
 async function runStatusOrDashboard(
   command: ParsedCommand & { kind: 'status' | 'dashboard' },
-  userEnvironment: NodeJS.ProcessEnv,
+  { userEnvironment, saveCompileCache }: Start,
 ): Promise<void> {
-  // Loading a recording fills the memory. With a small young generation, a third of that time would be garbage
-  // collection.
-  if (command.options.source.kind !== 'recording') limitYoungGeneration()
   const removeSignalHandlers = exitOnSignals()
   const options = await loadOptions(command.options)
   if (options === null) return
-  if (options.source.kind === 'recording') return replay(options, options.source.file, removeSignalHandlers)
+  const hooks = { openCast, onListening: removeSignalHandlers, onStarted: saveCompileCache }
+  if (options.source.kind === 'recording') return replay(options, options.source.file, hooks)
   if (command.kind === 'dashboard' && isDashboardPossible()) {
     const recording = await openRecorder(options)
     if (!recording.ok) return fail(recording.text, EXIT_INPUT)
@@ -174,14 +180,7 @@ async function runStatusOrDashboard(
     const externalPrograms = createExternalPrograms()
     const terminal = createTerminalPort(externalPrograms)
     const connection = connect({ options, source, ...terminalSize(), terminal, recorder, userEnvironment })
-    // Loading the dashboard blocks the event loop. With the request sent before it, the engine answers meanwhile.
-    await connection.whenFirstRequestSent
-    const { runDashboard } = await import('../dashboard/terminal/run-dashboard.tsx')
-    process.exitCode = await runDashboard(options, connection, {
-      externalPrograms,
-      openCast,
-      onListening: removeSignalHandlers,
-    })
+    process.exitCode = await runDashboard(options, connection, externalPrograms, hooks)
     return
   }
   if (options.record !== null || options.castFile !== null)
@@ -225,19 +224,14 @@ function terminalSize(): { readonly columns: number; readonly rows: number } {
 }
 
 /** Shows a recording in the dashboard. Without a terminal, prints the status at its end. */
-async function replay(options: Options, file: string, removeSignalHandlers: () => void): Promise<void> {
+async function replay(options: Options, file: string, hooks: DashboardHooks): Promise<void> {
   const { connectReplay, stateAtReplayEnd, openReplay } = await import('../dashboard/runtime/open-replay.ts')
   const opened = await openReplay(file)
   if (!opened.ok) return fail(opened.text, EXIT_INPUT)
   if (isDashboardPossible()) {
-    const { runDashboard } = await import('../dashboard/terminal/run-dashboard.tsx')
     const externalPrograms = createExternalPrograms()
     const connection = connectReplay(options, opened.replay, terminalSize(), createTerminalPort(externalPrograms))
-    process.exitCode = await runDashboard(options, connection, {
-      externalPrograms,
-      openCast,
-      onListening: removeSignalHandlers,
-    })
+    process.exitCode = await runDashboard(options, connection, externalPrograms, hooks)
     return
   }
   for (const notice of opened.replay.notices) {

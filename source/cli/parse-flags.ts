@@ -27,7 +27,7 @@ type ParsedArguments = {
 export function parseFlags(given: readonly string[]): ParsedArguments {
   const arguments_ = given.flatMap(spellOut)
   const { flags, input } = meow({
-    importMeta: import.meta,
+    importMeta: { url: import.meta.url } as ImportMeta,
     argv: keepLast(joinNumbers(arguments_)),
     pkg: { name: 'swarmtop' },
     flags: Object.fromEntries(NAMES.map(name => [name, optionsOf(name)])),

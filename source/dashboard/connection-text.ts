@@ -89,10 +89,18 @@ function formatLive(state: State, separator: string): string {
     ...(hasOlderTasks(state)
       ? [`tasks ${formatSecondsSince(state.swarm.polling.allTasksReadAt, state).padStart(2)} s`]
       : []),
-    `${roundToOneDigit(state.swarm.reading.roundTripMs).padStart(3)} ms`,
+    `${roundToOneDigit(findUsualRoundTripMs(state) ?? state.swarm.reading.roundTripMs).padStart(3)} ms`,
   ]
   return parts.join(` ${separator} `)
 }
+
+/** The median of the last readings. The time of a single one would change the screen every second. */
+function findUsualRoundTripMs({ swarm: { trends } }: State): number | undefined {
+  const times = trends.slice(-USUAL_OF_READINGS).map(({ roundTripMs }) => roundTripMs)
+  return times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)]
+}
+
+const USUAL_OF_READINGS = 9
 
 const formatSecondsSince = (at: number, { now }: State): string => String(Math.max(1, Math.round((now - at) / 1000)))
 

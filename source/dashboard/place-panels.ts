@@ -1,5 +1,6 @@
 import type { Area } from './drawing/area.ts'
 import { type DrawnPanel, titleWidth } from './drawing/panel.ts'
+import { fitRow, type Row } from './drawing/row.ts'
 import type { Looks } from './drawing/theme.ts'
 import { drawTable } from './screens/draw-table.ts'
 import { findMissingObject, MISSING_OBJECT } from './screens/missing-object.ts'
@@ -15,6 +16,15 @@ export function placePanels(state: State, body: Area, looks: Looks): readonly Ba
   const { layout, panels } = findScreen(currentView(state).screen)
   return layout?.(state, body, looks) ?? [[{ panel: panels[0], area: body, tabs: [] }]]
 }
+
+/** The rows of all panels of the screen, from top to bottom. */
+export const drawPanels = (state: State, body: Area, looks: Looks): readonly Row[] =>
+  placePanels(state, body, looks).flatMap(band => {
+    const drawn = band.map(placed => ({ width: placed.area.width, rows: drawPlaced(state, placed, looks).rows }))
+    return Array.from({ length: Math.max(...drawn.map(({ rows }) => rows.length)) }, (_, index) =>
+      drawn.flatMap(({ rows, width }) => fitRow(rows[index] ?? [], width, looks)),
+    )
+  })
 
 export function drawPlaced(state: State, placed: PlacedPanel, looks: Looks): DrawnPanel {
   const { panel, area } = placed

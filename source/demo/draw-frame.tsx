@@ -1,9 +1,10 @@
 import { renderToString } from 'ink'
-import { Dashboard } from '../dashboard/dashboard.tsx'
+import { drawDashboard } from '../dashboard/draw-dashboard.ts'
 import { loadCharts } from '../dashboard/drawing/charts/load-charts.ts'
 import type { TerminalLooks } from '../dashboard/drawing/theme.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { State } from '../dashboard/state/state.ts'
+import { FrameView } from '../dashboard/terminal/frame-view.tsx'
 import { maskTexts } from '../recording/mask-texts.ts'
 import { maskUserSecrets } from './redact-state.ts'
 
@@ -11,6 +12,6 @@ import { maskUserSecrets } from './redact-state.ts'
 export async function drawFrame(state: State, looks: TerminalLooks): Promise<string> {
   if (currentView(state).screen.kind === 'trends') await loadCharts()
   const { columns } = state.ui.size
-  const dashboard = <Dashboard state={maskTexts(maskUserSecrets(state))} looks={looks} />
-  return renderToString(dashboard, { columns })
+  const frame = drawDashboard(maskTexts(maskUserSecrets(state)), looks)
+  return renderToString(<FrameView frame={frame} />, { columns })
 }

@@ -18,11 +18,6 @@ export type Engine = {
   /** The host as the user wrote it: `unix:///var/run/docker.sock`, `ssh://ops@m1`. */
   readonly name: string
   /**
-   * Resolves when the search for the engine's API version has ended, with or without a result. The first call waits for
-   * it.
-   */
-  readonly whenVersionKnown: Promise<void>
-  /**
    * A reading without progress for `pingAfterMs` is followed by a ping. If the ping has no answer after
    * `pingTimeoutMs`, another engine is tried. Both are 2 s.
    *

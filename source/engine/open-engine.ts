@@ -59,7 +59,6 @@ export function openEngine(
   }
   return {
     name: endpoint.name,
-    whenVersionKnown: negotiation.whenSearched,
     timeouts: isSsh ? SSH_TIMEOUTS : TIMEOUTS,
     readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1 }),
     ping: signal => ping(pingClient, signal, clock),

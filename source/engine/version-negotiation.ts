@@ -27,19 +27,12 @@ export class VersionNegotiation {
   #version: string | null
   /** The running search. Its result is `null` if the call that started it was aborted. */
   #runningSearch: Promise<EngineResult<string> | null> | null = null
-  readonly #firstSearch = Promise.withResolvers<void>()
 
   /** `fixed`: the version in `DOCKER_API_VERSION`, or `null`. */
   constructor(search: VersionSearch, fixed: string | null) {
     this.#search = search
     this.#isFixed = fixed !== null
     this.#version = fixed
-    if (this.#isFixed) this.#firstSearch.resolve()
-  }
-
-  /** Resolves when the first search has ended and the calls that waited for it can be sent. */
-  get whenSearched(): Promise<void> {
-    return this.#firstSearch.promise
   }
 
   /** Returns the same client with the version in its paths. */
@@ -110,7 +103,6 @@ export class VersionNegotiation {
       const answer = await unlessAborted(awaited, signal)
       // An aborted search may hang. The next call starts a new one.
       if (this.#runningSearch === awaited) this.#runningSearch = null
-      this.#firstSearch.resolve()
       if (answer?.ok) this.#version = answer.value
       else if (answer !== null) return answer
     }

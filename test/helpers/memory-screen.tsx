@@ -1,11 +1,12 @@
 import { EventEmitter } from 'node:events'
 import headless from '@xterm/headless'
 import { render } from 'ink'
-import { Dashboard } from '../../source/dashboard/dashboard.tsx'
+import { drawDashboard } from '../../source/dashboard/draw-dashboard.ts'
 import type { TerminalLooks } from '../../source/dashboard/drawing/theme.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { delayResize } from '../../source/dashboard/terminal/delay-resize.ts'
 import { diffOutput } from '../../source/dashboard/terminal/diff-output.ts'
+import { FrameView } from '../../source/dashboard/terminal/frame-view.tsx'
 import { screenLines } from './screen.ts'
 
 /** A dashboard on a terminal in memory. It receives the same bytes as a real terminal. */
@@ -35,7 +36,7 @@ export function openScreen(first: State, { isAscii = false }: Partial<TerminalLo
   terminal.onTitleChange(named => {
     title = named
   })
-  const app = render(<Dashboard state={first} looks={looks} />, {
+  const app = render(<FrameView frame={drawDashboard(first, looks)} />, {
     stdout: output.stream,
     alternateScreen: true,
     interactive: true,
@@ -49,7 +50,7 @@ export function openScreen(first: State, { isAscii = false }: Partial<TerminalLo
       const before = stdout.bytes
       const isResized = stdout.columns !== state.ui.size.columns || stdout.rows !== state.ui.size.rows
       Object.assign(stdout, state.ui.size)
-      app.rerender(<Dashboard state={state} looks={looks} />)
+      app.rerender(<FrameView frame={drawDashboard(state, looks)} />)
       if (isResized) output.emitResize(app.clear)
       await app.waitUntilRenderFlush()
       await stdout.drawn()

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { chmodSync, chownSync, mkdirSync, readdirSync, statSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { openCompileCache } from '../../source/cli/compile-cache.ts'
+import { openCacheFolder } from '../../source/cli/cache-folder.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { runProgramIn, temporaryFolder } from '../helpers/whole-program.ts'
 
@@ -56,7 +56,7 @@ test('the program starts without a cache if others can write to the folder', asy
 test('an empty SWARMTOP_COMPILE_CACHE selects the default folder', t => {
   const XDG_CACHE_HOME = temporaryFolder(t)
   assert.equal(
-    openCompileCache({ SWARMTOP_COMPILE_CACHE: '', XDG_CACHE_HOME }),
+    openCacheFolder({ SWARMTOP_COMPILE_CACHE: '', XDG_CACHE_HOME }),
     join(XDG_CACHE_HOME, 'swarmtop', 'compiled'),
   )
 })
@@ -71,10 +71,10 @@ for (const [what, mode, owner, isUsed] of [
   test(`a cache below a folder ${what} is ${isUsed ? 'used' : 'neither created nor used'}`, asRoot, t => {
     const above = makeFolder(join(temporaryFolder(t), 'above'), mode, owner)
     const cache = join(above, 'cache', 'swarmtop')
-    assert.equal(openCompileCache({ SWARMTOP_COMPILE_CACHE: cache }), isUsed ? join(cache, 'compiled') : null)
+    assert.equal(openCacheFolder({ SWARMTOP_COMPILE_CACHE: cache }), isUsed ? join(cache, 'compiled') : null)
     assert.deepEqual(readdirSync(above), isUsed ? ['cache'] : [])
     makeFolder(join(cache, 'compiled'), 0o700)
-    assert.equal(openCompileCache({ SWARMTOP_COMPILE_CACHE: cache }), isUsed ? join(cache, 'compiled') : null)
+    assert.equal(openCacheFolder({ SWARMTOP_COMPILE_CACHE: cache }), isUsed ? join(cache, 'compiled') : null)
   })
 }
 
@@ -82,7 +82,7 @@ test('a cache is used if the private group of its user can write to the folder a
   const above = makeFolder(temporaryFolder(t), 0o775, OTHER_USER)
   process.seteuid?.(OTHER_USER)
   try {
-    assert.equal(openCompileCache({ SWARMTOP_COMPILE_CACHE: above }), join(above, 'compiled'))
+    assert.equal(openCacheFolder({ SWARMTOP_COMPILE_CACHE: above }), join(above, 'compiled'))
   } finally {
     process.seteuid?.(0)
   }
@@ -92,14 +92,14 @@ test('a cache of another user, or one that others can enter, is not used', asRoo
   const above = temporaryFolder(t)
   const environment = { SWARMTOP_COMPILE_CACHE: above }
   const cache = makeFolder(join(above, 'compiled'), 0o755)
-  assert.equal(openCompileCache(environment), null)
+  assert.equal(openCacheFolder(environment), null)
   makeFolder(cache, 0o700, OTHER_USER)
-  assert.equal(openCompileCache(environment), null)
+  assert.equal(openCacheFolder(environment), null)
 })
 
 test('a cache behind a symbolic link is used by its real path', t => {
   const folder = temporaryFolder(t)
   const disk = makeFolder(join(folder, 'disk'), 0o700)
   symlinkSync(disk, join(folder, 'link'))
-  assert.equal(openCompileCache({ SWARMTOP_COMPILE_CACHE: join(folder, 'link') }), join(disk, 'compiled'))
+  assert.equal(openCacheFolder({ SWARMTOP_COMPILE_CACHE: join(folder, 'link') }), join(disk, 'compiled'))
 })

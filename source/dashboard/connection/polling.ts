@@ -122,7 +122,7 @@ export function finishReading(state: State): State {
     nextReadingAt: polling.needsAnotherReading
       ? soonest
       : Math.max(usual, Math.min(soonest, state.now + settings.intervalMs)),
-    link: { kind: 'live' },
+    link: polling.link.kind === 'live' ? polling.link : { kind: 'live' },
     leaderless: null,
     consecutiveFailures: 0,
     maybeSlowHosts: [],

@@ -43,6 +43,28 @@ export function dropStart(row: Row, cells: number, looks: Looks): Row {
   })
 }
 
+/** The first cells of a fitted row, without a cut sign. Half of a wide character becomes a blank. */
+export function keepStart(row: Row, cells: number): Row {
+  let left = cells
+  return row.flatMap(({ text, look }) => {
+    const kept = takeCells(text, left)
+    const blanks = kept === text ? '' : ' '.repeat(left - textWidth(kept))
+    left -= textWidth(kept) + blanks.length
+    return kept + blanks === '' ? [] : [{ text: kept + blanks, look }]
+  })
+}
+
+/** The longest start of a visible text that fits into these cells. */
+function takeCells(text: string, cells: number): string {
+  if (PRINTABLE_ASCII.test(text)) return text.slice(0, cells)
+  let passed = 0
+  for (const { segment, index } of GRAPHEMES.segment(text)) {
+    passed += textWidth(segment)
+    if (passed > cells) return text.slice(0, index)
+  }
+  return text
+}
+
 function dropTextStart(text: string, cells: number): string {
   if (PRINTABLE_ASCII.test(text)) return text.slice(cells)
   let passed = 0
@@ -94,17 +116,7 @@ export function textWidth(text: string): number {
 
 /** The start of a visible text with a cut sign, in at most `width` cells. */
 export function cutText(text: string, width: number, looks: CutLooks): string {
-  if (width <= 0) return ''
-  const { cut } = glyphsOf(looks)
-  if (PRINTABLE_ASCII.test(text)) return text.slice(0, width - 1) + cut
-  let kept = ''
-  let cells = 1
-  for (const { segment } of GRAPHEMES.segment(text)) {
-    cells += textWidth(segment)
-    if (cells > width) break
-    kept += segment
-  }
-  return kept + cut
+  return width <= 0 ? '' : takeCells(text, width - 1) + glyphsOf(looks).cut
 }
 
 /**

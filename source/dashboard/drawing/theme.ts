@@ -8,14 +8,13 @@ import type { ThemeName } from '../state/state.ts'
 import { ASCII_GLYPHS, CONSOLE_GLYPHS, type Glyphs, UNICODE_GLYPHS } from './glyphs.ts'
 import { type Depth, type Role, type Style, THEMES } from './themes.ts'
 
-/** The properties of the terminal and the theme. `isOld`: the data on the screen is stale. */
+/** The properties of the terminal and the theme. */
 export type Looks = {
   readonly theme: ThemeName
   readonly depth: Depth
   readonly isAscii: boolean
   /** The Linux console, whose font has few characters outside code page 437. */
   readonly hasConsoleFont?: boolean
-  readonly isOld?: boolean
   /** The domain that all nodes share. It is the first part of a node's name to be cut. */
   readonly nodeDomain?: string
 }
@@ -66,13 +65,9 @@ export function glyphsOf({ isAscii, hasConsoleFont = false }: Pick<Looks, 'isAsc
 /** Whether the terminal lacks the fine characters of charts: Braille and eighth blocks. */
 export const isCoarse = ({ isAscii, hasConsoleFont = false }: Looks): boolean => isAscii || hasConsoleFont
 
-/** The looks for stale data. */
-export const asOld = (looks: Looks): Looks => ({ ...looks, isOld: true })
-
 /** The style of a look on this terminal. */
-export function styleOf(look: Look, { theme, depth, isOld = false }: Looks): Style {
+export function styleOf(look: Look, { theme, depth }: Looks): Style {
   if (depth === 1) return {}
-  if (isOld) return THEMES[theme].quiet[depth]
   const { role = 'plain', bold, inverse } = look
   const style = THEMES[theme][role][depth]
   if (bold === undefined && inverse === undefined) return style

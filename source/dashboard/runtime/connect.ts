@@ -1,8 +1,6 @@
 import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
-import { setImmediate } from 'node:timers/promises'
-import { SYSTEM_CLOCK, sleep } from '../../basics/clock.ts'
-import type { Engine } from '../../engine/engine.ts'
+import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import type { FlightRecorder } from '../history/recorder/flight-recorder.ts'
 import { firstView } from '../screens/registry.ts'
 import { notify } from '../state/change-state.ts'
@@ -18,12 +16,10 @@ import { NO_TERMINAL, type TerminalPort } from './terminal-port.ts'
 /** A running program and the resources that it uses. */
 export type Connection = {
   readonly program: Program
-  /** Resolves when the first request has been sent. */
-  readonly whenFirstRequestSent: Promise<void>
   /** Resolves when the program wants to end. */
   readonly whenQuit: Promise<void>
   /** Call this after the first frame. It starts the work that must not delay that frame. */
-  readonly onFirstFrame: () => void
+  readonly onFirstFrame: () => Promise<void>
   /** Call this when memory is short. It drops the oldest part of the history. */
   readonly onMemoryShort: () => void
   readonly close: () => Promise<void>
@@ -98,34 +94,15 @@ export function connect(options: {
     terminal.close()
     await Promise.all([engines.close(), recorder?.close()])
   }
-  const onFirstFrame = () => void history.start()
   const onMemoryShort = () => program.dispatch({ kind: 'memory-short', outline: history.outline() })
   return {
     program,
-    whenFirstRequestSent: waitForFirstRequest(engines.at(0)),
     whenQuit,
     engines,
-    onFirstFrame,
+    onFirstFrame: history.start,
     onMemoryShort,
     close,
   }
-}
-
-/**
- * The first reading is requested after the engine's version is known. A near engine answers within a few milliseconds.
- */
-const MAX_VERSION_WAIT_MS = 20
-
-async function waitForFirstRequest({ whenVersionKnown }: Engine): Promise<void> {
-  const versionKnown = new AbortController()
-  void whenVersionKnown.then(() => versionKnown.abort())
-  await sleep(SYSTEM_CLOCK, MAX_VERSION_WAIT_MS, versionKnown.signal)
-  await waitForSocketWrites()
-}
-
-/** A socket takes a turn of the event loop to connect and another to write. */
-async function waitForSocketWrites(): Promise<void> {
-  for (let turn = 0; turn < 4; turn += 1) await setImmediate()
 }
 
 /**

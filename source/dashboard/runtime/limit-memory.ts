@@ -1,18 +1,13 @@
 import v8 from 'node:v8'
 import vm from 'node:vm'
 
-const COLLECT_EVERY_MS = 20_000
+const CHECK_EVERY_MS = 2_000
+/** A collection takes as much processor time as twenty seconds at rest. */
+const MAX_GARBAGE_BYTES = 4 * 2 ** 20
 /** The heap for a swarm of a thousand tasks. Collecting it takes 10 ms. Ten times that would delay the screen. */
 const SMALL_BYTES = 32 * 2 ** 20
 /** By default, V8 lets the heap grow to several times the memory in use before it collects garbage. */
 const HEAP_GROWING_PERCENT = 25
-
-/**
- * Keeps the young generation at its initial size. The objects of a frame or a reading are garbage by the next one, but
- * V8 would let them fill a hundred megabytes. This also makes the first frame faster. Call it before much memory is in
- * use.
- */
-export const limitYoungGeneration = (): void => v8.setFlagsFromString('--semi-space-growth-factor=1')
 
 /**
  * Collects garbage at regular intervals and returns the free memory to the system. The program runs for days and makes
@@ -23,15 +18,20 @@ export const limitYoungGeneration = (): void => v8.setFlagsFromString('--semi-sp
  * stops this.
  */
 export function watchMemory(onShort?: () => void): () => void {
+  // The objects of a frame or a reading are garbage by the next one, but V8 would let them fill a hundred megabytes.
+  v8.setFlagsFromString('--semi-space-growth-factor=1')
   v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`)
   const collect = findCollector()
   const hasBecomeShort = createShortageDetector()
+  let collectedAtBytes = 0
   const timer = setInterval(() => {
     const { used_heap_size: used, heap_size_limit: limit } = v8.getHeapStatistics()
     const isLeftToV8 = used > SMALL_BYTES && used < shortageThreshold(limit)
-    if (!isLeftToV8) collect()
-    if (hasBecomeShort(v8.getHeapStatistics().used_heap_size, limit)) onShort?.()
-  }, COLLECT_EVERY_MS)
+    if (isLeftToV8 || used < collectedAtBytes + MAX_GARBAGE_BYTES) return
+    collect()
+    collectedAtBytes = v8.getHeapStatistics().used_heap_size
+    if (hasBecomeShort(collectedAtBytes, limit)) onShort?.()
+  }, CHECK_EVERY_MS)
   return () => clearInterval(timer)
 }
 

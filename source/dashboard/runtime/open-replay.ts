@@ -71,9 +71,8 @@ export function connectReplay(options: Options, replay: Replay, size: Size, term
   const doNothing = () => {}
   return {
     program,
-    whenFirstRequestSent: Promise.resolve(),
     whenQuit,
-    onFirstFrame: doNothing,
+    onFirstFrame: async () => {},
     onMemoryShort: doNothing,
     close,
   }

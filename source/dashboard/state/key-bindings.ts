@@ -1,3 +1,4 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { KeyGroup } from './key-groups.ts'
 
 /** The part of an action that the configuration and the help use, with the user's keys. */
@@ -23,8 +24,19 @@ export function findKeyBinding(
   key: string,
   groups: readonly KeyGroup[],
 ): KeyBinding | null {
-  const candidates = bindings.filter(binding => binding.keys.includes(key))
-  const findBy = (field: 'group' | 'alsoIn') =>
-    groups.flatMap(group => candidates.filter(one => one[field] === group))[0]
-  return findBy('group') ?? findBy('alsoIn') ?? null
+  const candidates = bindingsByKey(bindings).get(key) ?? []
+  for (const field of ['group', 'alsoIn'] as const) {
+    for (const group of groups) {
+      const found = candidates.find(binding => binding[field] === group)
+      if (found !== undefined) return found
+    }
+  }
+  return null
 }
+
+/** The key bar looks up the key of every action for each frame. */
+const bindingsByKey = memoize((bindings: readonly KeyBinding[]): ReadonlyMap<string, readonly KeyBinding[]> => {
+  const byKey = new Map<string, readonly KeyBinding[]>()
+  for (const binding of bindings) for (const key of binding.keys) byKey.set(key, [...(byKey.get(key) ?? []), binding])
+  return byKey
+})

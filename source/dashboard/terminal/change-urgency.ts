@@ -1,11 +1,13 @@
 import { isArmed } from '../actions/ask-question.ts'
 import { isPlanAwaited } from '../actions/plan-question.ts'
+import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
+import { problemsOf } from '../screens/problems/problems.ts'
 import type { AppEvent } from '../state/event.ts'
 import type { State } from '../state/state.ts'
 
 /**
- * How soon a change must be drawn. `answer`: the user waits for it. `news`: visible data has changed. `time`: only ages
- * can have changed. `nothing`: the frame would look the same.
+ * How soon a change must be drawn. `answer`: the user waits for it. `news`: visible data has changed. `time`: only ages,
+ * charts and the round trip can have changed. `nothing`: the frame would look the same.
  */
 export type Urgency = 'answer' | 'news' | 'time' | 'nothing'
 
@@ -13,7 +15,7 @@ export type Urgency = 'answer' | 'news' | 'time' | 'nothing'
 export function rateChange(drawn: State, state: State, event: AppEvent): Urgency {
   if (isExpectedByUser(drawn, state, event)) return 'answer'
   if (isVisible(drawn, state)) return 'news'
-  return event.kind === 'ticked' ? 'time' : 'nothing'
+  return event.kind === 'ticked' || event.kind === 'reading-received' ? 'time' : 'nothing'
 }
 
 /** User input, its results, and the first data of a view. */
@@ -63,11 +65,12 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'quit-requested',
 ])
 
-/** Ignores the clock, which every event changes, and the internal fields of polling, which no frame shows. */
+/** Ignores times, which every event or reading changes, and the internal fields of polling, which no frame shows. */
 function isVisible(drawn: State, state: State): boolean {
   return (
     differs(drawn, state, ['now', 'newJournalEntries', 'swarm', 'ui', 'past']) ||
-    differs(drawn.swarm, state.swarm, ['polling', 'simulation']) ||
+    differs(drawn.swarm, state.swarm, ['polling', 'simulation', 'reading', 'trends']) ||
+    hasOtherContent(drawn, state) ||
     differs(drawn.ui, state.ui, ['lastBellAt']) ||
     differs(drawn.swarm.polling, state.swarm.polling, HIDDEN_POLLING_FIELDS) ||
     isPingAnswered(drawn) !== isPingAnswered(state) ||
@@ -82,6 +85,17 @@ function isVisible(drawn: State, state: State): boolean {
   )
 }
 
+/** A cluster keeps its parts while they do not change. Its snapshot has the time of the reading. */
+function hasOtherContent(drawn: State, state: State): boolean {
+  const [before, after] = [drawn.swarm.reading, state.swarm.reading]
+  return (
+    before?.host !== after?.host ||
+    differs(before?.cluster ?? null, after?.cluster ?? null, ['snapshot']) ||
+    diagnosisOf(drawn) !== diagnosisOf(state) ||
+    problemsOf(drawn) !== problemsOf(state)
+  )
+}
+
 /** The header shows that an engine is reachable while its reading takes long. */
 const isPingAnswered = ({ swarm: { polling } }: State): boolean => polling.inFlight?.ping === 'answered'
 
@@ -91,8 +105,10 @@ const HIDDEN_POLLING_FIELDS = [
   'nextReadingAt',
   'lastStartedAt',
   'needsAnotherReading',
+  'allTasksReadAt',
   'needsAllTasks',
   'consecutiveFailures',
+  'maybeSlowHosts',
   'isWatching',
   'nextWatchAt',
   'probe',

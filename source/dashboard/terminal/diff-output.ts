@@ -7,7 +7,11 @@ import { pinColumns } from './pin-columns.ts'
  */
 export function diffOutput(stream: NodeJS.WriteStream): NodeJS.WriteStream {
   let shown: Frame | null = null
+  let isAlternate = false
   const diffChunk = (chunk: string): string => {
+    // Ink enters the alternate screen when the first frame is on it already. That would erase the frame.
+    if (isAlternate && chunk === ENTER_ALTERNATE_SCREEN) return ''
+    isAlternate = chunk.includes(ENTER_ALTERNATE_SCREEN) || (isAlternate && !chunk.includes(LEAVE_ALTERNATE_SCREEN))
     const { columns, rows } = stream
     const lines = chunk.replace(ERASE_SEQUENCES, '').split('\n')
     if (lines.length !== rows) {
@@ -33,6 +37,9 @@ export function diffOutput(stream: NodeJS.WriteStream): NodeJS.WriteStream {
     },
   })
 }
+
+export const ENTER_ALTERNATE_SCREEN = '\u001b[?1049h'
+export const LEAVE_ALTERNATE_SCREEN = '\u001b[?1049l'
 
 type Frame = { readonly lines: readonly string[]; readonly columns: number }
 

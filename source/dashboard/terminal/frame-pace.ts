@@ -1,42 +1,7 @@
 import type { Clock } from '../../basics/clock.ts'
 import type { FrameLimits } from '../runtime/options.ts'
-import type { Program } from '../runtime/program.ts'
-import type { State } from '../state/state.ts'
-import { rateChange, type Urgency } from './change-urgency.ts'
 
 export type FrameOutput = Pick<NodeJS.WriteStream, 'bytesWritten' | 'writableNeedDrain'>
-
-/** Ages wait for the next reading, and news for the events that follow it. Answers to the user do not wait. */
-const DELAY_MS = { answer: 0, news: 40, time: 250 } as const satisfies Partial<Record<Urgency, number>>
-
-/**
- * Draws the program's state when the frame would look different, within the limits. Returns a function that stops it.
- */
-export function drawOnChange(options: {
-  readonly program: Program
-  readonly clock: Clock
-  readonly limits: FrameLimits
-  readonly output: FrameOutput
-  readonly draw: (state: State) => void
-}): () => void {
-  const { program, draw, ...pacing } = options
-  let drawn = program.state()
-  const pace = paceFrames({
-    ...pacing,
-    draw: () => {
-      drawn = program.state()
-      draw(drawn)
-    },
-  })
-  const unsubscribe = program.subscribe((state, event) => {
-    const urgency = rateChange(drawn, state, event)
-    if (urgency !== 'nothing') pace.requestFrame(DELAY_MS[urgency])
-  })
-  return () => {
-    unsubscribe()
-    pace.stop()
-  }
-}
 
 export type FramePace = {
   /** Draws at once if `delayMs` is 0. Otherwise the frame also waits for the limits and the output. */

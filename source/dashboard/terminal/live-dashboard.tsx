@@ -1,44 +1,40 @@
-import { useApp } from 'ink'
-import { useEffect, useState } from 'react'
-import { SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { Dashboard } from '../dashboard.tsx'
-import type { TerminalLooks } from '../drawing/theme.ts'
-import type { FrameLimits } from '../runtime/options.ts'
+import { type Instance, render, useApp } from 'ink'
+import { useEffect, useState, useSyncExternalStore } from 'react'
 import type { Program } from '../runtime/program.ts'
 import type { State } from '../state/state.ts'
+import type { DelayedResize } from './delay-resize.ts'
 import type { ExternalPrograms } from './external-program.ts'
-import { drawOnChange } from './frame-pace.ts'
+import { FrameView } from './frame-view.tsx'
+import type { Frames } from './frames.ts'
 import { useKeys } from './keyboard.ts'
 import { syncMouseMode } from './mouse-mode.ts'
 
-type Props = {
-  readonly program: Program
-  readonly looks: TerminalLooks
-  readonly limits: FrameLimits
-  readonly externalPrograms: ExternalPrograms
-  readonly onDrawn: ((state: State) => void) | undefined
-  /** Called after the first frame for a new size of the terminal. */
-  readonly onResized: () => void
+type Props = { readonly program: Program; readonly frames: Frames; readonly externalPrograms: ExternalPrograms }
+
+/** Gives the terminal to Ink, which shows the frames and reads the keys until it is unmounted. */
+export function renderLiveDashboard(props: Props, stdin: NodeJS.ReadStream, output: DelayedResize): Instance {
+  const screen: Instance = render(<LiveDashboard {...props} onResized={() => output.emitResize(screen.clear)} />, {
+    stdin,
+    stdout: output.stream,
+    alternateScreen: true,
+    exitOnCtrlC: false,
+    patchConsole: false,
+    interactive: true,
+    maxFps: 60,
+  })
+  return screen
 }
 
-/** The dashboard of a running program, on this terminal. */
-export function LiveDashboard({ program, looks, limits, externalPrograms, onDrawn, onResized }: Props) {
-  const [state, setState] = useState(program.state)
+/** `onResized`: called after the first frame for a new size of the terminal. */
+function LiveDashboard({ program, frames, externalPrograms, onResized }: Props & { readonly onResized: () => void }) {
+  const { frame, size } = useSyncExternalStore(frames.subscribe, frames.latest)
   const { suspendTerminal } = useApp()
   useEffect(() => {
     const mouse = syncMouseMode(program, sequence => process.stdout.write(sequence))
     externalPrograms.setSuspendTerminal(run => mouse.suspendDuring(() => suspendTerminal(run)))
     return mouse.stop
   }, [program, externalPrograms, suspendTerminal])
-  useEffect(() => {
-    const draw = (drawnState: State) => {
-      setState(drawnState)
-      onDrawn?.(drawnState)
-    }
-    return drawOnChange({ program, clock: SYSTEM_CLOCK, limits, output: process.stdout, draw })
-  }, [program, limits, onDrawn])
   useEffect(() => () => clearScreen(externalPrograms), [externalPrograms])
-  const { size } = state.ui
   const [firstSize] = useState(size)
   useEffect(() => {
     if (size !== firstSize) onResized()
@@ -50,7 +46,7 @@ export function LiveDashboard({ program, looks, limits, externalPrograms, onDraw
     },
     text => program.dispatch({ kind: 'pasted', text }),
   )
-  return <Dashboard state={state} looks={looks} />
+  return <FrameView frame={frame} />
 }
 
 /** In raw mode, the terminal does not turn this key into SIGTSTP. */

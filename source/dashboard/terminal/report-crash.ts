@@ -13,7 +13,7 @@ export function explainCrash(error: unknown): string {
 }
 
 /** For a crash without a dashboard, whose screen would have to be restored. */
-export function exitOnCrash(error: unknown): void {
+export function exitOnCrash(error: unknown): never {
   process.stderr.write(explainCrash(error))
   process.exit(EXIT_CRASHED)
 }

@@ -1,28 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { paint } from '../../../source/dashboard/drawing/lines.tsx'
-import {
-  asOld,
-  DANGER,
-  type Looks,
-  PLAIN,
-  QUIET,
-  STRONG,
-  selectedLook,
-  styleOf,
-} from '../../../source/dashboard/drawing/theme.ts'
+import { paint } from '../../../source/dashboard/drawing/paint.ts'
+import { DANGER, type Looks, PLAIN, QUIET, selectedLook, styleOf } from '../../../source/dashboard/drawing/theme.ts'
 
 const colourful: Looks = { theme: 'safe', depth: 256, isAscii: false }
 
 test('the look of a danger has no style on a terminal without colours', () => {
   assert.deepEqual(styleOf(DANGER, { ...colourful, depth: 1 }), {})
   assert.equal(paint('text', {}), 'text')
-})
-
-test('out-of-date content has one style, whatever its severity is', () => {
-  const old = asOld(colourful)
-  assert.deepEqual(styleOf(DANGER, old), styleOf(STRONG, old))
-  assert.deepEqual(styleOf(DANGER, old), styleOf(QUIET, colourful))
 })
 
 test('a selected row is inverse in the focused panel, where it keeps only the colours of warnings', () => {

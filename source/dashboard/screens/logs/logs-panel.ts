@@ -25,8 +25,7 @@ export const LOGS: Panel<never, 'logs'> = {
 }
 
 /** A log that fills the screen has no border, so that the mouse can select its text. */
-function drawLog({ state, area, looks: given }: PanelContext): DrawnPanel {
-  const looks = { ...given, isOld: false }
+function drawLog({ state, area, looks }: PanelContext): DrawnPanel {
   const { log } = state.swarm
   const isFullScreen = isLogFullScreen(state)
   const width = isFullScreen ? area.width : area.width - PANEL_COLUMNS

@@ -1,7 +1,5 @@
 import { existsSync } from 'node:fs'
-import module from 'node:module'
-import { type Instance, render } from 'ink'
-import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
+import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { explainFailure } from '../connection/explain-failure.ts'
 import { toPrintableCommand } from '../drawing/command-rows.ts'
 import type { TerminalLooks } from '../drawing/theme.ts'
@@ -19,7 +17,8 @@ import { diffOutput } from './diff-output.ts'
 import { exitBySignal, releaseTerminal } from './exit-in-background.ts'
 import { explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
-import { LiveDashboard } from './live-dashboard.tsx'
+import { showFirstFrame, waitForFirstReading } from './first-frame.ts'
+import { drawOnChange } from './frames.ts'
 import { filterMouseInput, type MouseAction } from './mouse-parser.ts'
 import { disableBlockingWrites, waitUntilStalled } from './non-blocking-output.ts'
 import { EXIT_CRASHED, exitOnCrash, explainCrash } from './report-crash.ts'
@@ -30,11 +29,12 @@ const EXIT_INPUT = 66
 const EXIT_OUTPUT = 74
 const EXIT_INTERRUPTED = 130
 
-type Dependencies = {
-  readonly externalPrograms: ExternalPrograms
+export type DashboardHooks = {
   readonly openCast: OpenCast
   /** Called once the dashboard handles signals. */
   readonly onListening: () => void
+  /** Called when all code of the start has run. `hasData`: the screen shows a swarm. */
+  readonly onStarted: (hasData: boolean) => void
 }
 
 /** Records the frames of the terminal in a file. `onStop` receives a message if an error ends the recording. */
@@ -58,7 +58,8 @@ type OpenCast = (options: {
 export async function runDashboard(
   options: Options,
   connection: Connection,
-  { externalPrograms, openCast, onListening }: Dependencies,
+  externalPrograms: ExternalPrograms,
+  { openCast, onListening, onStarted }: DashboardHooks,
 ): Promise<number> {
   const { program, whenQuit, close } = connection
   const size = () => ({ columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 })
@@ -78,32 +79,9 @@ export async function runDashboard(
   }
   // Node would print warnings across the screen.
   process.removeAllListeners('warning')
-  disableEcho(process.stdin, process.stdout)
-  const restoreBlockingWrites = disableBlockingWrites(process.stdout)
-  const terminal = delayResize(diffOutput(process.stdout), externalPrograms.isOpen)
-  const screen: Instance = render(
-    <LiveDashboard
-      program={program}
-      looks={looks}
-      limits={options.frameLimits}
-      externalPrograms={externalPrograms}
-      onDrawn={cast.recorder?.recordFrame}
-      onResized={() => terminal.emitResize(screen.clear)}
-    />,
-    {
-      stdin: filterMouseInput(process.stdin, action => dispatchMouseAction(program, looks, action)),
-      stdout: terminal.stream,
-      alternateScreen: true,
-      exitOnCtrlC: false,
-      patchConsole: false,
-      interactive: true,
-      maxFps: 60,
-    },
-  )
   let crash: unknown = null
   const end = Promise.withResolvers<void>()
   void whenQuit.then(end.resolve)
-  void end.promise.then(() => screen.unmount())
   let backgroundSignal: NodeJS.Signals | null = null
   const removeHandlers = handleSignals(program, size, externalPrograms, {
     onCrash: error => {
@@ -116,13 +94,35 @@ export async function runDashboard(
     },
   })
   onListening()
-  connection.onFirstFrame()
-  // Node writes the compile cache on exit. A program that is always killed would never have one.
-  setTimeout(() => module.flushCompileCache?.(), 500).unref()
-  const stopWatchingMemory = watchMemory(connection.onMemoryShort)
+  const restoreBlockingWrites = disableBlockingWrites(process.stdout)
+  const output = delayResize(diffOutput(process.stdout), externalPrograms.isOpen)
+  program.dispatch({ kind: 'resized', ...size() })
+  const frames = drawOnChange({
+    program,
+    looks,
+    clock: SYSTEM_CLOCK,
+    limits: options.frameLimits,
+    output: process.stdout,
+    onDrawn: state => cast.recorder?.recordFrame(state),
+  })
+  const restoreTerminal = await showFirstFrame(frames.latest().frame, process.stdin, output.stream)
+  const { renderLiveDashboard } = await import('./live-dashboard.tsx').catch((error: unknown) => {
+    restoreBlockingWrites()
+    restoreTerminal()
+    return exitOnCrash(error)
+  })
+  const input = filterMouseInput(process.stdin, action => dispatchMouseAction(program, looks, action))
+  const screen = renderLiveDashboard({ program, frames, externalPrograms }, input, output)
+  void end.promise.then(() => {
+    frames.stop()
+    screen.unmount()
+  })
   const whenUnmounted = screen.waitUntilExit().catch((error: unknown) => {
     crash ??= error
   })
+  await connection.onFirstFrame()
+  onStarted(program.state().swarm.reading !== null)
+  const stopWatchingMemory = watchMemory(connection.onMemoryShort)
   // A stalled connection accepts no exit messages, and waiting for it could take forever.
   const isResponsive = await Promise.race([
     whenUnmounted.then(() => true),
@@ -219,45 +219,4 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
   if (state.past !== null || state.swarm.reading !== null || link.kind !== 'failed') return 0
   process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem))}\n`)
   return EXIT_NO_READING
-}
-
-const CLEAR_LINE = '\r\u001b[K'
-
-/**
- * Turns off the terminal's echo before the first frame, because Ink does it only afterwards. Removes the characters
- * that the user has typed so far from the line. Ink still receives them as keys.
- */
-function disableEcho(input: NodeJS.ReadStream, output: NodeJS.WriteStream): void {
-  input.setRawMode(true)
-  output.write(CLEAR_LINE)
-}
-
-const MAX_FIRST_FRAME_DELAY_MS = 150
-
-/**
- * Resolves when the first reading has arrived or failed, or after 150 ms. A near engine answers before that, and the
- * first frame shows data instead of "connecting".
- */
-export function waitForFirstReading(
-  program: Pick<Program, 'state' | 'subscribe'>,
-  clock: Clock = SYSTEM_CLOCK,
-): Promise<void> {
-  return new Promise(resolve => {
-    if (hasFirstResult(program.state())) return resolve()
-    const timer = clock.after(MAX_FIRST_FRAME_DELAY_MS, done)
-    const unsubscribe = program.subscribe(state => {
-      if (hasFirstResult(state)) done()
-    })
-    function done() {
-      timer.cancel()
-      unsubscribe()
-      resolve()
-    }
-  })
-}
-
-/** A failure counts only if no request to the next host is in flight. */
-function hasFirstResult({ past, swarm: { polling, reading } }: State): boolean {
-  if (past !== null) return past.moment !== null
-  return reading !== null || (polling.link.kind !== 'connecting' && polling.inFlight === null)
 }

@@ -1,5 +1,5 @@
 import type { Area } from '../drawing/area.ts'
-import { Card } from '../drawing/card.tsx'
+import type { Card } from '../drawing/card.ts'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
 import { commandRows, cutRows } from '../drawing/command-rows.ts'
 import { BORDER_ROWS } from '../drawing/panel.ts'
@@ -10,10 +10,8 @@ import type { State } from '../state/state.ts'
 import type { FormField, FormPrompt } from './form.ts'
 import { type FilledForm, fillForm } from './form-keys.ts'
 
-type Props = { readonly state: State; readonly prompt: FormPrompt; readonly body: Area; readonly looks: Looks }
-
 /** The fields of a form, and the docker command for their values. */
-export function FormCard({ state, prompt, body, looks }: Props) {
+export function formCard(state: State, prompt: FormPrompt, body: Area, looks: Looks): Card {
   const filled = fillForm(state, prompt)
   const { definition, fields, values } = filled
   const width = cardTextWidth(body)
@@ -27,7 +25,7 @@ export function FormCard({ state, prompt, body, looks }: Props) {
   ]
   const padding = Array.from({ length: MIN_LOWER_ROWS - lower.length }, (): Row => [])
   const rows = [...fields.map(field => fieldRow(field, filled, prompt, width, looks)), ...lower, ...padding]
-  return <Card body={body} title={definition.title} rows={cutRows(rows, body.height - BORDER_ROWS)} looks={looks} />
+  return { title: definition.title, rows: cutRows(rows, body.height - BORDER_ROWS) }
 }
 
 /** The fields stay in place while the command grows. */

@@ -2,7 +2,6 @@ import { parseTime } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { linkRow } from './connection-text.ts'
-import { Line } from './drawing/lines.tsx'
 import { cutMiddle, joinRows, justifyRows, type Row, rowWidth, type Span, span } from './drawing/row.ts'
 import { BADGE, DANGER, glyphsOf, type Looks, PLAIN, QUIET, STRONG, WARNING } from './drawing/theme.ts'
 import { visibleText } from './drawing/visible-text.ts'
@@ -14,13 +13,11 @@ import { machineOfSocket } from './state/journal-text.ts'
 import { isSimulated } from './state/simulation.ts'
 import type { State } from './state/state.ts'
 
-type Props = { readonly state: State; readonly looks: Looks }
-
 /**
  * The name and size of the swarm and the state of the connection. Parts with a high rank are left out if the terminal
  * is narrow.
  */
-export function Header({ state, looks }: Props) {
+export function drawHeader(state: State, looks: Looks): Row {
   const width = state.ui.size.columns
   const link = [...statusRow(state, looks), span(' ')]
   const { rule } = glyphsOf(looks)
@@ -31,8 +28,7 @@ export function Header({ state, looks }: Props) {
     ...joinRows(fitParts(headerParts(state, looks), between.text.length, room, looks), between),
     span(' '),
   ]
-  const row = justifyRows(left, [span(' '), ...link], width, looks, span(rule, QUIET))
-  return <Line row={row} width={width} looks={looks} />
+  return justifyRows(left, [span(' '), ...link], width, looks, span(rule, QUIET))
 }
 
 /** The state of the connection. In history, a mark and the connection problem at that time. */

@@ -4,7 +4,7 @@ import { KEY_ACTIONS } from '../../../source/dashboard/key-actions.ts'
 import { type Event, startProgram } from '../../../source/dashboard/runtime/program.ts'
 import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
-import { drawOnChange } from '../../../source/dashboard/terminal/frame-pace.ts'
+import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { apiReading, NOW } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
@@ -44,7 +44,8 @@ function runOnQuietSwarm(answersAfterMs: number, minGapMs = 0) {
     clock,
     limits: { minGapMs, bytesPerSecond: null },
     output: { bytesWritten: 0, writableNeedDrain: false },
-    draw: () => drawnAt.push(clock.now() - NOW),
+    looks: { depth: 1, isAscii: false },
+    onDrawn: () => drawnAt.push(clock.now() - NOW),
   })
   return { program, clock, drawnAt }
 }

@@ -1,17 +1,14 @@
 import type { Area } from './drawing/area.ts'
-import { Lines } from './drawing/lines.tsx'
 import { BORDER_ROWS, drawPanel } from './drawing/panel.ts'
 import { type Row, span, textWidth } from './drawing/row.ts'
 import { KEY, type Looks, PLAIN, QUIET, STRONG, titleLook } from './drawing/theme.ts'
 import { visibleText } from './drawing/visible-text.ts'
 import { type HelpLine, helpSearch, listHelpLines } from './help-lines.ts'
-import { signLook } from './history/past-bar.tsx'
+import { signLook } from './history/past-bar.ts'
 import type { State } from './state/state.ts'
 
-type Props = { readonly state: State; readonly body: Area; readonly looks: Looks }
-
 /** Every key and command, and what it does. */
-export function Help({ state, body, looks }: Props) {
+export function helpPanelRows(state: State, body: Area, looks: Looks): readonly Row[] {
   const search = helpSearch(state)
   const lines = listHelpLines(state)
   const rows =
@@ -30,7 +27,7 @@ export function Help({ state, body, looks }: Props) {
     rows: rows.slice(first, end),
     looks,
   })
-  return <Lines rows={panel.rows} width={body.width} looks={looks} />
+  return panel.rows
 }
 
 const GAP = 2

@@ -3,7 +3,7 @@ import type { Consequence } from '../../operations/consequences/consequence.ts'
 import type { Question } from '../../operations/questions/question.ts'
 import { summariseQuestion } from '../../operations/questions/summary.ts'
 import type { Area } from '../drawing/area.ts'
-import { Card } from '../drawing/card.tsx'
+import type { Card } from '../drawing/card.ts'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
 import { commandRows } from '../drawing/command-rows.ts'
 import { BORDER_ROWS } from '../drawing/panel.ts'
@@ -11,33 +11,26 @@ import { type Row, span } from '../drawing/row.ts'
 import { glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../drawing/theme.ts'
 import { formatKey } from '../state/key-groups.ts'
 import type { OpenQuestion } from '../state/operations.ts'
+import type { State } from '../state/state.ts'
+import { isArmed } from './ask-question.ts'
+import { isPlanAwaited } from './plan-question.ts'
 import { answerRows } from './question-keys.ts'
 import { questionRemarks } from './question-remarks.ts'
 import { countRiskRows, effectRows, riskRows } from './question-summary.ts'
 import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
 
-type Props = {
-  readonly body: Area
-  readonly openQuestion: OpenQuestion
-  /** Whether the question accepts answers. */
-  readonly isArmed: boolean
-  /** Whether answers have to wait for the plan. */
-  readonly isPlanAwaited: boolean
-  readonly looks: Looks
-}
-
 /** Shows the effect of an operation, its risks and its docker command before it runs, or all its consequences. */
-export function QuestionCard({ body, openQuestion, isArmed, isPlanAwaited, looks }: Props) {
+export function questionCard(state: State, openQuestion: OpenQuestion, body: Area, looks: Looks): Card {
   const { question } = openQuestion
   const width = cardTextWidth(body)
   const remarks = questionRemarks(openQuestion).flatMap(remark => consequenceRows(remark, width, looks))
-  const answers = [...switchRows(question), ...remarks, ...answerRows(openQuestion, isArmed, width, looks)]
+  const answers = [...switchRows(question), ...remarks, ...answerRows(openQuestion, isArmed(state), width, looks)]
   const area = { width, height: body.height - BORDER_ROWS - answers.length }
-  const planning = planningRows(openQuestion, isPlanAwaited, width, looks)
+  const planning = planningRows(openQuestion, isPlanAwaited(state), width, looks)
   const rows = openQuestion.hasDetails
     ? detailRows(openQuestion, planning, area, looks)
     : summaryRows(question, planning, area, looks)
-  return <Card body={body} title={question.title} rows={[...rows, ...answers]} looks={looks} />
+  return { title: question.title, rows: [...rows, ...answers] }
 }
 
 /** If the area is too small, the risks keep their rows longest. */

@@ -1,4 +1,3 @@
-import { Line } from '../drawing/lines.tsx'
 import { type Row, rowWidth, type Span, span } from '../drawing/row.ts'
 import { BADGE, DANGER, glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, WARNING } from '../drawing/theme.ts'
 import { formatClockTime } from '../state/calendar.ts'
@@ -7,19 +6,17 @@ import type { PastState, State } from '../state/state.ts'
 import { PAST_SIGNS, type PastCell, type PastSign, pastCells } from './past-cells.ts'
 import { liveStatusRow } from './past-text.ts'
 
-type Props = { readonly state: State; readonly past: PastState; readonly looks: Looks }
-
 /**
  * The bar above the keys: playback, the recorded period with the current moment and all problems, and the live
  * connection. A legend explains the signs if there is room.
  */
-export function PastBar({ state, past, looks }: Props) {
+export function pastBarRow(state: State, past: PastState, looks: Looks): Row {
   const width = state.ui.size.columns
   const head: Row = [span(' '), playSpan(past, looks), span(' ')]
   const present = liveStatusRow(past, looks)
   const tail: Row = [...(present.length === 0 ? [] : [span('  '), ...present]), span(' ')]
   const room = width - rowWidth(head, looks) - rowWidth(tail, looks)
-  return <Line row={[...head, ...spanRow(state, past, room, looks), ...tail]} width={width} looks={looks} />
+  return [...head, ...spanRow(state, past, room, looks), ...tail]
 }
 
 function playSpan({ isPlaying, speed }: PastState, looks: Looks): Span {

@@ -1,10 +1,9 @@
 import { memoize } from '../basics/memoize.ts'
 import { crumbsRow, layoutCrumbs } from './crumbs-row.ts'
-import { Line } from './drawing/lines.tsx'
 import { fitRow, joinRows, type Row, rowWidth, span, takeFitting } from './drawing/row.ts'
 import { removeNodeDomain } from './drawing/short-names.ts'
 import { glyphsOf, KEY, type Looks, QUIET, STRONG } from './drawing/theme.ts'
-import { noticeRow } from './key-bar.tsx'
+import { noticeRow } from './key-bar.ts'
 import { candidatesRow } from './prompt-row.ts'
 import { entryRow } from './screens/events/draw-entry.ts'
 import { LINE_LOOKS, maintenanceReminder } from './screens/maintenance/maintenance-text.ts'
@@ -15,23 +14,18 @@ import type { JournalEntry } from './state/observations.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 
-type Props = { readonly state: State; readonly rows: number; readonly looks: Looks }
-
 /**
  * Breadcrumbs, running operations and the latest events. A strip of one row joins several of them; a higher strip has
  * one in each row. While a prompt is open, the last row shows its completions. A notice is shown there if a prompt
  * or its command takes the key bar.
  */
-export function EventStrip({ state, rows, looks }: Props) {
+export function eventStripRows(state: State, rows: number, looks: Looks): readonly Row[] {
   const width = state.ui.size.columns
   const { notice, prompt } = state.ui.navigation
   const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
   const lastRow = hasNotice ? noticeRow(notice, looks) : candidatesRow(state, width - 2, looks)
   const strip = stripRows(state, rows, looks)
-  return (lastRow === null ? strip : [...strip.slice(0, -1), lastRow]).map((row, index) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: a row of the strip has no identity but its position.
-    <Line key={index} row={[span(' '), ...row]} width={width} looks={looks} />
-  ))
+  return (lastRow === null ? strip : [...strip.slice(0, -1), lastRow]).map(row => [span(' '), ...row])
 }
 
 function stripRows(state: State, rows: number, looks: Looks): readonly Row[] {

@@ -4,7 +4,7 @@ import { formatShellCommand } from '../../basics/shell-command.ts'
 import { capitalise } from '../../basics/text.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Area } from '../drawing/area.ts'
-import { Card } from '../drawing/card.tsx'
+import type { Card } from '../drawing/card.ts'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
 import { commandRows } from '../drawing/command-rows.ts'
 import { type Row, span } from '../drawing/row.ts'
@@ -13,18 +13,14 @@ import { keyHint } from '../state/key-hints.ts'
 import type { State } from '../state/state.ts'
 import { describeFailure, formatRetry, hostName } from './explain-failure.ts'
 
-type Props = { readonly state: State; readonly body: Area; readonly looks: Looks }
-
 /**
  * Shown before the first reading: the host that is being connected or, after a failure, the reason and the next
  * attempt.
  */
-export function NoDataCard({ state, body, looks }: Props) {
+export function noDataCard(state: State, body: Area, looks: Looks): Card {
+  const title = state.settings.source.name
   const width = cardTextWidth(body)
-  if (state.past !== null) {
-    const rows = paragraph(explainNoMoment(state), width, looks)
-    return <Card body={body} title={state.settings.source.name} rows={rows} looks={looks} />
-  }
+  if (state.past !== null) return { title, rows: paragraph(explainNoMoment(state), width, looks) }
   const paragraphs = linkParagraphs(state.swarm.polling.link, state)
   const rows: readonly Row[] = [
     ...paragraphs.flatMap(({ text, look, command }) => [
@@ -38,7 +34,7 @@ export function NoDataCard({ state, body, looks }: Props) {
       ...keySpans(state, 'leave', ' quit'),
     ],
   ]
-  return <Card body={body} title={state.settings.source.name} rows={rows} looks={looks} />
+  return { title, rows }
 }
 
 const canInit = ({ settings, swarm: { polling } }: State): boolean =>

@@ -1,6 +1,5 @@
 import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys } from './bar-keys.ts'
 import { commandInRow } from './drawing/command-rows.ts'
-import { Line } from './drawing/lines.tsx'
 import { joinRows, justifyRows, type Row, rowWidth, span, takeFitting } from './drawing/row.ts'
 import { glyphsOf, KEY, type Looks, QUIET, weightLook } from './drawing/theme.ts'
 import { helpSearch, maxHelpOffset } from './help-lines.ts'
@@ -8,10 +7,8 @@ import { promptRow } from './prompt-row.ts'
 import { visibleRecoveryCard } from './recovery/recovery.ts'
 import type { Notice, State } from './state/state.ts'
 
-type Props = { readonly state: State; readonly looks: Looks }
-
 /** The last line of the screen: the open prompt, else the notice, else the keys that are useful here. */
-export function KeyBar({ state, looks }: Props) {
+export function keyBarRow(state: State, looks: Looks): Row {
   const { prompt, notice } = state.ui.navigation
   const width = state.ui.size.columns
   const row =
@@ -20,7 +17,7 @@ export function KeyBar({ state, looks }: Props) {
       : notice !== null
         ? addFixedKeys(state, lastNoticeRow(notice, width - 2, looks), looks)
         : keysRow(state, looks)
-  return <Line row={[span(' '), ...row]} width={width} looks={looks} />
+  return [span(' '), ...row]
 }
 
 /** A notice that is too long hides the fixed keys, and so does a question. A command stands alone, to be copied. */

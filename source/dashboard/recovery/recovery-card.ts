@@ -2,7 +2,7 @@ import { formatShortDuration } from '../../basics/durations.ts'
 import { formatAlternatives } from '../../basics/name-lists.ts'
 import type { RecoveryPlan, RecoveryStep } from '../../swarm/cluster/recovery.ts'
 import type { Area } from '../drawing/area.ts'
-import { Card } from '../drawing/card.tsx'
+import type { Card } from '../drawing/card.ts'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
 import { commandRows } from '../drawing/command-rows.ts'
 import { BORDER_ROWS } from '../drawing/panel.ts'
@@ -12,18 +12,16 @@ import { measureLeaderlessMs } from '../state/lost-quorum.ts'
 import type { State } from '../state/state.ts'
 import { type RecoveryCardContent as Content, type RecoveryChoice, selectedCardLine } from './recovery.ts'
 
-type Props = { readonly state: State; readonly card: Content; readonly body: Area; readonly looks: Looks }
-
-export function RecoveryCard({ state, card, body, looks }: Props) {
+export function recoveryCard(state: State, card: Content, body: Area, looks: Looks): Card {
   if (card.kind === 'remaining') {
     const rows = remainingRows(card.steps, selectedCardLine(state, card), cardTextWidth(body), looks)
-    return <Card body={body} title={`New cluster on ${card.survivor}: what is left to do`} rows={rows} looks={looks} />
+    return { title: `New cluster on ${card.survivor}: what is left to do`, rows }
   }
   const since =
     state.swarm.polling.link.kind === 'no-leader' ? ` for ${formatShortDuration(measureLeaderlessMs(state))}` : ''
   const versions = DETAILS.map(detail => lostRows(state, card, detail, cardTextWidth(body), looks))
   const rows = versions.find(({ length }) => length <= body.height - BORDER_ROWS) ?? versions.at(-1) ?? []
-  return <Card body={body} title={`No quorum${since}`} rows={rows} looks={looks} />
+  return { title: `No quorum${since}`, rows }
 }
 
 /** The most detailed version that fits is shown. All versions begin with the danger. */
