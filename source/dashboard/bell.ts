@@ -3,6 +3,7 @@ import type { Cluster, SwarmProblem } from '../swarm/cluster/cluster.ts'
 import { needsUser } from './screens/maintenance/maintenance-text.ts'
 import { withUi } from './state/change-state.ts'
 import { type Step, stay } from './state/effect.ts'
+import { lacksTasks } from './state/read-only-reason.ts'
 import type { State } from './state/state.ts'
 
 /** A service in a crash loop has a new problem every few seconds and would ring all the time. */
@@ -18,7 +19,7 @@ export function ringIfWorse(state: State, before: State): Step {
 
 /** Problems in the first reading do not ring, because the user sees them on the screen. */
 function isWorse(state: State, before: State): boolean {
-  if (state.swarm.reading === null || before.swarm.reading === null) return false
+  if (state.swarm.reading === null || before.swarm.reading === null || lacksTasks(before)) return false
   if (needsUser(state) && !needsUser(before)) return true
   if (hasFailed(state.swarm.polling.link) && !hasFailed(before.swarm.polling.link)) return true
   return (

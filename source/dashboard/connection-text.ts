@@ -15,6 +15,7 @@ import { isDiscoveredHost } from './state/hosts.ts'
 import { machineOfSocket } from './state/journal-text.ts'
 import { keyHint } from './state/key-hints.ts'
 import { measureLeaderlessMs } from './state/lost-quorum.ts'
+import { lacksTasks } from './state/read-only-reason.ts'
 import { isSimulated } from './state/simulation.ts'
 import type { State } from './state/state.ts'
 
@@ -28,7 +29,12 @@ export function linkRow(state: State, looks: Looks): Row {
       return [span(`${dot} ${isPaused ? 'paused' : 'live'}`, GOOD), span(formatLive(state, separator))]
     }
     case 'connecting':
-      return [span(`${circle} connecting ${formatShortDuration(state.now - link.since)}`, WARNING)]
+      return [
+        span(
+          `${circle} ${lacksTasks(state) ? 'reading tasks' : 'connecting'} ${formatShortDuration(state.now - link.since)}`,
+          WARNING,
+        ),
+      ]
     case 'late':
       return [span(`${circle} no answer for ${formatShortDuration(state.now - link.since)}`, WARNING)]
     case 'no-leader':
@@ -59,6 +65,7 @@ export function bannerRow(state: State, looks: Looks): Row | null {
   if (link.kind === 'live')
     return recoveryStepsRow(state, looks) ?? otherHostRow(state, looks) ?? engineStateRow(state, looks)
   const { warning, separator } = glyphsOf(looks)
+  if (lacksTasks(state)) return [span(` ${warning} `, WARNING), span(TASKS_ARE_READ)]
   const age =
     state.swarm.reading === null
       ? []
@@ -70,6 +77,8 @@ export function bannerRow(state: State, looks: Looks): Row | null {
     ...joinRows([...age, ...reason.map(piece => [piece])], span(` ${separator} `, QUIET)),
   ]
 }
+
+const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
 
 /** `R now`, until the next attempt is due. */
 function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): readonly Span[] {

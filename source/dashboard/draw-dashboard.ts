@@ -17,6 +17,7 @@ import { layoutDashboard } from './layout-dashboard.ts'
 import { drawPanels } from './place-panels.ts'
 import { visibleRecoveryCard } from './recovery/recovery.ts'
 import { recoveryCard } from './recovery/recovery-card.ts'
+import { lacksTasks } from './state/read-only-reason.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
@@ -67,7 +68,9 @@ const hasScreen = (state: State): boolean =>
 /** Without a live connection, the data is stale and loses its colours. */
 function screenRows(state: State, body: Area, looks: Looks): readonly Row[] {
   const rows = drawPanels(state, body, looks)
-  return state.swarm.polling.link.kind === 'live' ? rows : rows.map(row => row.map(({ text }) => span(text, QUIET)))
+  return state.swarm.polling.link.kind === 'live' || lacksTasks(state)
+    ? rows
+    : rows.map(row => row.map(({ text }) => span(text, QUIET)))
 }
 
 function listCards(state: State, body: Area, looks: Looks): readonly Card[] {

@@ -1,12 +1,13 @@
 import type { Area } from './drawing/area.ts'
-import { type DrawnPanel, titleWidth } from './drawing/panel.ts'
-import { fitRow, type Row } from './drawing/row.ts'
-import type { Looks } from './drawing/theme.ts'
+import { type DrawnPanel, drawPanel, titleWidth } from './drawing/panel.ts'
+import { fitRow, type Row, span } from './drawing/row.ts'
+import { type Looks, QUIET } from './drawing/theme.ts'
 import { drawTable } from './screens/draw-table.ts'
 import { findMissingObject, MISSING_OBJECT } from './screens/missing-object.ts'
 import type { Band, PlacedPanel } from './screens/panel.ts'
 import { panelTitle } from './screens/panel-title.ts'
 import { findScreen } from './screens/registry.ts'
+import { lacksTasks } from './state/read-only-reason.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 
@@ -28,6 +29,16 @@ export const drawPanels = (state: State, body: Area, looks: Looks): readonly Row
 
 export function drawPlaced(state: State, placed: PlacedPanel, looks: Looks): DrawnPanel {
   const { panel, area } = placed
+  if (lacksTasks(state) && panel.worksWithoutTasks !== true) return drawWaitingPanel(state, placed, looks)
   const context = { state, area, title: panelTitle(state, placed, titleWidth(area), looks), looks }
   return panel.draw?.(context) ?? drawTable(panel, context)
+}
+
+/** The title has no count, which would be 0. */
+function drawWaitingPanel(state: State, placed: PlacedPanel, looks: Looks): DrawnPanel {
+  const { area } = placed
+  const panel = { ...placed.panel, isCounted: false }
+  const title = panelTitle(state, { panel, tabs: [] }, titleWidth(area), looks)
+  const isFocused = currentView(state).focus === panel.name
+  return drawPanel({ area, title, isFocused, rows: [[span('Tasks are still being read…', QUIET)]], looks })
 }

@@ -8,6 +8,7 @@ import { refreshQuestion } from './actions/ask-question.ts'
 import { followOperations } from './actions/send-operation.ts'
 import { hostName } from './connection/explain-failure.ts'
 import { findHostsIfManagersChanged } from './connection/find-hosts.ts'
+import { withoutOutline } from './connection/outline.ts'
 import { clusterOptionsOf, failOver, finishReading, withPolling } from './connection/polling.ts'
 import { detectSimulation } from './connection/simulation.ts'
 import { concernsAllTasks } from './connection/tasks-to-read.ts'
@@ -38,8 +39,9 @@ type ReceivedReading = {
 }
 
 /** Applies a reading: finds the events since the last one, and updates the progress of our own operations. */
-export function onReadingReceived(state: State, received: ReceivedReading): Step {
-  if (state.swarm.polling.inFlight?.requestId !== received.requestId) return stay(state)
+export function onReadingReceived(before: State, received: ReceivedReading): Step {
+  if (before.swarm.polling.inFlight?.requestId !== received.requestId) return stay(before)
+  const state = withoutOutline(before)
   const cluster = clusterFrom(received, state)
   const { snapshot } = cluster
   if (isOtherSwarm(state, received.host, snapshot.clusterId)) {

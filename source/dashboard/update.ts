@@ -7,6 +7,7 @@ import { ringIfWorse } from './bell.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './connection/contexts.ts'
 import { onFetchFailed, onResourceFetched } from './connection/fetch-resources.ts'
 import { onHostsFound } from './connection/find-hosts.ts'
+import { onOutlineReceived } from './connection/outline.ts'
 import {
   onPingAnswered,
   onPingFailed,
@@ -110,6 +111,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onPasted(state, event.text)
     case 'reading-progressed':
       return onReadingProgress(state, event.requestId)
+    case 'outline-received':
+      return stay(onOutlineReceived(state, event.requestId, event.cluster))
     case 'reading-received':
       return onReadingReceived(state, event)
     case 'reading-failed':

@@ -3,6 +3,7 @@ import { compareNaturally } from '../basics/text.ts'
 import type { ApiInfo, ApiReading, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiService } from '../swarm/api/service.ts'
+import { hasManyTasks } from '../swarm/cluster/outline.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { addNodeDetails, diagnoseSwarmState } from './answer-problem.ts'
 import type { EngineClient } from './client.ts'
@@ -29,11 +30,12 @@ export function createSwarmReader(
     tasks: new TaskReader(client),
     hanging: new HangingCallDetector(clock, isOneByOne),
   }
-  return async (signal, onProgress, serviceIds = null) => {
+  return async (signal, onProgress, serviceIds = null, onOutline) => {
     const reading = await readSwarm(client, state, {
       signal,
       onProgress: throttle(onProgress, clock),
       serviceIds,
+      onOutline,
       clock,
     })
     state = {
@@ -59,6 +61,7 @@ type ReadOptions = {
   readonly signal: AbortSignal
   readonly onProgress: () => void
   readonly serviceIds: readonly string[] | null
+  readonly onOutline: ((reading: ApiReading) => void) | undefined
   readonly clock: Clock
 }
 
@@ -82,7 +85,7 @@ async function readSwarm(
     if (answer.ok) calls.reportLeader()
     return answer
   }
-  const [info, version, nodes, services, someTasks] = await Promise.all([
+  const outlineCalls: OutlineCalls = [
     calls.observeCall('/info', async () => {
       const answer = await readInfo(client, signal, abortController)
       if (answer.ok && hasLeader(answer.value)) {
@@ -93,13 +96,17 @@ async function readSwarm(
     }),
     state.version === null
       ? calls.observeCall('/version', () => requestObject<ApiVersion>(client, { ...get, path: '/version' }))
-      : okResult<ApiVersion>(state.version),
+      : Promise.resolve(okResult(state.version)),
     callLeader('/nodes', onProgress => requestList(client, { ...get, onProgress, path: '/nodes' }, state.nodes)),
     callLeader('/services', onProgress =>
       requestList(client, { ...get, onProgress, path: '/services', query: { status: true } }, state.services),
     ),
-    callLeader('/tasks', onProgress => state.tasks.read(options.serviceIds, { ...get, onProgress })),
-  ])
+  ]
+  if (options.onOutline !== undefined) await offerOutline(outlineCalls, options.clock, options.onOutline)
+  const someTasks = await callLeader('/tasks', onProgress =>
+    state.tasks.read(options.serviceIds, { ...get, onProgress }),
+  )
+  const [info, version, nodes, services] = await Promise.all(outlineCalls)
   const hanging = calls.end()
   if (hanging !== null)
     return failedResult({ kind: 'hanging', node: info.ok ? (info.value.Name ?? '') : '', ...hanging })
@@ -126,6 +133,28 @@ async function readSwarm(
     services: services.value,
     tasks: tasks.value,
   })
+}
+
+type OutlineCalls = readonly [
+  info: Promise<EngineResult<ApiInfo>>,
+  version: Promise<EngineResult<ApiVersion>>,
+  nodes: Promise<EngineResult<readonly ApiNode[]>>,
+  services: Promise<EngineResult<readonly ApiService[]>>,
+]
+
+/** Resolves when the tasks can be requested. Many of them would keep the engine and the connection from the outline. */
+async function offerOutline(
+  calls: OutlineCalls,
+  clock: Clock,
+  onOutline: (reading: ApiReading) => void,
+): Promise<void> {
+  const [, , , servicesCall] = calls
+  const services = await servicesCall
+  if (!services.ok || !hasManyTasks(services.value)) return
+  const [info, version, nodes] = await Promise.all(calls)
+  if (!info.ok || !version.ok || !nodes.ok) return
+  const parts = { version: version.value, nodes: nodes.value, services: services.value }
+  onOutline({ info: addSystemTime(info.value, clock), ...parts, tasks: [] })
 }
 
 /** Adds the local time if a proxy has removed the engine's time, from which all ages are calculated. */

@@ -3,7 +3,7 @@ import { findShownNodeId } from '../screens/shown-service.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { askForFault } from './ask-question.ts'
 
@@ -55,7 +55,7 @@ function machineKey(
     barLabel: name,
     ...more,
     run: state => injectFault(state, chooseAction),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   }
 }
 

@@ -13,7 +13,7 @@ import { type Step, stay } from '../state/effect.ts'
 import type { KeyGroup } from '../state/key-groups.ts'
 import { findKeyName, keyHint } from '../state/key-hints.ts'
 import type { ValueOperationKind } from '../state/operations.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { askForGracefulDrain, askForOperations } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
@@ -155,7 +155,7 @@ const REMOVE_SERVICE: Action = {
     keys: ['ctrl+d'],
     description: 'remove the service',
   }),
-  whyNot: state => explainReadOnlyPast(state) ?? explainTaskRemoval(state),
+  whyNot: state => explainNoChangeNow(state) ?? explainTaskRemoval(state),
 }
 
 export const SERVICE_KEYS: readonly Action[] = [...SERVICE_CHANGE_KEYS, REMOVE_SERVICE].map(extendToTasks)
@@ -199,7 +199,7 @@ export const OPERATION_COMMANDS: readonly PromptCommand[] = [
     description: 'drain a node by updating its services',
     run: state => drainGracefully(state, findShownNodeId(state)),
     runOn: (state, { id }) => drainGracefully(state, id),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   },
   valueCommand(
     { node: 'label-node', service: 'label-service' },
@@ -212,7 +212,7 @@ export const OPERATION_COMMANDS: readonly PromptCommand[] = [
     description: 'remove a node, service or stack',
     run: removeTargets,
     runOn: (state, { kind, id }) => askForOperations(state, [removalOf(state, kind, id)]),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   },
 ]
 
@@ -257,7 +257,7 @@ function hasStoppedUpdate(state: State): boolean {
 function valueKey(kind: ValueOperationKind): Pick<Action, 'run' | 'whyNot' | 'isUseful'> {
   return {
     run: state => stay(askForValueOfTargets(state, kind)),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
     isUseful: state => askForValueOfTargets(state, kind).ui.navigation.prompt !== null,
   }
 }
@@ -273,7 +273,7 @@ function operationKey(
     ...key,
     group,
     run: state => askForAll(state, findTargets(state), id => create(state, id)),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
     isUseful: state => findTargets(state).some(id => findObstacle(state, create(state, id)) === null),
     ...(command !== undefined && {
       command: {

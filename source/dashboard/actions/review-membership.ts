@@ -8,7 +8,7 @@ import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { hostName } from '../connection/explain-failure.ts'
 import { socketFolderOf } from '../connection/simulation.ts'
 import { keyHint } from '../state/key-hints.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { NO_DATA_YET } from './send-operation.ts'
 
@@ -22,7 +22,7 @@ export function reviewMembership(state: State, change: InitSwarm | LeaveSwarm): 
 export function explainNoChange(state: State): string | null {
   const { pendingMembership: pending } = state.swarm.operations
   const busy = pending === null ? null : `docker swarm ${pending.action} on ${pending.name} is still running`
-  return explainReadOnlyPast(state) ?? (state.settings.isReadOnly ? READ_ONLY : busy)
+  return explainNoChangeNow(state) ?? (state.settings.isReadOnly ? READ_ONLY : busy)
 }
 
 export function explainNoInit(state: State): string | null {

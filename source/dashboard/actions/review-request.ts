@@ -17,7 +17,7 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
 import { findManagerMachines, isQuorumLost } from '../state/lost-quorum.ts'
 import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../state/operations.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { reviewMembership } from './review-membership.ts'
 import { findObstacle } from './send-operation.ts'
@@ -51,7 +51,7 @@ export function reviewRequest(state: State, request: ChangeRequest): Review {
 }
 
 function reviewByKind(state: State, request: ChangeRequest): Review {
-  const past = explainReadOnlyPast(state)
+  const past = explainNoChangeNow(state)
   if (past !== null) return refused(past)
   switch (request.kind) {
     case 'operations':

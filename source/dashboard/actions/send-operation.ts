@@ -19,7 +19,7 @@ import { andThen, type Effect, type Step, stay } from '../state/effect.ts'
 import { createNodeTarget } from '../state/hosts.ts'
 import type { MaintenanceState } from '../state/maintenance.ts'
 import type { CommandRequest, OperationsState, RunningOperation } from '../state/operations.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 
 /**
@@ -145,7 +145,7 @@ export function findObstacle(state: State, operation: Operation): string | null 
  * or an earlier operation on the same target has no answer.
  */
 export function findReasonToWait(state: State, operation: Operation): string | null {
-  const past = explainReadOnlyPast(state)
+  const past = explainNoChangeNow(state)
   if (past !== null) return past
   if (state.swarm.reading === null) return NO_DATA_YET
   const isKnown = state.swarm.polling.link.kind === 'live' && state.swarm.reading.host === state.swarm.polling.host

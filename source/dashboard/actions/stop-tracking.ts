@@ -4,7 +4,7 @@ import { selectedRow } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { stopTrackingOperation } from './send-operation.ts'
 import { stopSequence } from './sequences.ts'
@@ -21,7 +21,7 @@ export const OPERATION_LIST_KEYS: readonly Action[] = [
       const tracked = selectedRow(state, 'operations')?.tracked ?? null
       return tracked !== null && canStopTracking(tracked)
     },
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   },
 ]
 

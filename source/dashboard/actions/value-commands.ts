@@ -5,7 +5,7 @@ import type { CommandObjectKind, NamedRef, PromptCommand } from '../state/action
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { SWARM_TARGET, type ValueOperationKind, type ValueRequest } from '../state/operations.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { askForValue, askForValueOfTargets, createValueRequest, enterValue } from './ask-value.ts'
 import { parseValue } from './parse-value.ts'
@@ -30,7 +30,7 @@ export function valueCommand(
     run: state => askForTargets(state, findOperationForFocus(state, operations)),
     runWith: (state, argument) => changeNamed(state, operations, kinds, argument),
     valueRequest: (state, argument) => parseRequest(state, operations, kinds, argument),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   }
 }
 
@@ -50,7 +50,7 @@ export const historyCommand: PromptCommand = {
     if (problem !== null) return stay(notify(state, 'warning', problem))
     return stay(push(state, { kind: 'lanes', ref: { kind: 'service', id: service.id } }))
   },
-  whyNot: (state, argument) => (findNamedServices(state, argument).length > 0 ? null : explainReadOnlyPast(state)),
+  whyNot: (state, argument) => (findNamedServices(state, argument).length > 0 ? null : explainNoChangeNow(state)),
 }
 
 /** A number is a limit, even if a service has this name. */

@@ -17,7 +17,7 @@ import type { PromptCommand } from '../state/action.ts'
 import { notify, withNavigation } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import type { CommandRequest } from '../state/operations.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 
 export const PLAN_COMMANDS: readonly PromptCommand[] = [
@@ -29,14 +29,14 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
       const command = parseDeploy(text, state.settings.homeFolder)
       return typeof command === 'string' ? stay(notify(state, 'warning', command)) : startPlan(state, command)
     },
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   },
   {
     name: 'plan',
     argument: 'text',
     description: 'plan and run any command: plan docker service rm api',
     runWith: (state, text) => startPlan(state, parseOtherCommand(text)),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   },
 ]
 

@@ -10,7 +10,7 @@ import { withOperations } from '../actions/send-operation.ts'
 import type { Action } from '../state/action.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { FailedCommand } from '../state/operations.ts'
-import { canChangeSwarm, explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { canChangeSwarm, explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 
 export const REVERT_DEPLOY: Action = {
@@ -23,7 +23,7 @@ export const REVERT_DEPLOY: Action = {
   isUrgent: () => true,
   yieldsKeys: true,
   run: askForRollbacks,
-  whyNot: state => explainReadOnlyPast(state) ?? explainNothingToRevert(state),
+  whyNot: state => explainNoChangeNow(state) ?? explainNothingToRevert(state),
   command: { name: 'revert', description: 'roll back the services of a failed deploy' },
 }
 

@@ -10,7 +10,7 @@ import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { FormValues } from '../state/form.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import { findResource } from '../state/resource.ts'
 import type { State } from '../state/state.ts'
 import { type FormDefinition, showForm } from './form.ts'
@@ -24,7 +24,7 @@ export const JOIN_SWARM: Action = {
   description: 'add a node: copy the join command; in a simulation, join a machine',
   barLabel: 'add node',
   run: state => openJoinForm(state, 'worker'),
-  whyNot: state => explainReadOnlyPast(state) ?? explainNoReading(state),
+  whyNot: state => explainNoChangeNow(state) ?? explainNoReading(state),
   command: {
     name: 'join',
     aliases: ['join-token'],

@@ -13,7 +13,7 @@ import { notify, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { keyHint } from '../state/key-hints.ts'
 import type { MaintenanceRun } from '../state/maintenance.ts'
-import { canChangeSwarm, explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { canChangeSwarm, explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { addMaintenanceEvents, addMaintenanceToJournal, maintainedNodeNames } from './maintenance-journal.ts'
 import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
@@ -32,14 +32,14 @@ export const OPEN_MAINTENANCE: Action = {
   run: state => openMaintenance(state, targetNodes(state)),
   isUseful: state =>
     canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id)),
-  whyNot: explainReadOnlyPast,
+  whyNot: explainNoChangeNow,
 }
 
 /** For the command that opens the screen. */
 export const MAINTENANCE_COMMAND: Pick<PromptCommand, 'run' | 'runOn' | 'whyNot'> = {
   run: state => openMaintenance(state, activeKeyGroups(state).includes('node') ? targetNodes(state) : []),
   runOn: (state, { id }) => openMaintenance(state, [id]),
-  whyNot: explainReadOnlyPast,
+  whyNot: explainNoChangeNow,
 }
 
 export const MAINTENANCE_KEYS: readonly Action[] = [
@@ -110,7 +110,7 @@ function maintenanceKey(
     ...key,
     group: 'maintenance',
     run: state => pressMaintenanceKey(state, action),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
     isUseful: state => {
       const { run } = state.swarm.maintenance
       if (run === null || state.settings.isReadOnly || !isUseful(run, state)) return false

@@ -9,7 +9,7 @@ import { findShownNodeId } from '../screens/shown-service.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { endNodeCall, showNodeProblem, startNodeCall } from './node-calls.ts'
 
@@ -22,7 +22,7 @@ export const PRUNE_COMMAND: PromptCommand = {
     return nodeId === null ? stay(notify(state, 'warning', 'Name the node: :prune NODE')) : listImages(state, nodeId)
   },
   runOn: (state, { id }) => listImages(state, id),
-  whyNot: explainReadOnlyPast,
+  whyNot: explainNoChangeNow,
 }
 
 function listImages(state: State, nodeId: string): Step {

@@ -13,7 +13,7 @@ import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { createNodeTarget } from '../state/hosts.ts'
 import { KILLED, type NodeCall, type ShellEnd, type ShellRequest } from '../state/node-requests.ts'
-import { explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from './node-calls.ts'
 
@@ -64,7 +64,7 @@ const chooseRunningTask = (tasks: readonly Task[], { nodeById }: Cluster): Task 
   tasks.find(task => hasContainer(task) && nodeById.get(task.nodeId)?.node.state !== 'down') ?? tasks[0] ?? null
 
 const explainNoAccess = (state: State): string | null =>
-  explainReadOnlyPast(state) ??
+  explainNoChangeNow(state) ??
   (state.settings.isReadOnly ? 'A shell can change anything, and swarmtop was started with --read-only' : null)
 
 function openShell(state: State, task: Task | null, command: ShellRequest['command']): Step {
@@ -82,7 +82,7 @@ function openShell(state: State, task: Task | null, command: ShellRequest['comma
 
 /** Works in read-only mode too, because nothing is sent. */
 function copyShellCommand(state: State): Step {
-  const place = explainReadOnlyPast(state) ?? findPlace(state, findTargetTask(state))
+  const place = explainNoChangeNow(state) ?? findPlace(state, findTargetTask(state))
   if (typeof place === 'string') return warn(state, place)
   const { entry, containerId } = place
   return { state, effects: [{ kind: 'copy-shell-command', target: createNodeTarget(state, entry), containerId }] }

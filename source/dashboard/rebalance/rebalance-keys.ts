@@ -15,7 +15,7 @@ import { findShownService } from '../screens/shown-service.ts'
 import type { Action } from '../state/action.ts'
 import { notify, withView } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
-import { canChangeSwarm, explainReadOnlyPast } from '../state/read-only-reason.ts'
+import { canChangeSwarm, explainNoChangeNow } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 
@@ -37,7 +37,7 @@ export const REBALANCE_KEYS: readonly Action[] = [
     barLabel: 'start',
     run: askForRebalance,
     isUseful: state => canChangeSwarm(state) && hasChosenServices(state),
-    whyNot: explainReadOnlyPast,
+    whyNot: explainNoChangeNow,
   },
   {
     name: 'copy-commands',

@@ -6,7 +6,10 @@ import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
+import type { ApiReading } from '../../swarm/api/info.ts'
+import { buildOutline } from '../../swarm/cluster/outline.ts'
 import { processReading } from '../../swarm/process-reading.ts'
+import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import type { Effect } from '../state/effect.ts'
 import { resourceKey } from '../state/resource.ts'
 import type { Engines } from './engines.ts'
@@ -241,15 +244,22 @@ export function createPerform(
 
   async function read(
     engine: Engine,
-    { requestId, host, tasksOfServices, clusterOptions }: Effect & { kind: 'read' },
+    { requestId, host, tasksOfServices, clusterOptions, wantsOutline }: Effect & { kind: 'read' },
     signal: AbortSignal,
     dispatch: Dispatch,
   ): Promise<void> {
     const startedAt = clock.monotonicNow()
+    const showOutline = (reading: ApiReading) =>
+      dispatch({
+        kind: 'outline-received',
+        requestId,
+        cluster: buildOutline(readSnapshot(reading), clusterOptions.zoneLabel),
+      })
     const answer = await engine.readSwarm(
       signal,
       () => dispatch({ kind: 'reading-progressed', requestId }),
       tasksOfServices,
+      wantsOutline ? showOutline : undefined,
     )
     const roundTripMs = clock.monotonicNow() - startedAt
     if (signal.aborted) return

@@ -29,6 +29,7 @@ export function findMissingObject(state: State): 'node' | 'service' | 'stack' | 
 export const MISSING_OBJECT: Panel<never> = {
   ...WITHOUT_ROWS,
   name: 'missing-object',
+  worksWithoutTasks: true,
   title: state =>
     state.past === null
       ? `This ${findMissingObject(state)} was not found`

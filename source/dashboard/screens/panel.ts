@@ -56,6 +56,8 @@ export type Panel<T = unknown, Name extends string = string> = {
   readonly needs?: readonly ResourceRef[]
   /** The nodes whose own engines are read while the panel is visible. */
   readonly nodeNeeds?: (place: PanelPlace) => Partial<NodeNeeds>
+  /** The panel is shown while the tasks of a large swarm are still being read. Others only say that. */
+  readonly worksWithoutTasks?: true
   /** Loads the charts when the panel is shown. */
   readonly hasCharts?: boolean
   /** Shown if there are no rows. */

@@ -8,6 +8,7 @@ import type { Fault, NewCluster } from '../../operations/questions/question.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { LogLine, LogOrigin } from '../../swarm/logs/line.ts'
@@ -45,6 +46,8 @@ export type AppEvent = { readonly now: number } & (
       /** The reading after processing, if that was done in advance. */
       readonly processed?: ProcessedReading
     }
+  /** The nodes and services of a reading whose tasks take long. */
+  | { readonly kind: 'outline-received'; readonly requestId: number; readonly cluster: Cluster }
   /** More data of a reading arrived. */
   | { readonly kind: 'reading-progressed'; readonly requestId: number }
   | {

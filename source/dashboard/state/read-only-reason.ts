@@ -1,7 +1,14 @@
 import { keyHint } from './key-hints.ts'
 import type { State } from './state.ts'
 
-/** Explains why the user cannot change the swarm. `null` in the present. */
+/** Whether the screen shows only the nodes and services of a large swarm, whose tasks are still being read. */
+export const lacksTasks = ({ swarm: { reading } }: State): boolean => reading?.isOutline === true
+
+/** Explains why the data on the screen is no basis for a change of the swarm. `null` if it is. */
+export const explainNoChangeNow = (state: State): string | null =>
+  explainReadOnlyPast(state) ?? (lacksTasks(state) ? 'Tasks are still being read: try again when they are there' : null)
+
+/** `null` in the present. */
 export function explainReadOnlyPast(state: State): string | null {
   const { past } = state
   if (past === null) return null

@@ -3,6 +3,7 @@ import { isPlanAwaited } from '../actions/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../screens/problems/problems.ts'
 import type { AppEvent } from '../state/event.ts'
+import { lacksTasks } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
 
 /**
@@ -23,7 +24,7 @@ function isExpectedByUser(drawn: State, state: State, event: AppEvent): boolean 
   if (EXPECTED_EVENTS.has(event.kind)) return true
   switch (event.kind) {
     case 'reading-received':
-      return drawn.swarm.reading === null
+      return drawn.swarm.reading === null || lacksTasks(drawn)
     case 'log-received':
       return (drawn.swarm.log?.lineCount ?? 0) === 0
     case 'fetched':
@@ -45,6 +46,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'clicked',
   'wheeled',
   'resized',
+  'outline-received',
   'operation-answered',
   'operation-failed',
   'plan-received',

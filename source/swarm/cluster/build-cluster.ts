@@ -147,8 +147,11 @@ function* updateServices(
     entries.push(buildService(service, byService.groups.get(service.id) ?? [], nodeLookup))
     yield
   }
-  return entries.sort(({ service: a }, { service: b }) => compareNaturally(a.name, b.name) || compareTexts(a.id, b.id))
+  return entries.sort(compareServices)
 }
+
+export const compareServices = ({ service: a }: ClusterService, { service: b }: ClusterService): number =>
+  compareNaturally(a.name, b.name) || compareTexts(a.id, b.id)
 
 const isGlobal = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
 
@@ -168,7 +171,7 @@ const assessQuorumOnce = memoizeLast(assessQuorum)
 const findSelfId = memoize((nodes: readonly ClusterNode[]) => nodes.find(({ isSelf }) => isSelf)?.node.id ?? '')
 const indexNodes = memoize((nodes: readonly ClusterNode[]) => new Map(nodes.map(entry => [entry.node.id, entry])))
 
-const summarizeServices = memoize((services: readonly ClusterService[]) => {
+export const summarizeServices = memoize((services: readonly ClusterService[]) => {
   const withoutJobs = services.filter(({ service }) => !isJob(service))
   return {
     serviceById: new Map(services.map(entry => [entry.service.id, entry])),

@@ -8,6 +8,7 @@ import type { Panel } from '../panel.ts'
 /** The docker contexts as `docker context ls` lists them. `*` marks the one that `docker` uses. */
 export const CONTEXTS: Panel<ListedContext, 'contexts'> = {
   name: 'contexts',
+  worksWithoutTasks: true,
   title: 'Docker contexts',
   isCounted: true,
   command: { aliases: ['context', 'ctx'], argument: ['context'], description: 'docker contexts, or switch to one' },

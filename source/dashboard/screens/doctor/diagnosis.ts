@@ -8,12 +8,13 @@ import { addressUseOf } from '../../state/address-use.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
 import { findAllHealth } from '../../state/node-reports.ts'
 import type { StatusTimes } from '../../state/observations.ts'
+import { lacksTasks } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 
 /** The doctor's findings in the last reading. Empty before the first one. The same list while nothing changes. */
 export function diagnosisOf(state: State): readonly Finding[] {
   const { reading, statusTimes } = state.swarm
-  if (reading === null) return NO_FINDINGS
+  if (reading === null || lacksTasks(state)) return NO_FINDINGS
   return diagnoseCached(
     reading.cluster,
     statusTimes,

@@ -15,6 +15,7 @@ import type { DrawnPanel } from '../../drawing/panel.ts'
 import { type Span, span } from '../../drawing/row.ts'
 import { MEASURED_ROWS } from '../../drawing/table.ts'
 import { availabilityLook, DANGER, nodeStateLook, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
+import { lacksTasks } from '../../state/read-only-reason.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../column.ts'
@@ -29,6 +30,7 @@ import { drawNodeProblem, drawPartialNote, isSortedByUsage, listMeasuredNodes } 
 /** The nodes as `docker node ls` lists them. */
 export const NODES: Panel<ClusterNode, 'nodes'> = {
   name: 'nodes',
+  worksWithoutTasks: true,
   title: 'Nodes',
   isCounted: true,
   command: { aliases: ['node', 'no'], argument: ['node'], description: 'nodes, or one by name' },
@@ -92,7 +94,7 @@ export const NODES: Panel<ClusterNode, 'nodes'> = {
       rank: 4,
       isRight: true,
       sortBy: ({ running }) => running,
-      cell: drawTaskCount,
+      cell: (entry, { state }) => span(formatTaskCount(state, entry)),
     },
     {
       name: 'rsvd',
@@ -235,11 +237,11 @@ function drawManagerStatus({ node }: ClusterNode): Span {
   return span(formatManagerStatus(node), isReachable ? PLAIN : DANGER)
 }
 
-function drawTaskCount(entry: ClusterNode, { state }: CellContext): Span {
-  return span(formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0))
-}
+/** The number of running tasks. */
+export const formatTaskCount = (state: State, entry: ClusterNode): string =>
+  lacksTasks(state) ? '?' : formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
 
-function drawReserved({ node, reservedShare }: ClusterNode): Span {
-  if (reservedShare === null || node.state === 'down') return span('?', QUIET)
+function drawReserved({ node, reservedShare }: ClusterNode, { state }: CellContext): Span {
+  if (reservedShare === null || node.state === 'down' || lacksTasks(state)) return span('?', QUIET)
   return span(`${Math.round(reservedShare * 100)}%`, reservedShare > 0.9 ? WARNING : PLAIN)
 }

@@ -1,5 +1,4 @@
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { formatRunningTasks } from '../../../swarm/cluster/docker-format.ts'
 import { listWidth } from '../../drawing/list.ts'
 import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel, titleWidth } from '../../drawing/panel.ts'
 import { fitRow, joinRows, type Row, rowWidth, type Span, span } from '../../drawing/row.ts'
@@ -8,7 +7,7 @@ import { DANGER, GOOD, glyphsOf, type Looks, QUIET, WARNING } from '../../drawin
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { drawTable } from '../draw-table.ts'
-import { drawNodeName, formatMachineState, NODES } from '../nodes/nodes.ts'
+import { drawNodeName, formatMachineState, formatTaskCount, NODES } from '../nodes/nodes.ts'
 import type { Panel, PanelContext, PanelPlace } from '../panel.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { emptyText, listRows } from '../rows.ts'
@@ -92,7 +91,7 @@ function drawCells(state: State, nodes: readonly ClusterNode[], nameWidth: numbe
         : span(dot, status.look === WARNING ? WARNING : GOOD),
       { ...name, text: name.text.replace(entry.name, () => shorten(entry.name)) },
       status,
-      span(formatRunningTasks(entry, cluster.snapshot.takenAt).padStart(2), QUIET),
+      span(formatTaskCount(state, entry).padStart(2), QUIET),
     ]
   })
   const widthOf = (index: number) => Math.max(...parts.map(row => rowWidth(row.slice(index, index + 1), looks)))

@@ -13,6 +13,7 @@ import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
 /** Shows whether the swarm tolerates the loss of another manager. The panel cannot have the focus. */
 export const QUORUM: Panel<never, 'quorum'> = {
   name: 'quorum',
+  worksWithoutTasks: true,
   title: 'Quorum',
   ...WITHOUT_ROWS,
   draw: drawQuorum,

@@ -17,7 +17,7 @@ import { isJob, stackOf } from '../../../swarm/snapshot/service.ts'
 import { type Row, type Span, span } from '../../drawing/row.ts'
 import { GOOD, glyphsOf, type Look, PLAIN, QUIET, updateLook, WARNING } from '../../drawing/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import { canChangeSwarm } from '../../state/read-only-reason.ts'
+import { canChangeSwarm, lacksTasks } from '../../state/read-only-reason.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
@@ -30,6 +30,7 @@ import { labelField } from '../rows.ts'
 /** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
 export const SERVICES: Panel<ClusterService, 'services'> = {
   name: 'services',
+  worksWithoutTasks: true,
   title: 'Services',
   isCounted: true,
   command: { aliases: ['service', 'svc'], argument: ['service'], description: 'services, or one by name' },
@@ -191,7 +192,7 @@ function drawReplicas(entry: ClusterService, { state, looks }: CellContext): Spa
 function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
   const { update } = entry.service
   const cluster = state.swarm.reading?.cluster
-  const described = cluster === undefined ? null : describeUpdate(entry, cluster)
+  const described = cluster === undefined || lacksTasks(state) ? null : describeUpdate(entry, cluster)
   if (cluster === undefined || update === null || described === null) return span('')
   const isOld =
     !isUpdating(entry.service) &&

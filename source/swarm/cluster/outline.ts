@@ -1,0 +1,34 @@
+import { sum } from '../../basics/amounts.ts'
+import type { ApiService } from '../api/service.ts'
+import { asCount, asObject } from '../snapshot/read-field.ts'
+import type { Service } from '../snapshot/service.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+import { buildCluster, compareServices, summarizeServices } from './build-cluster.ts'
+import type { Cluster, ClusterService } from './cluster.ts'
+
+/**
+ * A cluster from nodes and services alone, for the time in which the tasks of a large swarm are read. Services have
+ * the manager's counts and no slots.
+ */
+export function buildOutline(snapshot: Snapshot, zoneLabel = ''): Cluster {
+  const services = snapshot.services.map(outlineService).sort(compareServices)
+  return {
+    ...buildCluster({ ...snapshot, services: [] }, { zoneLabel }),
+    snapshot,
+    services,
+    ...summarizeServices(services),
+  }
+}
+
+function outlineService(service: Service): ClusterService {
+  const dockerCounts = service.status ?? { running: 0, desired: 0, completed: 0 }
+  const desired = service.mode.kind === 'replicated-job' ? service.mode.totalCompletions : dockerCounts.desired
+  return { service, slots: [], running: dockerCounts.running, desired, isBelowTarget: false, dockerCounts }
+}
+
+/** Whether the tasks take much longer to read than all else. Engines before API 1.41 report no counts. */
+export const hasManyTasks = (services: readonly ApiService[]): boolean =>
+  sum(services.map(({ ServiceStatus }) => asCount(asObject(ServiceStatus).DesiredTasks))) > MANY_TASKS
+
+/** More than a megabyte. */
+const MANY_TASKS = 2_000
