@@ -27,14 +27,20 @@ const UNUSED_MODULES = [
   '@balena/dockerignore',
 ]
 
-/** The parts of blessed that access the terminal. swarmtop draws its charts in memory. */
-const TERMINAL_MODULES = /^\.\.?\/(program|tput)$/
+/** The same for files of a library, by a part of the importer's path. */
+const UNUSED_PARTS: Readonly<Record<string, RegExp>> = {
+  // swarmtop draws its charts in memory, and never lets blessed access the terminal.
+  '/blessed/lib/': /^\.\.?\/(program|tput)$/,
+  // swarmtop makes its calls with dockerode's modem, not with its classes for containers, services and so on.
+  '/dockerode/lib/docker.js': /^\.\//,
+  '/docker-modem/lib/modem.js': /^\.\/http_duplex$/,
+}
 
 const stubUnusedModules: Plugin = {
   name: 'stub-unused-modules',
   resolveId: (id, importer = '') => {
-    const isTerminalModule = TERMINAL_MODULES.test(id) && importer.includes('/blessed/lib/')
-    return isTerminalModule || UNUSED_MODULES.includes(id) ? `\0unused:${id}` : null
+    const isUnusedPart = Object.entries(UNUSED_PARTS).some(([path, ids]) => importer.includes(path) && ids.test(id))
+    return isUnusedPart || UNUSED_MODULES.includes(id) ? `\0unused:${id}` : null
   },
   load: id => (id.startsWith('\0unused:') ? 'module.exports = {}' : null),
 }
@@ -45,8 +51,12 @@ type Patch = readonly [found: string | RegExp, replacement: string]
 const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
   // docker-modem formats each request for its debug log, even if the log is off.
   'docker-modem/lib/modem.js': [["debug('Sending: %s'", "debug.enabled && debug('Sending: %s'"]],
-  // meow sorts lists of licence names while it loads, to normalize a package.json. swarmtop passes it a correct one.
-  'meow/build/dependencies.js': [['var normalizeExports = requireNormalize();', 'var normalizeExports = {};']],
+  // meow prepares to find, parse and normalize a package.json while it loads. swarmtop passes it a correct one.
+  'meow/build/dependencies.js': [
+    ['var normalizeExports = requireNormalize();', 'var normalizeExports = {};'],
+    ['var libExports = requireLib$1();', 'var libExports = {};'],
+    ['promisify(execFile);', ';'],
+  ],
   'string-width/index.js': [
     // Every frame contains line or block characters. Splitting such a text into graphemes is slow.
     ['/^[\\u0020-\\u007E]*$/.test(string)', `/^[\\u0020-\\u007E${NARROW}]*$/.test(string)`],

@@ -103,12 +103,18 @@ function formatLive(state: State, separator: string): string {
   return parts.join(` ${separator} `)
 }
 
-/** The median of the last readings. The time of a single one would change the screen every second. */
+/**
+ * The median of some readings, renewed every five seconds. The time of the last reading would change the screen every
+ * second. `undefined` in the first seconds.
+ */
 function findUsualRoundTripMs({ swarm: { trends } }: State): number | undefined {
-  const times = trends.slice(-USUAL_OF_READINGS).map(({ roundTripMs }) => roundTripMs)
-  return times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)]
+  const renewedAt = Math.floor((trends.at(-1)?.at ?? 0) / ROUND_TRIP_EVERY_MS) * ROUND_TRIP_EVERY_MS
+  const end = trends.findLastIndex(({ at }) => at <= renewedAt) + 1
+  const times = trends.slice(Math.max(0, end - USUAL_OF_READINGS), end).map(({ roundTripMs }) => roundTripMs)
+  return times.sort((one, other) => one - other)[Math.ceil(times.length / 2) - 1]
 }
 
+const ROUND_TRIP_EVERY_MS = 5_000
 const USUAL_OF_READINGS = 9
 
 const formatSecondsSince = (at: number, { now }: State): string => String(Math.max(1, Math.round((now - at) / 1000)))

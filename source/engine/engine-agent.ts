@@ -24,6 +24,7 @@ export class EngineAgent extends Agent {
   readonly #endpoint: Endpoint
   readonly #connect: ConnectUnixSocket | undefined
   readonly #secretHeaders: CustomHeaders
+  readonly #hasProxy: boolean
   /** All open requests, including those that wait for a connection. */
   readonly #requests = new Set<ClientRequest>()
 
@@ -33,6 +34,7 @@ export class EngineAgent extends Agent {
     super(agentOptions)
     this.#endpoint = endpoint
     this.#connect = connect
+    this.#hasProxy = endpoint.kind === 'tcp' && findProxy(endpoint) !== null
     this.#secretHeaders = createSecretHeaders(endpoint)
   }
 
@@ -66,7 +68,8 @@ export class EngineAgent extends Agent {
     this.#requests.add(request)
     request.once('close', () => this.#requests.delete(request))
     request.prependOnceListener('response', (answer: IncomingMessage) => delete answer.headers.location)
-    addRequest.call(this, request, { ...options, signal: createDestroySignal(request) })
+    // Only the tunnel through a proxy can be aborted while it opens.
+    addRequest.call(this, request, this.#hasProxy ? { ...options, signal: createDestroySignal(request) } : options)
   }
 
   /**

@@ -130,6 +130,6 @@ export function readAnswerBody(
       resolve(failedResult({ kind: 'bad-answer', path, detail: `more than ${MAX_BODY_BYTES / 1024 / 1024} MiB` }))
       answer.destroy()
     })
-    addAbortSignal(signal, answer)
+    if (!answer.complete) addAbortSignal(signal, answer)
   })
 }

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width'
 import { glyphsOf, type Look, type Looks, PLAIN } from './theme.ts'
-import { PRINTABLE_ASCII, visibleText } from './visible-text.ts'
+import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Text with one look. The text can be anything: it is made visible where it is measured and drawn. */
 export type Span = { readonly text: string; readonly look: Look }
@@ -14,12 +14,13 @@ export const span = (text: string, look: Look = PLAIN): Span => ({ text, look })
 export function fitRow(row: Row, width: number, looks: Looks): Row {
   const fitted: Span[] = []
   let left = width
-  for (const [index, { text, look }] of row.entries()) {
-    const shown = visibleText(text, looks.isAscii)
+  for (let index = 0; index < row.length; index += 1) {
+    const piece = row[index] as Span
+    const shown = visibleText(piece.text, looks.isAscii)
     const cells = textWidth(shown)
-    const isTooMuch = cells > left || (cells === left && index < row.length - 1 && hasText(row, index + 1))
+    const isTooMuch = cells > left || (cells === left && hasText(row, index + 1))
     const kept = isTooMuch ? cutText(shown, left, looks) : shown
-    if (kept !== '') fitted.push({ text: kept, look })
+    if (kept !== '') fitted.push(kept === piece.text ? piece : span(kept, piece.look))
     left -= isTooMuch ? textWidth(kept) : cells
     if (isTooMuch) break
   }
@@ -56,7 +57,7 @@ export function keepStart(row: Row, cells: number): Row {
 
 /** The longest start of a visible text that fits into these cells. */
 function takeCells(text: string, cells: number): string {
-  if (PRINTABLE_ASCII.test(text)) return text.slice(0, cells)
+  if (PRINTABLE.test(text)) return text.slice(0, cells)
   let passed = 0
   for (const { segment, index } of GRAPHEMES.segment(text)) {
     passed += textWidth(segment)
@@ -66,7 +67,7 @@ function takeCells(text: string, cells: number): string {
 }
 
 function dropTextStart(text: string, cells: number): string {
-  if (PRINTABLE_ASCII.test(text)) return text.slice(cells)
+  if (PRINTABLE.test(text)) return text.slice(cells)
   let passed = 0
   for (const { segment, index } of GRAPHEMES.segment(text)) {
     if (passed >= cells) return ' '.repeat(passed - cells) + text.slice(index)
@@ -111,7 +112,7 @@ export type CutLooks = Pick<Looks, 'isAscii' | 'hasConsoleFont'>
 
 /** The width of visible text in cells. Wide characters count two, combining marks none. */
 export function textWidth(text: string): number {
-  return PRINTABLE_ASCII.test(text) ? text.length : stringWidth(text)
+  return PRINTABLE.test(text) ? text.length : stringWidth(text)
 }
 
 /** The start of a visible text with a cut sign, in at most `width` cells. */
@@ -127,7 +128,7 @@ export function cutStart(text: string, width: number, looks: CutLooks): string {
   if (textWidth(text) <= width) return text
   if (width <= 0) return ''
   const { cut } = glyphsOf(looks)
-  if (PRINTABLE_ASCII.test(text)) return cut + text.slice(text.length - width + 1)
+  if (PRINTABLE.test(text)) return cut + text.slice(text.length - width + 1)
   const kept: string[] = []
   let cells = 1
   for (const { segment } of Array.from(GRAPHEMES.segment(text)).toReversed()) {
@@ -142,7 +143,7 @@ export function cutStart(text: string, width: number, looks: CutLooks): string {
 export function cutMiddle(text: string, width: number, looks: CutLooks): string {
   if (textWidth(text) <= width) return text
   const endWidth = Math.ceil(width / 2)
-  if (width > 0 && PRINTABLE_ASCII.test(text)) {
+  if (width > 0 && PRINTABLE.test(text)) {
     return text.slice(0, width - endWidth) + glyphsOf(looks).cut + text.slice(text.length - endWidth + 1)
   }
   const end = cutStart(text, endWidth, looks)

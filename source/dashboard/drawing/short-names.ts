@@ -2,7 +2,7 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { type CutLooks, cutMiddle, cutStart, cutText, type Row, rowWidth, splitGraphemes, textWidth } from './row.ts'
 import { glyphsOf, type Looks } from './theme.ts'
-import { PRINTABLE_ASCII, visibleText } from './visible-text.ts'
+import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Returns a name as it is drawn. */
 export type ShortName = (name: string) => string
@@ -56,7 +56,7 @@ const shortenTogether = memoizeLast(
   (names: readonly string[], width: number, isAscii: boolean, hasConsoleFont: boolean, domain: string) => {
     const looks: CutLooks = { isAscii, hasConsoleFont }
     const texts = new Map([...new Set(names)].map(name => [name, dropDomainIfTooLong(name, width, isAscii, domain)]))
-    const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE_ASCII.test(text)).length
+    const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE.test(text)).length
     const short = new Map<string, string>()
     if (nonAsciiCount > MAX_NON_ASCII) return short
     for (const [name, text] of texts) short.set(name, cutMiddle(text, width, looks))
@@ -92,7 +92,7 @@ type Parts = { readonly before: string; readonly different: string; readonly aft
 /** Separates the common start and end of the texts from the part that differs. */
 function splitWhereEqual(texts: readonly string[]): readonly Parts[] {
   const all = texts.map(text =>
-    PRINTABLE_ASCII.test(text) ? text.split('') : Array.from(splitGraphemes(text), ({ segment }) => segment),
+    PRINTABLE.test(text) ? text.split('') : Array.from(splitGraphemes(text), ({ segment }) => segment),
   )
   const start = countEqual(all, (text, index) => text[index])
   const end = countEqual(

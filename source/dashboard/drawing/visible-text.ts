@@ -31,11 +31,10 @@ const INVISIBLE_IN_JSON = /[\x7f-\x9f\p{Cf}\u2028\u2029]/gu
 
 const escapeForJson = (unit: number): string => `\\u${unit.toString(16).padStart(4, '0')}`
 
-/** Text that needs neither escapes nor measuring. Nearly every text matches. */
-export const PRINTABLE_ASCII = /^[\x20-\x7e]*$/
+const PRINTABLE_ASCII = /^[\x20-\x7e]*$/
 
-/** Includes the characters of frames, because searching every line for unsafe characters would slow down each frame. */
-const PRINTABLE = new RegExp(`^[\\x20-\\x7e${NARROW}]*$`)
+/** Text that needs neither escapes nor measuring: each character takes one cell. Nearly every text matches. */
+export const PRINTABLE = new RegExp(`^[\\x20-\\x7e${NARROW}]*$`)
 
 /**
  * Control characters, line separators and everything without a width: bidi and zero-width characters, tags, soft

@@ -139,13 +139,11 @@ const MAX_SAVED_VIEWS = 100
  */
 export function storeSelections(state: State, before: State = state): State {
   const { screen, selection } = currentView(state)
-  const kept = Object.fromEntries(
-    panelNames(screen).flatMap(panel => {
-      const id = findSelectionToStore(rowIds(state, panel), rowIds(before, panel), selection[panel], panel === 'events')
-      return id === undefined ? [] : [[panel, id]]
-    }),
-  )
-  return withView(state, { selection: { ...selection, ...kept } })
+  const moved = panelNames(screen).flatMap(panel => {
+    const id = findSelectionToStore(rowIds(state, panel), rowIds(before, panel), selection[panel], panel === 'events')
+    return id === selection[panel] ? [] : [[panel, id]]
+  })
+  return moved.length === 0 ? state : withView(state, { selection: { ...selection, ...Object.fromEntries(moved) } })
 }
 
 function findSelectionToStore(

@@ -185,8 +185,8 @@ export function updateRecovery(state: State, before: Cluster | null, after: Clus
     const logged = addToJournal(state, [{ kind: 'new-cluster', name: found.survivor.name, result: { kind: 'seen' } }])
     return withRecovery(logged, { forcedCluster: found, selectedLine: null, isCardClosed: false })
   }
-  const { forcedCluster } = state.swarm.recovery
-  if (forcedCluster === null) return withRecovery(state, { isCardClosed: false })
+  const { forcedCluster, isCardClosed } = state.swarm.recovery
+  if (forcedCluster === null) return isCardClosed ? withRecovery(state, { isCardClosed: false }) : state
   if (listRecoverySteps(forcedCluster, after).some(({ isDone }) => !isDone)) return state
   const { name } = forcedCluster.survivor
   return addToJournal(withRecovery(state, { forcedCluster: null }), [

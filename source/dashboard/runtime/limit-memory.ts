@@ -3,7 +3,7 @@ import vm from 'node:vm'
 
 const CHECK_EVERY_MS = 2_000
 /** A collection takes as much processor time as twenty seconds at rest. */
-const MAX_GARBAGE_BYTES = 4 * 2 ** 20
+const MAX_GARBAGE_BYTES = 6 * 2 ** 20
 /** The heap for a swarm of a thousand tasks. Collecting it takes 10 ms. Ten times that would delay the screen. */
 const SMALL_BYTES = 32 * 2 ** 20
 /** By default, V8 lets the heap grow to several times the memory in use before it collects garbage. */

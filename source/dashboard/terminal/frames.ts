@@ -62,8 +62,9 @@ export function drawOnChange(options: {
     drawnAt = clock.monotonicNow()
     const frame = drawWithCharts(drawn)
     if (drawn.ui.size === latest.size && isSameList(frame, latest.frame)) return
+    // A new round trip in the header is no sign that the screen shows seconds again.
+    if (drawnAt - changedAt <= TICKING_MS || !isSameList(frame.slice(1), latest.frame.slice(1))) changedAt = drawnAt
     latest = { frame, size: drawn.ui.size }
-    changedAt = drawnAt
     for (const listener of listeners) listener()
     onDrawn(drawn)
   }

@@ -1,6 +1,6 @@
 import { fitRow, type Row, rowWidth, type Span, splitGraphemes, textWidth } from '../../drawing/row.ts'
 import type { Looks } from '../../drawing/theme.ts'
-import { PRINTABLE_ASCII, visibleText } from '../../drawing/visible-text.ts'
+import { PRINTABLE, visibleText } from '../../drawing/visible-text.ts'
 
 /** Splits a row into rows of `width` cells. Breaks at any character. The last of `maxRows` rows is cut. */
 export function wrapLogRow(row: Row, width: number, maxRows: number, looks: Looks): readonly Row[] {
@@ -24,7 +24,7 @@ export function wrapLogRow(row: Row, width: number, maxRows: number, looks: Look
 
 /** The start of a visible text that fits. An empty row takes at least one character, so that the loop ends. */
 function takeFittingText(text: string, width: number, isRowEmpty: boolean): string {
-  if (PRINTABLE_ASCII.test(text)) return text.slice(0, Math.max(width, isRowEmpty ? 1 : 0))
+  if (PRINTABLE.test(text)) return text.slice(0, Math.max(width, isRowEmpty ? 1 : 0))
   let part = ''
   let cells = 0
   for (const { segment } of splitGraphemes(text)) {

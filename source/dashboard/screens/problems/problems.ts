@@ -4,6 +4,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { type BrokenObject, findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { DANGER, type Look, WARNING } from '../../drawing/theme.ts'
+import { lacksTasks } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
 
@@ -13,7 +14,7 @@ export type Problems = ReadonlyMap<string, BrokenObject>
 /** Cached for each state, because a frame asks for every cell of a table. */
 export const problemsOf = memoize((state: State): Problems => {
   const { reading } = state.swarm
-  return reading === null ? NONE : findCached(reading.cluster, diagnosisOf(state))
+  return reading === null || lacksTasks(state) ? NONE : findCached(reading.cluster, diagnosisOf(state))
 })
 
 const NONE: Problems = new Map()
