@@ -24,7 +24,7 @@ async function benchChange(report: Report, watched: Watched): Promise<void> {
   await docker(watched, 'node', 'update', '--availability', 'pause', watched.worker)
   await terminal.waitForScreen(/Pause/, { limitMs: LIMIT_MS })
   await pause(1_000)
-  const [value, bar] = [terminal.bytesWritten() - before, promised(watched.world.tasks, 'change')]
+  const [value, bar] = [terminal.bytesWritten() - before, promised(watched, 'change')]
   report({ what: 'one changed row', value, unit: 'bytes', bar })
   await terminal.close()
   await docker(watched, 'node', 'update', '--availability', 'active', watched.worker)

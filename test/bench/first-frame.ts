@@ -1,40 +1,80 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { waitFor } from '../lab/wait-for.ts'
 import { median, type Report } from './figures.ts'
+import { pause } from './processes.ts'
 import { promised } from './promises.ts'
-import { openDashboard, type Watched } from './watched.ts'
+import { LIMIT_MS, SHOWS_ALL, SHOWS_SERVICES, startDashboard, startWatchLoop, type Watched } from './watched.ts'
 
-const MOST_STARTS = 15
+const MIN_STARTS = 3
+const MAX_STARTS = 15
 const LONGEST_MS = 20_000
 
-/** Beside Node itself, in turn, so that both have the same luck with the machine. */
+type Times = { readonly first: number; readonly all: number; readonly bare: number; readonly loop: number }
+
+/** In turn with Node itself and the `watch` loop, so that all meet the same load. Every program is killed. */
 export async function benchFirstFrame(report: Report, watched: Watched): Promise<void> {
-  const ours: number[] = []
-  const bare: number[] = []
   const cache = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
+  const env = { XDG_CACHE_HOME: cache }
+  const uncachedMs = await fillCache(watched, cache)
+  const runs: Times[] = []
   const startedAt = performance.now()
-  // The first run of each fills the caches and does not count.
-  for (let run = -1; run < 1 || (run < MOST_STARTS && performance.now() - startedAt < LONGEST_MS); run += 1) {
-    const bareStart = performance.now()
-    spawnSync(process.execPath, ['-e', '0'])
-    const bareMs = performance.now() - bareStart
-    const start = performance.now()
-    const terminal = await openDashboard(watched, { env: { XDG_CACHE_HOME: cache } })
-    const oursMs = performance.now() - start
-    if (run < 0) {
-      // Node writes down what it has compiled when a program ends in order.
-      terminal.press('ctrl+c')
-      await terminal.exited
-    }
-    await terminal.close()
-    if (run < 0) continue
-    ours.push(oursMs)
-    bare.push(bareMs)
+  while (runs.length < MIN_STARTS || (runs.length < MAX_STARTS && performance.now() - startedAt < LONGEST_MS)) {
+    runs.push({ bare: timeBareNode(), ...(await timeDashboard(watched, env)), loop: await timeWatchLoop(watched) })
   }
   rmSync(cache, { recursive: true })
-  const [value, theirs] = [median(ours), median(bare)]
-  const ratio = { times: value / theirs, of: 'a bare `node -e 0`' }
-  report({ what: 'first frame with data', value, unit: 'ms', ratio, bar: promised(watched.world.tasks, 'start') })
+  const middle = (what: keyof Times) => median(runs.map(run => run[what]))
+  const besideNode = (value: number) => ({ value, unit: 'ms', ratio: { times: value / middle('bare'), of: BARE } })
+  report({
+    what: 'first frame with data',
+    ...besideNode(middle('first')),
+    remark: `the \`watch\` loop: ${Math.round(middle('loop'))} ms`,
+    bar: promised(watched, 'start'),
+  })
+  report({ what: 'first frame with all tasks', ...besideNode(middle('all')) })
+  report({ what: 'first frame without a compile cache', ...besideNode(uncachedMs) })
+}
+
+const BARE = 'a bare `node -e 0`'
+
+/** Returns the time to the first frame. */
+async function fillCache(watched: Watched, cache: string): Promise<number> {
+  const startedAt = performance.now()
+  const terminal = startDashboard(watched, { env: { XDG_CACHE_HOME: cache } })
+  await terminal.waitForScreen(SHOWS_SERVICES, { limitMs: LIMIT_MS })
+  const firstMs = performance.now() - startedAt
+  await terminal.waitForScreen(SHOWS_ALL, { limitMs: LIMIT_MS })
+  await waitFor('the compile cache', async () => globSync('**/main.*', { cwd: cache }).length > 0)
+  await pause(500)
+  await terminal.close()
+  return firstMs
+}
+
+function timeBareNode(): number {
+  const startedAt = performance.now()
+  spawnSync(process.execPath, ['-e', '0'])
+  return performance.now() - startedAt
+}
+
+async function timeDashboard(watched: Watched, env: Record<string, string>): Promise<Pick<Times, 'first' | 'all'>> {
+  const startedAt = performance.now()
+  const terminal = startDashboard(watched, { env })
+  await terminal.waitForScreen(SHOWS_SERVICES, { limitMs: LIMIT_MS })
+  const first = performance.now() - startedAt
+  await terminal.waitForScreen(SHOWS_ALL, { limitMs: LIMIT_MS })
+  const all = performance.now() - startedAt
+  await terminal.close()
+  return { first, all }
+}
+
+/** Until it shows its first list, the nodes. */
+async function timeWatchLoop(watched: Watched): Promise<number> {
+  const startedAt = performance.now()
+  const terminal = startWatchLoop(watched)
+  await terminal.waitForScreen('HOSTNAME', { limitMs: LIMIT_MS })
+  const ms = performance.now() - startedAt
+  await terminal.close()
+  return ms
 }

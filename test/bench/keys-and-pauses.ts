@@ -24,9 +24,17 @@ export async function benchKeys(report: Report, watched: Watched, flags: readonl
   const times = await timeKeys(terminal, ['down', 'up'], PRESSES)
   await pause(1_500)
   const longest = Math.max(...readPauses(file).slice(before))
-  const { tasks } = watched.world
-  report({ what: 'key to frame, 95 of 100', value: quantile(times, 0.95), unit: 'ms', bar: promised(tasks, 'keys') })
-  report({ what: 'longest pause of the screen', value: longest, unit: 'ms', bar: promised(tasks, 'pause') })
+  const startedAt = performance.now()
+  await docker(watched, 'service', 'ps', watched.serviceNames[0] ?? '')
+  const remark = `\`docker service ps\`: ${Math.round(performance.now() - startedAt)} ms`
+  report({
+    what: 'key to frame, 95 of 100',
+    value: quantile(times, 0.95),
+    unit: 'ms',
+    remark,
+    bar: promised(watched, 'keys'),
+  })
+  report({ what: 'longest pause of the screen', value: longest, unit: 'ms', bar: promised(watched, 'pause') })
   await terminal.close()
   rmSync(folder, { recursive: true })
 }

@@ -1,18 +1,29 @@
 import type { Bar } from './figures.ts'
+import type { Watched } from './watched.ts'
 
-type Promised = 'start' | 'processor' | 'bytes' | 'change' | 'memory' | 'keys' | 'pause'
+type Promised = 'start' | 'processor' | 'bytes' | 'change' | 'memory' | 'peak' | 'keys' | 'pause'
+type Promises = Readonly<Partial<Record<Promised, Bar>>>
 
-/** What the dashboard promises, by the number of tasks that it watches; of other sizes nothing. */
-const PROMISES: Readonly<Record<number, Readonly<Partial<Record<Promised, Bar>>>>> = {
-  100: {
-    start: { atMostTimes: 5 },
-    processor: { atMostTimes: 1 / 3 },
-    bytes: { atMost: 200 },
-    change: { atMost: 1_000 },
-    memory: { atMost: 110 },
-    keys: { atMost: 33 },
-  },
-  10000: { memory: { atMost: 400 }, keys: { atMost: 50 }, pause: { atMost: 50 } },
+const SMALL: Promises = {
+  bytes: { atMost: 200 },
+  change: { atMost: 1_000 },
+  peak: { atMost: 110 },
+  keys: { atMost: 33 },
 }
 
-export const promised = (tasks: number, what: Promised): Bar | undefined => PROMISES[tasks]?.[what]
+const ON_REAL_ENGINES: Promises = {
+  ...SMALL,
+  start: { atMostTimes: 3 },
+  processor: { atMostTimes: 0.1 },
+  memory: { atMost: 85 },
+}
+
+/** By the number of tasks. A simulation is never at rest: the header shows its clock, so each second has a frame. */
+const ON_SIMULATIONS: Readonly<Record<number, Promises>> = {
+  100: { ...SMALL, start: { atMostTimes: 3 }, processor: { atMostTimes: 1 / 3 } },
+  10000: { peak: { atMost: 400 }, keys: { atMost: 50 }, pause: { atMost: 50 } },
+  100000: { start: { atMost: 1_600 }, processor: { atMost: 12 }, keys: { atMost: 50 } },
+}
+
+export const promised = ({ world, isReal }: Watched, what: Promised): Bar | undefined =>
+  (isReal ? ON_REAL_ENGINES : ON_SIMULATIONS[world.tasks])?.[what]

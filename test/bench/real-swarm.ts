@@ -17,7 +17,7 @@ export async function onRealSwarm(work: (lab: Lab, watched: Watched) => Promise<
     // Ages below a minute are counted in seconds: only after it nothing changes.
     await pause(75_000)
     const [socket, names] = [lab.socket('node1'), serviceNames(WORLD)]
-    await work(lab, { socket, world: WORLD, serviceNames: names, worker: 'node5' })
+    await work(lab, { socket, world: WORLD, isReal: true, serviceNames: names, worker: 'node5' })
   } finally {
     await lab.down()
   }

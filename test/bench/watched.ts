@@ -6,6 +6,7 @@ import type { World } from './figures.ts'
 export type Watched = {
   readonly socket: string
   readonly world: World
+  readonly isReal?: true
   readonly serviceNames: readonly string[]
   /** A node that may be paused. */
   readonly worker: string
@@ -24,16 +25,23 @@ type Start = {
   readonly env?: Readonly<Record<string, string>>
 }
 
-/** Comes when the swarm is on its screen. */
-export async function openDashboard(
-  { socket }: Watched,
-  { options = [], flags = [], env = {} }: Start = {},
-): Promise<Terminal> {
+export const SHOWS_SERVICES = /svc0*1\b/
+export const SHOWS_ALL = /● live[\s\S]*svc0*1\b/
+
+export function startDashboard({ socket }: Watched, { options = [], flags = [], env = {} }: Start = {}): Terminal {
   const command = [process.execPath, ...options, 'dist/cli.js', '--host', `unix://${socket}`, ...flags]
-  const terminal = openTerminal({ ...SCREEN, command, env })
-  await terminal.waitForScreen(/svc0*1\b/, { limitMs: LIMIT_MS })
+  return openTerminal({ ...SCREEN, command, env })
+}
+
+/** Resolves when the swarm is on the screen, with its tasks. */
+export async function openDashboard(watched: Watched, start: Start = {}): Promise<Terminal> {
+  const terminal = startDashboard(watched, start)
+  await terminal.waitForScreen(SHOWS_ALL, { limitMs: LIMIT_MS })
   return terminal
 }
+
+export const startWatchLoop = (watched: Watched): Terminal =>
+  openTerminal({ ...SCREEN, command: watchLoop(watched), env: { DOCKER_HOST: `unix://${watched.socket}` } })
 
 /** What a person would type instead; its engine is named by `DOCKER_HOST`. */
 export const watchLoop = ({ serviceNames }: Watched): readonly string[] => [

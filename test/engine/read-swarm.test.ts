@@ -4,7 +4,7 @@ import { type TestContext, test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
-import { apiNode } from '../helpers/api-builders.ts'
+import { apiNode, apiService, apiTasks } from '../helpers/api-builders.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { openForTest, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
 
@@ -348,5 +348,27 @@ for (const [version, isRead] of [
     const problem = { kind: 'api-too-old', found: version, needed: '1.24' }
     if (isRead) assert(answer.ok)
     else assert.deepEqual(answer, { ok: false, problem })
+  })
+}
+
+for (const [desired, calls] of [
+  [2_000, []],
+  [2_001, [{ nodes: 1, services: 1, tasks: 0, areTasksRequested: false }]],
+] as const) {
+  test(`A swarm that wants ${desired} tasks has ${calls.length} outline before its tasks are requested`, async context => {
+    const { endpoint, requests } = await startFakeEngine(context, {
+      '/nodes': [apiNode({ name: 'm1' })],
+      '/services': [apiService({ name: 'api', replicas: desired, status: [1, desired] })],
+      '/tasks': apiTasks('api', ['m1']),
+    })
+    const outlines: object[] = []
+
+    const answer = await openForTest(context, endpoint).readSwarm(NEVER_ABORTED, IGNORE, null, outline => {
+      const [nodes, services, tasks] = [outline.nodes.length, outline.services.length, outline.tasks.length]
+      outlines.push({ nodes, services, tasks, areTasksRequested: requests.includes('GET /tasks') })
+    })
+
+    assert.deepEqual(outlines, calls)
+    assert.equal(answer.ok && answer.value.tasks.length, 1)
   })
 }

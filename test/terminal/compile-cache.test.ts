@@ -1,10 +1,22 @@
 import assert from 'node:assert/strict'
-import { chmodSync, chownSync, mkdirSync, readdirSync, statSync, symlinkSync } from 'node:fs'
+import {
+  chmodSync,
+  chownSync,
+  globSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { openCacheFolder } from '../../source/cli/cache-folder.ts'
 import { atEnd } from '../helpers/at-end.ts'
-import { runProgramIn, temporaryFolder } from '../helpers/whole-program.ts'
+import { startFakeEngine } from '../helpers/fake-engine.ts'
+import { openProgram, runProgramIn, temporaryFolder } from '../helpers/whole-program.ts'
+import { waitFor } from '../lab/wait-for.ts'
 
 const OTHER_USER = 65534
 const asRoot = process.getuid?.() === 0 ? {} : { skip: 'only root can make a folder of another user' }
@@ -38,6 +50,45 @@ test('only the user can enter the folder of the compile cache, with any umask', 
     ['.cache', '.cache/swarmtop'].map(name => modeOf(join(home, name))),
     ['700', '700'],
   )
+})
+
+/** The cache of the largest file. */
+const findMainCache = (folder: string) =>
+  globSync('compiled/main.node??', { cwd: folder }).map(name => join(folder, name))[0]
+
+/** Starts the dashboard, and kills it when it has taken a key. The cache is written before that. */
+async function runAndKill(t: TestContext, SWARMTOP_COMPILE_CACHE: string): Promise<void> {
+  const { endpoint } = await startFakeEngine(t)
+  const terminal = openProgram(t, ['--host', endpoint.name], { env: { SWARMTOP_COMPILE_CACHE } })
+  await terminal.waitForScreen('live')
+  terminal.press('?')
+  await terminal.waitForScreen('Help')
+  await terminal.close()
+}
+
+test('a dashboard that is killed has written the cache, and the next one uses it as it is', async t => {
+  const folder = temporaryFolder(t)
+  await runAndKill(t, folder)
+  const file = findMainCache(folder) ?? assert.fail('there is no cache')
+  assert.equal(modeOf(file), '600')
+  // The first run may have shown its first frame before the engine answered.
+  await waitFor('a start that keeps the cache', async () => {
+    const before = statSync(file).ino
+    await runAndKill(t, folder)
+    return statSync(file).ino === before
+  })
+})
+
+test('a damaged cache is replaced', async t => {
+  const SWARMTOP_COMPILE_CACHE = temporaryFolder(t)
+  await countCompiledFiles(SWARMTOP_COMPILE_CACHE, { SWARMTOP_COMPILE_CACHE })
+  const file = findMainCache(SWARMTOP_COMPILE_CACHE) ?? assert.fail('there is no cache')
+  const whole = readFileSync(file)
+  for (const damaged of [Buffer.alloc(0), whole.subarray(0, 5_000), Buffer.from(whole).fill(7, 5_000, 9_000)]) {
+    writeFileSync(file, damaged)
+    await countCompiledFiles(SWARMTOP_COMPILE_CACHE, { SWARMTOP_COMPILE_CACHE })
+    assert.ok(!readFileSync(file).equals(damaged))
+  }
 })
 
 test('the folder in SWARMTOP_COMPILE_CACHE is used, and created if it does not exist', async t => {

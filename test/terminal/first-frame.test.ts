@@ -1,57 +1,64 @@
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { atEnd } from '../helpers/at-end.ts'
 import { startFakeEngine } from '../helpers/fake-engine.ts'
+import { openTerminal } from '../helpers/terminal.ts'
 import { openProgram, temporaryFolder } from '../helpers/whole-program.ts'
 import { waitFor } from '../lab/wait-for.ts'
 
-/** Writes the name of each loaded file to `LOADS`. */
-const LOG_LOADED_FILES = `
-import { appendFileSync } from 'node:fs'
-import { registerHooks } from 'node:module'
-registerHooks({
-  load(url, context, next) {
-    if (url.includes('/dist/')) appendFileSync(process.env.LOADS, url.split('/').at(-1) + '\\n')
-    return next(url, context)
-  },
-})
+/** Writes the name of each file of the program to `LOG` when it is opened, and `frame` for each frame. */
+const LOG_START = `
+const fs = require('node:fs')
+const { openSync } = fs
+const log = line => fs.writeSync(file, line + '\\n')
+const file = openSync(process.env.LOG, 'a')
+fs.openSync = (path, ...rest) => {
+  const name = /\\/dist\\/(.+)-[\\w-]{8}\\.js$/.exec(path)?.[1]
+  if (name !== undefined) log(name)
+  return openSync(path, ...rest)
+}
+const write = process.stdout.write.bind(process.stdout)
+process.stdout.write = (text, ...rest) => {
+  if (text.includes('connecting')) log('frame')
+  return write(text, ...rest)
+}
 `
 
-/** The first file that is loaded after the frame. */
-const FIRST_LATER_FILE = 'session-recorder'
-
-test('the first frame needs only these files, and no answer from the engine', async context => {
+test('the first frame needs one file of code, neither Ink nor an answer from the engine', async context => {
   const folder = temporaryFolder(context)
-  const [hook, loads] = [join(folder, 'note-loads.mjs'), join(folder, 'loads')]
-  writeFileSync(hook, LOG_LOADED_FILES)
+  const [hook, log] = [join(folder, 'log-start.cjs'), join(folder, 'log')]
+  writeFileSync(hook, LOG_START)
   const { endpoint } = await startFakeEngine(context, { '/info': () => {} })
-
-  const env = { NODE_OPTIONS: `--import ${hook}`, LOADS: loads }
+  const env = { NODE_OPTIONS: `--require ${hook}`, LOG: log }
   await openProgram(context, ['--host', endpoint.name], { env }).waitForScreen('connecting')
 
-  // File names without their hashes. A file that only exports another one has the same name.
-  const loaded = () => [
-    ...new Set(
-      readFileSync(loads, 'utf8')
-        .replace(/-[\w-]{8}\.js$/gm, '.js')
-        .trim()
-        .split('\n'),
-    ),
-  ]
-  await waitFor('the first file after the frame', async () => loaded().includes(`${FIRST_LATER_FILE}.js`))
-  assert.deepEqual(loaded().slice(0, loaded().indexOf(`${FIRST_LATER_FILE}.js`)), [
-    'cli.js',
-    'before.js',
-    'main.js',
-    'rolldown-runtime.js',
-    'run-dashboard.js',
-    'dashboard.js',
-  ])
+  // A file that only exports another one has the same name.
+  const steps = () => [...new Set(readFileSync(log, 'utf8').split('\n'))]
+  await waitFor('Ink', async () => steps().includes('live-dashboard'))
+  assert.deepEqual(steps().slice(0, 3), ['main', 'frame', 'live-dashboard'])
 })
 
-test('the entry file only imports the code that has to run before the compile cache is open', () => {
-  const program = readFileSync(new URL('../../dist/cli.js', import.meta.url), 'utf8')
-  const imported = Array.from(program.matchAll(/from"\.\/(.+?)-[\w-]{8}\.js"/g), ([, name]) => name)
-  assert.deepEqual(imported, ['before'])
+test('Ink continues with the first frame: it neither erases nor repeats it', async context => {
+  const { endpoint } = await startFakeEngine(context)
+  const terminal = openProgram(context, ['--host', endpoint.name])
+  await terminal.waitForScreen('live')
+  terminal.press('?')
+  await terminal.waitForScreen('Help')
+  const count = (sequence: string) => terminal.rawOutput().split(sequence).length - 1
+  assert.deepEqual([count('\u001b[?1049h'), count('\u001b[H\u001b[J'), count('\u001b[2J')], [1, 1, 0])
+})
+
+test('the terminal is restored if an update has deleted Ink after the first frame', async context => {
+  const dist = join(temporaryFolder(context), 'dist')
+  cpSync(new URL('../../dist', import.meta.url), dist, { recursive: true })
+  for (const chunk of globSync('live-dashboard-*.js', { cwd: dist })) rmSync(join(dist, chunk))
+  const { endpoint } = await startFakeEngine(context)
+  const terminal = openTerminal({ command: [process.execPath, join(dist, 'cli.js'), '--host', endpoint.name] })
+  atEnd(context, terminal.close)
+  assert.equal((await terminal.exited).exitCode, 70)
+  assert.match(terminal.screen(), /Cannot find module/)
+  const modes = [terminal.isAlternateScreen(), terminal.isBracketedPaste(), terminal.isCursorVisible()]
+  assert.deepEqual(modes, [false, false, true])
 })

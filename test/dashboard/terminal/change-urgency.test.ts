@@ -7,6 +7,7 @@ import { App, appWith } from '../../helpers/app.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { logLine } from '../../helpers/log-lines.ts'
+import { troubledReading } from '../../helpers/readings.ts'
 
 type EventWithoutTime = Parameters<App['happen']>[0]
 
@@ -18,11 +19,11 @@ function rateEvent(app: App, event: EventWithoutTime): Urgency {
 }
 
 /** The answer to the pending request. */
-const receiveReading = ({ state }: App): EventWithoutTime => ({
+const receiveReading = ({ state }: App, fields = wellReading): EventWithoutTime => ({
   kind: 'reading-received',
   requestId: state.swarm.polling.inFlight?.requestId ?? -1,
   host: 0,
-  reading: apiReading(wellReading),
+  reading: apiReading(fields),
   roundTripMs: 12,
 })
 
@@ -40,11 +41,13 @@ describe('the user waits for', () => {
     assert.equal(rateEvent(appWith(wellReading), { kind: 'key-pressed', key: 'down' }), 'answer')
   })
 
-  test('the first reading, but not for the second', () => {
+  test('the first reading, but not for an equal one or a changed one', () => {
     const app = new App().pass(0)
     assert.equal(rateEvent(app, receiveReading(app)), 'answer')
     app.pass(1000)
-    assert.equal(rateEvent(app, receiveReading(app)), 'news')
+    assert.equal(rateEvent(app, receiveReading(app)), 'time')
+    app.pass(1000)
+    assert.equal(rateEvent(app, receiveReading(app, troubledReading)), 'news')
   })
 
   test('the first lines of a log, but not for new ones', () => {

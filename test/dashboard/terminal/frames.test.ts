@@ -5,7 +5,8 @@ import { type Event, startProgram } from '../../../source/dashboard/runtime/prog
 import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
-import { apiReading, NOW } from '../../helpers/api-builders.ts'
+import type { ApiTask } from '../../../source/swarm/api/task.ts'
+import { apiReading, NOW, timeAgo } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
@@ -17,8 +18,16 @@ const settings = {
   isReadOnly: false,
 } as const
 
-/** Runs the program on a quiet swarm, and records when it draws frames. */
-function runOnQuietSwarm(answersAfterMs: number, minGapMs = 0) {
+/**
+ * Runs the program on a swarm whose objects never change. `drawnAt`: when frames were drawn. `shown`: those that looked
+ * different.
+ */
+function runOnQuietSwarm({
+  minGapMs = 0,
+  intervalMs = 1000,
+  reading = apiReading(wellReading),
+  roundTripMs = (): number => 9,
+} = {}) {
   const clock = new HeldClock(NOW)
   const answer = (effect: Effect): Event | null =>
     effect.kind === 'read'
@@ -26,49 +35,94 @@ function runOnQuietSwarm(answersAfterMs: number, minGapMs = 0) {
           kind: 'reading-received',
           requestId: effect.requestId,
           host: 0,
-          reading: apiReading(wellReading),
-          roundTripMs: 9,
+          reading: {
+            ...swarm.reading,
+            info: { ...swarm.reading.info, SystemTime: new Date(clock.now()).toISOString() },
+          },
+          roundTripMs: roundTripMs(),
         }
       : null
+  const swarm = { reading }
   const program = startProgram({
-    state: createInitialState({ settings, now: NOW, columns: 80, rows: 24 }),
+    state: createInitialState({ settings: { ...settings, intervalMs }, now: NOW, columns: 120, rows: 36 }),
     clock,
     perform: async (effect, dispatch) => {
       const event = answer(effect)
-      if (event !== null) clock.after(answersAfterMs, () => dispatch(event))
+      if (event !== null) clock.after(5, () => dispatch(event))
     },
   })
   const drawnAt: number[] = []
-  drawOnChange({
-    program,
-    clock,
-    limits: { minGapMs, bytesPerSecond: null },
-    output: { bytesWritten: 0, writableNeedDrain: false },
-    looks: { depth: 1, isAscii: false },
-    onDrawn: () => drawnAt.push(clock.now() - NOW),
-  })
-  return { program, clock, drawnAt }
+  const shown: string[] = []
+  const looks = {
+    isAscii: false,
+    // Each frame copies the looks once.
+    get depth() {
+      drawnAt.push(clock.now() - NOW)
+      return 1 as const
+    },
+  }
+  const output = { bytesWritten: 0, writableNeedDrain: false }
+  const limits = { minGapMs, bytesPerSecond: null }
+  const frames = drawOnChange({ program, clock, limits, output, looks, onDrawn: () => {} })
+  frames.subscribe(() => shown.push(frames.latest().frame.join('\n')))
+  const pass = (ms: number) => {
+    drawnAt.length = 0
+    shown.length = 0
+    clock.advance(ms)
+  }
+  return { program, swarm, pass, drawnAt, shown }
 }
 
-test('a quiet swarm causes one frame a second, whether it answers fast or slowly', () => {
-  for (const answersAfterMs of [3, 90, 200]) {
-    const { clock, drawnAt } = runOnQuietSwarm(answersAfterMs)
-    clock.advance(60_000)
-    assert.ok(drawnAt.length >= 50 && drawnAt.length <= 61, `${drawnAt.length} frames in a minute`)
-  }
+test('readings that change nothing cause no frame: a still screen is drawn every five seconds', () => {
+  const { program, pass, drawnAt, shown } = runOnQuietSwarm()
+  program.dispatch({ kind: 'key-pressed', key: '2' })
+  pass(10_000)
+  pass(20_000)
+  assert.deepEqual(drawnAt, [12_250, 17_250, 22_250, 27_250])
+  assert.deepEqual(shown, [])
+})
+
+test('the round trip is renewed every five seconds, and causes no other frames', () => {
+  let count = 0
+  const { program, pass, drawnAt, shown } = runOnQuietSwarm({ roundTripMs: () => 10 + 2 * count++ })
+  program.dispatch({ kind: 'key-pressed', key: '2' })
+  pass(20_000)
+  pass(20_000)
+  assert.ok(drawnAt.length <= 4, `frames at ${drawnAt}`)
+  assert.ok(new Set(shown.map(frame => /\d+ ms/.exec(frame)?.[0])).size >= 3)
+})
+
+test('a change appears with its reading on a still screen, and its age in seconds then counts every second', () => {
+  const { swarm, pass, shown } = runOnQuietSwarm()
+  pass(20_500)
+  const restart = (task: ApiTask) => ({ ...task, Status: { ...task.Status, Timestamp: timeAgo(-20_000) } })
+  swarm.reading = { ...swarm.reading, tasks: swarm.reading.tasks.map(restart) }
+  pass(10_000)
+  const ages = [...new Set(shown.map(frame => /Running (\d+) s/.exec(frame)?.[1]))]
+  assert.deepEqual(ages, ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10'])
+})
+
+test('the age of a reading counts every second if the interval is long', () => {
+  const { pass, shown } = runOnQuietSwarm({ intervalMs: 8_000 })
+  pass(40_500)
+  pass(7_000)
+  assert.deepEqual(
+    shown.map(frame => /live (\d+) s/.exec(frame)?.[1]),
+    ['2', '3', '4', '5', '6', '7'],
+  )
 })
 
 test('events of the swarm alone cause no frame', () => {
-  const { program, clock, drawnAt } = runOnQuietSwarm(5)
-  clock.advance(500)
-  drawnAt.length = 0
+  const { program, pass, drawnAt } = runOnQuietSwarm()
+  pass(500)
+  pass(0)
   for (let count = 0; count < 100; count += 1) program.dispatch({ kind: 'swarm-event-received' })
   assert.deepEqual(drawnAt, [])
 })
 
 test('a key causes a frame at once, also over SSH right after another frame', () => {
-  const { program, clock, drawnAt } = runOnQuietSwarm(5, 100)
-  clock.advance(5)
+  const { program, pass, drawnAt } = runOnQuietSwarm({ minGapMs: 100 })
+  pass(5)
   program.dispatch({ kind: 'key-pressed', key: '2' })
   program.dispatch({ kind: 'key-pressed', key: 'down' })
   assert.deepEqual(drawnAt, [5, 5, 5])
