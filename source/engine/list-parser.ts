@@ -120,8 +120,22 @@ function readIdAt(answer: Buffer, start: number): string {
 
 const ID_PREFIX = Buffer.from('{"ID":"')
 
+/** Most objects end where the next ID begins. Searching for that is many times faster than following the brackets. */
 function readObject<Item extends { readonly ID: string }>(answer: Buffer, start: number): Entry<Item> | null {
-  const end = findObjectEnd(answer, start)
+  const nextAt = answer.subarray(start, start + MAX_SEARCH_BYTES).indexOf(NEXT_OBJECT)
+  const likely = nextAt < 0 ? null : parseObject<Item>(answer, start, start + nextAt + 1)
+  return likely ?? parseObject(answer, start, findObjectEnd(answer, start))
+}
+
+const NEXT_OBJECT = Buffer.from(`},${ID_PREFIX}`)
+/** If a proxy has changed the order of fields, the search would cross the whole answer for each object. */
+const MAX_SEARCH_BYTES = 32_768
+
+function parseObject<Item extends { readonly ID: string }>(
+  answer: Buffer,
+  start: number,
+  end: number,
+): Entry<Item> | null {
   try {
     const item = JSON.parse(answer.toString('utf8', start, end))
     return typeof item.ID === 'string' ? { item, answer, start, end, index: -1, lastReading: 0 } : null

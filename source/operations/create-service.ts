@@ -43,7 +43,8 @@ export function findConflict(
   operation: CreateService,
   { services }: Cluster,
 ): { readonly option: string; readonly text: string } | null {
-  const twin = services.find(({ service }) => service.name.toLowerCase() === operation.name.toLowerCase())
+  const name = operation.name.toLowerCase()
+  const twin = name === '' ? undefined : services.find(({ service }) => service.name.toLowerCase() === name)
   if (twin !== undefined) {
     return { option: '--name', text: `The service ${twin.service.name} already exists: choose another name` }
   }

@@ -25,14 +25,18 @@ const MAX_NON_ASCII = 200
 /**
  * Short names are compared with the names of all nodes, so that a node has the same short name everywhere on a screen.
  */
-export const nodeNames = memoize((cluster: Cluster): readonly string[] => cluster.nodes.map(({ name }) => name))
+export const nodeNames = ({ nodes }: Cluster): readonly string[] => listNames(nodes)
+
+const listNames = memoize((nodes: Cluster['nodes']): readonly string[] => nodes.map(({ name }) => name))
 
 /**
  * The common end of all hostnames with a domain, such as `.eu-central-1.compute.internal`. Empty if there is none, or
  * if two nodes would have the same name without it.
  */
-export const nodeDomain = memoize(({ nodes }: Cluster): string => {
-  const hostnames = new Set(nodes.map(({ node }) => node.hostname))
+export const nodeDomain = ({ snapshot }: Cluster): string => findDomain(snapshot.nodes)
+
+const findDomain = memoize((nodes: Cluster['snapshot']['nodes']): string => {
+  const hostnames = new Set(nodes.map(({ hostname }) => hostname))
   const [first = '', ...others] = [...hostnames].filter(name => name.includes('.'))
   const labels = first.split('.')
   for (let kept = 1; kept < labels.length; kept++) {

@@ -1,16 +1,17 @@
 import v8 from 'node:v8'
 import vm from 'node:vm'
+import { lazy } from '../../basics/memoize.ts'
 
-const CHECK_EVERY_MS = 2_000
-/** A collection takes as much processor time as twenty seconds at rest. */
-const MAX_GARBAGE_BYTES = 6 * 2 ** 20
+const CHECK_EVERY_MS = 20_000
+/** A collection takes as much processor time as a quarter of a minute at rest, so a little garbage stays. */
+const MAX_GARBAGE_BYTES = 4 * 2 ** 20
 /** The heap for a swarm of a thousand tasks. Collecting it takes 10 ms. Ten times that would delay the screen. */
 const SMALL_BYTES = 32 * 2 ** 20
-/** By default, V8 lets the heap grow to several times the memory in use before it collects garbage. */
-const HEAP_GROWING_PERCENT = 25
+/** By default, V8 lets the heap grow to several times the memory in use. A lower value delays keys in large swarms. */
+const HEAP_GROWING_PERCENT = 100
 
 /**
- * Collects garbage at regular intervals and returns the free memory to the system. The program runs for days and makes
+ * Collects garbage when there is some, and returns the free memory to the system. The program runs for days and makes
  * little garbage per second, and V8 would keep far more garbage than data. This costs a third of what V8's own setting
  * for small memory costs. V8 collects large heaps itself, in small steps, until they are nearly full.
  *
@@ -21,16 +22,13 @@ export function watchMemory(onShort?: () => void): () => void {
   // The objects of a frame or a reading are garbage by the next one, but V8 would let them fill a hundred megabytes.
   v8.setFlagsFromString('--semi-space-growth-factor=1')
   v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`)
-  const collect = findCollector()
   const hasBecomeShort = createShortageDetector()
-  let collectedAtBytes = 0
+  let keptBytes = 0
   const timer = setInterval(() => {
     const { used_heap_size: used, heap_size_limit: limit } = v8.getHeapStatistics()
-    const isLeftToV8 = used > SMALL_BYTES && used < shortageThreshold(limit)
-    if (isLeftToV8 || used < collectedAtBytes + MAX_GARBAGE_BYTES) return
-    collect()
-    collectedAtBytes = v8.getHeapStatistics().used_heap_size
-    if (hasBecomeShort(collectedAtBytes, limit)) onShort?.()
+    const isDue = used > SMALL_BYTES ? used >= shortageThreshold(limit) : Math.abs(used - keptBytes) > MAX_GARBAGE_BYTES
+    if (isDue) keptBytes = measureHeapUse()
+    if (hasBecomeShort(isDue ? keptBytes : used, limit)) onShort?.()
   }, CHECK_EVERY_MS)
   return () => clearInterval(timer)
 }
@@ -56,13 +54,13 @@ export function measureHeapUse(): number {
 /** The bytes that data can use before memory is short. */
 export const maxHeapBytes = (): number => shortageThreshold(v8.getHeapStatistics().heap_size_limit)
 
-function findCollector(): () => void {
+const findCollector = lazy((): (() => void) => {
   v8.setFlagsFromString('--expose-gc')
   const collect: unknown = vm.runInNewContext('gc')
   return () => {
     if (typeof collect === 'function') collect({ type: 'major', flavor: 'last-resort' })
   }
-}
+})
 
 /**
  * V8's heap limit includes the young generation, which long-lived data can't use. V8 does not report how much that is.

@@ -238,7 +238,8 @@ export function createPerform(
   }
 
   function abandon(requestId: number): void {
-    pendingCalls.get(requestId)?.abort()
+    // Without a reason, each reading would create an exception with its stack.
+    pendingCalls.get(requestId)?.abort('abandoned')
     pendingCalls.delete(requestId)
   }
 

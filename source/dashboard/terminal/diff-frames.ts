@@ -17,6 +17,13 @@ export function diffFrames(previous: readonly string[], next: readonly string[])
   return pen.end(next.length)
 }
 
+/** Like `diffFrames` on an empty screen, but faster. */
+export function writeFrame(lines: readonly string[]): string {
+  const pen = new Pen()
+  for (const [row, line] of lines.entries()) pen.writeLine(row, line.trimEnd())
+  return pen.end(lines.length)
+}
+
 /**
  * Unchanged lines that moved up by `by` lines, or down if it is negative. `from`, `to`: their place in the next frame.
  */

@@ -1,4 +1,4 @@
-import { diffFrames } from './diff-frames.ts'
+import { diffFrames, writeFrame } from './diff-frames.ts'
 import { pinColumns } from './pin-columns.ts'
 
 /**
@@ -19,9 +19,9 @@ export function diffOutput(stream: NodeJS.WriteStream): NodeJS.WriteStream {
       return chunk
     }
     const hasPrevious = shown !== null && shown.columns === columns && shown.lines.length === rows
-    const change = diffFrames(hasPrevious && shown !== null ? shown.lines : lines.map(() => ''), lines)
+    const change = hasPrevious && shown !== null ? diffFrames(shown.lines, lines) : CLEAR + writeFrame(lines)
     shown = { lines, columns }
-    return hasPrevious ? change : CLEAR + change
+    return change
   }
   return new Proxy(stream, {
     get(target, property) {
