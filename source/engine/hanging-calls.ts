@@ -65,7 +65,7 @@ export class HangingCallDetector {
     return {
       observeCall: async (path, call) => {
         open.add(path)
-        if (!this.#unansweredSince.has(path)) this.#unansweredSince.set(path, startedAt)
+        if (!this.#unansweredSince.has(path)) this.#unansweredSince.set(path, this.#clock.monotonicNow())
         const answer = await call(() => onAnswer(path))
         open.delete(path)
         if (answer.ok) onAnswer(path)

@@ -81,10 +81,6 @@ export function copyWorld(
     commitIndex: indexAbove([copiedNodes.nodes, services, tasks]),
     nodes: copiedNodes.nodes,
     services,
-    tasks: newRecord(),
-    tasksByService: newRecord(),
-    tasksByNode: newRecord(),
-    tasksBySlot: newRecord(),
     raft: copiedNodes.raft,
   }
   swarm.cluster = { ...swarm.cluster, spec: copyClusterSpec(reading) }

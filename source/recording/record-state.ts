@@ -74,7 +74,7 @@ export function recordState(
 
 /** The full state, with which a segment begins. Yields between small steps. */
 export function* toRecordedState(state: RecorderState): Generator<undefined, RecordedState> {
-  const { info, version, nodes, services, tasks, templates, ...resources } = state
+  const { info, version, nodes, services, tasks, templates, swarm, networks, volumes, secrets, configs } = state
   return {
     info,
     version,
@@ -82,7 +82,11 @@ export function* toRecordedState(state: RecorderState): Generator<undefined, Rec
     services: yield* toCollection(services),
     tasks: yield* toCollection(tasks),
     specs: templates.specs,
-    ...resources,
+    swarm,
+    networks,
+    volumes,
+    secrets,
+    configs,
   }
 }
 

@@ -251,7 +251,6 @@ function restoreReading(state: State, { reading }: PastMoment): Reading | null {
   }
 }
 
-/** Most moments lie between the same two readings. */
 function buildMomentCluster(api: ApiReading, state: State): Cluster {
   const { zoneLabel } = state.ui.preferences
   const previous = state.swarm.reading?.cluster ?? null
@@ -260,6 +259,7 @@ function buildMomentCluster(api: ApiReading, state: State): Cluster {
   return cache.cluster
 }
 
+/** Most moments lie between the same two readings. `previous` is no key, because it does not affect the result. */
 const clusterCacheOf = memoizeLast((_api: ApiReading, _zoneLabel: string): { cluster?: Cluster } => ({}))
 
 /** The resources that were known at the moment, without requests in flight. */
