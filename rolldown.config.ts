@@ -201,7 +201,7 @@ const supportOldNodes: Plugin = {
   name: 'support-old-nodes',
   generateBundle(_, bundle) {
     for (const output of Object.values(bundle)) {
-      if (output.type !== 'chunk' || output.name !== 'cli') continue
+      if (output.type !== 'chunk' || !['cli', 'rolldown-runtime'].includes(output.name)) continue
       const { code } = transformSync(output.fileName, output.code, { target: 'es2018' })
       output.code = minifySync(output.fileName, code, { compress: { target: 'es2018' } }).code
     }

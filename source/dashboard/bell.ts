@@ -3,7 +3,7 @@ import type { Cluster, SwarmProblem } from '../swarm/cluster/cluster.ts'
 import { needsUser } from './screens/maintenance/maintenance-text.ts'
 import { withUi } from './state/change-state.ts'
 import { type Step, stay } from './state/effect.ts'
-import { lacksTasks } from './state/read-only-reason.ts'
+import { lacksTasks } from './state/live-state.ts'
 import type { State } from './state/state.ts'
 
 /** A service in a crash loop has a new problem every few seconds and would ring all the time. */

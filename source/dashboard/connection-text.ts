@@ -14,8 +14,8 @@ import { findRecoveryCard } from './recovery/recovery.ts'
 import { isDiscoveredHost } from './state/hosts.ts'
 import { machineOfSocket } from './state/journal-text.ts'
 import { keyHint } from './state/key-hints.ts'
+import { lacksTasks } from './state/live-state.ts'
 import { measureLeaderlessMs } from './state/lost-quorum.ts'
-import { lacksTasks } from './state/read-only-reason.ts'
 import { isSimulated } from './state/simulation.ts'
 import type { State } from './state/state.ts'
 
@@ -98,24 +98,26 @@ function formatLive(state: State, separator: string): string {
     ...(hasOlderTasks(state)
       ? [`tasks ${formatSecondsSince(state.swarm.polling.allTasksReadAt, state).padStart(2)} s`]
       : []),
-    `${roundToOneDigit(findUsualRoundTripMs(state) ?? state.swarm.reading.roundTripMs).padStart(3)} ms`,
+    `${roundToOneDigit(steadyRoundTripMs(state, state.swarm.reading.roundTripMs)).padStart(3)} ms`,
   ]
   return parts.join(` ${separator} `)
 }
 
 /**
- * The median of some readings, renewed every five seconds. The time of the last reading would change the screen every
- * second. `undefined` in the first seconds.
+ * The median of some readings, renewed every five seconds: the time of the last one would change the screen every
+ * second. That time is shown if it is far from the median, and at first, because the first reading is the slowest.
  */
-function findUsualRoundTripMs({ swarm: { trends } }: State): number | undefined {
+function steadyRoundTripMs({ swarm: { trends } }: State, lastMs: number): number {
   const renewedAt = Math.floor((trends.at(-1)?.at ?? 0) / ROUND_TRIP_EVERY_MS) * ROUND_TRIP_EVERY_MS
   const end = trends.findLastIndex(({ at }) => at <= renewedAt) + 1
   const times = trends.slice(Math.max(0, end - USUAL_OF_READINGS), end).map(({ roundTripMs }) => roundTripMs)
-  return times.sort((one, other) => one - other)[Math.ceil(times.length / 2) - 1]
+  const usualMs = times.sort((one, other) => one - other)[Math.floor(times.length / 2)] ?? lastMs
+  return times.length < 3 || Math.abs(lastMs - usualMs) > Math.min(lastMs, usualMs) + JITTER_MS ? lastMs : usualMs
 }
 
 const ROUND_TRIP_EVERY_MS = 5_000
 const USUAL_OF_READINGS = 9
+const JITTER_MS = 50
 
 const formatSecondsSince = (at: number, { now }: State): string => String(Math.max(1, Math.round((now - at) / 1000)))
 

@@ -17,7 +17,7 @@ import { layoutDashboard } from './layout-dashboard.ts'
 import { drawPanels } from './place-panels.ts'
 import { visibleRecoveryCard } from './recovery/recovery.ts'
 import { recoveryCard } from './recovery/recovery-card.ts'
-import { lacksTasks } from './state/read-only-reason.ts'
+import { lacksTasks } from './state/live-state.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
@@ -91,4 +91,5 @@ const tooSmallRows = ({ columns, rows }: TerminalSize): readonly Row[] =>
     [span(`it has ${columns}x${rows},`)],
     [span(`swarmtop needs ${MIN_TERMINAL_SIZE.columns}x${MIN_TERMINAL_SIZE.rows}`)],
     [span('q quits')],
+    ...Array.from({ length: rows }, () => []),
   ].slice(0, rows)

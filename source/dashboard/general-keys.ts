@@ -36,7 +36,7 @@ import { notify, withNavigation, withUi } from './state/change-state.ts'
 import { andThen, type Step, stay } from './state/effect.ts'
 import { formatKey } from './state/key-groups.ts'
 import { keyHint } from './state/key-hints.ts'
-import { explainReadOnlyPast } from './state/read-only-reason.ts'
+import { explainMissingTasks, explainReadOnlyPast } from './state/read-only-reason.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { formatTimeWindow, MINUTE_MS } from './state/time-window.ts'
@@ -91,6 +91,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('why', ['w'], "why it isn't running", {
     barLabel: 'why',
     run: state => stay(openWhy(state)),
+    whyNot: explainMissingTasks,
     isUseful: canExplain,
     isUrgent: isWhyUrgent,
     command: {

@@ -7,7 +7,7 @@ import { findMissingObject, MISSING_OBJECT } from './screens/missing-object.ts'
 import type { Band, PlacedPanel } from './screens/panel.ts'
 import { panelTitle } from './screens/panel-title.ts'
 import { findScreen } from './screens/registry.ts'
-import { lacksTasks } from './state/read-only-reason.ts'
+import { lacksTasks } from './state/live-state.ts'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 

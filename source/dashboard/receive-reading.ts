@@ -6,9 +6,9 @@ import { findSwarmEvents } from '../swarm/cluster/events.ts'
 import { type ProcessedReading, processReading } from '../swarm/process-reading.ts'
 import { refreshQuestion } from './actions/ask-question.ts'
 import { followOperations } from './actions/send-operation.ts'
+import { withoutEarlyReading } from './connection/early-reading.ts'
 import { hostName } from './connection/explain-failure.ts'
 import { findHostsIfManagersChanged } from './connection/find-hosts.ts'
-import { withoutOutline } from './connection/outline.ts'
 import { clusterOptionsOf, failOver, finishReading, withPolling } from './connection/polling.ts'
 import { detectSimulation } from './connection/simulation.ts'
 import { concernsAllTasks } from './connection/tasks-to-read.ts'
@@ -41,7 +41,7 @@ type ReceivedReading = {
 /** Applies a reading: finds the events since the last one, and updates the progress of our own operations. */
 export function onReadingReceived(before: State, received: ReceivedReading): Step {
   if (before.swarm.polling.inFlight?.requestId !== received.requestId) return stay(before)
-  const state = withoutOutline(before)
+  const state = withoutEarlyReading(before)
   const cluster = clusterFrom(received, state)
   const { snapshot } = cluster
   if (isOtherSwarm(state, received.host, snapshot.clusterId)) {

@@ -5,9 +5,9 @@ import { onOperationAnswered, onOperationFailed } from './actions/send-operation
 import { advanceSequences } from './actions/sequences.ts'
 import { ringIfWorse } from './bell.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './connection/contexts.ts'
+import { onEarlyReadingReceived } from './connection/early-reading.ts'
 import { onFetchFailed, onResourceFetched } from './connection/fetch-resources.ts'
 import { onHostsFound } from './connection/find-hosts.ts'
-import { onOutlineReceived } from './connection/outline.ts'
 import {
   onPingAnswered,
   onPingFailed,
@@ -111,8 +111,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onPasted(state, event.text)
     case 'reading-progressed':
       return onReadingProgress(state, event.requestId)
-    case 'outline-received':
-      return stay(onOutlineReceived(state, event.requestId, event.cluster))
+    case 'early-reading-received':
+      return stay(onEarlyReadingReceived(state, event.requestId, event.cluster))
     case 'reading-received':
       return onReadingReceived(state, event)
     case 'reading-failed':

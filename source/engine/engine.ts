@@ -38,13 +38,13 @@ export type Engine = {
    * `serviceIds`: the IDs of the services whose tasks are read again. Other tasks stay as they were. `null` or
    * `undefined` reads all tasks.
    *
-   * `onOutline` receives the reading without its tasks before they are requested, if the swarm has many.
+   * `onEarlyReading` receives the reading without its tasks before they are requested, if the swarm has many.
    */
   readonly readSwarm: (
     signal: AbortSignal,
     onProgress: () => void,
     serviceIds?: readonly string[] | null,
-    onOutline?: (reading: ApiReading) => void,
+    onEarlyReading?: (reading: ApiReading) => void,
   ) => Promise<EngineResult<ApiReading>>
   /** Calls `/_ping` on a separate connection, so that it works while other calls hang. */
   readonly ping: (signal: AbortSignal) => Promise<EngineResult<{ readonly roundTripMs: number }>>

@@ -3,7 +3,7 @@ import { compareNaturally } from '../basics/text.ts'
 import type { ApiInfo, ApiReading, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiService } from '../swarm/api/service.ts'
-import { hasManyTasks } from '../swarm/cluster/outline.ts'
+import { hasManyTasks } from '../swarm/cluster/early-cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { addNodeDetails, diagnoseSwarmState } from './answer-problem.ts'
 import type { EngineClient } from './client.ts'
@@ -30,12 +30,12 @@ export function createSwarmReader(
     tasks: new TaskReader(client),
     hanging: new HangingCallDetector(clock, isOneByOne),
   }
-  return async (signal, onProgress, serviceIds = null, onOutline) => {
+  return async (signal, onProgress, serviceIds = null, onEarlyReading) => {
     const reading = await readSwarm(client, state, {
       signal,
       onProgress: throttle(onProgress, clock),
       serviceIds,
-      onOutline,
+      onEarlyReading,
       clock,
     })
     state = {
@@ -61,7 +61,7 @@ type ReadOptions = {
   readonly signal: AbortSignal
   readonly onProgress: () => void
   readonly serviceIds: readonly string[] | null
-  readonly onOutline: ((reading: ApiReading) => void) | undefined
+  readonly onEarlyReading: ((reading: ApiReading) => void) | undefined
   readonly clock: Clock
 }
 
@@ -85,7 +85,7 @@ async function readSwarm(
     if (answer.ok) calls.reportLeader()
     return answer
   }
-  const outlineCalls: OutlineCalls = [
+  const earlyCalls: EarlyCalls = [
     calls.observeCall('/info', async () => {
       const answer = await readInfo(client, signal, abortController)
       if (answer.ok && hasLeader(answer.value)) {
@@ -102,11 +102,11 @@ async function readSwarm(
       requestList(client, { ...get, onProgress, path: '/services', query: { status: true } }, state.services),
     ),
   ]
-  if (options.onOutline !== undefined) await offerOutline(outlineCalls, options.clock, options.onOutline)
+  if (options.onEarlyReading !== undefined) await offerEarlyReading(earlyCalls, options.clock, options.onEarlyReading)
   const someTasks = await callLeader('/tasks', onProgress =>
     state.tasks.read(options.serviceIds, { ...get, onProgress }),
   )
-  const [info, version, nodes, services] = await Promise.all(outlineCalls)
+  const [info, version, nodes, services] = await Promise.all(earlyCalls)
   const hanging = calls.end()
   if (hanging !== null)
     return failedResult({ kind: 'hanging', node: info.ok ? (info.value.Name ?? '') : '', ...hanging })
@@ -135,18 +135,18 @@ async function readSwarm(
   })
 }
 
-type OutlineCalls = readonly [
+type EarlyCalls = readonly [
   info: Promise<EngineResult<ApiInfo>>,
   version: Promise<EngineResult<ApiVersion>>,
   nodes: Promise<EngineResult<readonly ApiNode[]>>,
   services: Promise<EngineResult<readonly ApiService[]>>,
 ]
 
-/** Resolves when the tasks can be requested. Many of them would keep the engine and the connection from the outline. */
-async function offerOutline(
-  calls: OutlineCalls,
+/** Resolves when the tasks can be requested. Many of them would keep the engine and the connection from the early reading. */
+async function offerEarlyReading(
+  calls: EarlyCalls,
   clock: Clock,
-  onOutline: (reading: ApiReading) => void,
+  onEarlyReading: (reading: ApiReading) => void,
 ): Promise<void> {
   const [, , , servicesCall] = calls
   const services = await servicesCall
@@ -154,7 +154,7 @@ async function offerOutline(
   const [info, version, nodes] = await Promise.all(calls)
   if (!info.ok || !version.ok || !nodes.ok) return
   const parts = { version: version.value, nodes: nodes.value, services: services.value }
-  onOutline({ info: addSystemTime(info.value, clock), ...parts, tasks: [] })
+  onEarlyReading({ info: addSystemTime(info.value, clock), ...parts, tasks: [] })
 }
 
 /** Adds the local time if a proxy has removed the engine's time, from which all ages are calculated. */

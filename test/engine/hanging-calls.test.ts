@@ -51,10 +51,11 @@ type FakeManager = ReturnType<typeof createManager>
 async function readFor(
   seconds: number,
   { clock, read }: FakeManager,
+  onEarlyReading?: () => void,
 ): Promise<Awaited<ReturnType<Engine['readSwarm']>> | null> {
   const abortController = new AbortController()
   let answer: EngineResult<unknown> | null = null
-  const reading = read(abortController.signal, () => {}).then(given => {
+  const reading = read(abortController.signal, () => {}, null, onEarlyReading).then(given => {
     answer = given
     return given
   })
@@ -135,4 +136,11 @@ test('Without a leader no call hangs: the engine waits for an election', async (
     Swarm: { LocalNodeState: 'active', ControlAvailable: true, Cluster: { ID: '' } },
   }
   assert.equal(await readFor(90, engine), null)
+})
+
+test('The wait for an early reading does not count for the tasks, which are requested after it', async () => {
+  const manager = createManager()
+  manager.slow.set('/services', 22).set('/tasks', 8)
+
+  assert.equal((await readFor(40, manager, () => {}))?.ok, true)
 })

@@ -355,20 +355,20 @@ for (const [desired, calls] of [
   [2_000, []],
   [2_001, [{ nodes: 1, services: 1, tasks: 0, areTasksRequested: false }]],
 ] as const) {
-  test(`A swarm that wants ${desired} tasks has ${calls.length} outline before its tasks are requested`, async context => {
+  test(`A swarm that wants ${desired} tasks has ${calls.length} early reading before its tasks are requested`, async context => {
     const { endpoint, requests } = await startFakeEngine(context, {
       '/nodes': [apiNode({ name: 'm1' })],
       '/services': [apiService({ name: 'api', replicas: desired, status: [1, desired] })],
       '/tasks': apiTasks('api', ['m1']),
     })
-    const outlines: object[] = []
+    const earlyReadings: object[] = []
 
-    const answer = await openForTest(context, endpoint).readSwarm(NEVER_ABORTED, IGNORE, null, outline => {
-      const [nodes, services, tasks] = [outline.nodes.length, outline.services.length, outline.tasks.length]
-      outlines.push({ nodes, services, tasks, areTasksRequested: requests.includes('GET /tasks') })
+    const answer = await openForTest(context, endpoint).readSwarm(NEVER_ABORTED, IGNORE, null, early => {
+      const [nodes, services, tasks] = [early.nodes.length, early.services.length, early.tasks.length]
+      earlyReadings.push({ nodes, services, tasks, areTasksRequested: requests.includes('GET /tasks') })
     })
 
-    assert.deepEqual(outlines, calls)
+    assert.deepEqual(earlyReadings, calls)
     assert.equal(answer.ok && answer.value.tasks.length, 1)
   })
 }

@@ -62,3 +62,24 @@ test('the terminal is restored if an update has deleted Ink after the first fram
   const modes = [terminal.isAlternateScreen(), terminal.isBracketedPaste(), terminal.isCursorVisible()]
   assert.deepEqual(modes, [false, false, true])
 })
+
+test('a crash while the first frame is drawn is reported', async context => {
+  const hook = join(temporaryFolder(context), 'break-drawing.cjs')
+  writeFileSync(
+    hook,
+    "const { repeat } = String.prototype; String.prototype.repeat = function (n) { if (this == '─') throw new Error('no lines'); return repeat.call(this, n) }",
+  )
+  const { endpoint } = await startFakeEngine(context)
+  const terminal = openProgram(context, ['--host', endpoint.name], { env: { NODE_OPTIONS: `--require ${hook}` } })
+  assert.equal((await terminal.exited).exitCode, 70)
+  assert.match(terminal.rawOutput(), /swarmtop crashed[\s\S]*no lines/)
+})
+
+test('a terminal that is too small from the start says so once', async context => {
+  const { endpoint } = await startFakeEngine(context)
+  const terminal = openProgram(context, ['--host', endpoint.name], { columns: 50, rows: 12 })
+  await terminal.waitForScreen('too small')
+  terminal.press('q')
+  await terminal.exited
+  assert.equal(terminal.rawOutput().split('too small').length, 2)
+})

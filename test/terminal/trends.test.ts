@@ -13,8 +13,8 @@ const CHARTS = /running \d+ .*target \d+/
 describe('the trends screen', () => {
   test('does not change the modes of the terminal at any size', async t => {
     const terminal = openProgram(t, ['--simulate', 'crash-loop'])
-    // Bracketed paste is enabled after the first frame.
-    await terminal.waitForScreen(screen => LIVE.test(screen) && terminal.isBracketedPaste())
+    // The mouse is enabled after the first frame.
+    await terminal.waitForScreen(screen => LIVE.test(screen) && terminal.mouseTracking() !== 'none')
     const before = modesOf(terminal)
     const lengthBefore = terminal.rawOutput().length
     terminal.press('9')

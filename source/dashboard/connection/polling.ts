@@ -9,7 +9,7 @@ import { chooseNextHost, isDiscoveredHost, listUsableHosts } from '../state/host
 import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_MS } from '../state/lost-quorum.ts'
 import type { Polling, ReadingInFlight } from '../state/polling.ts'
 import type { State } from '../state/state.ts'
-import { wantsOutline, withoutOutline } from './outline.ts'
+import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
 import { followUpAt, isPingSlow, MAX_SILENCE_MS, notLiveSince, slowReadingMs } from './reading-timeouts.ts'
 import { servicesToRead } from './tasks-to-read.ts'
 
@@ -138,7 +138,7 @@ export function failOver(state: State, problem: EngineProblem): Step {
   const { polling } = state.swarm
   const { host: nextHost, consecutiveFailures, rounds } = chooseNextHost(state)
   const retryAt = state.now + (rounds > 0 ? backoffMs(rounds) : 0)
-  const failed = withPolling(withoutOutline(state), {
+  const failed = withPolling(withoutEarlyReading(state), {
     inFlight: null,
     consecutiveFailures,
     host: nextHost,
@@ -209,7 +209,7 @@ function startReading(state: State, { followsPing } = { followsPing: false }): S
       pingAt: state.now,
     },
   })
-  const clusterOptions = clusterOptionsOf(withoutOutline(state))
+  const clusterOptions = clusterOptionsOf(withoutEarlyReading(state))
   return {
     state: started,
     effects: [
@@ -219,7 +219,7 @@ function startReading(state: State, { followsPing } = { followsPing: false }): S
         host,
         tasksOfServices,
         clusterOptions,
-        ...(wantsOutline(state) && { wantsOutline: true }),
+        ...(wantsEarlyReading(state) && { wantsEarlyReading: true }),
       },
     ],
   }
@@ -260,7 +260,7 @@ function markLeaderless(state: State, problem?: EngineProblem & { readonly kind:
   const previous = state.swarm.polling.leaderless
   const leaderless = addLeaderlessSign(state, problem !== undefined)
   const phase = judgeLeaderlessPhase(withPolling(state, { leaderless }))
-  const marked = withPolling(withoutOutline(state), {
+  const marked = withPolling(withoutEarlyReading(state), {
     leaderless: { ...leaderless, phase },
     link: { kind: 'no-leader', phase, since: notLiveSince(state), ...(problem === undefined ? {} : { problem }) },
   })

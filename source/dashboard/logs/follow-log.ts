@@ -5,6 +5,7 @@ import { listLogSources, taskById, tasksOfLog } from '../screens/logs/log-source
 import { withSwarm } from '../state/change-state.ts'
 import { swarmNow } from '../state/clock.ts'
 import { type Step, stay } from '../state/effect.ts'
+import { lacksTasks } from '../state/live-state.ts'
 import {
   addLogWriters,
   appendLogLines,
@@ -67,9 +68,10 @@ export function onLogStreamsChanged(state: State, requestId: number, streams: re
   return log?.requestId === requestId ? withSwarm(state, { log: { ...log, streams } }) : state
 }
 
+/** The length of the first part of a log depends on the number of its tasks. */
 function wantedSubject(state: State): LogSubject | null {
   const { screen } = currentView(state)
-  return screen.kind === 'logs' && state.swarm.reading !== null ? (screen.ref ?? null) : null
+  return screen.kind === 'logs' && state.swarm.reading !== null && !lacksTasks(state) ? (screen.ref ?? null) : null
 }
 
 function closeLog(state: State): Step {

@@ -51,7 +51,7 @@ export function connect(options: {
     intervalMs,
     isReadOnly,
     hasHistory,
-    showsOutline: terminal !== NO_TERMINAL,
+    showsEarlyReading: terminal !== NO_TERMINAL,
     stateFolder: join(process.env.XDG_STATE_HOME || join(homedir(), '.local', 'state'), 'swarmtop'),
     homeFolder: homedir(),
     operator: getOperatorName(process.env),

@@ -7,7 +7,7 @@ import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
-import { buildOutline } from '../../swarm/cluster/outline.ts'
+import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import type { Effect } from '../state/effect.ts'
@@ -245,22 +245,22 @@ export function createPerform(
 
   async function read(
     engine: Engine,
-    { requestId, host, tasksOfServices, clusterOptions, wantsOutline }: Effect & { kind: 'read' },
+    { requestId, host, tasksOfServices, clusterOptions, wantsEarlyReading }: Effect & { kind: 'read' },
     signal: AbortSignal,
     dispatch: Dispatch,
   ): Promise<void> {
     const startedAt = clock.monotonicNow()
-    const showOutline = (reading: ApiReading) =>
+    const showEarlyReading = (reading: ApiReading) =>
       dispatch({
-        kind: 'outline-received',
+        kind: 'early-reading-received',
         requestId,
-        cluster: buildOutline(readSnapshot(reading), clusterOptions.zoneLabel),
+        cluster: buildEarlyCluster(readSnapshot(reading), clusterOptions.zoneLabel),
       })
     const answer = await engine.readSwarm(
       signal,
       () => dispatch({ kind: 'reading-progressed', requestId }),
       tasksOfServices,
-      wantsOutline ? showOutline : undefined,
+      wantsEarlyReading ? showEarlyReading : undefined,
     )
     const roundTripMs = clock.monotonicNow() - startedAt
     if (signal.aborted) return

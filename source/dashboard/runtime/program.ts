@@ -32,8 +32,8 @@ export type Perform = (effect: Effect, dispatch: (event: Event) => void) => Prom
  */
 export type Observe = (event: AppEvent, before: State, after: State) => void
 
-/** The screen shows ages in whole seconds, so it needs a frame every second. */
-const FRAME_EVERY_MS = 1000
+/** The screen shows ages in whole seconds, so the state needs the time every second. */
+const TICK_EVERY_MS = 1000
 
 /** Requests the first reading at once. */
 export function startProgram(options: {
@@ -78,7 +78,7 @@ export function startProgram(options: {
 
   function scheduleTick(): void {
     timer.cancel()
-    const dueAt = Math.min(nextDueAt(state), realNow(state) + FRAME_EVERY_MS)
+    const dueAt = Math.min(nextDueAt(state), realNow(state) + TICK_EVERY_MS)
     timer = clock.after(Math.max(0, dueAt - clock.now()), tick)
   }
 

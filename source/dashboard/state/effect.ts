@@ -23,8 +23,8 @@ export type Effect =
       readonly host: number
       readonly tasksOfServices: readonly string[] | null
       readonly clusterOptions: ClusterOptions
-      /** Asks for `outline-received` before the answer if the swarm is large. */
-      readonly wantsOutline?: true
+      /** Asks for `early-reading-received` before the answer if the swarm is large. */
+      readonly wantsEarlyReading?: true
     }
   /** Drops the reading with this ID and frees its connection. There is no answer. */
   | { readonly kind: 'abandon'; readonly requestId: number }

@@ -47,7 +47,7 @@ export type AppEvent = { readonly now: number } & (
       readonly processed?: ProcessedReading
     }
   /** The nodes and services of a reading whose tasks take long. */
-  | { readonly kind: 'outline-received'; readonly requestId: number; readonly cluster: Cluster }
+  | { readonly kind: 'early-reading-received'; readonly requestId: number; readonly cluster: Cluster }
   /** More data of a reading arrived. */
   | { readonly kind: 'reading-progressed'; readonly requestId: number }
   | {

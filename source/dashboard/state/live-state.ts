@@ -4,6 +4,9 @@ import type { State } from './state.ts'
 /** This machine's clock, also while the user looks at the past. */
 export const realNow = ({ past, now }: State): number => past?.realNow ?? now
 
+/** Whether the screen shows only the nodes and services of a large swarm, whose tasks are still being read. */
+export const lacksTasks = ({ swarm: { reading } }: State): boolean => reading?.isEarly === true
+
 /**
  * The state as if the user were not looking at the past. Data from the swarm updates this state, and observers such as
  * the recorder receive it.

@@ -93,7 +93,7 @@ export type Reading = {
   /** In the past: the seconds that passed in the swarm per real second. */
   readonly pace?: number
   /** The cluster has nodes and services, but no tasks yet. */
-  readonly isOutline?: true
+  readonly isEarly?: true
 }
 
 /**

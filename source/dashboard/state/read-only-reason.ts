@@ -1,12 +1,13 @@
 import { keyHint } from './key-hints.ts'
+import { lacksTasks } from './live-state.ts'
 import type { State } from './state.ts'
-
-/** Whether the screen shows only the nodes and services of a large swarm, whose tasks are still being read. */
-export const lacksTasks = ({ swarm: { reading } }: State): boolean => reading?.isOutline === true
 
 /** Explains why the data on the screen is no basis for a change of the swarm. `null` if it is. */
 export const explainNoChangeNow = (state: State): string | null =>
-  explainReadOnlyPast(state) ?? (lacksTasks(state) ? 'Tasks are still being read: try again when they are there' : null)
+  explainReadOnlyPast(state) ?? explainMissingTasks(state)
+
+export const explainMissingTasks = (state: State): string | null =>
+  lacksTasks(state) ? 'Tasks are still being read: try again when they are there' : null
 
 /** `null` in the present. */
 export function explainReadOnlyPast(state: State): string | null {

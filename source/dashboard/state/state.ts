@@ -83,7 +83,7 @@ export type Settings = ConnectionSettings & {
   /** Whether deleted tasks are kept in `taskHistory`. Default: yes. */
   readonly hasHistory?: boolean
   /** Whether a large swarm is shown before its tasks are read. Default: no. */
-  readonly showsOutline?: boolean
+  readonly showsEarlyReading?: boolean
   /** The default folder for saved files. Omitted if nothing can be saved. */
   readonly stateFolder?: string
   /** Replaces `~` in the names of stack files. */

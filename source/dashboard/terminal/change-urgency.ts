@@ -3,7 +3,7 @@ import { isPlanAwaited } from '../actions/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../screens/problems/problems.ts'
 import type { AppEvent } from '../state/event.ts'
-import { lacksTasks } from '../state/read-only-reason.ts'
+import { lacksTasks } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
 
 /**
@@ -46,7 +46,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'clicked',
   'wheeled',
   'resized',
-  'outline-received',
+  'early-reading-received',
   'operation-answered',
   'operation-failed',
   'plan-received',

@@ -6,21 +6,23 @@ import { ENTER_ALTERNATE_SCREEN, LEAVE_ALTERNATE_SCREEN } from './diff-output.ts
 
 /**
  * Writes the first frame while Ink is not loaded yet, which takes as long as all other work of the start. The terminal
- * gets the modes that Ink would set, so that keys and pasted text wait for Ink. Returns a function that restores the
- * terminal, for the case that Ink can't be loaded.
+ * gets the modes that Ink would set, so that keys and pasted text wait for Ink.
  */
-export async function showFirstFrame(frame: Frame, input: NodeJS.ReadStream, output: NodeJS.WriteStream) {
+export function showFirstFrame(frame: Frame, input: NodeJS.ReadStream, output: NodeJS.WriteStream): Promise<unknown> {
   input.setRawMode(true)
   // The user may have typed ahead. Ink still receives these characters as keys.
   output.write(CLEAR_LINE)
   output.write(ENTER_ALTERNATE_SCREEN)
-  output.write(HIDE_CURSOR + MARK_PASTE)
-  await new Promise<unknown>(resolve => {
-    output.write(frame.join('\n'), resolve)
+  output.write(HIDE_CURSOR + MARK_PASTE + BEGIN_UPDATE)
+  output.write(frame.join('\n'))
+  return new Promise(resolve => {
+    output.write(END_UPDATE, resolve)
     setTimeout(resolve, MAX_WRITE_MS).unref()
   })
-  return () => void output.write(RESTORE)
 }
+
+/** Restores the terminal if Ink, which does that otherwise, has not started. */
+export const hideFirstFrame = (output: NodeJS.WriteStream): void => void output.write(RESTORE)
 
 /** The rest of a frame that the terminal does not accept at once would wait until Ink is loaded. */
 const MAX_WRITE_MS = 50
@@ -28,6 +30,9 @@ const MAX_WRITE_MS = 50
 const CLEAR_LINE = '\r\u001b[K'
 const HIDE_CURSOR = '\u001b[?25l'
 const MARK_PASTE = '\u001b[?2004h'
+/** The terminal shows the frame when it is complete. */
+const BEGIN_UPDATE = '\u001b[?2026h'
+const END_UPDATE = '\u001b[?2026l'
 const RESTORE = `\u001b[?2004l${LEAVE_ALTERNATE_SCREEN}\u001b[?25h`
 
 const MAX_FIRST_FRAME_DELAY_MS = 150
@@ -54,8 +59,9 @@ export function waitForFirstReading(
   })
 }
 
-/** A failure counts only if no request to the next host is in flight. */
-function hasFirstResult({ past, swarm: { polling, reading } }: State): boolean {
+/** A failure counts only if no request to the next host is in flight. A simulation also reports its machines. */
+function hasFirstResult({ past, swarm: { polling, reading, simulation } }: State): boolean {
   if (past !== null) return past.moment !== null
-  return reading !== null || (polling.link.kind !== 'connecting' && polling.inFlight === null)
+  if (reading !== null) return simulation?.isRequesting !== true
+  return polling.link.kind !== 'connecting' && polling.inFlight === null
 }

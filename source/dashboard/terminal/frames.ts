@@ -47,6 +47,7 @@ export function drawOnChange(options: {
   let latest = { frame: drawWithCharts(drawn), size: drawn.ui.size }
   let drawnAt = clock.monotonicNow()
   let changedAt = drawnAt
+  onDrawn(drawn)
   const unsubscribe = program.subscribe((state, event) => {
     const urgency = rateChange(drawn, state, event)
     if (urgency !== 'nothing' && !(urgency === 'time' && isStill())) pace.requestFrame(DELAY_MS[urgency])
@@ -54,7 +55,7 @@ export function drawOnChange(options: {
 
   function isStill(): boolean {
     const now = clock.monotonicNow()
-    return now - changedAt > TICKING_MS && now - drawnAt < STILL_MS
+    return now - changedAt > TICKING_MS && now - drawnAt < STILL_MS && [drawn, program.state()].every(isFresh)
   }
 
   function draw(): void {
@@ -89,3 +90,8 @@ export function drawOnChange(options: {
     },
   }
 }
+
+/** From this age of a reading on, the header counts its seconds. */
+const FRESH_MS = 1_500
+
+const isFresh = ({ now, swarm: { reading } }: State): boolean => reading !== null && now - reading.receivedAt < FRESH_MS

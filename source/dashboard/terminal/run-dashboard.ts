@@ -1,10 +1,8 @@
 import { existsSync } from 'node:fs'
-import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { explainFailure } from '../connection/explain-failure.ts'
 import { toPrintableCommand } from '../drawing/command-rows.ts'
 import type { TerminalLooks } from '../drawing/theme.ts'
 import { visibleText } from '../drawing/visible-text.ts'
-import { targetAt } from '../mouse-target.ts'
 import type { Connection } from '../runtime/connect.ts'
 import { watchMemory } from '../runtime/limit-memory.ts'
 import type { Options } from '../runtime/options.ts'
@@ -12,16 +10,13 @@ import type { Program } from '../runtime/program.ts'
 import { liveStateOf } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
 import { detectTerminalLooks } from './capabilities.ts'
-import { delayResize } from './delay-resize.ts'
-import { diffOutput } from './diff-output.ts'
 import { exitBySignal, releaseTerminal } from './exit-in-background.ts'
 import { explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
-import { showFirstFrame, waitForFirstReading } from './first-frame.ts'
-import { drawOnChange } from './frames.ts'
-import { filterMouseInput, type MouseAction } from './mouse-parser.ts'
+import { waitForFirstReading } from './first-frame.ts'
 import { disableBlockingWrites, waitUntilStalled } from './non-blocking-output.ts'
 import { EXIT_CRASHED, exitOnCrash, explainCrash } from './report-crash.ts'
+import { showFrames } from './show-frames.ts'
 
 const EXIT_NO_READING = 3
 const EXIT_INPUT = 66
@@ -95,34 +90,23 @@ export async function runDashboard(
   })
   onListening()
   const restoreBlockingWrites = disableBlockingWrites(process.stdout)
-  const output = delayResize(diffOutput(process.stdout), externalPrograms.isOpen)
+  let stopWatchingMemory = () => {}
   program.dispatch({ kind: 'resized', ...size() })
-  const frames = drawOnChange({
+  const whenUnmounted = showFrames({
     program,
     looks,
-    clock: SYSTEM_CLOCK,
     limits: options.frameLimits,
-    output: process.stdout,
+    externalPrograms,
     onDrawn: state => cast.recorder?.recordFrame(state),
-  })
-  const restoreTerminal = await showFirstFrame(frames.latest().frame, process.stdin, output.stream)
-  const { renderLiveDashboard } = await import('./live-dashboard.tsx').catch((error: unknown) => {
-    restoreBlockingWrites()
-    restoreTerminal()
-    return exitOnCrash(error)
-  })
-  const input = filterMouseInput(process.stdin, action => dispatchMouseAction(program, looks, action))
-  const screen = renderLiveDashboard({ program, frames, externalPrograms }, input, output)
-  void end.promise.then(() => {
-    frames.stop()
-    screen.unmount()
-  })
-  const whenUnmounted = screen.waitUntilExit().catch((error: unknown) => {
+    onStarted: async () => {
+      await connection.onFirstFrame()
+      onStarted(program.state().swarm.reading !== null)
+      stopWatchingMemory = watchMemory(connection.onMemoryShort)
+    },
+    whenEnded: end.promise,
+  }).catch((error: unknown) => {
     crash ??= error
   })
-  await connection.onFirstFrame()
-  onStarted(program.state().swarm.reading !== null)
-  const stopWatchingMemory = watchMemory(connection.onMemoryShort)
   // A stalled connection accepts no exit messages, and waiting for it could take forever.
   const isResponsive = await Promise.race([
     whenUnmounted.then(() => true),
@@ -144,12 +128,6 @@ export async function runDashboard(
 }
 
 const NO_CAST = { ok: true, recorder: null } as const
-
-function dispatchMouseAction(program: Program, looks: TerminalLooks, { column, row, ...action }: MouseAction): void {
-  const target = targetAt(program.state(), looks, column, row)
-  if (action.kind === 'click') program.dispatch({ kind: 'clicked', target, button: action.button })
-  else program.dispatch({ kind: 'wheeled', target, steps: action.steps })
-}
 
 type SignalHandlers = {
   readonly onCrash: (error: unknown) => void

@@ -10,8 +10,8 @@ import type { Cluster, ClusterService } from './cluster.ts'
  * A cluster from nodes and services alone, for the time in which the tasks of a large swarm are read. Services have
  * the manager's counts and no slots.
  */
-export function buildOutline(snapshot: Snapshot, zoneLabel = ''): Cluster {
-  const services = snapshot.services.map(outlineService).sort(compareServices)
+export function buildEarlyCluster(snapshot: Snapshot, zoneLabel = ''): Cluster {
+  const services = snapshot.services.map(toEarlyService).sort(compareServices)
   return {
     ...buildCluster({ ...snapshot, services: [] }, { zoneLabel }),
     snapshot,
@@ -20,7 +20,7 @@ export function buildOutline(snapshot: Snapshot, zoneLabel = ''): Cluster {
   }
 }
 
-function outlineService(service: Service): ClusterService {
+function toEarlyService(service: Service): ClusterService {
   const dockerCounts = service.status ?? { running: 0, desired: 0, completed: 0 }
   const desired = service.mode.kind === 'replicated-job' ? service.mode.totalCompletions : dockerCounts.desired
   return { service, slots: [], running: dockerCounts.running, desired, isBelowTarget: false, dockerCounts }

@@ -42,13 +42,13 @@ function runOnQuietSwarm({
           roundTripMs: roundTripMs(),
         }
       : null
-  const swarm = { reading }
+  const swarm = { reading, answersAfterMs: 5 }
   const program = startProgram({
     state: createInitialState({ settings: { ...settings, intervalMs }, now: NOW, columns: 120, rows: 36 }),
     clock,
     perform: async (effect, dispatch) => {
       const event = answer(effect)
-      if (event !== null) clock.after(5, () => dispatch(event))
+      if (event !== null) clock.after(swarm.answersAfterMs, () => dispatch(event))
     },
   })
   const drawnAt: number[] = []
@@ -109,6 +109,18 @@ test('the age of a reading counts every second if the interval is long', () => {
   assert.deepEqual(
     shown.map(frame => /live (\d+) s/.exec(frame)?.[1]),
     ['2', '3', '4', '5', '6', '7'],
+  )
+})
+
+test('the age of a reading counts every second when the engine becomes slow on a still screen', () => {
+  const { program, swarm, pass, shown } = runOnQuietSwarm()
+  program.dispatch({ kind: 'key-pressed', key: '2' })
+  pass(20_500)
+  swarm.answersAfterMs = 1_900
+  pass(3_000)
+  assert.deepEqual(
+    shown.map(frame => /live (\d+ s · +\d+) ms/.exec(frame)?.[1]),
+    ['2 s ·   9', '1 s ·   9'],
   )
 })
 

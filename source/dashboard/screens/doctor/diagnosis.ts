@@ -6,9 +6,9 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
 import { addressUseOf } from '../../state/address-use.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
+import { lacksTasks } from '../../state/live-state.ts'
 import { findAllHealth } from '../../state/node-reports.ts'
 import type { StatusTimes } from '../../state/observations.ts'
-import { lacksTasks } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 
 /** The doctor's findings in the last reading. Empty before the first one. The same list while nothing changes. */

@@ -4,7 +4,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { type BrokenObject, findBrokenObjects } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { DANGER, type Look, WARNING } from '../../drawing/theme.ts'
-import { lacksTasks } from '../../state/read-only-reason.ts'
+import { lacksTasks } from '../../state/live-state.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
 
