@@ -32,7 +32,7 @@ export async function benchSimulator(report: Report): Promise<void> {
     const { nodes, services, replicas } = size
     const world = { nodes, services, tasks: services * replicas }
     const runs: SimulatorFigures[] = []
-    for (let run = 0; run < (world.tasks > 10_000 ? 1 : 3); run++) runs.push(await measureApart(size))
+    for (let run = 0; run < (world.tasks > 10_000 ? 1 : 5); run++) runs.push(await measureApart(size))
     const middle = (figure: keyof SimulatorFigures) => median(runs.map(run => run[figure]))
     report({
       what: 'speed',

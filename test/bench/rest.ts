@@ -5,28 +5,28 @@ import { promised } from './promises.ts'
 import { SECONDS } from './settings.ts'
 import { openDashboard, startWatchLoop, type Watched } from './watched.ts'
 
-/** A dashboard that nobody touches, on a swarm in which nothing changes; the loop beside it at the same time. */
+/** With more tasks, the `watch` loop would block the simulator's only thread until the dashboard changes hosts. */
+const MAX_TASKS_SIDE_BY_SIDE = 10_000
+
+/** A dashboard without input on a swarm in which nothing changes, and the `watch` loop beside it or after it. */
 export async function benchRest(report: Report, watched: Watched): Promise<void> {
   const dashboard = await openDashboard(watched)
-  const loop = startWatchLoop(watched)
-  await pause(5_000)
-  if (watched.isReal) await benchFirstMinute(report, dashboard, loop)
-  const [lookAtOurs, lookAtTheirs] = [lookAt(dashboard), lookAt(loop)]
-  const readings: number[] = []
-  let loopMb = 0
-  for (let look = 0; look < SECONDS * 10; look += 1) {
-    await pause(100)
-    loopMb = Math.max(loopMb, memoryOfAllMb(loop.pid))
-    readings.push(...readingMs(dashboard.screen()))
+  const measureLoop = async () => {
+    const loop = startWatchLoop(watched)
+    return measureRest(loop, watched).finally(loop.close)
   }
-  const [ours, theirs] = [lookAtOurs(), lookAtTheirs()]
-  report({
-    what: 'processor time at rest',
-    value: ours.cpuPercent,
+  const loopBeside = watched.world.tasks <= MAX_TASKS_SIDE_BY_SIDE ? measureLoop() : null
+  const ours = await measureRest(dashboard, watched)
+  const [restMb, peakMb] = [memoryMb(dashboard.pid, 'VmRSS'), memoryMb(dashboard.pid, 'VmHWM')]
+  await dashboard.close()
+  const theirs = await (loopBeside ?? measureLoop())
+  const besideLoop = (what: 'startPercent' | 'cpuPercent') => ({
+    value: ours[what],
     unit: '% of a core',
-    ratio: { times: ours.cpuPercent / theirs.cpuPercent, of: 'the `watch` loop' },
-    bar: promised(watched, 'processor'),
+    ratio: { times: ours[what] / theirs[what], of: 'the `watch` loop' },
   })
+  if (watched.isReal) report({ what: 'processor time in the first minute', ...besideLoop('startPercent') })
+  report({ what: 'processor time at rest', ...besideLoop('cpuPercent'), bar: promised(watched, 'processor') })
   report({
     what: 'bytes while nothing changes',
     value: ours.bytesASecond,
@@ -34,21 +34,27 @@ export async function benchRest(report: Report, watched: Watched): Promise<void>
     remark: `the \`watch\` loop, which tells less: ${Math.round(theirs.bytesASecond)}`,
     bar: promised(watched, 'bytes'),
   })
-  const remark = `the \`watch\` loop at most: ${loopMb} MB`
-  const [restMb, peakMb] = [memoryMb(dashboard.pid, 'VmRSS'), memoryMb(dashboard.pid, 'VmHWM')]
+  const remark = `the \`watch\` loop at most: ${theirs.maxMb} MB`
   report({ what: 'memory at rest', value: restMb, unit: 'MB', remark, bar: promised(watched, 'memory') })
   report({ what: 'memory at most', value: peakMb, unit: 'MB', bar: promised(watched, 'peak') })
-  report({ what: 'a reading', value: median(readings), unit: 'ms' })
-  await Promise.all([dashboard.close(), loop.close()])
+  report({ what: 'a reading', value: median(ours.readings), unit: 'ms' })
 }
 
-/** V8 still compiles code and returns the memory of the start. That shows only where the rest costs very little. */
-async function benchFirstMinute(report: Report, dashboard: Terminal, loop: Terminal): Promise<void> {
-  const [lookAtOurs, lookAtTheirs] = [lookAt(dashboard), lookAt(loop)]
-  await pause(55_000)
-  const [ours, theirs] = [lookAtOurs().cpuPercent, lookAtTheirs().cpuPercent]
-  const ratio = { times: ours / theirs, of: 'the `watch` loop' }
-  report({ what: 'processor time in the first minute', value: ours, unit: '% of a core', ratio })
+/** In the first minute V8 still compiles code. That shows only on real engines, where the rest costs very little. */
+async function measureRest(terminal: Terminal, { isReal }: Watched) {
+  await pause(5_000)
+  const lookAtStart = lookAt(terminal)
+  await pause(isReal ? 55_000 : 0)
+  const startPercent = lookAtStart().cpuPercent
+  const lookAtRest = lookAt(terminal)
+  const readings: number[] = []
+  let maxMb = 0
+  for (let look = 0; look < SECONDS * 10; look += 1) {
+    await pause(100)
+    maxMb = Math.max(maxMb, memoryOfAllMb(terminal.pid))
+    if (look % 10 === 0) readings.push(...readingMs(terminal.screen()))
+  }
+  return { ...lookAtRest(), startPercent, maxMb, readings }
 }
 
 /** As the dashboard says it itself, at the end of its first line; nothing while it waits longer than usual. */

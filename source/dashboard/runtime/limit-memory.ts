@@ -2,6 +2,8 @@ import v8 from 'node:v8'
 import vm from 'node:vm'
 import { lazy } from '../../basics/memoize.ts'
 
+/** The start leaves much garbage. The sooner it is collected, the less memory the process keeps. */
+const FIRST_CHECK_MS = 2_000
 const CHECK_EVERY_MS = 20_000
 /** A collection takes as much processor time as a quarter of a minute at rest, so a little garbage stays. */
 const MAX_GARBAGE_BYTES = 4 * 2 ** 20
@@ -24,13 +26,15 @@ export function watchMemory(onShort?: () => void): () => void {
   v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`)
   const hasBecomeShort = createShortageDetector()
   let keptBytes = 0
-  const timer = setInterval(() => {
+  let timer = setTimeout(check, FIRST_CHECK_MS)
+  function check(): void {
+    timer = setTimeout(check, CHECK_EVERY_MS)
     const { used_heap_size: used, heap_size_limit: limit } = v8.getHeapStatistics()
     const isDue = used > SMALL_BYTES ? used >= shortageThreshold(limit) : Math.abs(used - keptBytes) > MAX_GARBAGE_BYTES
     if (isDue) keptBytes = measureHeapUse()
     if (hasBecomeShort(isDue ? keptBytes : used, limit)) onShort?.()
-  }, CHECK_EVERY_MS)
-  return () => clearInterval(timer)
+  }
+  return () => clearTimeout(timer)
 }
 
 /**
