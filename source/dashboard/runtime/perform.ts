@@ -5,7 +5,6 @@ import type { Engine } from '../../engine/engine.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import type { Operation } from '../../operations/operation.ts'
-import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
 import { processReading } from '../../swarm/process-reading.ts'
@@ -17,7 +16,7 @@ import { createLogFollower, writeLogFile } from './follow-logs.ts'
 import { performControl } from './perform-control.ts'
 import type { NodePerformer } from './perform-nodes.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
-import { createPlanner, type StartPlanWorker, startWorker } from './planner.ts'
+import { createPlanner, readExistingIds, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
 
@@ -26,8 +25,6 @@ const MAX_OPERATION_MS = 45_000
 /** These operations also wait for a manager to leave the raft, or for networks that are still in use. */
 const MAX_REMOVAL_MS = 90_000
 const MAX_FETCH_MS = 25_000
-/** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
-const MAX_ID_LIST_MS = 1_000
 
 type Dispatch = (event: Event) => void
 
@@ -319,27 +316,6 @@ async function fetchResource(
   const key = resourceKey(ref)
   if (answer.ok) dispatch({ kind: 'fetched', key, requestId, value: answer.value })
   else dispatch({ kind: 'fetch-failed', key, requestId, problem: answer.problem })
-}
-
-/**
- * The objects that decide how an operation on a service ends. A rollback can return to a spec that names removed
- * objects. After such a rollback, the swarm refuses every change of the service.
- */
-async function readExistingIds(
-  engine: Engine,
-  { operations }: Effect & { kind: 'request-plan' },
-  signal: AbortSignal,
-  clock: Clock,
-): Promise<ExistingIds | null> {
-  if (!operations.some(operation => 'serviceId' in operation && operation.kind !== 'remove-service')) return null
-  const readIds = async (kind: keyof ExistingIds): Promise<readonly string[] | null> => {
-    const answer = await withTimeout(clock, MAX_ID_LIST_MS, limit =>
-      engine.listIds(kind, AbortSignal.any([signal, limit])),
-    )
-    return answer.ok ? answer.value : null
-  }
-  const [networks, secrets, configs] = await Promise.all([readIds('networks'), readIds('secrets'), readIds('configs')])
-  return { networks, secrets, configs }
 }
 
 function watch(engine: Engine, signal: AbortSignal, dispatch: Dispatch): Promise<void> {

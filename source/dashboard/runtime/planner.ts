@@ -1,5 +1,6 @@
 import type { Worker } from 'node:worker_threads'
-import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
+import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import type { Engine } from '../../engine/engine.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { PlanWorkerAnswer, PlanWorkerMessage, ReadingList } from '../../planning/worker-messages.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
@@ -193,4 +194,28 @@ export function startWorker(): Worker {
   const { Worker } = process.getBuiltinModule('node:worker_threads')
   const name = import.meta.url.endsWith('.ts') ? '../../planning/worker.ts' : './plan-worker.js'
   return new Worker(new URL(name, import.meta.url), { resourceLimits: WORKER_LIMITS })
+}
+
+/** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
+const MAX_ID_LIST_MS = 1_000
+
+/**
+ * The objects that decide how an operation on a service ends. A rollback can return to a spec that names removed
+ * objects. After such a rollback, the swarm refuses every change of the service.
+ */
+export async function readExistingIds(
+  engine: Engine,
+  { operations }: Effect & { kind: 'request-plan' },
+  signal: AbortSignal,
+  clock: Clock,
+): Promise<ExistingIds | null> {
+  if (!operations.some(operation => 'serviceId' in operation && operation.kind !== 'remove-service')) return null
+  const readIds = async (kind: keyof ExistingIds): Promise<readonly string[] | null> => {
+    const answer = await withTimeout(clock, MAX_ID_LIST_MS, limit =>
+      engine.listIds(kind, AbortSignal.any([signal, limit])),
+    )
+    return answer.ok ? answer.value : null
+  }
+  const [networks, secrets, configs] = await Promise.all([readIds('networks'), readIds('secrets'), readIds('configs')])
+  return { networks, secrets, configs }
 }
