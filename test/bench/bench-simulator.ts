@@ -22,6 +22,8 @@ const SIZES: readonly SimulatedSize[] = [
 
 export type SimulatorFigures = {
   readonly ratio: number
+  /** In a second period of the same length, when V8 has compiled the code. */
+  readonly warmRatio: number
   readonly memoryMb: number
   readonly heapMb: number
 }
@@ -34,13 +36,9 @@ export async function benchSimulator(report: Report): Promise<void> {
     const runs: SimulatorFigures[] = []
     for (let run = 0; run < (world.tasks > 10_000 ? 1 : 5); run++) runs.push(await measureApart(size))
     const middle = (figure: keyof SimulatorFigures) => median(runs.map(run => run[figure]))
-    report({
-      what: 'speed',
-      world,
-      value: middle('ratio'),
-      unit: '× real time',
-      bar: { atLeast: nodes === 5 ? 2_900 : 1 },
-    })
+    const speed = { world, unit: '× real time', bar: { atLeast: nodes === 5 ? 2_900 : 1 } }
+    report({ what: 'speed', value: middle('ratio'), ...speed })
+    report({ what: 'speed, warm', value: middle('warmRatio'), ...speed })
     report({ what: 'a simulated minute', world, value: 60_000 / middle('ratio'), unit: 'ms' })
     report({ what: 'memory', world, value: middle('memoryMb'), unit: 'MB' })
     report({ what: 'memory in use', world, value: middle('heapMb'), unit: 'MB' })

@@ -10,7 +10,7 @@ function measure({ nodes, services, replicas, seconds }: SimulatedSize): Simulat
   swarm.pass(60_000)
 
   const rolled = Math.min(services, 10)
-  const updateMs = timeOf(() => {
+  const roll = () => {
     // A roll of so many replicas takes some seconds each; then comes the next round of services.
     const roundMs = replicas * 3_000
     for (let passed = 0, round = 0; passed < seconds * 1_000; passed += roundMs, round++) {
@@ -23,12 +23,10 @@ function measure({ nodes, services, replicas, seconds }: SimulatedSize): Simulat
       }
       swarm.pass(Math.min(roundMs, seconds * 1_000 - passed))
     }
-  })
-  return {
-    ratio: (seconds * 1_000) / updateMs,
-    memoryMb: process.memoryUsage().rss / 1e6,
-    heapMb: heapInUse(),
   }
+  const ratio = (seconds * 1_000) / timeOf(roll)
+  const memoryMb = process.memoryUsage().rss / 1e6
+  return { ratio, warmRatio: (seconds * 1_000) / timeOf(roll), memoryMb, heapMb: heapInUse() }
 }
 
 /** What the world itself takes, garbage taken away first. */
