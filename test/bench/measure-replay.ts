@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { pipeline } from 'node:stream/promises'
+import { setImmediate } from 'node:timers/promises'
 import { loadTimeline } from '../../source/dashboard/history/replay/load-timeline.ts'
 import type { Timeline } from '../../source/dashboard/history/replay/timeline.ts'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
@@ -28,13 +29,11 @@ async function measure(swarm: BusySwarm): Promise<ReplayFigures> {
   await rm(folder, { recursive: true })
   if (!loaded.ok) throw new Error(loaded.text)
   const { timeline } = loaded
-  const jumpsMs = Array.from(places(timeline), at => timeOf(() => timeline.momentAt(at)))
-  const drawnMs = Array.from(places(timeline), at =>
-    timeOf(() => {
-      const { reading } = timeline.momentAt(at)
-      if (reading !== null) buildCluster(readSnapshot(reading.api))
-    }),
-  )
+  const jumpsMs = await timeJumps(timeline, at => timeline.momentAt(at))
+  const drawnMs = await timeJumps(timeline, at => {
+    const { reading } = timeline.momentAt(at)
+    if (reading !== null) buildCluster(readSnapshot(reading.api))
+  })
   const { from, to } = timeline.outline()
   return {
     megabytes: size / 2 ** 20,
@@ -66,10 +65,16 @@ function* places(moments: Timeline): Generator<number> {
   }
 }
 
-function timeOf(action: () => unknown): number {
-  const startedAt = performance.now()
-  action()
-  return performance.now() - startedAt
+/** Each jump has its own turn of the event loop, as a key has. Weak references hold their objects until a turn ends. */
+async function timeJumps(timeline: Timeline, jump: (at: number) => unknown): Promise<readonly number[]> {
+  const times: number[] = []
+  for (const at of places(timeline)) {
+    await setImmediate()
+    const startedAt = performance.now()
+    jump(at)
+    times.push(performance.now() - startedAt)
+  }
+  return times
 }
 
 process.on('message', (swarm: BusySwarm) => {
