@@ -30,13 +30,14 @@ import { driveSwarm } from '../helpers/simulated-swarm.ts'
  * about; none is ever written anew. Facts are compared and not sentences: those may become better ones.
  */
 
-const STORED = 'test/stored/c10f333'
+const STORED = 'test/stored'
 const stored = (name: string): string => join(STORED, name)
 const read = (name: string): string => readFileSync(stored(name), 'utf8')
 const readJson = (name: string): unknown => JSON.parse(read(name))
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmtop-stored-'))
 after(() => rmSync(folder, { recursive: true, force: true }))
+const temporary = (name: string): string => join(folder, name.replaceAll('/', '-'))
 
 /** All that is expected is there as it was; a later version may know more besides. */
 function assertKept(actual: unknown, expected: unknown, place: string): void {
@@ -65,8 +66,8 @@ type Recording = {
 
 const RECORDINGS: readonly Recording[] = [
   {
-    file: 'shop.jsonl',
-    segments: ['shop.jsonl'],
+    file: 'c10f333/shop.jsonl',
+    segments: ['c10f333/shop.jsonl'],
     moments: 391,
     nodes: [
       'm1 manager ready active 8 tasks zone=a',
@@ -85,8 +86,8 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'every.jsonl.gz',
-    segments: ['every.jsonl.gz.1', 'every.jsonl.gz'],
+    file: 'c10f333/every.jsonl.gz',
+    segments: ['c10f333/every.jsonl.gz.1', 'c10f333/every.jsonl.gz'],
     moments: 198,
     nodes: [
       'full worker ready pause 0 tasks',
@@ -111,8 +112,8 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'now.jsonl',
-    segments: ['now.jsonl'],
+    file: 'c10f333/now.jsonl',
+    segments: ['c10f333/now.jsonl'],
     moments: 1,
     nodes: [
       'full worker ready pause 0 tasks',
@@ -137,8 +138,8 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'shop-scrubbed.jsonl',
-    segments: ['shop-scrubbed.jsonl'],
+    file: 'c10f333/shop-scrubbed.jsonl',
+    segments: ['c10f333/shop-scrubbed.jsonl'],
     moments: 391,
     nodes: [
       'node-1 manager ready active 8 tasks zone=zone-2',
@@ -157,8 +158,8 @@ const RECORDINGS: readonly Recording[] = [
     ],
   },
   {
-    file: 'now-scrubbed.jsonl',
-    segments: ['now-scrubbed.jsonl'],
+    file: 'c10f333/now-scrubbed.jsonl',
+    segments: ['c10f333/now-scrubbed.jsonl'],
     moments: 1,
     nodes: [
       'node-1 worker ready pause 0 tasks',
@@ -181,6 +182,57 @@ const RECORDINGS: readonly Recording[] = [
       'service-8 image-10:tag-1 1 of 1 tasks run',
       'service-9 image-9:tag-1 5 of 5 tasks run',
     ],
+  },
+  {
+    file: '5b5a130e/shop.jsonl',
+    segments: ['5b5a130e/shop.jsonl'],
+    moments: 224,
+    nodes: [
+      'm1 manager ready active 2 tasks zone=a',
+      'm2 manager ready active 3 tasks zone=a',
+      'm3 manager ready active 2 tasks zone=a',
+      'spare worker down active 0 tasks',
+      'w1 worker ready active 2 tasks zone=b',
+      'w2 worker ready active 2 tasks zone=b',
+    ],
+    services: [
+      'api shop/api:1.9 4 of 5 tasks run',
+      'cache redis:8 1 of 1 tasks run',
+      'edge shop/edge:1 2 of 2 tasks run',
+      'shop_web shop/web:3.1 2 of 3 tasks run',
+    ],
+  },
+  {
+    file: '5b5a130e/shop-scrubbed.jsonl',
+    segments: ['5b5a130e/shop-scrubbed.jsonl'],
+    moments: 224,
+    nodes: [
+      'node-1 manager ready active 2 tasks zone=zone-1',
+      'node-2 manager ready active 3 tasks zone=zone-1',
+      'node-3 manager ready active 2 tasks zone=zone-1',
+      'node-4 worker ready active 2 tasks zone=zone-2',
+      'node-5 worker ready active 2 tasks zone=zone-2',
+      'node-6 worker down active 0 tasks',
+    ],
+    services: [
+      'service-1 image-1:tag-1 4 of 5 tasks run',
+      'service-2 image-2:tag-1 2 of 2 tasks run',
+      'service-4 image-4:tag-1 1 of 1 tasks run',
+      'stack-1_service-3 image-3:tag-1 2 of 3 tasks run',
+    ],
+  },
+  {
+    file: '5b5a130e/now.jsonl',
+    segments: ['5b5a130e/now.jsonl'],
+    moments: 1,
+    nodes: [
+      'm1 manager ready active 1 tasks zone=a',
+      'm2 manager ready active 1 tasks zone=a',
+      'm3 manager ready active 1 tasks zone=a',
+      'w1 worker ready active 2 tasks zone=b',
+      'w2 worker ready active 1 tasks zone=b',
+    ],
+    services: ['api shop/api:1.9 4 of 4 tasks run', 'edge shop/edge:1 2 of 2 tasks run'],
   },
 ]
 
@@ -234,7 +286,7 @@ for (const { file, segments, moments: count, nodes, services } of RECORDINGS) {
     })
 
     test('is copied whole, and without its names', async () => {
-      const [copy, scrubbed] = [join(folder, `copy-of-${file}.jsonl`), join(folder, `scrubbed-${file}.jsonl`)]
+      const [copy, scrubbed] = [temporary(`copy-of-${file}.jsonl`), temporary(`scrubbed-${file}.jsonl`)]
       assert.equal(await exportRecording(stored(file), { isScrubbed: false, output: copy }), 0)
       assertKept(linesIn(readFileSync(copy)), written, file)
       assert.equal(await exportRecording(stored(file), { isScrubbed: true, output: scrubbed }), 0)
@@ -294,6 +346,9 @@ const isManager = (node: string): boolean => node.includes(' manager ready ')
 function nameIn(entry: RecordedEntry): string {
   if (entry.kind === 'fault') return entry.fault.machine
   if (entry.kind === 'operation' && entry.operation.kind === 'set-history-limit') return ''
+  // The request is shown as its command, which names the images.
+  if (entry.kind === 'operation' && entry.operation.kind === 'prune')
+    return entry.result.kind === 'asked' ? 'image' : entry.operation.name
   const named: { readonly [field: string]: unknown } =
     entry.kind === 'happening' ? entry.happening : entry.kind === 'operation' ? entry.operation : entry
   const [node] = entry.kind === 'maintenance' ? entry.nodes : entry.kind === 'sequence' ? entry.title.names : []
@@ -307,9 +362,10 @@ function shapeOf(line: RecordedLine): readonly unknown[] {
 }
 
 for (const [file, page] of [
-  ['shop.jsonl', 'shop.md'],
-  ['every.jsonl.gz', 'every.md'],
-  ['shop-scrubbed.jsonl', 'shop-scrubbed.md'],
+  ['c10f333/shop.jsonl', 'c10f333/shop.md'],
+  ['c10f333/every.jsonl.gz', 'c10f333/every.md'],
+  ['c10f333/shop-scrubbed.jsonl', 'c10f333/shop-scrubbed.md'],
+  ['5b5a130e/shop.jsonl', '5b5a130e/shop.md'],
 ] as const) {
   test(`the report of ${file} names at each time what it named then`, async () => {
     const reported = await runReport(stored(file), { from: null, to: null }, 'utc')
@@ -334,14 +390,20 @@ function factsOf(markdown: string, names: ReadonlySet<string>): ReadonlySet<stri
   return new Set(facts)
 }
 
-for (const name of ['interrupted', 'held', 'returning']) {
-  test(`a maintenance that was ${name} is gone on with`, async () => {
+for (const name of [
+  'c10f333/maintenance-interrupted.json',
+  'c10f333/maintenance-held.json',
+  'c10f333/maintenance-returning.json',
+  '5b5a130e/maintenance-held.json',
+  '5b5a130e/maintenance-moving.json',
+]) {
+  test(`${name} can be continued`, async () => {
     // What cannot be read is put aside under another name.
-    const file = join(folder, `${name}.json`)
-    cpSync(stored(`maintenance-${name}.json`), file)
+    const file = temporary(name)
+    cpSync(stored(name), file)
     const { found, error } = await loadMaintenance(file)
     assert.equal(error, null)
-    assertKept({ maintenance: found?.maintenance }, withoutSession(readJson(`maintenance-${name}.json`)), name)
+    assertKept({ maintenance: found?.maintenance }, withoutSession(readJson(name)), name)
   })
 }
 
@@ -350,8 +412,8 @@ function withoutSession(notes: unknown): unknown {
   return { maintenance }
 }
 
-for (const name of ['configuration', 'example']) {
-  test(`the ${name} chooses what it chose`, async () => {
+for (const name of ['c10f333/configuration', 'c10f333/example', '5b5a130e/configuration']) {
+  test(`${name} chooses what it chose`, async () => {
     const loaded = await loadConfiguration({ XDG_CONFIG_HOME: join(process.cwd(), stored(name)) })
     assert.ok(loaded.ok, loaded.ok ? '' : loaded.text)
     const given = {
@@ -371,10 +433,10 @@ for (const name of ['configuration', 'example']) {
 }
 
 test('a scenario has its machines, images, services and what happens', async () => {
-  const loaded = await loadScenario(stored('scenario.yaml'))
+  const loaded = await loadScenario(stored('c10f333/scenario.yaml'))
   assert.ok(loaded.ok, loaded.ok ? '' : loaded.text)
   // Names that the program uses for `log-first`, `log-last`, the actions on machines and the timeline.
-  const expected = read('scenario.json')
+  const expected = read('c10f333/scenario.json')
     .replaceAll('"firstWords"', '"firstLines"')
     .replaceAll('"lastWords"', '"lastLines"')
     .replaceAll('"strike-machine"', '"change-machine"')
@@ -384,28 +446,53 @@ test('a scenario has its machines, images, services and what happens', async () 
 
 describe('a tape', () => {
   test('has its settings and its keys', () => {
-    const parsed = parseTape(read('demo.tape'), 'demo.tape', file => ({ ok: true, text: readFileSync(file, 'utf8') }))
+    const parsed = parseTape(read('c10f333/demo.tape'), 'demo.tape', file => ({
+      ok: true,
+      text: readFileSync(file, 'utf8'),
+    }))
     assert.ok(parsed.ok, parsed.ok ? '' : parsed.text)
     const { settings, outputs, commands } = parsed.tape
     const found = { settings, outputs: outputs.map(({ file }) => file), commands, notices: parsed.notices.length }
     const plain = JSON.stringify(found, (_, value) => (value instanceof RegExp ? String(value) : value))
     // The name that the program uses for `Set Still`.
-    const expected = read('demo.json').replace('"stillPart"', '"stillFraction"')
+    const expected = read('c10f333/demo.json').replace('"stillPart"', '"stillFraction"')
     assertKept(JSON.parse(plain), JSON.parse(expected), 'tape')
   })
 
   test('is rendered, of a scenario and of a recording', async () => {
-    const demo = await pagesOf('demo.tape')
+    const demo = await pagesOf('c10f333/demo.tape')
     assert.deepEqual([...demo.keys()], ['demo.txt', 'demo.cast', 'demo.svg', 'nodes.txt', 'nodes.svg'])
     const { width, height } = JSON.parse(demo.get('demo.cast')?.split('\n', 1)[0] ?? '')
     assert.deepEqual([width, height], [100, 30])
     assert.match(demo.get('nodes.txt') ?? '', /04:05:\d\d/)
     for (const name of ['m1', 'm2', 'm3', 'w1', 'w2', 'old', 'full'])
       assert.match(demo.get('nodes.txt') ?? '', RegExp(name))
-    const replayed = await pagesOf('replay.tape')
+    const replayed = await pagesOf('c10f333/replay.tape')
     for (const name of ['m1', 'm2', 'm3', 'w1', 'w2', 'w3'])
       assert.match(replayed.get('replay.txt') ?? '', RegExp(name))
   })
+
+  test('measures, opens a shell, creates a service and deletes images', async () => {
+    const demo = await pagesOf('5b5a130e/demo.tape')
+    assert.deepEqual([...demo.keys()], ['demo.txt', 'demo.cast', 'tasks.txt', 'shell.txt'])
+    assert.match(demo.get('tasks.txt') ?? '', /api\.1 .*\d+M\/256M/)
+    assert.match(demo.get('shell.txt') ?? '', /1 root +api/)
+    assert.match(demo.get('demo.txt') ?? '', /redis:8/)
+  })
+})
+
+test('5b5a130e/shop.jsonl has its measurements, its shells and its deploy in a replay', async () => {
+  const opened = await openReplay(stored('5b5a130e/shop.jsonl'))
+  assert.ok(opened.ok)
+  const last = opened.replay.timeline.seek({ kind: 'last' })
+  assert.ok(typeof last !== 'string')
+  const { usage, health } = last.nodeReports
+  assert.deepEqual([usage.size, health.size], [5, 6])
+  assert.ok([...health.values()].some(({ value }) => Math.round((value.clock?.offsetMs ?? 0) / 1000) === 42))
+  const events = last.journal.map(entry => describeEntry(entry).text).join('\n')
+  for (const event of [/shell in api\.1/, /command in api\.2/, /stack deploy .*shop/, /spare left/]) {
+    assert.match(events, event)
+  }
 })
 
 async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {
