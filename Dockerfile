@@ -5,10 +5,10 @@ ARG BASE=node:24-alpine
 FROM $BASE AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
-# Only tests use node-pty, whose install script needs a compiler.
+# The image has its own Node. The script of the package `node` would install another one, which Alpine can't run.
 RUN npm ci --ignore-scripts
 COPY . .
-RUN node source/cli/package-hooks.js prepare
+RUN node source/cli/package-hooks.js build
 
 FROM $BASE
 RUN command -v ssh && command -v docker || apk add --no-cache openssh-client docker-cli

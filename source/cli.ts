@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 import { openCacheFolder } from './cli/cache-folder.ts'
-import { checkNodeVersion } from './cli/check-node-version.ts'
+import { checkNodeVersion, checkPlatform } from './cli/check-system.ts'
 import { enableCompileCache } from './cli/compile-cache.ts'
 import { prepareEnvironment } from './cli/prepare-environment.ts'
 
-const message = checkNodeVersion(process.versions.node, process.argv.slice(1))
+const message = checkPlatform(process.platform) ?? checkNodeVersion(process.versions.node, process.argv.slice(1))
 if (message !== null) {
   process.stderr.write(message)
   process.exit(69)

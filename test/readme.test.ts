@@ -112,3 +112,24 @@ function columnTable(): string {
   })
   return ['| table | columns |', '| --- | --- |', ...rows, ''].join('\n')
 }
+
+test('the first screen of the readme has the two commands, Ink, and the keys of the three operations', () => {
+  const firstScreen = readPage('readme.md').split('\n').slice(0, 20).join('\n')
+  for (const text of [
+    'npm install && npm start',
+    'npm install && npm test',
+    'Ink',
+    '`d` drain',
+    '`p` promote',
+    '`f` force',
+  ]) {
+    assert.ok(firstScreen.includes(text), text)
+  }
+})
+
+test('the readme and the page about installation need no published package, and name the file of this version', () => {
+  const pages = readPage('readme.md') + readPage('media/install.md')
+  assert.doesNotMatch(pages, /(?:npx|npm install -g) swarmtop/)
+  const { version } = JSON.parse(readPage('package.json'))
+  assert.deepEqual([...new Set(pages.match(/swarmtop-\S+\.tgz/g))], [`swarmtop-${version}.tgz`])
+})

@@ -105,7 +105,7 @@ function settleEnvironment(): void {
 }
 
 function build(): boolean {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['source/cli/package-hooks.js', 'prepare'])
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['source/cli/package-hooks.js', 'build'])
   if (status !== 0) process.stdout.write(`${stdout}${stderr}`)
   return status === 0
 }

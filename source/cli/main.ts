@@ -213,7 +213,7 @@ async function openSource(options: SourceOptions, find: typeof findSource): Prom
 /** Whether the dashboard can run on this terminal. If not, prints the reason. */
 function isDashboardPossible(): boolean {
   if (!process.stdin.isTTY || !process.stdout.isTTY) return false
-  const reason = explainUnusableTerminal(process.env, process.platform)
+  const reason = explainUnusableTerminal(process.env)
   if (reason !== null) process.stderr.write(`swarmtop: ${reason}. The status is printed once instead\n`)
   return reason === null
 }

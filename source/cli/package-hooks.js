@@ -1,5 +1,5 @@
 /*
- * The npm lifecycle scripts of the package, by name: `prepare` runs after `npm install` in a clone, `prepack` and `postpack`
+ * The npm scripts that build the package, by name: `prepare` runs after `npm install` in a clone, `prepack` and `postpack`
  * around `npm pack` and `npm publish`. This is JavaScript because an installation from a git URL runs it on Nodes that can't
  * strip types yet.
  */
@@ -11,6 +11,7 @@ const BUNDLER = 'node_modules/rolldown/bin/cli.mjs'
 const PROGRAM = 'dist/cli.js'
 
 const SCRIPTS = {
+  build,
   prepare: () => {
     const isInstalledFromGit = /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(process.cwd())
     const isStartedByNpx = process.env.npm_command === 'exec'

@@ -1,4 +1,5 @@
 import { isIP } from 'node:net'
+import { maxSocketPathBytes } from '../basics/socket-paths.ts'
 import type { EndpointAddress, TlsMaterial } from './endpoint.ts'
 
 export const DEFAULT_SOCKET_PATH = '/var/run/docker.sock'
@@ -82,16 +83,13 @@ function refuse(reason: string): ParsedHost {
 
 function parseUnix(path: string): ParsedHost {
   if (path.includes('://')) return refuse(`unix:// needs a path; use unix://${DEFAULT_SOCKET_PATH}`)
-  if (Buffer.byteLength(path) > MAX_SOCKET_PATH_BYTES) {
+  if (Buffer.byteLength(path) > maxSocketPathBytes()) {
     return refuse(
-      `the path is too long for a socket (at most ${MAX_SOCKET_PATH_BYTES} bytes); use a symbolic link with a shorter path`,
+      `the path is too long for a socket (at most ${maxSocketPathBytes()} bytes); use a symbolic link with a shorter path`,
     )
   }
   return { ok: true, address: { kind: 'unix', path: path === '' ? DEFAULT_SOCKET_PATH : path } }
 }
-
-/** Source: unix(7), `sun_path` without its final zero. */
-const MAX_SOCKET_PATH_BYTES = 107
 
 /** IPv6 addresses need brackets if a port or a path follows. Like docker, ignores a user, a password and a query. */
 function parseTcp(rest: string, tls: TlsMaterial | null, defaultPort: number): ParsedHost {

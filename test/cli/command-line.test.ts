@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import packageJson from '../../package.json' with { type: 'json' }
 import { readCommandLine } from '../../source/cli/command-line.ts'
 import { ACTIONS, COMMANDS, type CommandName } from '../../source/cli/commands.ts'
+import { addDefaultSimulation } from '../../source/cli/default-simulation.ts'
 import { documentedFlag, formatHelp, listFlags } from '../../source/cli/help.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 
@@ -339,9 +339,8 @@ test('all durations can be written in the same ways', () => {
 })
 
 test('npm start accepts a scenario, other options and a command', () => {
-  const [, , ...start] = packageJson.scripts.start.split(' ')
   const source = (line: string) => {
-    const command = read([...start, line].join(' ').trim())
+    const command = read(addDefaultSimulation(line.split(' ').filter(Boolean)).join(' '))
     return 'options' in command && 'source' in command.options ? [command.kind, command.options.source] : command
   }
   const usual = { kind: 'simulator', scenario: 'quiet-day', seed: 1, speed: 1 }

@@ -51,7 +51,7 @@ for (const [host, reason] of [
   ['/var/run/docker.sock', 'this is a path, not a host; for a socket use unix:///var/run/docker.sock'],
   [
     `unix:///${'x'.repeat(107)}`,
-    'the path is too long for a socket (at most 107 bytes); use a symbolic link with a shorter path',
+    `the path is too long for a socket (at most ${process.platform === 'linux' ? 107 : 103} bytes); use a symbolic link with a shorter path`,
   ],
   ['tcp://m1:99999', 'port 99999 is not valid; use 1 to 65535'],
   ['tcp://m1:0', 'port 0 is not valid; use 1 to 65535'],

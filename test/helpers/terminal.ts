@@ -1,5 +1,5 @@
+import { type IPty, spawn } from '@lydell/node-pty'
 import xterm, { type Terminal as Screen } from '@xterm/headless'
-import { type IPty, spawn } from 'node-pty'
 import { bytesOfKey } from './keys.ts'
 import { type CellStyle, type Place, placeOf, screenLines, styleAt } from './screen.ts'
 

@@ -117,6 +117,6 @@ export function temporaryFolder(t: TestScope): string {
 }
 
 function program(...args: readonly string[]): readonly string[] {
-  if (!existsSync(PROGRAM)) throw new Error('dist/cli.js is not there; build it with npm run prepare')
+  if (!existsSync(PROGRAM)) throw new Error('dist/cli.js is not there; build it with npm run build')
   return [process.execPath, PROGRAM, ...args]
 }

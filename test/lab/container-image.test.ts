@@ -74,7 +74,7 @@ const FILES = {
 }
 
 /** Packages that the build does not need, and that take most of the space; and a cache that other tests write to. */
-const LEFT_OUT = ['.cache', '@biomejs', '@esbuild', '@typescript', 'node', 'node-pty']
+const LEFT_OUT = ['.cache', '@biomejs', '@esbuild', '@lydell', '@typescript', 'node']
 
 async function importBase(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmtop-base-'))

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
-import { copyFileSync, cpSync, existsSync, readFileSync, symlinkSync } from 'node:fs'
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
@@ -10,7 +10,7 @@ import packageJson from '../../package.json' with { type: 'json' }
 import { atEnd } from '../helpers/at-end.ts'
 import { installNode, type NodeLine, registryObstacle } from '../helpers/installed-node.ts'
 import { openTerminal, type Terminal } from '../helpers/terminal.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { simulate, temporaryFolder } from '../helpers/whole-program.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const TARBALL = `swarmtop-${packageJson.version}.tgz`
@@ -50,6 +50,22 @@ describe('a user starts swarmtop', { skip }, () => {
     await run('npm', ['install', '-g', '--cache', CACHE, `git+${pathToFileURL(clone)}`], user)
     await startDashboard(t, user, 'swarmtop')
   })
+})
+
+test('npm start shows the simulator, and with --host that swarm', async t => {
+  const { directory } = await simulate(t, 'two-zones')
+  const [manager = ''] = readdirSync(directory).filter(name => name !== 'control.sock')
+  for (const [rest, scenario] of [
+    [[], 'quiet-day'],
+    [['--', '--host', `unix://${join(directory, manager)}`], 'two-zones'],
+  ] as const) {
+    const env = { HOME: temporaryFolder(t), DOCKER_HOST: 'unix:///nowhere.sock', npm_config_update_notifier: 'false' }
+    const terminal = openTerminal({ command: ['npm', 'start', ...rest], cwd: ROOT, columns: 120, rows: 36, env })
+    atEnd(t, terminal.close)
+    await terminal.waitForScreen(new RegExp(`${scenario} .*● live`))
+    terminal.press('ctrl+c')
+    assert.equal((await terminal.exited).exitCode, 0)
+  }
 })
 
 test('a Node version that is too old prints a command that works', { skip }, async t => {

@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import { assertNever } from '../../basics/assert-never.ts'
+import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
 import type { Endpoint } from '../../engine/endpoint.ts'
 import { findEndpoints } from '../../engine/find-endpoints.ts'
 import { readApiVersion } from '../../engine/version-negotiation.ts'
@@ -90,11 +91,12 @@ async function startServer(
   { seed, speed }: SimulationOptions,
 ): Promise<Source> {
   const { serveWorld } = await import('../../simulator/server/serve.ts')
-  const directory = await makeDirectory()
+  const simulator = createSimulator(seed, Date.now())
+  const directory = await makeDirectory(Object.keys(simulator.world.machines))
   const removeDirectory = () => rmSync(directory, { recursive: true, force: true })
   // A signal ends the program without closing the source.
   process.once('exit', removeDirectory)
-  const simulation = await serveWorld(createSimulator(seed, Date.now()), { seed, speed, directory })
+  const simulation = await serveWorld(simulator, { seed, speed, directory })
   const managers = simulation.sockets.filter(({ isManager }) => isManager)
   const endpoints = (managers.length > 0 ? managers : simulation.sockets).map(
     ({ path }): Endpoint => ({ kind: 'unix', name: `unix://${path}`, context: '', path }),
@@ -107,11 +109,13 @@ async function startServer(
   return { kind: 'simulator', name, endpoints, close }
 }
 
-async function makeDirectory(): Promise<string> {
+async function makeDirectory(machines: readonly string[]): Promise<string> {
   const { ListenError } = await import('../../simulator/server/unix-sockets.ts')
+  const sockets = ['control', ...machines].map(name => `${name}.sock`)
+  const prefix = chooseSocketFolderPrefix(resolve(tmpdir()), sockets)
   try {
-    return mkdtempSync(join(tmpdir(), 'swarmtop-'))
+    return mkdtempSync(prefix)
   } catch (error) {
-    throw new ListenError(`Can't create a folder for the simulation in ${tmpdir()}: ${(error as Error).message}`)
+    throw new ListenError(`Can't create a folder for the simulation in ${dirname(prefix)}: ${(error as Error).message}`)
   }
 }

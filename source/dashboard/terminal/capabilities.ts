@@ -38,10 +38,10 @@ export function isUtf8Locale({ LC_ALL, LC_CTYPE, LANG }: NodeJS.ProcessEnv): boo
 }
 
 /** Says why the dashboard can't run on this terminal and how to correct that. Null if it can run. */
-export function explainUnusableTerminal({ TERM = '' }: NodeJS.ProcessEnv, platform: NodeJS.Platform): string | null {
+export function explainUnusableTerminal({ TERM = '' }: NodeJS.ProcessEnv): string | null {
   if (TERM === 'dumb') {
     return "The dashboard can't run with TERM=dumb: set TERM to your terminal, as in TERM=xterm-256color"
   }
-  if (TERM !== '' || platform === 'win32') return null
+  if (TERM !== '') return null
   return "The dashboard can't run without TERM: set it to your terminal, as in TERM=xterm-256color"
 }

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, delimiter, join, resolve } from 'node:path'
+import { basename, delimiter, dirname, join, resolve } from 'node:path'
+import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
 import { withDockerHost } from '../../engine/docker-environment.ts'
 import { findProgram } from '../../engine/run-program.ts'
 
@@ -18,6 +19,8 @@ export type Sandbox = {
 /** The message says what is missing and how to get it. */
 export class SandboxError extends Error {}
 
+const SOCKET_NAME = 'copy.sock'
+
 /** These programs start docker with another environment, or on another machine. */
 const REFUSED_PROGRAMS = ['sudo', 'doas', 'su', 'ssh']
 
@@ -29,14 +32,14 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
   const isWrapped = name === 'docker' || REFUSED_PROGRAMS.includes(name)
   if (!isWrapped && findProgram(program, environment) === null) throw new SandboxError(explainMissingProgram(program))
 
-  const directory = mkdtempSync(join(resolve(tmpdir()), 'swarmtop-'))
+  const directory = mkdtempSync(chooseSocketFolderPrefix(resolve(tmpdir()), [SOCKET_NAME]))
   const remove = () => {
     process.off('exit', remove)
     rmSync(directory, { recursive: true, force: true })
   }
   // A signal ends the program without closing the copy.
   process.once('exit', remove)
-  const [bin, log, socketPath] = [join(directory, 'bin'), join(directory, 'refused'), join(directory, 'copy.sock')]
+  const [bin, log, socketPath] = [join(directory, 'bin'), join(directory, 'refused'), join(directory, SOCKET_NAME)]
   const host = `unix://${socketPath}`
   const PATH = [bin, environment.PATH].filter(Boolean).join(delimiter)
   try {
@@ -48,7 +51,9 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
     for (const refused of REFUSED_PROGRAMS) write(refused, `refuse ${refused}`)
     // A shell skips wrappers that it cannot run, and would find the real programs.
     if (findProgram('docker', { PATH }) !== join(bin, 'docker'))
-      throw new SandboxError(`Programs can't run from ${tmpdir()}, which a plan needs: set TMPDIR to another folder`)
+      throw new SandboxError(
+        `Programs can't run from ${dirname(directory)}, which a plan needs: set TMPDIR to another folder`,
+      )
   } catch (error) {
     remove()
     throw error

@@ -4,6 +4,7 @@ import { createServer, type IncomingMessage, type RequestListener } from 'node:h
 import { connect } from 'node:net'
 import { dirname } from 'node:path'
 import type { Duplex } from 'node:stream'
+import { maxSocketPathBytes } from '../../basics/socket-paths.ts'
 
 /** Creates the sockets of a simulation. */
 export type SocketBackend = {
@@ -113,12 +114,9 @@ function readFileLimit(): number {
   return typeof soft === 'number' ? soft : Number.POSITIVE_INFINITY
 }
 
-/** The system silently truncates longer paths. Source: unix(7), sun_path */
-const MAX_PATH_BYTES = 107
-
 function checkPathLength(path: string): void {
-  if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return
-  throw new ListenError(`The socket path is longer than ${MAX_PATH_BYTES} bytes, use a shorter folder: ${path}`)
+  if (Buffer.byteLength(path) <= maxSocketPathBytes()) return
+  throw new ListenError(`The socket path is longer than ${maxSocketPathBytes()} bytes, use a shorter folder: ${path}`)
 }
 
 function isSocketInUse(path: string): Promise<boolean> {

@@ -12,7 +12,7 @@ import { atEnd } from '../../helpers/at-end.ts'
 import { dockerConfig } from '../../helpers/docker-config.ts'
 import { setEnvironment } from '../../helpers/environment.ts'
 
-test('a simulation that cannot create its sockets reports the reason', async context => {
+test('a simulation avoids a temporary folder that is too long for sockets, and reports one that is missing', async context => {
   const { TMPDIR: before } = process.env
   const folder = mkdtempSync(join(tmpdir(), 'swarmtop-test-'))
   atEnd(context, () => {
@@ -22,7 +22,11 @@ test('a simulation that cannot create its sockets reports the reason', async con
   })
   const deep = join(folder, 'a'.repeat(100))
   mkdirSync(deep)
-  assert.match(await failToStartIn(deep), /^The socket path is longer than 107 bytes, use a shorter folder: /)
+  process.env.TMPDIR = deep
+  const found = await findSource({ kind: 'simulator', scenario: 'one-machine', seed: 1, speed: 1 })
+  assert.ok(found.ok)
+  await found.source.close()
+  assert.match(found.source.endpoints[0]?.name ?? '', /^unix:\/\/\/tmp\/swarmtop-/)
   assert.match(await failToStartIn(join(folder, 'missing')), /^Can't create a folder for the simulation in /)
 })
 

@@ -58,8 +58,7 @@ test('the locale is UTF-8 if its variable says so or none is set', () => {
 })
 
 test('the dashboard explains why it cannot run without TERM or with TERM=dumb', () => {
-  assert.match(explainUnusableTerminal({ TERM: 'dumb' }, 'linux') ?? '', /^The dashboard can't run with TERM=dumb/)
-  assert.match(explainUnusableTerminal({}, 'linux') ?? '', /^The dashboard can't run without TERM/)
-  assert.equal(explainUnusableTerminal({}, 'win32'), null)
-  assert.equal(explainUnusableTerminal({ TERM: 'linux' }, 'linux'), null)
+  assert.match(explainUnusableTerminal({ TERM: 'dumb' }) ?? '', /^The dashboard can't run with TERM=dumb/)
+  assert.match(explainUnusableTerminal({}) ?? '', /^The dashboard can't run without TERM/)
+  assert.equal(explainUnusableTerminal({ TERM: 'linux' }), null)
 })

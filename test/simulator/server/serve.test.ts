@@ -35,7 +35,7 @@ test('the error names a directory that cannot be created, and a long path create
   await assert.rejects(serveQuietDay('/proc/nobody/makes/this'), /^Error: Can't create .*: ENOENT/)
   await assert.rejects(serveQuietDay(join(directory, 'file')), /is not a folder/)
   await assert.rejects(serveQuietDay(join(directory, 'file', 'below')), /is not a folder/)
-  await assert.rejects(serveQuietDay(join(directory, 'a'.repeat(100))), /longer than 107 bytes/)
+  await assert.rejects(serveQuietDay(join(directory, 'a'.repeat(100))), /longer than 10[37] bytes/)
   assert.deepEqual(await readdir(directory), ['file'])
 })
 

@@ -1,3 +1,7 @@
+/** The message for a system without unix sockets and `sh`; null for the others. WSL reports `linux`. */
+export const checkPlatform = (platform: NodeJS.Platform): string | null =>
+  platform === 'win32' ? 'swarmtop: Windows itself is not supported, so run swarmtop in WSL (wsl --install)\n' : null
+
 /**
  * The message for a Node that is too old to run swarmtop, with a command that runs it on Node 24; null for a newer
  * Node. `version`: as in `process.versions.node`. `command`: the program and its arguments, as in `process.argv` after

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { checkNodeVersion } from '../../source/cli/check-node-version.ts'
+import { checkNodeVersion, checkPlatform } from '../../source/cli/check-system.ts'
 
 test('a Node version below the minimum in package.json is rejected, with a command that runs a newer one', () => {
   assert.equal(
@@ -15,4 +15,9 @@ npx -p node@24 node /usr/bin/swarmtop watch --on-trouble 'mail -s '\\''a swarm'\
   assert.equal(checkNodeVersion('100.1.0', []), null)
   const { engines } = JSON.parse(readFileSync('package.json', 'utf8')) as { engines: { node: string } }
   assert.equal(engines.node, '>=22.3')
+})
+
+test('Windows gets one sentence that names WSL; Linux and macOS get none', () => {
+  assert.match(checkPlatform('win32') ?? '', /^swarmtop: [^\n.]* in WSL[^\n.]*\n$/)
+  assert.deepEqual([checkPlatform('linux'), checkPlatform('darwin')], [null, null])
 })
