@@ -4,7 +4,7 @@ import type { ApiReading } from '../swarm/api/info.ts'
 import type { Cluster, SwarmEvent } from '../swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../swarm/cluster/events.ts'
 import { type ProcessedReading, processReading } from '../swarm/process-reading.ts'
-import { refreshQuestion } from './actions/ask-question.ts'
+import { confirmIfDue, refreshQuestion } from './actions/ask-question.ts'
 import { followOperations } from './actions/send-operation.ts'
 import { withoutEarlyReading } from './connection/early-reading.ts'
 import { hostName } from './connection/explain-failure.ts'
@@ -70,7 +70,7 @@ export function onReadingReceived(before: State, received: ReceivedReading): Ste
     : finishReading(updated)
   const recovered = updateRecovery(finished, state.swarm.reading?.cluster ?? null, cluster)
   const followed = refreshQuestion(followOperations(recovered), state.swarm.operations.running)
-  const refreshed = [planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
+  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
   return andThen(
     { state: selectNewService(keepPosition(refreshed.state, state), state), effects: refreshed.effects },
     findHostsIfManagersChanged,

@@ -135,7 +135,7 @@ function pressNameKey(state: State, openQuestion: OpenQuestion, key: string): St
     return openQuestion.typedName === name
       ? confirm(state, openQuestion)
       : stay(rejectTypedName(state, openQuestion, name))
-  const line = editLine({ text: openQuestion.typedName, caret: openQuestion.typedName.length }, key)
+  const line = editLine(typedLineOf(openQuestion), key)
   return stay(line === null ? state : setTypedName(state, openQuestion, line))
 }
 
@@ -152,16 +152,19 @@ export function pasteIntoQuestion(state: State, text: string): State {
     return notify(state, 'warning', 'Pasted text is ignored here. Press y or n.')
   }
   if (!isArmed(state)) return rejectKey(state, openQuestion, 'early', 'Pasted text')
-  return setTypedName(
-    state,
-    openQuestion,
-    insertText({ text: openQuestion.typedName, caret: openQuestion.typedName.length }, text.trim()),
-  )
+  return setTypedName(state, openQuestion, insertText(typedLineOf(openQuestion), text.trim()))
 }
 
 /** Cuts a long text that was pasted by mistake. */
-function setTypedName(state: State, openQuestion: OpenQuestion, { text }: EditLine): State {
-  return withQuestion(state, { ...openQuestion, rejectedKey: null, typedName: text.slice(0, MAX_ANSWER_LENGTH) })
+function setTypedName(state: State, openQuestion: OpenQuestion, { text, caret }: EditLine): State {
+  const typedName = text.slice(0, MAX_ANSWER_LENGTH)
+  const typedAfterCaret = Math.max(0, typedName.length - caret)
+  return withQuestion(state, { ...openQuestion, rejectedKey: null, typedName, typedAfterCaret })
 }
+
+export const typedLineOf = ({ typedName, typedAfterCaret = 0 }: OpenQuestion): EditLine => ({
+  text: typedName,
+  caret: Math.max(0, typedName.length - typedAfterCaret),
+})
 
 const MAX_ANSWER_LENGTH = 100

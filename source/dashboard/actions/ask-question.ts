@@ -10,7 +10,7 @@ import type { Sequence } from '../../operations/sequence.ts'
 import { readNow } from '../connection/polling.ts'
 import { sendFault } from '../connection/simulation.ts'
 import { hasOlderTasks } from '../connection/tasks-to-read.ts'
-import { notify, withView } from '../state/change-state.ts'
+import { notify, notifyNotDone, withView } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import type { ChangeRequest, OpenQuestion, OperationsState } from '../state/operations.ts'
 import { currentView } from '../state/screen.ts'
@@ -118,8 +118,23 @@ const MIN_ANSWER_DELAY_MS = 200
 export function questionDueAt(state: State): number {
   const { question } = state.swarm.operations
   const armed = question === null || isArmed(state) ? Number.POSITIVE_INFINITY : question.openedAt + MIN_ANSWER_DELAY_MS
-  return Math.min(armed, planTimeoutAt(state))
+  const heldUntil = question?.isConfirmed === true ? waitForSwarmUntil(state, question) : null
+  return Math.min(armed, planTimeoutAt(state), heldUntil ?? Number.POSITIVE_INFINITY)
 }
+
+/**
+ * A yes survives a short gap in the readings, such as the change to another manager. The next reading reviews the
+ * question again. Returns the end of that wait, in milliseconds since 1970; null if the yes does not wait. A command
+ * never waits, because its plan may be outdated afterwards.
+ */
+function waitForSwarmUntil({ swarm: { polling }, now }: State, { request }: OpenQuestion): number | null {
+  if (polling.link.kind === 'live' || !WAITING_REQUESTS.includes(request.kind)) return null
+  const until = polling.link.since + MAX_GAP_MS
+  return now < until ? until : null
+}
+
+const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = ['operations', 'sequence', 'graceful-drain']
+const MAX_GAP_MS = 10_000
 
 /**
  * Reviews the open question after each reading. The user has to read it again if the operation became more dangerous,
@@ -131,9 +146,11 @@ export function refreshQuestion(state: State, running: OperationsState['running'
   const openQuestion = state.swarm.operations.question
   if (openQuestion === null || state.swarm.reading === null) return stay(state)
   const review = reviewRequest(state, openQuestion.request)
-  if (review.kind === 'refused') return stay(notify(decline(state), 'warning', review.reason))
+  if (review.kind === 'refused') return stay(refuse(state, review.reason))
   if (review.kind === 'no-question') {
-    return stay(notify(decline(state), 'info', 'The swarm changed and the question was closed. Nothing was done.'))
+    return stay(
+      notifyNotDone(decline(state), 'info', 'The swarm changed and the question was closed. Nothing was done.'),
+    )
   }
   const baseQuestion = review.question
   const isSameAction = JSON.stringify(baseQuestion.action) === JSON.stringify(openQuestion.baseQuestion.action)
@@ -179,11 +196,16 @@ export function onPlanFailed(state: State, requestId: number, text: string): Ste
   )
 }
 
-/** Executes a yes that waited for the plan, as soon as the plan arrives or takes too long. */
+/** Executes a yes that waited for the plan or the swarm, as soon as the wait is over. */
 export function confirmIfDue(state: State): Step {
   const openQuestion = state.swarm.operations.question
-  return openQuestion?.isConfirmed === true && !isPlanAwaited(state) ? confirm(state, openQuestion) : stay(state)
+  return openQuestion?.isConfirmed === true && !mustWait(state, openQuestion)
+    ? confirm(state, openQuestion)
+    : stay(state)
 }
+
+const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
+  isPlanAwaited(state) || waitForSwarmUntil(state, openQuestion) !== null
 
 /** Updates the question. New risks withdraw a yes that was given or selected before. */
 function updateQuestion(state: State, updated: OpenQuestion, newRisks: readonly string[], isRead: boolean): State {
@@ -231,12 +253,13 @@ function showQuestion(state: State, request: ChangeRequest, baseQuestion: Questi
   })
 }
 
-/** Executes the request, or waits for the plan. Guards run again first, because the swarm may have changed. */
+/** Executes the request, or lets it wait. Guards run again first, because the swarm may have changed. */
 export function confirm(state: State, openQuestion: OpenQuestion): Step {
-  if (isPlanAwaited(state)) return stay(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
+  if (mustWait(state, openQuestion))
+    return stay(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
   const { request, question } = openQuestion
   const review = reviewRequest(state, request)
-  if (review.kind === 'refused') return stay(notify(decline(state), 'warning', review.reason))
+  if (review.kind === 'refused') return stay(refuse(state, review.reason))
   if (request.kind === 'command') return sendCommand(decline(state), request)
   return execute(request.kind === 'operations' ? clearMarks(decline(state)) : decline(state), question.action)
 }
@@ -255,6 +278,8 @@ function execute(state: State, action: RequestedAction): Step {
       return sendOperation(state, action)
   }
 }
+
+const refuse = (state: State, reason: string): State => notifyNotDone(decline(state), 'warning', `Not done. ${reason}`)
 
 /** Closes the question without doing anything. */
 export function decline(state: State): State {

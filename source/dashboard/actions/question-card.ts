@@ -24,7 +24,7 @@ export function questionCard(state: State, openQuestion: OpenQuestion, body: Are
   const { question } = openQuestion
   const width = cardTextWidth(body)
   const remarks = questionRemarks(openQuestion).flatMap(remark => consequenceRows(remark, width, looks))
-  const answers = [...switchRows(question), ...remarks, ...answerRows(openQuestion, isArmed(state), width, looks)]
+  const answers = [...switchRows(question), ...remarks, ...answerRows(state, openQuestion, width, looks)]
   const area = { width, height: body.height - BORDER_ROWS - answers.length }
   const planning = planningRows(openQuestion, isPlanAwaited(state), width, looks)
   const rows = openQuestion.hasDetails

@@ -2,7 +2,7 @@ import { formatMembershipCommand, type MembershipChange } from '../../operations
 import type { MembershipResult } from '../../recording/entry.ts'
 import { abandonReading, readNow, stopWatching, withPolling } from '../connection/polling.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
-import { notify, withNavigation } from '../state/change-state.ts'
+import { notify, notifyNotDone, withNavigation } from '../state/change-state.ts'
 import { andThen, type Effect, type Step, stay } from '../state/effect.ts'
 import { createNodeTarget, listUsableHosts } from '../state/hosts.ts'
 import { createInitialState } from '../state/initial-state.ts'
@@ -30,7 +30,9 @@ export function onMembershipAnswered(before: State, change: MembershipChange, er
   if (error !== null) {
     const failed = report(state, change, { kind: 'failed', text: error })
     if (change.action !== 'leave' || change.nodeId === null) return readNow(failed)
-    return stay(notify(failed, 'warning', `Run this on ${change.name}. ${error}`, formatMembershipCommand(change)))
+    return stay(
+      notifyNotDone(failed, 'warning', `Run this on ${change.name}. ${error}`, formatMembershipCommand(change)),
+    )
   }
   const changed =
     change.action === 'init' || isLastConnection(state, change) ? startOver(state, change.host) : stay(state)
@@ -47,7 +49,8 @@ function report(state: State, { action, name }: MembershipChange, result: Member
   const hint = action === 'init' && result.kind === 'done' && hints.some(Boolean) ? `${hints.join('')}.` : ''
   // The next reading reports a new node.
   const entries = action === 'join' && result.kind === 'done' ? [] : [entry]
-  return notify(addToJournal(state, entries), result.kind === 'failed' ? 'danger' : 'info', text + hint)
+  const logged = addToJournal(state, entries)
+  return result.kind === 'failed' ? notifyNotDone(logged, 'danger', text) : notify(logged, 'info', text + hint)
 }
 
 /** Whether the connected engine has left, and no other manager can be asked instead. */

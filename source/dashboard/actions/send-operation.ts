@@ -55,6 +55,8 @@ function startTracking(
   createEffect: (sent: Omit<Effect & { readonly kind: 'operate' }, 'kind'>) => Effect,
 ): Step {
   if (state.swarm.reading === null) return stay(state)
+  // The guards and the question used this host's reading. The next reading may already be asked of another host.
+  const { host } = state.swarm.reading
   const id = state.swarm.operations.lastId + 1
   const stored = definitionOf(operation).removeSecrets?.(operation) ?? operation
   const running: RunningOperation = {
@@ -74,7 +76,7 @@ function startTracking(
   const sent = withOperations(current, { lastId: id, running: [...current.swarm.operations.running, running] })
   return andThen(stay(addOperationEntry(sent, running, { kind: 'asked' })), next => ({
     state: next,
-    effects: [createEffect({ requestId: id, host: next.swarm.polling.host, operation })],
+    effects: [createEffect({ requestId: id, host, operation })],
   }))
 }
 
@@ -148,8 +150,7 @@ export function findReasonToWait(state: State, operation: Operation): string | n
   const past = explainNoChangeNow(state)
   if (past !== null) return past
   if (state.swarm.reading === null) return NO_DATA_YET
-  const isKnown = state.swarm.polling.link.kind === 'live' && state.swarm.reading.host === state.swarm.polling.host
-  if (!isKnown || state.now - state.swarm.reading.receivedAt > staleAfterMs(state)) {
+  if (state.swarm.polling.link.kind !== 'live' || state.now - state.swarm.reading.receivedAt > staleAfterMs(state)) {
     return "The swarm isn't responding, so you can't change it now"
   }
   const sent = state.swarm.operations.running.find(

@@ -1,7 +1,7 @@
 import type { Fault } from '../../operations/questions/question.ts'
 import type { ApiClockChange, ApiMachine, ApiSimulation, MachineAction } from '../../swarm/api/simulation.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
-import { notify, withSwarm } from '../state/change-state.ts'
+import { notify, notifyNotDone, withSwarm } from '../state/change-state.ts'
 import { swarmNow } from '../state/clock.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import { createSimulationState } from '../state/initial-state.ts'
@@ -139,7 +139,7 @@ const EXPECTED_CHANGES: Readonly<Record<MachineAction, Partial<ApiMachine>>> = {
 
 /** The machine did not change. The next status shows its actual state. */
 export function onFaultRefused(state: State, text: string): State {
-  return notify(withSimulation(state, { nextRequestAt: state.now }), 'warning', text)
+  return notifyNotDone(withSimulation(state, { nextRequestAt: state.now }), 'warning', text)
 }
 
 /** Reads the swarm at once. The consequences appear there, as in a real swarm. */

@@ -9,7 +9,8 @@ export function changePresent(state: State, change: (present: State) => Step): S
   if (past === null || past.live === null) return change(state)
   const { state: after, effects } = change(liveStateOf(state))
   const { notice, noticeShownAt } = after.ui.navigation
-  const navigation = notice === null ? ui.navigation : { ...ui.navigation, notice, noticeShownAt }
+  const isKept = notice === null || (ui.navigation.notice?.isPinned === true && notice.isPinned !== true)
+  const navigation = isKept ? ui.navigation : { ...ui.navigation, notice, noticeShownAt }
   return {
     state: {
       ...after,

@@ -13,7 +13,7 @@ import { readNow } from '../connection/polling.ts'
 import { goTo, push } from '../navigation/views.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
-import { notify } from '../state/change-state.ts'
+import { notify, notifyNotDone } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { findManagerMachines, isQuorumLost, type ManagerMachine } from '../state/lost-quorum.ts'
 import { screenOf } from '../state/screen.ts'
@@ -174,7 +174,7 @@ function explainNoCard({ swarm: { reading, polling } }: State): string {
 export function onNewClusterAnswered(state: State, { name }: NewCluster, error: string | null): Step {
   const answered = withRecovery(state, { forcingOn: null })
   if (error === null) return readNow(answered)
-  const notified = notify(answered, 'danger', `Could not force a new cluster: ${error}`)
+  const notified = notifyNotDone(answered, 'danger', `Could not force a new cluster: ${error}`)
   return stay(addToJournal(notified, [{ kind: 'new-cluster', name, result: { kind: 'failed', text: error } }]))
 }
 

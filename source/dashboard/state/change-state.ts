@@ -19,20 +19,29 @@ export function withNavigation(state: State, change: Partial<Navigation>): State
   return withUi(state, { navigation: { ...state.ui.navigation, ...change } })
 }
 
-/** Shows a one-line message until the next key press. `command`: shown in a line below it. */
+/** Shows a one-line message until the next key press, or for some time. `command`: shown in a line below it. */
 export function notify(state: State, weight: Notice['weight'], text: string, command = ''): State {
-  return withNavigation(state, {
-    notice: { weight, text, ...(command !== '' && { command }) },
-    noticeShownAt: realNow(state),
-  })
+  if (state.ui.navigation.notice?.isPinned === true) return state
+  return showNotice(state, { weight, text, ...(command !== '' && { command }) })
 }
+
+/**
+ * Says why a requested change was not made. The user may have looked away after the yes, so neither time nor another
+ * notice removes this one.
+ */
+export function notifyNotDone(state: State, weight: Notice['weight'], text: string, command = ''): State {
+  return showNotice(state, { weight, text, ...(command !== '' && { command }), isPinned: true })
+}
+
+const showNotice = (state: State, notice: Notice): State =>
+  withNavigation(state, { notice, noticeShownAt: realNow(state) })
 
 const MAX_NOTICE_AGE_MS = 10_000
 
 /** Removes a notice that was visible long enough to be read. A command stays, because copying it takes longer. */
 export function dropOldNotice(state: State): State {
   const { notice, noticeShownAt } = state.ui.navigation
-  const isKept = notice?.command !== undefined || state.ui.nodeCall !== null
+  const isKept = notice?.isPinned === true || notice?.command !== undefined || state.ui.nodeCall !== null
   return notice !== null && !isKept && realNow(state) - noticeShownAt > MAX_NOTICE_AGE_MS
     ? withNavigation(state, { notice: null })
     : state

@@ -52,7 +52,7 @@ export type OpenQuestion = {
   readonly question: Question
   /** The answer that Enter gives, unless a name must be typed. */
   readonly selectedAnswer: 'yes' | 'no'
-  /** The user said yes before the plan was ready. The operation starts when the plan arrives. */
+  /** The user said yes, and the operation waits for its plan or for the next reading. */
   readonly isConfirmed: boolean
   /** The last key if it did not answer the question. */
   readonly rejectedKey: RejectedKey | null
@@ -60,6 +60,8 @@ export type OpenQuestion = {
   readonly newRisks: NewRisks | null
   /** The part of the required name that was typed. */
   readonly typedName: string
+  /** The number of UTF-16 units of `typedName` behind the caret. Left out: none. */
+  readonly typedAfterCaret?: number
   readonly openedAt: number
   /** The question without the results of the plan. */
   readonly baseQuestion: Question

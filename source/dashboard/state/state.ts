@@ -226,11 +226,13 @@ export type Prompt = {
   readonly recalledCommand?: { readonly stepsBack: number; readonly typedText: string }
 }
 
-/** `command`: a shell command, which takes the last line. The text is then above it. */
 export type Notice = {
   readonly weight: 'info' | 'warning' | 'danger'
   readonly text: string
+  /** A shell command, which takes the last line. The text is then above it. */
   readonly command?: string
+  /** Only a key or a click removes the notice. */
+  readonly isPinned?: boolean
 }
 
 /** The control socket of a simulation, and what the simulation last reported there. */

@@ -4,6 +4,7 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../helpers/api-builders.ts'
 import { appWith } from '../../helpers/app.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
+import { frameOf } from '../../helpers/frame.tsx'
 
 const managers = (count: number, leader = 'm1') =>
   Array.from({ length: count }, (_, index) => apiManager(`m${index + 1}`, { isLeader: leader === `m${index + 1}` }))
@@ -66,6 +67,65 @@ describe('an operation', () => {
       outcome: { kind: 'refused', detail: { kind: 'refused', text: 'update out of sequence' } },
     })
     assert.match(app.journal().at(-1) ?? '', /drain w2 failed: update out of sequence/)
+  })
+})
+
+describe('a yes', () => {
+  const hosts = ['unix:///m1.sock', 'unix:///m2.sock']
+  const GONE = { kind: 'unreachable', address: '', detail: 'gone' }
+  const NO_LEADER = { kind: 'no-leader', how: 'quorum', detail: '' }
+  const operated = app => app.asked().filter(effect => effect.startsWith('operate'))
+  const askToPromote = () => appWith(wellReading, { hosts }).press('2', 'G', 'p').consider()
+
+  /** m2 serves, and the first reading after the return to m1 has not arrived yet. */
+  function returnToFirstHost(app) {
+    while (app.state.swarm.polling.probe === null) app.readNext(wellReading)
+    const { requestId } = app.state.swarm.polling.probe
+    app.happen({ kind: 'probe-answered', requestId, clusterId: app.state.swarm.reading.cluster.snapshot.clusterId })
+    assert.deepEqual([app.state.swarm.polling.host, app.state.swarm.reading.host], [0, 1])
+    return app
+  }
+  const onSecondHost = () => appWith(wellReading, { hosts }).pass(1000).fail(GONE).answer(wellReading).press('2', 'G')
+
+  test('during the return to the preferred manager goes to the manager of the question', () => {
+    const app = returnToFirstHost(onSecondHost().press('p').consider())
+    assert.deepEqual(operated(app.press('y')), ['operate 1'])
+  })
+
+  test('can be asked for during that return', () => {
+    assert.deepEqual(operated(returnToFirstHost(onSecondHost()).press('p').consider().press('y')), ['operate 1'])
+  })
+
+  test('waits for the next manager if the connected one has just failed', () => {
+    const app = askToPromote().pass(0).fail(GONE).press('y')
+    assert.match(frameOf(app.state), /Yes, once the swarm responds/)
+    assert.deepEqual(operated(app), [])
+    assert.deepEqual(operated(app.answer(wellReading)), ['operate 1'])
+  })
+
+  test('that waits is taken back by Esc, and by a change that someone else has made', () => {
+    assert.deepEqual(operated(askToPromote().pass(0).fail(GONE).press('y', 'esc').answer(wellReading)), [])
+    const nodes = wellReading.nodes.map(node =>
+      node.ID === nodeIdOf('w2') ? apiNode({ name: 'w2', availability: 'pause' }) : node,
+    )
+    const app = askToPromote()
+      .pass(0)
+      .fail(GONE)
+      .press('y')
+      .answer({ ...wellReading, nodes })
+    assert.deepEqual(operated(app), [])
+    assert.match(app.remarks, /someone else changed w2/)
+  })
+
+  test('is refused after 10 s without a reading, and the refusal stays until a key is pressed', () => {
+    const app = askToPromote().pass(0).fail(NO_LEADER).press('y').refuse(9)
+    assert.equal(app.state.swarm.operations.question?.isConfirmed, true)
+    assert.match(app.refuse(1).notice, /^Not done\. The swarm isn't responding/)
+    const withoutSelected = { ...wellReading, nodes: wellReading.nodes.filter(({ ID }) => ID !== nodeIdOf('w2')) }
+    app.refuse(60).readNext(withoutSelected).pass(60_000)
+    assert.match(frameOf(app.state), /Not done/)
+    assert.deepEqual(operated(app), [])
+    assert.equal(app.press('k').notice, '')
   })
 })
 
