@@ -3,6 +3,7 @@ import { onPlanFailed, onPlanReceived } from './actions/ask-question.ts'
 import { onMembershipAnswered } from './actions/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './actions/send-operation.ts'
 import { advanceSequences } from './actions/sequences.ts'
+import { resolveAltKey } from './alt-keys.ts'
 import { ringIfWorse } from './bell.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './connection/contexts.ts'
 import { onEarlyReadingReceived } from './connection/early-reading.ts'
@@ -62,8 +63,14 @@ import { runDueTimers } from './timers.ts'
  */
 export function update(state: State, event: AppEvent): Step {
   const before = state.newJournalEntries.length === 0 ? state : { ...state, newJournalEntries: [] }
-  return before.past === null ? updateNow(before, event) : updateInPast(before, event)
+  if (event.kind !== 'key-pressed') return route(before, event)
+  const keys = resolveAltKey(before, event.key)
+  const pressed = keys.length > 1 ? { ...event, isBatched: true } : event
+  return keys.reduce((step, key) => andThen(step, next => route(next, { ...pressed, key })), stay(before))
 }
+
+const route = (state: State, event: AppEvent): Step =>
+  state.past === null ? updateNow(state, event) : updateInPast(state, event)
 
 function updateNow(before: State, event: AppEvent): Step {
   const { state, effects } = handleLive(before, event)

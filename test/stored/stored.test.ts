@@ -454,8 +454,10 @@ describe('a tape', () => {
     const { settings, outputs, commands } = parsed.tape
     const found = { settings, outputs: outputs.map(({ file }) => file), commands, notices: parsed.notices.length }
     const plain = JSON.stringify(found, (_, value) => (value instanceof RegExp ? String(value) : value))
-    // The name that the program uses for `Set Still`.
-    const expected = read('c10f333/demo.json').replace('"stillPart"', '"stillFraction"')
+    // The names that the program uses for `Set Still` and `Alt+x`.
+    const expected = read('c10f333/demo.json')
+      .replace('"stillPart"', '"stillFraction"')
+      .replace(/"esc",\s*"x"/, '"alt+x"')
     assertKept(JSON.parse(plain), JSON.parse(expected), 'tape')
   })
 

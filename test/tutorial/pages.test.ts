@@ -9,6 +9,7 @@ import { findCommands, splitCommandLine } from '../../source/dashboard/commands.
 import { UNICODE_GLYPHS } from '../../source/dashboard/drawing/glyphs.ts'
 import { FOREIGN_KEYS } from '../../source/dashboard/foreign-keys.ts'
 import { COPY_KEY } from '../../source/dashboard/forms/form-keys.ts'
+import { editLine } from '../../source/dashboard/navigation/line-edit.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { parseTape } from '../../source/demo/tape/parse-tape.ts'
 import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
@@ -72,7 +73,7 @@ for (const page of PAGES) {
           const { word } = splitCommandLine(line.slice(1))
           assert.equal(findCommands(word).length, 1, line)
         } else if (/^(\S|Ctrl\+\S|Shift\+\S+)$/.test(line)) {
-          assert.ok(KEYS.has(line) || OTHER_KEYS.includes(line) || NO_KEYS.includes(line), line)
+          assert.ok(editsText(line) || KEYS.has(line) || OTHER_KEYS.includes(line) || NO_KEYS.includes(line), line)
         }
       }
     })
@@ -81,6 +82,9 @@ for (const page of PAGES) {
 
 /** The keys of questions and forms, and those of other tools. */
 const OTHER_KEYS = [...Object.values(SWITCH_KEYS), COPY_KEY, ...FOREIGN_KEYS.flatMap(({ keys }) => keys)].map(formatKey)
+
+const editsText = (key: string) =>
+  key.startsWith('Ctrl+') && editLine({ text: '', caret: 0 }, key.toLowerCase()) !== null
 
 /** Signs and names of one letter that the pages speak of, and the key by which every program is put aside. */
 const { states, unknown } = UNICODE_GLYPHS

@@ -12,7 +12,6 @@ import { glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../
 import { formatKey } from '../state/key-groups.ts'
 import type { OpenQuestion } from '../state/operations.ts'
 import type { State } from '../state/state.ts'
-import { isArmed } from './ask-question.ts'
 import { isPlanAwaited } from './plan-question.ts'
 import { answerRows } from './question-keys.ts'
 import { questionRemarks } from './question-remarks.ts'

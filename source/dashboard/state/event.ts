@@ -28,8 +28,8 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'ticked' }
   | { readonly kind: 'resized'; readonly columns: number; readonly rows: number }
   /**
-   * `key`: as in the key table: `d`, `D`, `ctrl+d`, `enter`, `esc`, `up`, `pagedown`, `space`. `isBatched`: the
-   * terminal sent it together with other characters.
+   * `key`: as in the key table: `d`, `D`, `ctrl+d`, `enter`, `esc`, `up`, `pagedown`, `space`; or one of them
+   * with Alt: `alt+b`. `isBatched`: the terminal sent it together with other characters.
    */
   | { readonly kind: 'key-pressed'; readonly key: string; readonly isBatched?: boolean }
   /** Pasted text is never treated as keys. */

@@ -3,7 +3,7 @@ import { type Key, useInput, usePaste, useStdin } from 'ink'
 import { useEffect, useEffectEvent } from 'react'
 
 /**
- * Calls `onKey` with the name of each key in the key table (`d`, `D`, `ctrl+c`, `enter`, `shift+tab`, `f5`), and
+ * Calls `onKey` with the name of each key in the key table (`d`, `D`, `ctrl+c`, `enter`, `alt+b`, `f5`), and
  * `onPaste` with pasted text. Ink must run with `exitOnCtrlC: false`. `isBatched`: several characters arrived at once,
  * because the connection is slow or the terminal does not mark pasted text.
  */
@@ -46,15 +46,17 @@ function nameKeys(input: string, key: Key): readonly string[] {
   if (special !== null) return [special]
   if (input === '') return []
   if (key.ctrl) return [`ctrl+${input === ' ' ? 'space' : input.toLowerCase()}`]
-  const names = Array.from(input, nameCharacter)
-  return key.meta ? ['esc', ...names] : names
+  const [first = '', ...rest] = Array.from(input, nameCharacter)
+  return [key.meta ? `alt+${first}` : first, ...rest]
 }
 
 function nameSpecialKey(key: Key): string | null {
   if (key.upArrow) return 'up'
   if (key.downArrow) return 'down'
-  if (key.leftArrow) return key.shift ? 'shift+left' : 'left'
-  if (key.rightArrow) return key.shift ? 'shift+right' : 'right'
+  // Shells move by words with Ctrl and an arrow too.
+  const byWord = key.meta || key.ctrl ? 'alt+' : ''
+  if (key.leftArrow) return `${key.shift ? 'shift+' : byWord}left`
+  if (key.rightArrow) return `${key.shift ? 'shift+' : byWord}right`
   if (key.pageUp) return 'pageup'
   if (key.pageDown) return 'pagedown'
   if (key.home) return 'home'
@@ -62,8 +64,8 @@ function nameSpecialKey(key: Key): string | null {
   if (key.return) return 'enter'
   if (key.escape) return 'esc'
   if (key.tab) return key.shift ? 'shift+tab' : 'tab'
-  if (key.backspace) return 'backspace'
-  return key.delete ? 'delete' : null
+  if (key.backspace) return key.meta ? 'alt+backspace' : 'backspace'
+  return key.delete ? `${byWord}delete` : null
 }
 
 /** On a slow connection, several keys arrive as one text, and an Esc before them looks like Alt. */

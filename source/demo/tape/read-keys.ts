@@ -57,15 +57,18 @@ function readKey(line: LineReader): string {
 }
 
 /**
- * Terminals send Alt as Escape before the key. They send Shift as a capital letter, and Shift+Tab as a separate key.
- * With other keys, Shift has no effect.
+ * Terminals send Shift as a capital letter, and Shift+Tab as a separate key. With other keys, Shift has no effect. Alt
+ * is an Escape before the keys that edit no text.
  */
 function keysSentFor(modifiers: ReadonlySet<Modifier>, key: string, column: number): readonly string[] {
   const prefix = modifiers.has('Alt') ? ['esc'] : []
   if (modifiers.has('Ctrl')) return UNUSED_WITH_CTRL.includes(key) ? [] : [...prefix, keyWithCtrl(key, column)]
-  if (!modifiers.has('Shift')) return [...prefix, key]
-  return [...prefix, key === 'tab' ? 'shift+tab' : key.length === 1 ? key.toUpperCase() : key]
+  const sent = modifiers.has('Shift') ? keyWithShift(key) : key
+  const editsText = [...sent].length === 1 || ['left', 'right', 'backspace', 'delete'].includes(sent)
+  return modifiers.has('Alt') && editsText ? [`alt+${sent}`] : [...prefix, sent]
 }
+
+const keyWithShift = (key: string): string => (key === 'tab' ? 'shift+tab' : key.length === 1 ? key.toUpperCase() : key)
 
 function keyWithCtrl(key: string, column: number): string {
   const letter = key.toLowerCase()

@@ -167,7 +167,7 @@ describe('a new cluster', () => {
     const recovered = askForNewCluster()
     recovered.pass(1000).answer(simulatedReading)
     assert.equal(recovered.state.swarm.operations.question, null)
-    assert.equal(recovered.notice, 'No new cluster is needed: the swarm has a quorum')
+    assert.equal(recovered.notice, 'Not done. No new cluster is needed: the swarm has a quorum')
   })
 
   test('can be tried again after it failed with a reason', () => {

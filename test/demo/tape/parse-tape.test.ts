@@ -52,7 +52,7 @@ describe('the commands of a tape', () => {
     ['Down@100ms 3', { kind: 'press', keys: ['down', 'down', 'down'], delayMs: 100 }],
     ['PageUp Escape', { kind: 'press', keys: ['pageup'], delayMs: 50 }, { kind: 'press', keys: ['esc'], delayMs: 50 }],
     ['Ctrl+D 2', { kind: 'press', keys: ['ctrl+d', 'ctrl+d'], delayMs: 50 }],
-    ['Alt+x', { kind: 'press', keys: ['esc', 'x'], delayMs: 50 }],
+    ['Alt+x', { kind: 'press', keys: ['alt+x'], delayMs: 50 }],
     ['Ctrl+Alt+b', { kind: 'press', keys: ['esc', 'ctrl+b'], delayMs: 50 }],
     ['Shift+Tab', { kind: 'press', keys: ['shift+tab'], delayMs: 50 }],
     ['Shift+g', { kind: 'press', keys: ['G'], delayMs: 50 }],
