@@ -5,7 +5,7 @@ import type { ConnectionStatus } from '../recording/entry.ts'
 import type { QuorumMember } from '../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import { explainEngineState } from '../swarm/snapshot/snapshot.ts'
-import { explainFailure, formatRetry, hostName } from './connection/explain-failure.ts'
+import { explainFailure, formatRetry, hostName, waitsForRetryKey } from './connection/explain-failure.ts'
 import { isSimulationSilent, socketFolderOf } from './connection/simulation.ts'
 import { hasOlderTasks } from './connection/tasks-to-read.ts'
 import { joinRows, type Row, type Span, span } from './drawing/row.ts'
@@ -82,7 +82,8 @@ const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
 
 /** `R now`, until the next attempt is due. */
 function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): readonly Span[] {
-  const key = state.past === null && link.retryAt > state.now ? keyHint(state, 'read-now', own => `${own} now`) : ''
+  const isDue = link.retryAt <= state.now || waitsForRetryKey(link, state)
+  const key = state.past === null && !isDue ? keyHint(state, 'read-now', own => `${own} now`) : ''
   return key === '' ? [] : [span(key)]
 }
 

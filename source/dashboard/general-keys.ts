@@ -193,7 +193,8 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('copy', ['c'], 'copy the name or line; press again for the ID', { run: copySelected }),
   key('read-now', ['R', 'f5'], 'refresh', {
-    run: state => [fetchNow, readNodesNow].reduce(andThen, readNow(state)),
+    run: state =>
+      [readNow, fetchNow, readNodesNow].reduce<Step>(andThen, { state, effects: [{ kind: 'allow-logins' }] }),
     whyNot: explainReadOnlyPast,
   }),
   key('last-view', ['-'], 'previous screen', { run: state => stay(goToPreviousScreen(state)) }),

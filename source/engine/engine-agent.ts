@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream'
 import { inspect } from 'node:util'
 import type { CustomHeaders } from './custom-headers.ts'
 import type { Endpoint } from './endpoint.ts'
+import type { LoginGuard } from './login-guard.ts'
 import { type ConnectUnixSocket, openSocket } from './open-socket.ts'
 import { findProxy } from './proxy.ts'
 import { createProxyAuthorization } from './proxy-connection.ts'
@@ -23,17 +24,19 @@ const { addRequest, removeSocket } = Agent.prototype as unknown as AgentPrototyp
 export class EngineAgent extends Agent {
   readonly #endpoint: Endpoint
   readonly #connect: ConnectUnixSocket | undefined
+  readonly #logins: LoginGuard | undefined
   readonly #secretHeaders: CustomHeaders
   readonly #hasProxy: boolean
   /** All open requests, including those that wait for a connection. */
   readonly #requests = new Set<ClientRequest>()
 
-  constructor(endpoint: Endpoint, options: AgentOptions, connect?: ConnectUnixSocket) {
+  constructor(endpoint: Endpoint, options: AgentOptions, connect?: ConnectUnixSocket, logins?: LoginGuard) {
     // An empty servername stops Node from computing one for TLS, which costs 10 ms on the first call.
     const agentOptions = { ...options, servername: '' }
     super(agentOptions)
     this.#endpoint = endpoint
     this.#connect = connect
+    this.#logins = logins
     this.#hasProxy = endpoint.kind === 'tcp' && findProxy(endpoint) !== null
     this.#secretHeaders = createSecretHeaders(endpoint)
   }
@@ -42,7 +45,7 @@ export class EngineAgent extends Agent {
     { signal = new AbortController().signal }: ClientRequestArgs,
     done: (error: Error | null, connection?: Duplex) => void,
   ): Duplex | undefined {
-    const connection = openSocket(this.#endpoint, signal, this.#connect)
+    const connection = openSocket(this.#endpoint, signal, this.#connect, this.#logins)
     if (!(connection instanceof Promise)) return this.#handleErrors(connection)
     connection.then(opened => done(null, this.#handleErrors(opened)), done)
     return undefined

@@ -5,6 +5,7 @@ import { type Engine, type EngineResult, okResult, type RawAnswer } from './engi
 import { EngineAgent } from './engine-agent.ts'
 import { createResourceFetcher, listIds } from './fetch-resource.ts'
 import { followLogs } from './follow-logs.ts'
+import { LoginGuard } from './login-guard.ts'
 import type { ConnectUnixSocket } from './open-socket.ts'
 import { performOperation } from './perform-operation.ts'
 import { createSwarmReader } from './read-swarm.ts'
@@ -14,29 +15,31 @@ import { watchEvents } from './watch-events.ts'
 
 /**
  * `clock` and `connect` belong to an engine that is simulated in this process. `apiVersion`: the version in
- * `DOCKER_API_VERSION`, or `null` for the engine's version.
+ * `DOCKER_API_VERSION`, or `null` for the engine's version. `loginPauseMs`: as in `LoginGuard`.
  */
 export type EngineOptions = {
   readonly clock?: Clock
   readonly connect?: ConnectUnixSocket
   readonly apiVersion?: string | null
+  readonly loginPauseMs?: number
 }
 
 /** `client`: for the calls in `nodes/`, which share the connections of readings. */
-export type OpenEngine = Engine & { readonly client: EngineClient }
+export type OpenEngine = Engine & { readonly client: EngineClient; readonly logins: LoginGuard }
 
 /** Creates the client of an engine. The first call connects. Connections stay open between calls until `close`. */
 export function openEngine(
   endpoint: Endpoint,
-  { clock = SYSTEM_CLOCK, connect, apiVersion = null }: EngineOptions = {},
+  { clock = SYSTEM_CLOCK, connect, apiVersion = null, loginPauseMs }: EngineOptions = {},
 ): OpenEngine {
   const isSsh = endpoint.kind === 'ssh'
+  const logins = new LoginGuard(loginPauseMs, clock)
   const maxSockets = isSsh ? SSH_CONNECTIONS : Number.POSITIVE_INFINITY
-  const callAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect)
+  const callAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
   // Pings must not wait for calls that hang, and calls must not wait for endless streams.
-  const pingAgent = new EngineAgent(endpoint, { keepAlive: false }, connect)
-  const eventAgent = new EngineAgent(endpoint, { keepAlive: false }, connect)
-  const logAgent = new EngineAgent(endpoint, { keepAlive: false }, connect)
+  const pingAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
+  const eventAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
+  const logAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
   const closed = new AbortController()
   const plainClient = createEngineClient(endpoint, callAgent)
   // Over ssh the search includes the login, which may take long.
@@ -53,7 +56,7 @@ export function openEngine(
   const openRegistryClient = (credentials: string): EngineClient => {
     const headers = { ...endpoint.headers, ...(credentials !== '' && { 'X-Registry-Auth': credentials }) }
     const agent =
-      registryAgents.get(credentials) ?? new EngineAgent({ ...endpoint, headers }, { keepAlive: true }, connect)
+      registryAgents.get(credentials) ?? new EngineAgent({ ...endpoint, headers }, { keepAlive: true }, connect, logins)
     registryAgents.set(credentials, agent)
     return negotiation.addVersionTo(createEngineClient(endpoint, agent))
   }
@@ -71,6 +74,7 @@ export function openEngine(
     followLogs: (source, start, signal, listener) =>
       void followLogs(logClient, source, start, AbortSignal.any([signal, closed.signal]), listener),
     client: callClient,
+    logins,
     close: () => {
       closed.abort()
       for (const agent of [callAgent, pingAgent, eventAgent, logAgent, ...registryAgents.values()]) agent.destroy()

@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { assertNever } from '../basics/assert-never.ts'
 import type { Endpoint, TlsMaterial } from './endpoint.ts'
+import { LoginGuard } from './login-guard.ts'
 import { findProxy } from './proxy.ts'
 import { connectThroughProxy } from './proxy-connection.ts'
 import { connectOverSsh } from './ssh-connection.ts'
@@ -21,6 +22,7 @@ export function openSocket(
   endpoint: Endpoint,
   signal: AbortSignal,
   connect: ConnectUnixSocket = connectUnix,
+  logins: LoginGuard = new LoginGuard(),
 ): Duplex | Promise<Duplex> {
   switch (endpoint.kind) {
     case 'unix':
@@ -35,7 +37,7 @@ export function openSocket(
       return tls === null ? connectPlain({ host, port, ...KEEP_ALIVE }) : connectTls(tls, host, { port, ...KEEP_ALIVE })
     }
     case 'ssh':
-      return connectOverSsh(endpoint)
+      return logins.connect(() => connectOverSsh(endpoint))
     default:
       return assertNever(endpoint)
   }

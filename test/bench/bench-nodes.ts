@@ -3,6 +3,7 @@ import { get } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
+import { LoginGuard } from '../../source/engine/login-guard.ts'
 import { NodeSession } from '../../source/engine/nodes/node-session.ts'
 import { SSH_ENDPOINT } from '../helpers/fake-ssh.ts'
 import { openTerminal } from '../helpers/terminal.ts'
@@ -33,7 +34,7 @@ export function benchNodes(report: Report): Promise<void> {
 
 async function benchBytes(report: Report, lab: Lab): Promise<void> {
   const ids = (await lab.docker('node2', 'ps', '--quiet')).split('\n')
-  const session = new NodeSession({ ...SSH_ENDPOINT, user: 'root', host: 'node2' })
+  const session = new NodeSession({ ...SSH_ENDPOINT, user: 'root', host: 'node2' }, new LoginGuard())
   const printed = await session.run('stats', AbortSignal.timeout(60_000)).finally(() => session.close())
   const request = { socketPath: lab.socket('node2'), path: `/containers/${ids[0]}/stats?stream=false` }
   const answer = await new Promise<Buffer>(resolve => get(request, response => resolve(buffer(response))))

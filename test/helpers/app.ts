@@ -119,11 +119,11 @@ export class App {
   }
 
   /**
-   * Returns the kinds of the effects since the last call, such as `read 1`. Rehearsals and the search for hosts are
-   * left out.
+   * Returns the kinds of the effects since the last call, such as `read 1`. Only calls to engines count, so
+   * rehearsals, the search for hosts and allowed logins are left out.
    */
   asked(): readonly string[] {
-    const ofWorld = this.effects.filter(({ kind }) => kind !== 'request-plan' && kind !== 'find-hosts')
+    const ofWorld = this.effects.filter(({ kind }) => !['request-plan', 'find-hosts', 'allow-logins'].includes(kind))
     const asked = ofWorld.map(effect => ('host' in effect ? `${effect.kind} ${effect.host}` : effect.kind))
     this.effects = []
     return asked

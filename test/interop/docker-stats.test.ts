@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
+import { LoginGuard } from '../../source/engine/login-guard.ts'
 import { createApiLink, openSshLink } from '../../source/engine/nodes/node-link.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import type { Usage } from '../../source/swarm/nodes/usage.ts'
@@ -67,7 +68,10 @@ test('swarmtop calculates the expected numbers from the answers of an engine', a
   const endpoint = await startMockEngine(t)
   const { client, close } = openEngine(endpoint)
   atEnd(t, close)
-  const read = await createApiLink(endpoint, client, SYSTEM_CLOCK, close).readUsage(TASKS, t.signal)
+  const read = await createApiLink(endpoint, { client, logins: new LoginGuard() }, SYSTEM_CLOCK, close).readUsage(
+    TASKS,
+    t.signal,
+  )
   assert.ok(read.ok)
   assert.deepEqual(formatAll(read.value), EXPECTED)
 })
@@ -92,7 +96,7 @@ for (const cli of dockerClis()) {
     const printed = join(temporaryFolder(t), 'printed')
     const remote = `PATH='${dirname(cli.path)}':$PATH HOME='${dirname(path)}' sh -c "$command"`
     const { started } = putSshOnPath(t, `for command; do :; done\n${remote} | tee '${printed}'`)
-    const link = openSshLink({ ...SSH_ENDPOINT, socketPath: path })
+    const link = openSshLink({ ...SSH_ENDPOINT, socketPath: path }, new LoginGuard())
     atEnd(t, link.close)
     for (const _ of [1, 2]) {
       const read = await link.readUsage(TASKS, t.signal)

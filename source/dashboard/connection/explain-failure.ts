@@ -1,6 +1,6 @@
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
-import { type EngineProblem, explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, explainEngineProblem, isRefusedLogin } from '../../swarm/connection/engine-problem.ts'
 import { machineOfSocket } from '../state/journal-text.ts'
 import { keyHint } from '../state/key-hints.ts'
 import type { State } from '../state/state.ts'
@@ -50,8 +50,14 @@ function findSilentSocket(problem: EngineProblem): string | null {
 
 /** The time until the next request to the failed host: `retry in 4 s`. */
 export function formatRetry(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): string {
+  if (waitsForRetryKey(link, state)) return `no retry${keyHint(state, 'read-now', key => ` until you press ${key}`)}`
   const seconds = Math.ceil((link.retryAt - state.now) / 1000)
   return state.past === null && seconds > 0 ? `retry in ${seconds} s` : 'retrying'
 }
+
+export const waitsForRetryKey = (
+  { problem }: ConnectionStatus & { readonly kind: 'failed' },
+  { past }: State,
+): boolean => past === null && problem.kind === 'ssh' && isRefusedLogin(problem)
 
 export const hostName = (state: State, host: number): string => state.settings.hosts[host] ?? ''

@@ -1,10 +1,11 @@
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { explainNodeProblem, type NodeProblem } from '../../swarm/nodes/node-problem.ts'
+import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { withPolling } from '../connection/polling.ts'
 import { notify, withNavigation, withUi } from '../state/change-state.ts'
 import { type Effect, type Step, stay } from '../state/effect.ts'
 import { createNodeTarget } from '../state/hosts.ts'
+import { adviseOnNode } from '../state/node-reports.ts'
 import type { NodeCall, NodeTarget } from '../state/node-requests.ts'
 import type { State } from '../state/state.ts'
 
@@ -36,6 +37,6 @@ export function pressKeyDuringCall(state: State, { text }: NodeCall, key: string
 export const endNodeCall = (state: State): State => withNavigation(withUi(state, { nodeCall: null }), { notice: null })
 
 export function showNodeProblem(state: State, name: string, problem: NodeProblem): State {
-  const { text, command } = explainNodeProblem(name, problem)
+  const { text, command } = adviseOnNode(state.settings.bindings, name, problem)
   return notify(state, 'warning', text, command)
 }

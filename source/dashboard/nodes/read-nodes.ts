@@ -1,7 +1,13 @@
 import type { Operation } from '../../operations/operation.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { isSshFailure, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
+import {
+  isLoginRefusal,
+  isSshFailure,
+  type NodeProblem,
+  type NodeResult,
+  needsManualRetry,
+} from '../../swarm/nodes/node-problem.ts'
 import { listNeededImages } from '../../swarm/nodes/unused-images.ts'
 import { withPolling } from '../connection/polling.ts'
 import { withSwarm } from '../state/change-state.ts'
@@ -24,10 +30,14 @@ export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
   const isSame = TOPICS.every(topic => needs[topic].join() === nodeRequests.needs[topic].join())
   const state = isSame ? before : withSwarm(before, { nodeRequests: { ...nodeRequests, needs } })
   if (reading === null || polling.link.kind !== 'live' || reading.host !== polling.host) return stay(state)
-  return TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId }))).reduce(
-    (step, { topic, nodeId }) => andThen(step, next => readIfDue(next, reading, nodeId, topic)),
-    stay(state),
-  )
+  // A node that refuses again stops all further logins, so it comes last.
+  const hasRefused = (nodeId: string): boolean => {
+    const problem = nodeRequests.byNode.get(nodeId)?.usage?.problem
+    return problem != null && isLoginRefusal(problem)
+  }
+  return TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId })))
+    .toSorted((one, other) => Number(hasRefused(one.nodeId)) - Number(hasRefused(other.nodeId)))
+    .reduce((step, { topic, nodeId }) => andThen(step, next => readIfDue(next, reading, nodeId, topic)), stay(state))
 }
 
 const TOPICS: readonly NodeTopic[] = ['health', 'usage']
@@ -53,7 +63,9 @@ function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTo
 
 /** An answer from the future means that the clock was set back. */
 const isWaiting = (attempt: NodeAttempt | undefined, now: number): boolean =>
-  attempt !== undefined && attempt.answeredAt <= now && now < attempt.dueAt
+  attempt !== undefined &&
+  now < attempt.dueAt &&
+  (attempt.answeredAt <= now || attempt.dueAt === Number.POSITIVE_INFINITY)
 
 function createEffect(
   state: State,
@@ -84,7 +96,7 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
   )
 }
 
-/** Servers block an address after a few failed logins in ten minutes, so the pauses grow quickly. */
+/** For logins that fail without a refusal. Firewalls limit new connections, so the pauses grow quickly. */
 const LOGIN_PAUSES_MS = [60_000, 180_000, 540_000]
 const LONGEST_LOGIN_PAUSE_MS = 900_000
 
@@ -97,6 +109,10 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
     problem,
     failureCount,
   })
+  if (needsManualRetry(problem)) {
+    const attempt = fail(Number.POSITIVE_INFINITY, 0)
+    return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt })
+  }
   if (problem.kind === 'other-node' || isSshFailure(problem)) {
     const failureCount = requests[topic]?.failureCount ?? 0
     const attempt = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
@@ -107,8 +123,9 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
 
 /** Reads the needed nodes at once, even those that have failed, when the user asks for it. */
 export function readNodesNow(state: State): Step {
-  const { needs } = state.swarm.nodeRequests
-  return readNodesIfDue(expireNodeRequests(state, [...needs.usage, ...needs.health]), needs)
+  const { needs, byNode } = state.swarm.nodeRequests
+  const stopped = [...byNode].flatMap(([id, { usage }]) => (usage?.dueAt === Number.POSITIVE_INFINITY ? id : []))
+  return readNodesIfDue(expireNodeRequests(state, [...needs.usage, ...needs.health, ...stopped]), needs)
 }
 
 /** Without this, the doctor and a recording would keep the disk and images from before. */

@@ -27,6 +27,9 @@ export type Connection = {
 
 export type EngineConnection = Connection & { readonly engines: Engines }
 
+/** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for 30 minutes at most. */
+const UNATTENDED_LOGIN_PAUSE_MS = 35 * 60_000
+
 /** Opens the source's engines and starts the program, which requests the first reading at once. */
 export function connect(options: {
   readonly options: Options
@@ -45,7 +48,7 @@ export function connect(options: {
 }): EngineConnection {
   const { source, columns, rows, terminal = NO_TERMINAL, observe, recorder = null, hasHistory = true } = options
   const { intervalMs, isReadOnly, preferences, screen, bindings, record, nodeRules } = options.options
-  const engines = openEngines(source)
+  const engines = openEngines(source, terminal === NO_TERMINAL ? { loginPauseMs: UNATTENDED_LOGIN_PAUSE_MS } : {})
   const settings = {
     ...engines.connectionSettings(),
     intervalMs,

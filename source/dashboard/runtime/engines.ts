@@ -23,6 +23,8 @@ export type Engines = {
   readonly openAgain: (host: number) => Engine
   /** The environment in which a docker CLI uses this host. Null if it cannot. */
   readonly dockerEnvironment: (host: number, environment: NodeJS.ProcessEnv) => NodeJS.ProcessEnv | null
+  /** Allows ssh logins again after a refusal. */
+  readonly allowLogins: () => void
   readonly connectionSettings: () => Required<ConnectionSettings>
   readonly listContexts: () => Promise<readonly ListedContext[]>
   /** Adds these managers as hosts if they can be reached in the same way as `host`. Does not connect to them. */
@@ -67,6 +69,9 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     openAgain: host => open(pickHost(endpoints, host)),
     dockerEnvironment: (host, environment) =>
       withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),
+    allowLogins: () => {
+      for (const { logins } of engines) logins.allow()
+    },
     connectionSettings: () => ({
       source: { kind: source.kind, name: source.name, context: source.endpoints[0]?.context ?? '' },
       hosts: endpoints.map(endpoint => endpoint.name),

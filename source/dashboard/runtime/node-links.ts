@@ -1,12 +1,13 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { compareNaturally } from '../../basics/text.ts'
-import type { Endpoint } from '../../engine/endpoint.ts'
+import type { Endpoint, SshEndpoint } from '../../engine/endpoint.ts'
 import type { EngineResult } from '../../engine/engine.ts'
-import { createApiLink, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
+import { createApiLink, type NodeIdentity, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
 import { MIN_NODE_VERSION, type NodeCommandLine, type NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../state/node-requests.ts'
 import type { Engines } from './engines.ts'
 import { describeCommandLine, findNodeEndpoint, type NodeAccess } from './node-endpoint.ts'
+import { NodeLogins } from './node-logins.ts'
 
 export type NodeRoute = { readonly endpoint: Endpoint; readonly commandLine: NodeCommandLine }
 
@@ -18,6 +19,8 @@ export type NodeLinks = {
     target: NodeTarget,
     work: (link: NodeLink, route: NodeRoute) => Promise<EngineResult<T>>,
   ) => Promise<NodeResult<T>>
+  /** Allows logins again after a refusal. */
+  readonly allowLogins: () => void
   readonly close: () => void
 }
 
@@ -25,6 +28,8 @@ const IDLE_MS = 3 * 60_000
 const MAX_LINKS = 64
 /** ssh gives up after 30 s without a connection, and reports the reason. */
 const MAX_LOGIN_MS = 45_000
+
+const CLOSED: NodeResult<never> = { ok: false, problem: { kind: 'off' } }
 
 type OpenLink = {
   readonly link: NodeLink
@@ -37,7 +42,14 @@ type OpenLink = {
 export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clock): NodeLinks {
   /** The least recently used link comes first. */
   const links = new Map<string, OpenLink>()
+  const loginsByUser = new Map<string, NodeLogins>()
   let isClosed = false
+
+  function loginsOf({ user }: SshEndpoint): NodeLogins {
+    const logins = loginsByUser.get(user) ?? new NodeLogins()
+    loginsByUser.set(user, logins)
+    return logins
+  }
 
   async function findRoute({ host, node, isSimulated }: NodeTarget): Promise<NodeResult<NodeRoute>> {
     const connected = engines.endpointAt(host)
@@ -50,15 +62,19 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
   }
 
   function openLink({ host, node }: NodeTarget, { endpoint }: NodeRoute): NodeLink {
-    if (node.isSelf) return createApiLink(endpoint, engines.at(host).client, clock, () => {})
-    if (endpoint.kind === 'ssh') return openSshLink(endpoint)
-    const { client, close } = engines.open(endpoint)
-    return createApiLink(endpoint, client, clock, close)
+    if (node.isSelf) return createApiLink(endpoint, engines.at(host), clock, () => {})
+    if (endpoint.kind === 'ssh') return openSshLink(endpoint, loginsOf(endpoint).guard)
+    const engine = engines.open(endpoint)
+    return createApiLink(endpoint, engine, clock, engine.close)
   }
 
   async function verify(link: NodeLink, { node }: NodeTarget, route: NodeRoute): Promise<NodeResult<null>> {
     if (node.isSelf) return { ok: true, value: null }
-    const identity = toNodeResult(await withTimeout(clock, MAX_LOGIN_MS, link.identify), route)
+    const identify = async (): Promise<NodeResult<NodeIdentity>> =>
+      isClosed ? CLOSED : toNodeResult(await withTimeout(clock, MAX_LOGIN_MS, link.identify), route)
+    const identity = await (route.endpoint.kind === 'ssh'
+      ? loginsOf(route.endpoint).attempt(node, identify)
+      : identify())
     if (!identity.ok) return identity
     if (identity.value.nodeId === node.id) return { ok: true, value: null }
     return { ok: false, problem: { kind: 'other-node', url: route.endpoint.name } }
@@ -68,7 +84,7 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
     const known = links.get(key)
     const route = known === undefined ? await findRoute(target) : ({ ok: true, value: known.route } as const)
     if (!route.ok) return route
-    if (isClosed) return { ok: false, problem: { kind: 'off' } }
+    if (isClosed) return CLOSED
     const open = links.get(key) ?? createOpenLink(target, route.value)
     open.idleTimer?.cancel()
     open.userCount += 1
@@ -102,10 +118,16 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
       const open = acquired.value
       const verified = await open.whenVerified
       const result = verified.ok ? toNodeResult(await work(open.link, open.route), open.route) : verified
+      const { endpoint } = open.route
+      if (!result.ok && !target.node.isSelf && endpoint.kind === 'ssh')
+        loginsOf(endpoint).report(target.node, result.problem)
       open.userCount -= 1
       if (!result.ok || links.get(key) !== open) drop(key, open)
       else if (open.userCount === 0) open.idleTimer = clock.after(IDLE_MS, () => drop(key, open))
       return result
+    },
+    allowLogins: () => {
+      for (const logins of loginsByUser.values()) logins.allow()
     },
     close: () => {
       isClosed = true

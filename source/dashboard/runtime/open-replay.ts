@@ -126,6 +126,7 @@ export const NO_ENGINES: Engines = {
     hostTimeouts: [],
     controlSockets: [],
   }),
+  allowLogins: () => {},
   findHosts: () => {},
   listContexts: async () => [],
   changeContext: async () => ({ ok: false, text: 'A recording has no contexts' }),

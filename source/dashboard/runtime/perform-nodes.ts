@@ -20,6 +20,7 @@ import type { ProgramTerminal } from './terminal-port.ts'
 
 export type NodePerformer = {
   readonly perform: (effect: NodeEffect, dispatch: (event: Event) => void) => Promise<void>
+  readonly allowLogins: () => void
   readonly close: () => void
 }
 
@@ -129,6 +130,7 @@ export function createNodePerformer(
           return assertNever(effect)
       }
     },
+    allowLogins: links.allowLogins,
     close: () => {
       closed.abort()
       links.close()

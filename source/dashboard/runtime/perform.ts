@@ -135,6 +135,9 @@ export function createPerform(
       case 'copy-shell-command':
         nodes ??= loadNodePerformer()
         return (await nodes).perform(effect, dispatch)
+      case 'allow-logins':
+        engines.allowLogins()
+        return (await nodes)?.allowLogins()
       case 'follow-logs':
         return logs.follow(engineOf(effect.host), effect, dispatch)
       case 'unfollow-logs':

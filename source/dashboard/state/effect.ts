@@ -108,6 +108,8 @@ export type Effect =
   | { readonly kind: 'seek'; readonly requestId: number; readonly target: SeekTarget }
   /** Frees the memory for the history before this time. */
   | { readonly kind: 'forget'; readonly before: number }
+  /** Allows ssh logins at managers and nodes again after a refusal. */
+  | { readonly kind: 'allow-logins' }
   | { readonly kind: 'list-contexts' }
   /** Closes these engines and opens those of another docker context. */
   | { readonly kind: 'change-context'; readonly requestId: number; readonly name: string }

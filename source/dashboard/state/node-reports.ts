@@ -1,9 +1,16 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import { isDiskLow, type NodeHealth } from '../../swarm/nodes/health.ts'
-import type { NodeProblem } from '../../swarm/nodes/node-problem.ts'
+import {
+  explainNodeProblem,
+  type NodeAdvice,
+  type NodeProblem,
+  needsManualRetry,
+} from '../../swarm/nodes/node-problem.ts'
 import { measureUsedShare, NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
+import type { KeyBinding } from './key-bindings.ts'
+import { findKeyName } from './key-hints.ts'
 import type { NodeReports, Reported, TrendSample } from './observations.ts'
 import type { State } from './state.ts'
 
@@ -70,6 +77,14 @@ const listValidHealth = memoizeLast(
 /** Why the last request to the node's own engine failed; `null` if it did not. */
 export const findNodeProblem = ({ swarm }: State, nodeId: string, topic: 'usage' | 'health'): NodeProblem | null =>
   swarm.nodeRequests.byNode.get(nodeId)?.[topic]?.problem ?? null
+
+/** The advice for a problem, with the key that repeats the attempt if swarmtop does not. */
+export function adviseOnNode(bindings: readonly KeyBinding[], name: string, problem: NodeProblem): NodeAdvice {
+  const { text, command } = explainNodeProblem(name, problem)
+  const key = findKeyName(bindings, 'read-now')
+  const hint = key !== '' && needsManualRetry(problem) ? ` (${key} retries)` : ''
+  return { text: text.replace(/:?$/, end => hint + end), command }
+}
 
 /** The use on all nodes that were measured in the last minute, for the trends. Empty if there are none. */
 export function measureUsedShares({ usage }: NodeReports, now: number): Pick<TrendSample, 'usedCpu' | 'usedMemory'> {

@@ -25,7 +25,7 @@ export type RequestsToNode = { readonly [Topic in NodeTopic]?: NodeAttempt } & {
   } | null
 }
 
-/** The last answered request. `failureCount`: failed logins in a row. */
+/** The last answered request. `failureCount`: failed logins in a row. `dueAt`: Infinity if only the user repeats it. */
 export type NodeAttempt = {
   readonly answeredAt: number
   readonly dueAt: number

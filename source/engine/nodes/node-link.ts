@@ -12,6 +12,8 @@ import { diagnoseConnectionError } from '../connection-problem.ts'
 import type { Endpoint, SshEndpoint } from '../endpoint.ts'
 import { type EngineResult, failedResult, okResult } from '../engine.ts'
 import { EngineAgent } from '../engine-agent.ts'
+import type { LoginGuard } from '../login-guard.ts'
+import type { OpenEngine } from '../open-engine.ts'
 import { requestObject } from '../request.ts'
 import { NodeSession } from './node-session.ts'
 import { createStatsReader, type TaskContainer } from './read-stats.ts'
@@ -34,8 +36,8 @@ export type NodeLink = {
 export type NodeIdentity = { readonly nodeId: string; readonly time: number }
 
 /** Runs the node's own docker CLI, which prints a fortieth of the bytes that the API sends for a task. */
-export function openSshLink(endpoint: SshEndpoint): NodeLink {
-  const session = new NodeSession(endpoint)
+export function openSshLink(endpoint: SshEndpoint, logins: LoginGuard): NodeLink {
+  const session = new NodeSession(endpoint, logins)
   const socket = { kind: 'unix', name: endpoint.name, context: '', path: '' } as const
   const agent = new EngineAgent(socket, { keepAlive: false }, () => session.connect())
   const read = <T>(word: 'info' | 'stats', signal: AbortSignal, parse: (text: string) => T): Promise<EngineResult<T>> =>
@@ -69,14 +71,19 @@ async function runDf(session: NodeSession, signal: AbortSignal): Promise<DiskSpa
 }
 
 /** Uses the Engine API. An endpoint with ssh is the connected engine, whose readings share the connection. */
-export function createApiLink(endpoint: Endpoint, client: EngineClient, clock: Clock, close: () => void): NodeLink {
+export function createApiLink(
+  endpoint: Endpoint,
+  { client, logins }: Pick<OpenEngine, 'client' | 'logins'>,
+  clock: Clock,
+  close: () => void,
+): NodeLink {
   return {
     client,
     identify: signal => identifyEngine(client, signal),
     readUsage: createStatsReader(client, clock, { isShared: endpoint.kind === 'ssh' }),
     readDisk: async signal => {
       if (endpoint.kind === 'ssh') {
-        const session = new NodeSession(endpoint)
+        const session = new NodeSession(endpoint, logins)
         return runDf(session, signal).finally(() => session.close())
       }
       const info = await readInfo(client, signal)

@@ -1,6 +1,7 @@
 import { Duplex, PassThrough, type Readable } from 'node:stream'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { SshEndpoint } from '../endpoint.ts'
+import type { LoginGuard } from '../login-guard.ts'
 import { createLoginArguments, listDockerOptions, SshError, startSsh } from '../ssh-connection.ts'
 
 /**
@@ -35,11 +36,13 @@ export const NO_FORWARDING = ['-a', '-x', '-o', 'ClearAllForwardings=yes']
 /** One ssh connection to a node, which runs commands one after another. The first command opens it. */
 export class NodeSession {
   readonly #endpoint: SshEndpoint
+  readonly #logins: LoginGuard
   #ssh: Duplex | null = null
   #queue: Promise<unknown> = Promise.resolve()
 
-  constructor(endpoint: SshEndpoint) {
+  constructor(endpoint: SshEndpoint, logins: LoginGuard) {
     this.#endpoint = endpoint
+    this.#logins = logins
   }
 
   /** Resolves with the output. Rejects with an `SshError` if ssh or the command fails, or if `signal` aborts. */
@@ -78,7 +81,8 @@ export class NodeSession {
   #open(): Duplex {
     if (this.#ssh?.destroyed === false) return this.#ssh
     const command = formatShellCommand(['sh', '-c', SCRIPT, 'sh', ...listDockerOptions(this.#endpoint)])
-    this.#ssh = startSsh([...NO_FORWARDING, ...createLoginArguments(this.#endpoint, '-T'), command])
+    const words = [...NO_FORWARDING, ...createLoginArguments(this.#endpoint, '-T'), command]
+    this.#ssh = this.#logins.connect(() => startSsh(words))
     return this.#ssh.on('error', () => {}).resume()
   }
 

@@ -152,6 +152,13 @@ export function explainEngineProblem(problem: EngineProblem): string {
   }
 }
 
+/** Whether an ssh server has refused the user or the key. ssh exits with 255 for its own errors. */
+export const isRefusedLogin = ({ stderr, exitCode }: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>
+  exitCode === 255 &&
+  /permission denied \(|too many authentication failures|authentication failed|no supported authentication/i.test(
+    stderr,
+  )
+
 type ProblemOf<Kind extends EngineProblem['kind']> = Extract<EngineProblem, { readonly kind: Kind }>
 
 function advisePermission(group: string): string {

@@ -1,6 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { type EngineProblem, explainEngineProblem } from '../connection/engine-problem.ts'
+import { type EngineProblem, explainEngineProblem, isRefusedLogin } from '../connection/engine-problem.ts'
 
 /** The data of a node that is needed to reach its own engine. All of it comes from the swarm: untrusted. */
 export type NodeAddress = {
@@ -25,6 +25,8 @@ export type NodeProblem =
   | { readonly kind: 'bad-name'; readonly field: 'hostname' | 'address' }
   | { readonly kind: 'too-old'; readonly version: string }
   | { readonly kind: 'other-node'; readonly url: string }
+  /** Another node has refused the same ssh user, with `problem`. */
+  | { readonly kind: 'not-tried'; readonly refusedBy: string; readonly problem: NodeProblem }
   | { readonly kind: 'engine'; readonly problem: EngineProblem; readonly commandLine: NodeCommandLine }
 
 export type NodeResult<T> =
@@ -52,6 +54,11 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
       )
     case 'other-node':
       return advise(`${problem.url} is not the engine of ${name}: correct "nodes:" in the configuration`)
+    case 'not-tried':
+      return {
+        text: `${name} was not tried, because ${problem.refusedBy} refused your ssh login`,
+        command: explainNodeProblem(problem.refusedBy, problem.problem).command,
+      }
     case 'engine':
       return explainEngineFailure(name, problem.problem, problem.commandLine)
     default:
@@ -62,6 +69,17 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
 /** True if the next attempt needs a new ssh login. Servers block addresses that repeat this often. */
 export const isSshFailure = (problem: NodeProblem): boolean =>
   problem.kind === 'engine' && problem.problem.kind === 'ssh'
+
+export const isLoginRefusal = (problem: NodeProblem): boolean =>
+  problem.kind === 'engine' && problem.problem.kind === 'ssh' && isRefusedLogin(problem.problem)
+
+/** True if only the user may repeat the attempt. A server also counts a login that ssh ends because of the host key. */
+export const needsManualRetry = (problem: NodeProblem): boolean =>
+  problem.kind === 'not-tried' ||
+  isLoginRefusal(problem) ||
+  (problem.kind === 'engine' && problem.problem.kind === 'ssh' && UNKNOWN_HOST_KEY.test(problem.problem.stderr))
+
+const UNKNOWN_HOST_KEY = /host key verification failed/i
 
 /** The words of a docker command on a node. With ssh, the node's shell reads them again, so they must be plain. */
 export const listDockerWords = (
@@ -92,7 +110,7 @@ function explainSshFailure(
     return advise(text, 'ssh-keygen', ...(file === undefined ? [] : ['-f', file]), '-R', host)
   }
   if (/revoked host key/i.test(stderr)) return null
-  if (/host key verification failed/i.test(stderr))
+  if (UNKNOWN_HOST_KEY.test(stderr))
     return advise(`The host key of ${name} is not known: connect once, and compare it`, 'ssh', ...login)
   if (/permission denied \(/i.test(stderr)) {
     const options = login.map((word, index) =>

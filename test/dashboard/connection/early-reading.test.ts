@@ -89,6 +89,7 @@ test('"why" does not claim that all is well, and a log waits for the number of i
 })
 
 const HARMLESS_EFFECTS = [
+  'allow-logins',
   'read',
   'abandon',
   'fetch',

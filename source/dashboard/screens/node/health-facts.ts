@@ -7,7 +7,7 @@ import {
   isDiskLow,
   type NodeHealth,
 } from '../../../swarm/nodes/health.ts'
-import { explainNodeProblem, type NodeProblem } from '../../../swarm/nodes/node-problem.ts'
+import type { NodeAdvice } from '../../../swarm/nodes/node-problem.ts'
 import { commandLine, type Fact, fact, heading, piece } from '../fact.ts'
 
 const NOT_REPORTED = piece('not reported', 'quiet')
@@ -16,13 +16,13 @@ const NOT_REPORTED = piece('not reported', 'quiet')
 export function healthFacts(
   entry: ClusterNode,
   health: NodeHealth | undefined,
-  problem: NodeProblem | null,
+  advice: NodeAdvice | null,
   isLive: boolean,
 ): readonly Fact[] {
   const title = heading('Health', piece("  read from the node's own engine", 'quiet'))
   if (entry.node.state === 'down') return []
-  if (problem !== null) {
-    const { text, command } = explainNodeProblem(entry.name, problem)
+  if (advice !== null) {
+    const { text, command } = advice
     const fix = command === '' ? [] : [{ id: 'access command', label: '', ...commandLine('', command) }]
     return [title, fact('access', piece(text, 'warning')), ...fix]
   }

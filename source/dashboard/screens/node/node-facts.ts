@@ -17,7 +17,8 @@ import { type GenericResource, readNodeDetails } from '../../../swarm/snapshot/n
 import { explainEngineState } from '../../../swarm/snapshot/snapshot.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
-import { findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
+import type { KeyBinding } from '../../state/key-bindings.ts'
+import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
@@ -45,6 +46,7 @@ export function nodeFacts(state: State): readonly Fact[] {
     findNodeUsage(state, ref.id),
     findAllHealth(state).get(ref.id),
     findNodeProblem(state, ref.id, 'health'),
+    state.settings.bindings,
     state.past === null,
   )
 }
@@ -65,11 +67,12 @@ const factsOf = memoizeLast(
     usage: NodeUsage | null,
     health: NodeHealth | undefined,
     problem: NodeProblem | null,
+    bindings: readonly KeyBinding[],
     isLive: boolean,
   ): readonly Fact[] => [
     ...statusFacts(entry, statusTimes, stateAgeMs, leader, displayTime),
     ...engineStateFact(entry, cluster),
-    ...healthFacts(entry, health, problem, isLive),
+    ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
     ...resourceFacts(entry, cluster, resource, usage),
     ...labelFacts('Labels', 'label', entry.node.labels),

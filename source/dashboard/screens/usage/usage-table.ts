@@ -1,10 +1,9 @@
-import { explainNodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import { commandRows } from '../../drawing/command-rows.ts'
 import { visibleWindow } from '../../drawing/list.ts'
 import { BORDER_ROWS } from '../../drawing/panel.ts'
 import { type Row, span, wrapText } from '../../drawing/row.ts'
 import { type Looks, PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
-import { findNodeProblem } from '../../state/node-reports.ts'
+import { adviseOnNode, findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -57,7 +56,7 @@ export function drawNodeProblem(state: State, selectedNodeId: string, width: num
   const problem = findNodeProblem(state, nodeId, 'usage')
   const name = state.swarm.reading?.cluster.nodeById.get(nodeId)?.name
   if (problem === null || name === undefined) return []
-  const { text, command } = explainNodeProblem(name, problem)
+  const { text, command } = adviseOnNode(state.settings.bindings, name, problem)
   const look = problem.kind === 'no-rule' || problem.kind === 'off' ? QUIET : WARNING
   return [
     ...wrapText(text, width, looks)

@@ -1,0 +1,40 @@
+import { type Duplex, PassThrough } from 'node:stream'
+import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { isRefusedLogin } from '../swarm/connection/engine-problem.ts'
+import { SshError } from './ssh-connection.ts'
+
+/**
+ * Stops all its ssh logins after one was refused. SSHGuard blocks an address after three refusals, on all ports. Nodes
+ * see the address of the manager that ssh jumps through, and would then drop its raft and overlay traffic.
+ */
+export class LoginGuard {
+  readonly #pauseMs: number
+  readonly #clock: Clock
+  #refusal: { readonly error: SshError; readonly at: number } | null = null
+
+  /** `pauseMs`: the time after which logins are allowed again without `allow`. */
+  constructor(pauseMs = Number.POSITIVE_INFINITY, clock: Clock = SYSTEM_CLOCK) {
+    this.#pauseMs = pauseMs
+    this.#clock = clock
+  }
+
+  /** Calls `logIn`. After a refusal, it returns a connection that fails with the same error instead. */
+  connect(logIn: () => Duplex): Duplex {
+    const refusal = this.#refusal
+    if (refusal !== null && this.#clock.monotonicNow() - refusal.at < this.#pauseMs) return failWith(refusal.error)
+    return logIn().on('error', error => {
+      if (error instanceof SshError && isRefusedLogin(error)) this.#refusal = { error, at: this.#clock.monotonicNow() }
+    })
+  }
+
+  allow(): void {
+    this.#refusal = null
+  }
+}
+
+/** The error comes later, as that of a real ssh does: an HTTP request needs a moment to take the connection. */
+function failWith(error: SshError): Duplex {
+  const connection = new PassThrough({ transform: (_chunk, _encoding, done) => done() })
+  setImmediate(() => connection.destroy(error))
+  return connection
+}
