@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process'
-import { availableParallelism } from 'node:os'
+import { realpathSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { parseArgs } from 'node:util'
 import { dockerClis } from './helpers/docker-clis.ts'
 import { labObstacle } from './lab/obstacle.ts'
 import { playersObstacle } from './media/players-obstacle.ts'
 import { findTests, type Tests } from './runner/find-tests.ts'
+import { leaveOut } from './runner/left-out.ts'
 import { openOutput } from './runner/output.ts'
 import { planEngines, planFast, planPrograms } from './runner/plan-batches.ts'
 import { type Counts, runBatches, type Settings } from './runner/run-files.ts'
@@ -33,7 +35,9 @@ async function main(): Promise<number> {
   if (values.help) return end(HELP, 0)
   const found = findTests(paths, values.fast)
   if (!found.ok) return end(found.text, 2)
-  const { tests } = found
+  const runnable = leaveOut([...found.tests.fast, ...found.tests.program])
+  const canRun = (file: string): boolean => runnable.files.includes(file)
+  const tests = { ...found.tests, fast: found.tests.fast.filter(canRun), program: found.tests.program.filter(canRun) }
   const needsProgram = tests.program.length + tests.engines.length > 0
   if (needsProgram && !build()) return end('The program could not be built.', 1)
 
@@ -60,6 +64,7 @@ async function main(): Promise<number> {
     const word = isObstacleFailure ? 'FAILED' : 'LEFT OUT'
     console.log(`${word}: the tests on real engines (test/lab, test/twins), because ${obstacle}.`)
   }
+  for (const line of runnable.lines) console.log(line)
   if (needsProgram) tellMissingPrograms()
   if (values.times) for (const durations of [files, singleTests]) printLongest(durations)
   for (const [name, count] of Object.entries(counts)) console.log(`ℹ ${name} ${count}`)
@@ -100,6 +105,8 @@ function readArguments() {
 function settleEnvironment(): void {
   const names = ['CI', 'NO_COLOR', 'FORCE_COLOR', 'COLUMNS', 'LINES', 'DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_CONFIG']
   for (const name of names) delete process.env[name]
+  // Tests put sockets into folders of their own, for which the temporary folder of macOS leaves no room.
+  if (tmpdir().length > 20) process.env.TMPDIR = realpathSync('/tmp')
   process.env.NODE_ENV = 'production'
   process.env.SWARMTOP_COMPILE_CACHE = join(process.cwd(), 'node_modules/.cache/swarmtop')
 }

@@ -19,6 +19,8 @@ const SCRIPTS = {
     if (isInstalledFromGit && process.env._PACOTE_NO_PREPARE_) return
     // npm 10 calls it each time that npx starts swarmtop in a clone.
     if (isStartedByNpx && existsSync(PROGRAM)) return
+    // npm 10 calls it for `npm pack --ignore-scripts` too.
+    if (process.env.npm_command === 'pack' && process.env.npm_config_ignore_scripts === 'true') return
     if ((isInstalledFromGit || isStartedByNpx) && !existsSync(BUNDLER)) installDevelopmentPackages()
     if (isInstalledFromGit) removeGlobalLink()
     build()

@@ -32,7 +32,8 @@ export async function registryObstacle(): Promise<string | null> {
  */
 export async function installNode(line: NodeLine, folder: string): Promise<Readonly<Record<string, string>>> {
   const { node, npm } = VERSIONS[line]
-  const platform = `node-${process.platform}-${process.arch}`
+  const isAppleSilicon = process.platform === 'darwin' && process.arch === 'arm64'
+  const platform = `${isAppleSilicon ? 'node-bin' : 'node'}-${process.platform}-${process.arch}`
   const [home, prefix] = [join(folder, 'home'), join(folder, 'global')]
   for (const path of [home, prefix]) mkdirSync(path, { recursive: true })
   const { PATH = '' } = process.env

@@ -34,7 +34,11 @@ describe('a user starts swarmtop', { skip }, () => {
 
   for (const line of [22, 26] as const) {
     test(`with npx ./${TARBALL}, on Node ${line}`, async t => {
-      await startWithNpx(t, await newUser(t, line), tarball)
+      const user = await newUser(t, line)
+      const { stderr } = await run('node', ['--version'], user).catch(error => error)
+      // Node 26 needs libatomic.
+      if (/shared libraries/.test(stderr)) return t.skip(stderr.trim())
+      await startWithNpx(t, user, tarball)
     })
   }
 
