@@ -2,6 +2,7 @@ import { assertNever } from '../basics/assert-never.ts'
 import { formatShortDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { ConnectionStatus } from '../recording/entry.ts'
+import { formatLocked, UNLOCK_COMMAND } from '../swarm/cluster/autolock.ts'
 import type { QuorumMember } from '../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import { explainEngineState } from '../swarm/snapshot/snapshot.ts'
@@ -15,7 +16,7 @@ import { isDiscoveredHost } from './state/hosts.ts'
 import { machineOfSocket } from './state/journal-text.ts'
 import { keyHint } from './state/key-hints.ts'
 import { lacksTasks } from './state/live-state.ts'
-import { measureLeaderlessMs } from './state/lost-quorum.ts'
+import { listLockedManagers, measureLeaderlessMs } from './state/lost-quorum.ts'
 import { isSimulated } from './state/simulation.ts'
 import type { State } from './state/state.ts'
 
@@ -186,7 +187,11 @@ function explainElection(state: State): string {
   if (simulation?.status?.machines.some(({ name, isCut }) => isCut && name === machine)) {
     return `${machine} is cut off: heal its network, or connect to another manager`
   }
+  const locked = listLockedManagers(state)
+  if (locked.length > 0) return `${formatLocked(locked)}: run ${UNLOCK_COMMAND} there`
   const quorum = reading?.cluster.quorum
+  if (reading?.cluster.snapshot.swarm.isAutolocked && simulation?.status == null)
+    return `run ${UNLOCK_COMMAND} on restarted managers; an election takes 10 to 90 s`
   // In a simulation enough managers are known to be up: otherwise the quorum would be lost.
   const isMajorityUp = quorum === undefined || quorum.hasQuorum || (simulation?.status ?? null) !== null
   if (isMajorityUp) return 'an election takes 10 to 90 s; running tasks keep running'

@@ -131,7 +131,7 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'probe-answered':
       return onProbeAnswered(state, event.requestId, event.clusterId)
     case 'probe-failed':
-      return onProbeFailed(state, event.requestId)
+      return onProbeFailed(state, event.requestId, event.problem)
     case 'swarm-event-received':
       return onSwarmEvent(state)
     case 'watch-ended':

@@ -1,7 +1,8 @@
+import type { IncomingHttpHeaders } from 'node:http'
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
 import { createEngineClient, type EngineClient } from './client.ts'
 import type { Endpoint } from './endpoint.ts'
-import { type Engine, type EngineResult, okResult, type RawAnswer } from './engine.ts'
+import { type Engine, type EngineResult, failedResult, okResult, type RawAnswer } from './engine.ts'
 import { EngineAgent } from './engine-agent.ts'
 import { createResourceFetcher, listIds } from './fetch-resource.ts'
 import { followLogs } from './follow-logs.ts'
@@ -98,7 +99,13 @@ async function ping(
   clock: Clock,
 ): Promise<EngineResult<{ readonly roundTripMs: number }>> {
   const startedAt = clock.monotonicNow()
-  const answer = await requestText(client, { method: 'GET', path: '/_ping', signal })
+  let isLocked = false
+  const onHeaders = ({ swarm }: IncomingHttpHeaders): void => {
+    isLocked = swarm === 'locked'
+  }
+  const answer = await requestText(client, { method: 'GET', path: '/_ping', signal, onHeaders })
+  // An answered ping counts as a sign of an election, which would never end here.
+  if (isLocked) return failedResult({ kind: 'locked', node: '' })
   return answer.ok ? okResult({ roundTripMs: clock.monotonicNow() - startedAt }) : answer
 }
 

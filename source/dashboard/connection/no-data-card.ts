@@ -3,6 +3,7 @@ import { formatShortDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { capitalise } from '../../basics/text.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
+import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Area } from '../drawing/area.ts'
 import type { Card } from '../drawing/card.ts'
 import { cardTextWidth, paragraph } from '../drawing/card-text.ts'
@@ -10,6 +11,7 @@ import { commandRows } from '../drawing/command-rows.ts'
 import { type Row, span } from '../drawing/row.ts'
 import { DANGER, KEY, type Look, type Looks, PLAIN, QUIET, WARNING } from '../drawing/theme.ts'
 import { keyHint } from '../state/key-hints.ts'
+import { listLockedManagers } from '../state/lost-quorum.ts'
 import type { State } from '../state/state.ts'
 import { describeFailure, formatRetry, hostName } from './explain-failure.ts'
 
@@ -61,7 +63,7 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Paragrap
     case 'late':
       return [{ text: `${host} hasn't answered for ${formatShortDuration(state.now - link.since)}`, look: PLAIN }]
     case 'no-leader':
-      return [...noLeaderParagraphs(link, host), ...machineCommands(state)]
+      return [...lockedParagraphs(state), ...noLeaderParagraphs(link, host), ...machineCommands(state)]
     case 'failed': {
       const { text, remedy } = describeFailure(state, link.problem)
       return [
@@ -100,7 +102,16 @@ function noLeaderParagraphs(
   return [
     { text: `${host} answers, but its swarm has lost its quorum`, look: DANGER },
     { text: `Start or reconnect more than half of ${which}. The swarm then recovers automatically.`, look: PLAIN },
+    // Without a leader, no engine reports whether autolock is on.
+    { text: `With autolock, a restarted manager also needs ${UNLOCK_COMMAND}.`, look: PLAIN },
   ]
+}
+
+function lockedParagraphs(state: State): readonly Paragraph[] {
+  const locked = listLockedManagers(state)
+  return locked.length === 0
+    ? []
+    : [{ text: `${formatLocked(locked)}. Run there:`, look: DANGER, command: UNLOCK_COMMAND }]
 }
 
 /** A simulation may start without a quorum. The dashboard then lists no nodes, so machines are started by command. */

@@ -61,7 +61,7 @@ export function onReadingProgress(state: State, requestId: number): Step {
 /** The swarm has no leader, or the host cannot serve. */
 export function onReadingFailed(state: State, requestId: number, problem: EngineProblem): Step {
   if (state.swarm.polling.inFlight?.requestId !== requestId) return stay(state)
-  const idle = withPolling(state, { inFlight: null })
+  const idle = withPolling(noteLock(state, state.swarm.polling.host, problem), { inFlight: null })
   if (problem.kind !== 'no-leader') return failOver(idle, problem)
   const delayMs = Math.max(1000, Math.min(state.settings.intervalMs, MAX_LEADERLESS_INTERVAL_MS))
   return stay(withPolling(markLeaderless(idle, problem), { nextReadingAt: state.now + delayMs }))
@@ -94,7 +94,16 @@ export function onPingAnswered(state: State, requestId: number): Step {
 export function onPingFailed(state: State, requestId: number, problem: EngineProblem): Step {
   const { inFlight } = state.swarm.polling
   if (inFlight?.requestId !== requestId || inFlight.ping !== 'asked') return stay(state)
-  return andThen(abandonReading(state), abandoned => failOver(abandoned, problem))
+  const noted = noteLock(state, state.swarm.polling.host, problem)
+  return andThen(abandonReading(noted), abandoned => failOver(abandoned, problem))
+}
+
+/** Stores whether this problem of a host says that its engine is locked. */
+export function noteLock(state: State, host: number, problem: EngineProblem): State {
+  const { [host]: known, ...others } = state.swarm.polling.lockedHosts
+  if (problem.kind !== 'locked') return known === undefined ? state : withPolling(state, { lockedHosts: others })
+  const name = problem.node || (known ?? state.settings.hosts[host] ?? '')
+  return withPolling(state, { lockedHosts: { ...others, [host]: name } })
 }
 
 /** Reads the swarm soon. Polling continues all the same, because tasks and leaders change without an event. */
@@ -127,6 +136,7 @@ export function finishReading(state: State): State {
     leaderless: null,
     consecutiveFailures: 0,
     maybeSlowHosts: [],
+    ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
     failedHost: polling.host === 0 ? null : polling.failedHost,
     probe: polling.host === 0 ? null : polling.probe,
   })

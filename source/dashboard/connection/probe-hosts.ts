@@ -1,7 +1,8 @@
+import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import { isOtherSwarm, listPreferredHosts, listUsableHosts } from '../state/hosts.ts'
 import type { State } from '../state/state.ts'
-import { abandonReading, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
+import { abandonReading, noteLock, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
 
 /** Probes another host: whether the preferred one works again, or whether another one has a leader. */
 export function probeIfDue(state: State): Step {
@@ -30,8 +31,9 @@ export function onProbeAnswered(state: State, requestId: number, clusterId: stri
   return andThen(abandonReading(ended), rest => switchToHost(rest, probe.host))
 }
 
-export function onProbeFailed(state: State, requestId: number): Step {
-  return stay(state.swarm.polling.probe?.requestId === requestId ? endProbe(state) : state)
+export function onProbeFailed(state: State, requestId: number, problem: EngineProblem): Step {
+  const { probe } = state.swarm.polling
+  return stay(probe?.requestId === requestId ? endProbe(noteLock(state, probe.host, problem)) : state)
 }
 
 /** All targets are probed in turn. */

@@ -1,5 +1,6 @@
 import { formatShortDuration } from '../../basics/durations.ts'
-import { formatAlternatives } from '../../basics/name-lists.ts'
+import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
+import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { RecoveryPlan, RecoveryStep } from '../../swarm/cluster/recovery.ts'
 import type { Area } from '../drawing/area.ts'
 import type { Card } from '../drawing/card.ts'
@@ -24,7 +25,7 @@ export function recoveryCard(state: State, card: Content, body: Area, looks: Loo
   return { title: `No quorum${since}`, rows }
 }
 
-/** The most detailed version that fits is shown. All versions begin with the danger. */
+/** The most detailed version that fits is shown. All versions begin with the danger, or with autolock with the unlock. */
 const DETAILS = ['whole', 'brief', 'minimal'] as const
 type Detail = (typeof DETAILS)[number]
 
@@ -36,15 +37,22 @@ function lostRows(
   looks: Looks,
 ): readonly Row[] {
   const { recovery, choices } = card
-  const { command, survivor } = recovery
+  const { command, survivor, locked } = recovery
   const lines = (text: string, look = PLAIN) => paragraph(text, width, looks, look)
   const isTight = detail === 'minimal' && choices.length > 0
   const onlyInWhole = (...rows: readonly Row[]) => (detail === 'whole' ? rows : [])
   const where = survivor?.name ?? 'one running manager (replace ADDRESS with its address)'
   const lastResort = `Last resort, on ${where} only${formatCondition(recovery)}:`
   return [
+    ...(locked === null
+      ? []
+      : [
+          ...lines(explainUnlock(recovery, locked), STRONG),
+          ...commandRows(UNLOCK_COMMAND, width, looks),
+          ...onlyInWhole([]),
+        ]),
     ...lines(formatDanger(recovery, detail), DANGER),
-    ...onlyInWhole([], [span('First: bring managers back', STRONG)]),
+    ...onlyInWhole([], [span(`${locked === null ? 'First' : 'Then'}: bring managers back`, STRONG)]),
     // If machines can be started from the card, its choices say so in fewer lines.
     ...(isTight ? [] : lines(explainReturn(recovery))),
     ...onlyInWhole([]),
@@ -56,8 +64,14 @@ function lostRows(
     ...(detail === 'minimal' ? [] : lines(explainFollowUp(recovery), WARNING)),
     ...onlyInWhole([]),
     ...choiceRows(state, choices, selectedCardLine(state, card), detail, looks),
-    hintRow(choices.length > 0 && state.swarm.recovery.forcingOn === null),
+    hintRow(choices.length > 0 && state.swarm.recovery.forcingOn === null, locked !== null),
   ]
+}
+
+function explainUnlock({ missing }: RecoveryPlan, locked: readonly string[]): string {
+  if (locked.length > 0) return `First: unlock. ${formatLocked(locked)}. Run there, and enter the key:`
+  const where = missing.length === 0 ? 'there' : `on ${formatNames(missing.map(({ name }) => name))}`
+  return `First: unlock. With autolock, a restarted manager waits for its key. Run ${where}:`
 }
 
 function formatCondition({ otherManagers: [first, ...more] }: RecoveryPlan): string {
@@ -124,10 +138,10 @@ function choiceRows(
   ]
 }
 
-const hintRow = (hasChoices: boolean): Row => [
+const hintRow = (hasChoices: boolean, isAutolocked: boolean): Row => [
   ...(hasChoices ? hint('Enter', 'run') : []),
   ...hint('Esc', 'close'),
-  ...hint('c', 'copy the command', ''),
+  ...hint('c', isAutolocked ? 'copy the unlock command' : 'copy the command', ''),
 ]
 
 const hint = (key: string, label: string, gap = '  '): readonly Span[] => [

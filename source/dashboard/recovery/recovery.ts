@@ -1,4 +1,5 @@
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
+import { UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import {
   findForcedCluster,
@@ -15,7 +16,7 @@ import type { PromptCommand } from '../state/action.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
 import { notify, notifyNotDone } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
-import { findManagerMachines, isQuorumLost, type ManagerMachine } from '../state/lost-quorum.ts'
+import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../state/lost-quorum.ts'
 import { screenOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 
@@ -40,7 +41,11 @@ export function findRecoveryCard(state: State): RecoveryCardContent | null {
   if (isQuorumLost(state) || (recoveryState.forcingOn !== null && polling.link.kind !== 'live')) {
     const { present, absent } = findManagerMachines(state)
     const upIds = present.length + absent.length === 0 ? null : present.map(({ nodeId }) => nodeId)
-    const recovery = planRecovery(reading.cluster, { survivorId: findSurvivor(state), upIds })
+    const recovery = planRecovery(reading.cluster, {
+      survivorId: findSurvivor(state),
+      upIds,
+      lockedNames: listLockedManagers(state),
+    })
     return { kind: 'lost', recovery, choices: listChoices(state) }
   }
   const { forcedCluster } = recoveryState
@@ -70,7 +75,7 @@ function listChoices(state: State): readonly RecoveryChoice[] {
 }
 
 function choicesForAbsent({ nodeId, machine, state }: ManagerMachine): readonly RecoveryChoice[] {
-  if (state === 'booting' || state === 'left') return []
+  if (state === 'booting' || state === 'left' || state === 'locked') return []
   const action = state === 'cut' ? 'heal' : 'start'
   const text = state === 'cut' ? `heal the network of ${machine}` : `start ${machine}`
   return [{ id: `${action} ${nodeId}`, text, action: { kind: 'fault', action, nodeId, machine } }]
@@ -133,7 +138,11 @@ function openStep(state: State, step: RecoveryStep | null): State {
 }
 
 /** The notice repeats the condition: it may be all that is left on the screen when the user pastes the command. */
-function copyCommand(state: State, { command, survivor, otherManagers }: RecoveryPlan): Step {
+function copyCommand(state: State, { command, survivor, otherManagers, locked }: RecoveryPlan): Step {
+  if (locked !== null) {
+    const notified = notify(state, 'info', `Copied. Run it on each manager that has restarted: ${UNLOCK_COMMAND}`)
+    return { state: notified, effects: [{ kind: 'copy', text: UNLOCK_COMMAND }] }
+  }
   const where = survivor?.name ?? 'one manager'
   const notified = notify(
     state,
@@ -162,7 +171,7 @@ function explainNoCard({ swarm: { reading, polling } }: State): string {
   const { link } = polling
   if (link.kind === 'no-leader') {
     return link.phase === 'no-quorum'
-      ? 'The quorum is lost. Start or reconnect more than half of the managers.'
+      ? 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'
       : 'Nothing to recover: the managers are electing a leader'
   }
   return reading === null || link.kind === 'failed'

@@ -289,7 +289,7 @@ async function probe(engine: Engine, requestId: number, dispatch: Dispatch, cloc
   const { pingAfterMs, pingTimeoutMs } = engine.timeouts
   const answer = await withTimeout(clock, pingAfterMs + pingTimeoutMs, signal => engine.readSwarm(signal, () => {}))
   if (answer.ok) dispatch({ kind: 'probe-answered', requestId, clusterId: answer.value.info.Swarm?.Cluster?.ID ?? '' })
-  else dispatch({ kind: 'probe-failed', requestId })
+  else dispatch({ kind: 'probe-failed', requestId, problem: answer.problem })
 }
 
 async function operate(

@@ -59,7 +59,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'ping-answered'; readonly requestId: number }
   | { readonly kind: 'ping-failed'; readonly requestId: number; readonly problem: EngineProblem }
   | { readonly kind: 'probe-answered'; readonly requestId: number; readonly clusterId: string }
-  | { readonly kind: 'probe-failed'; readonly requestId: number }
+  | { readonly kind: 'probe-failed'; readonly requestId: number; readonly problem: EngineProblem }
   | { readonly kind: 'swarm-event-received' }
   | { readonly kind: 'watch-ended' }
   | {

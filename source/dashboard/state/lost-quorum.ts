@@ -97,7 +97,7 @@ export type ManagerMachine = {
   readonly machine: string
   readonly address: string
   /** `left`: its engine runs, but is not part of a swarm. */
-  readonly state: 'up' | 'booting' | 'off' | 'cut' | 'left'
+  readonly state: 'up' | 'booting' | 'off' | 'cut' | 'left' | 'locked'
 }
 
 /**
@@ -119,6 +119,13 @@ export function findManagerMachines({ swarm: { simulation, reading } }: State): 
     present: managers.filter(({ state }) => state === 'up'),
     absent: managers.filter(({ state }) => state !== 'up'),
   }
+}
+
+/** The managers that are known to be locked: a simulation reports them, and so does each engine that was asked. */
+export function listLockedManagers({ swarm: { simulation, polling } }: State): readonly string[] {
+  const machines = simulation?.status?.machines
+  if (machines === undefined) return [...new Set(Object.values(polling.lockedHosts))]
+  return machines.flatMap(({ name, power, swarm }) => (power === 'on' && swarm === 'locked' ? name : []))
 }
 
 /**
@@ -165,5 +172,6 @@ const isMachineUp = (machine: ApiMachine): boolean => findMachineState(machine) 
 function findMachineState({ power, isCut, swarm }: ApiMachine): ManagerMachine['state'] {
   if (power !== 'on') return power
   if (swarm === 'inactive') return 'left'
-  return isCut ? 'cut' : 'up'
+  if (isCut) return 'cut'
+  return swarm === 'locked' ? 'locked' : 'up'
 }

@@ -15,6 +15,7 @@ import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
 import {
   rejoinRemedy,
+  remediesForAutolock,
   remediesForDownNode,
   remediesForEngineVersion,
   remediesForManagers,
@@ -37,7 +38,8 @@ import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy
  * that the swarm would refuse now are left out. If no remedy remains, the result says what to do first.
  */
 export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
-  const proposed = proposeRemedies(finding, subject, cluster).map(remedy => ({
+  const remedies = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
+  const proposed = remedies.map(remedy => ({
     remedy,
     refusal:
       findMaintenanceObstacle(remedy.operations, cluster) ??

@@ -2,15 +2,48 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
+import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { canBePromoted } from '../../swarm/cluster/quorum.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
+import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
 import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { manualRemedy, operationRemedy, type Pronouns, type Remedy, viewRemedy } from './remedy.ts'
+
+/** With autolock, these come before all other remedies for a missing manager, and before the restart of one. */
+export function remediesForAutolock(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
+  const { kind, subjects } = finding
+  const unlock = (name: string): Remedy =>
+    manualRemedy(`Unlock ${name} if it has restarted; run there:`, UNLOCK_COMMAND)
+  if (subject.kind === 'managers') return listMaybeLocked(cluster).map(unlock)
+  if (kind === 'dead-counted')
+    return listMaybeLocked(cluster)
+      .filter(name => finding.downNodes.includes(name))
+      .map(unlock)
+  const entry = subject.kind === 'node' ? cluster.nodeById.get(subject.id) : undefined
+  if (entry === undefined || !locksOnRestart(entry, cluster)) return []
+  if (NEEDS_RESTART.includes(kind))
+    return [manualRemedy('First get the unlock key: a manager needs it after a restart', UNLOCK_KEY_COMMAND)]
+  const hasRejoined = entry.node.state === 'down' && findRejoinedNode(entry.node.id, cluster) !== null
+  if (!MISSING_MANAGER.includes(kind) || hasRejoined) return []
+  // The doctor shows no commands for several subjects.
+  return [subjects.length > 1 ? manualRemedy(`Run ${UNLOCK_COMMAND} on each that has restarted`) : unlock(entry.name)]
+}
+
+const MISSING_MANAGER: readonly Finding['kind'][] = [
+  'quorum-lost',
+  'manager-down',
+  'manager-unreachable',
+  'no-raft-member',
+  'node-down',
+  'node-unready',
+]
+const NEEDS_RESTART: readonly Finding['kind'][] = ['agent-stuck', 'down-but-answers', 'mixed-engines']
 
 /**
  * For a node that answers but is listed as Down. It recovers within seconds if it gets its old address again, even in

@@ -5,6 +5,7 @@ import { MAX_MANAGERS } from '../rules/quorum.ts'
 import { isJob } from '../snapshot/service.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { findEngineAddresses } from './absent-node.ts'
+import { adviseUnlock, listMaybeLocked } from './autolock.ts'
 import type {
   Cluster,
   ClusterNode,
@@ -31,7 +32,7 @@ type ClusterParts = Pick<Cluster, 'snapshot' | 'nodes' | 'services' | 'quorum' |
 /** Finds all problems, the worst first. With equal severity, the quorum comes first, then nodes, then services. */
 export function findSwarmProblems(cluster: ClusterParts): readonly SwarmProblem[] {
   const problems = [
-    ...findQuorumProblems(cluster.quorum).map(found => ({ ...found, object: { kind: 'quorum' } as const })),
+    ...findQuorumProblems(cluster).map(found => ({ ...found, object: { kind: 'quorum' } as const })),
     ...findNotableNodes(cluster.nodes).flatMap(node =>
       findNodeProblems(node, cluster).map(found => ({
         ...found,
@@ -56,7 +57,9 @@ export function determineVerdict(problems: readonly SwarmProblem[]): Verdict {
   return problems.some(({ severity }) => severity === 'degraded') ? 'degraded' : 'healthy'
 }
 
-function findQuorumProblems(quorum: Quorum): readonly FoundProblem[] {
+function findQuorumProblems(cluster: ClusterParts): readonly FoundProblem[] {
+  const { quorum } = cluster
+  const maybeLocked = listMaybeLocked(cluster)
   const { members, reachable, majority, hasQuorum, advice } = quorum
   const lostMajority: FoundProblem = {
     severity: 'critical',
@@ -64,6 +67,7 @@ function findQuorumProblems(quorum: Quorum): readonly FoundProblem[] {
   }
   return [
     ...(hasQuorum ? [] : [lostMajority]),
+    ...(maybeLocked.length === 0 ? [] : [{ severity: 'advice' as const, text: adviseUnlock(maybeLocked) }]),
     ...advice.map(item => ({ severity: 'advice' as const, ...explainAdvice(item, quorum) })),
   ]
 }

@@ -1,6 +1,7 @@
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { formatCount } from '../../basics/text.ts'
 import { removePort } from '../rules/subnets.ts'
+import { locksOnRestart } from './autolock.ts'
 import type { Cluster, NodeIdentity, QuorumMember } from './cluster.ts'
 import { toNodeIdentity } from './quorum.ts'
 
@@ -18,6 +19,8 @@ export type RecoveryPlan = {
   /** The manager on which `command` has to run. `null` if none is known to run. */
   readonly survivor: Manager | null
   readonly otherManagers: readonly Manager[]
+  /** With autolock: the managers that are known to be locked. `null` without autolock. */
+  readonly locked: readonly string[] | null
   /** The last resort: a shell command for the survivor. */
   readonly command: string
 }
@@ -37,7 +40,12 @@ export function planRecovery(
   {
     survivorId = cluster.snapshot.self.nodeId,
     upIds = null,
-  }: { readonly survivorId?: string | null; readonly upIds?: readonly string[] | null } = {},
+    lockedNames = [],
+  }: {
+    readonly survivorId?: string | null
+    readonly upIds?: readonly string[] | null
+    readonly lockedNames?: readonly string[]
+  } = {},
 ): RecoveryPlan {
   const { members, majority, hasQuorum } = cluster.quorum
   const isUp = ({ nodeId, isReachable }: QuorumMember): boolean =>
@@ -53,6 +61,7 @@ export function planRecovery(
     neededCount: Math.min(missing.length, Math.max(1, majority - up.length)),
     survivor: survivor === undefined ? null : toManager(survivor),
     otherManagers: members.filter(member => member !== survivor).map(toManager),
+    locked: cluster.snapshot.swarm.isAutolocked || lockedNames.length > 0 ? lockedNames : null,
     command: formatShellCommand([
       'docker',
       'swarm',
@@ -131,7 +140,8 @@ function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster): Recov
   if (node.manager?.reachability === 'reachable') return step(true, `${entry.name} is a manager again`)
   if (node.state === 'down') {
     const whenBack = node.role === 'manager' ? ' (it becomes a manager again)' : ''
-    return step(false, `${entry.name} is down: start it${whenBack}, or remove it with docker node rm`)
+    const start = locksOnRestart(entry, cluster) ? 'start and unlock' : 'start'
+    return step(false, `${entry.name} is down: ${start} it${whenBack}, or remove it with docker node rm`)
   }
   if (node.state !== 'ready') return step(false, `Waiting for ${entry.name}`)
   if (node.role === 'worker') return step(true, `${entry.name} is a worker now`)

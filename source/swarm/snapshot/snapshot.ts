@@ -16,7 +16,7 @@ export type Snapshot = {
   readonly takenAt: number
   readonly clusterId: string
   /** `historyLimit`: the number of ended tasks that each slot keeps. */
-  readonly swarm: { readonly version: number; readonly historyLimit: number }
+  readonly swarm: { readonly version: number; readonly historyLimit: number; readonly isAutolocked: boolean }
   readonly engineVersion: string
   readonly apiVersion: string
   /** The scenario of a simulation. `''` for a real engine. */
@@ -56,6 +56,7 @@ export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): 
     swarm: {
       version: asCount(asObject(cluster.Version).Index),
       historyLimit: asCount(asObject(asObject(cluster.Spec).Orchestration).TaskHistoryRetentionLimit),
+      isAutolocked: asObject(asObject(cluster.Spec).EncryptionConfig).AutoLockManagers === true,
     },
     engineVersion: asText(info.ServerVersion) || asText(version.Version),
     apiVersion: asText(version.ApiVersion),

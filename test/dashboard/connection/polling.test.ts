@@ -360,7 +360,7 @@ describe('a probed host', () => {
     const probed = [1, 2, 3, 4].map(() => {
       app.fail(noQuorum).pass(10_000)
       const { probe } = app.state.swarm.polling
-      app.happen({ kind: 'probe-failed', requestId: probe?.requestId ?? -1 })
+      app.happen({ kind: 'probe-failed', requestId: probe?.requestId ?? -1, problem: { kind: 'refused', address: '' } })
       return probe?.host
     })
     assert.deepEqual(probed, [1, 2, 3, 1])

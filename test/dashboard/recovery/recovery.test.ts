@@ -135,7 +135,7 @@ describe('the card about a lost quorum', () => {
     assert.equal(runRecovery(new App().pass(0)), "Can't check the quorum: no data from the swarm")
     assert.equal(
       runRecovery(new App().pass(0).refuse(91)),
-      'The quorum is lost. Start or reconnect more than half of the managers.',
+      'The quorum is lost. Start, reconnect or unlock more than half of the managers.',
     )
   })
 })

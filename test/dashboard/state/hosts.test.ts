@@ -109,7 +109,7 @@ describe('discovered hosts', () => {
     const probed = [1, 2, 3].map(() => {
       app.pass(10_000).answer(wellReading)
       const { probe } = app.state.swarm.polling
-      app.happen({ kind: 'probe-failed', requestId: probe?.requestId ?? -1 })
+      app.happen({ kind: 'probe-failed', requestId: probe?.requestId ?? -1, problem: { kind: 'refused', address: '' } })
       return probe?.host
     })
     assert.deepEqual(probed, [1, 0, 1])

@@ -11,6 +11,7 @@ import {
   type Maintenance,
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
+import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
@@ -150,6 +151,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
     case 'proposed':
       return [
         line('plain', `Ready. ${formatPlan(maintenance)}`),
+        ...unlockKeyLines(state, maintenance.nodes),
         keyLine(
           state,
           ['go-on', 'start'],
@@ -165,6 +167,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
           `Started by ${maintenance.by} ${formatShortDuration(Math.max(0, state.now - maintenance.startedAt))} ago, stopped ${formatPosition(node)}`,
         ),
         ...changeLines(state, maintenance),
+        ...unlockKeyLines(state, maintenance.nodes),
         keyLine(state, ['go-on', 'continue'], ['give-up', 'abort']),
       ]
     case 'elsewhere':
@@ -198,6 +201,7 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
         ...(isNeededForQuorum(state, node)
           ? [line('danger', `${node.name} is empty, but keep it on: the quorum needs it`)]
           : [line('good', `${node.name} is empty. Do your work, then continue.`), ...handedOverLines(state, node)]),
+        ...unlockLines(state, node),
         keyLine(state, ['go-on', 'continue'], ['skip', 'skip'], ['give-up', 'abort']),
       ]
     case 'spreading':
@@ -205,6 +209,7 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
     default:
       return [
         line('plain', text),
+        ...(node.step === 'returning' && node.steadySince === null ? unlockLines(state, node) : []),
         keyLine(
           state,
           ['hold', 'hold'],
@@ -214,6 +219,20 @@ function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | nu
         ),
       ]
   }
+}
+
+function unlockKeyLines(state: State, nodes: readonly MaintainedNode[]): readonly MaintenanceLine[] {
+  const names = nodes.flatMap(node => (node.step !== 'over' && needsUnlock(state, node) ? node.name : []))
+  const text = `Autolock is on: you need the unlock key to restart ${formatNames(names)}. Get it now: ${UNLOCK_KEY_COMMAND}`
+  return names.length === 0 ? [] : [line('warning', text)]
+}
+
+const unlockLines = (state: State, node: MaintainedNode): readonly MaintenanceLine[] =>
+  needsUnlock(state, node) ? [line('warning', `After a restart, run ${UNLOCK_COMMAND} on ${node.name}`)] : []
+
+function needsUnlock({ swarm: { reading } }: State, { nodeId }: MaintainedNode): boolean {
+  const entry = reading?.cluster.nodeById.get(nodeId)
+  return reading !== null && entry !== undefined && locksOnRestart(entry, reading.cluster)
 }
 
 /** Whether another manager has failed since the drain, so that this one must stay on. */

@@ -224,9 +224,10 @@ export function formatMachineState({ swarm: { simulation } }: State, { node }: C
 const machineStates = memoize(
   ({ machines }: ApiSimulation): ReadonlyMap<string, string> =>
     new Map(
-      machines.flatMap(({ name, power, isCut }) =>
-        power === 'on' && !isCut ? [] : [[name, ` (${power === 'on' ? 'cut' : power})`]],
-      ),
+      machines.flatMap(({ name, power, isCut, swarm }) => {
+        if (power !== 'on') return [[name, ` (${power})`]]
+        return isCut || swarm === 'locked' ? [[name, isCut ? ' (cut)' : ' (locked)']] : []
+      }),
     ),
 )
 

@@ -61,6 +61,7 @@ const MACHINE_STATES: Readonly<Record<ManagerMachine['state'], string>> = {
   off: 'off',
   cut: 'cut off',
   left: 'outside the swarm',
+  locked: 'locked',
 }
 
 function drawProblems(context: PanelContext): DrawnPanel {
