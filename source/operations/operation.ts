@@ -114,6 +114,10 @@ export function targetKeyOf(operation: Operation): string {
 export const formatDockerCommand = (operation: Operation, cluster: Cluster): string =>
   definitionOf(operation).command(operation, cluster)
 
+/** Whether the operation sends an update of a service. */
+export const updatesService = (operation: Operation): boolean =>
+  'serviceId' in operation && definitionOf(operation).isRemoval !== true
+
 /** Whether a docker CLI carries the operation out, instead of API calls of swarmtop. */
 export const isCommandOperation = (operation: Operation): operation is Deploy | RunCommand =>
   definitionOf(operation).calls === undefined

@@ -4,10 +4,10 @@ import type { ClusterService } from '../swarm/cluster/cluster.ts'
 import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 import { diffSpecs, joinReferences, type SettingChange, whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
-import { isJob, readService, type Service } from '../swarm/snapshot/service.ts'
+import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
-import { type Consequence, danger, effect, info, warning } from './consequences/consequence.ts'
+import { type Consequence, effect, info, warning } from './consequences/consequence.ts'
 import { mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
@@ -57,7 +57,6 @@ function explainRollback(entry: ClusterService): readonly Consequence[] {
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
     { ...info('Roll back again to return to this version'), needsObjects: true },
     ...explainCancelledUpdate(entry),
-    ...(isJob(service) ? [danger(`Runs the job ${service.name} again from the start`)] : []),
   ]
 }
 

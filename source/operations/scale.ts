@@ -11,7 +11,7 @@ import { formatServiceArgument } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { type Consequence, danger, guess, info, warning } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
-import { explainJobRestart, explainRunningUpdate, mayReplaceTasks, resumesUpdate } from './consequences/renewal.ts'
+import { explainRunningUpdate, mayReplaceTasks, resumesUpdate } from './consequences/renewal.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
@@ -74,10 +74,7 @@ function changeReplicas(replicas: number, spec: ApiServiceSpec): SpecChange {
 function explainScale({ replicas }: Scale, entry: ClusterService): readonly Consequence[] {
   const { mode, name } = entry.service
   if (mode.kind === 'replicated-job') {
-    return [
-      info(`Completions: ${mode.totalCompletions} → ${replicas}`),
-      ...explainJobRestart(entry, formatCount(replicas, 'completion')),
-    ]
+    return [info(`Completions: ${mode.totalCompletions} → ${replicas}`)]
   }
   return [
     info(`Replicas: ${mode.kind === 'replicated' ? mode.replicas : entry.desired} → ${replicas}`),

@@ -30,6 +30,7 @@ type NodeFields = {
   readonly reachability?: 'unknown' | 'unreachable' | 'reachable' | null
   readonly labels?: Readonly<Record<string, string>>
   readonly engineLabels?: Readonly<Record<string, string>>
+  readonly engineVersion?: string
   readonly address?: string
   readonly resources?: ApiResources
   readonly createdAgoMs?: number
@@ -51,7 +52,7 @@ export function apiNode(fields: NodeFields): ApiNode {
       Hostname: name,
       Platform: { Architecture: 'x86_64', OS: 'linux' },
       Resources: fields.resources ?? { NanoCPUs: 2e9, MemoryBytes: 4 * 2 ** 30 },
-      Engine: { EngineVersion: '28.2.2', Labels: fields.engineLabels ?? {} },
+      Engine: { EngineVersion: fields.engineVersion ?? '28.2.2', Labels: fields.engineLabels ?? {} },
     },
     Status: {
       State: fields.state ?? 'ready',

@@ -89,7 +89,7 @@ describe('the question', () => {
   test('warns that a job runs again', () => {
     assert.deepEqual(ask(5, { mode: job(2) }), [
       'Scale api to 5?',
-      '!! Runs the job api again from the start: 5 completions',
+      '!! Runs the job api again from the start',
       '! Stops and removes 3 tasks of the current run',
       'Completions: 2 → 5',
       'Enter: no',

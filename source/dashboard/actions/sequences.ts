@@ -1,7 +1,10 @@
 import { guardOperation } from '../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation } from '../../operations/operation.ts'
+import { explainNewerManager } from '../../operations/questions/api-version-consequences.ts'
 import type { Sequence, SequenceStop } from '../../operations/sequence.ts'
 import type { OperationResult, SequenceResult } from '../../recording/entry.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { compareEngineVersions } from '../../swarm/cluster/engine-versions.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
 import type { RunningSequence } from '../state/operations.ts'
@@ -56,10 +59,22 @@ function startNextOperation(state: State, running: RunningSequence): Step {
   const { cluster } = state.swarm.reading
   if (isAlreadyDone(operation, cluster))
     return startNextOperation(state, { ...running, operationIndex: operationIndex + 1 })
-  const reason = guardOperation(operation, cluster, { isReadOnly: state.settings.isReadOnly })
+  const reason =
+    guardOperation(operation, cluster, { isReadOnly: state.settings.isReadOnly }) ??
+    explainOlderManager(running, operation, cluster)
   return reason === null
     ? sendNextOperation(state, running, operation)
     : abortSequence(state, running, { kind: 'impossible', operation, text: reason })
+}
+
+/** The user has confirmed the sequence for a newer manager, so its question did not have this danger. */
+function explainOlderManager(
+  { engineVersion }: RunningSequence,
+  operation: Operation,
+  cluster: Cluster,
+): string | null {
+  if (compareEngineVersions(cluster.snapshot.engineVersion, engineVersion) >= 0) return null
+  return explainNewerManager([operation], cluster).find(({ weight }) => weight === 'danger')?.text ?? null
 }
 
 function sendNextOperation(state: State, running: RunningSequence, operation: Operation): Step {
@@ -108,6 +123,7 @@ function addSequence(state: State, sequence: Sequence): State {
     id,
     sequence,
     startedAt: state.now,
+    engineVersion: state.swarm.reading?.cluster.snapshot.engineVersion ?? '',
     operationIndex: 0,
     operationId: null,
     operationResult: null,

@@ -125,7 +125,11 @@ export function finishReading(state: State): State {
   const { polling } = state.swarm
   const usual = polling.lastStartedAt + settings.intervalMs
   const soonest = state.now + MIN_READING_GAP_MS
+  const nodeId = state.swarm.reading?.cluster.snapshot.self.nodeId ?? ''
   return withPolling(state, {
+    ...(polling.nodeIdsByHost[polling.host] !== nodeId && {
+      nodeIdsByHost: { ...polling.nodeIdsByHost, [polling.host]: nodeId },
+    }),
     inFlight: null,
     ...(polling.inFlight?.hasAllTasks === false ? {} : { allTasksReadAt: polling.lastStartedAt, needsAllTasks: false }),
     needsAnotherReading: false,

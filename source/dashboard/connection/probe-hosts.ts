@@ -1,6 +1,6 @@
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
-import { isOtherSwarm, listPreferredHosts, listUsableHosts } from '../state/hosts.ts'
+import { isOlderHost, isOtherSwarm, listPreferredHosts, listUsableHosts, sortNewestFirst } from '../state/hosts.ts'
 import type { State } from '../state/state.ts'
 import { abandonReading, noteLock, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
 
@@ -43,19 +43,24 @@ function nextProbeTarget(state: State): number | null {
 }
 
 /**
- * While a host serves, the preferred host is probed, or all named hosts if a discovered one serves.
+ * While a host serves, the preferred host is probed, or all named hosts if a discovered one serves. A named host
+ * is not left for an older engine.
  * Without a leader all managers hang alike, unless only the current host is cut off from the others. So the preferred
  * hosts are probed too, and after a while all hosts.
  */
-function probeTargets({ now, settings, swarm: { polling } }: State): readonly number[] {
+function probeTargets(state: State): readonly number[] {
+  const { now, settings } = state
+  const { polling } = state.swarm
   const { host, link } = polling
   const preferred = listPreferredHosts(settings)
   if (link.kind === 'live') {
-    return preferred.includes(host) ? preferred.slice(0, 1).filter(first => first !== host) : preferred
+    return preferred.includes(host)
+      ? preferred.slice(0, 1).filter(first => first !== host && !isOlderHost(state, first))
+      : sortNewestFirst(state, preferred)
   }
   if (link.kind !== 'no-leader') return []
   const isLasting = now - link.since >= PROBE_INTERVAL_MS
-  return (isLasting ? listUsableHosts(settings) : preferred).filter(other => other !== host)
+  return sortNewestFirst(state, isLasting ? listUsableHosts(settings) : preferred).filter(other => other !== host)
 }
 
 function endProbe(state: State): State {

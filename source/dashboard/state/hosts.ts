@@ -1,5 +1,7 @@
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { compareEngineVersions } from '../../swarm/cluster/engine-versions.ts'
 import { removePort } from '../../swarm/rules/subnets.ts'
+import type { Node } from '../../swarm/snapshot/node.ts'
 import { isReadFromSimulation } from './clock.ts'
 import type { NodeTarget } from './node-requests.ts'
 import type { ConnectionSettings, State } from './state.ts'
@@ -62,16 +64,19 @@ export function haveAllHostsFailed({ settings, swarm: { polling } }: State): boo
 
 /**
  * Chooses the host to ask after the current one failed: first each named host once, then each discovered one. After a pause,
- * the first named host again. If a discovered host fails that worked before, the named hosts are next.
+ * the first named host again. If a discovered host fails that worked before, the named hosts are next. In each group,
+ * the newest engines come first.
  */
-export function chooseNextHost({ settings, swarm: { polling } }: State): {
+export function chooseNextHost(state: State): {
   readonly host: number
   readonly consecutiveFailures: number
   /** How often all hosts have failed; 0 unless this failure completes a round. */
   readonly rounds: number
 } {
-  const hosts = listUsableHosts(settings)
-  const preferred = listPreferredHosts(settings)
+  const { settings } = state
+  const { polling } = state.swarm
+  const hosts = sortNewestFirst(state, listUsableHosts(settings))
+  const preferred = orderAfterLastHost(state, listPreferredHosts(settings))
   const hasServed = polling.consecutiveFailures === 0 && !preferred.includes(polling.host)
   const consecutiveFailures = hasServed ? 0 : polling.consecutiveFailures + 1
   const tried = consecutiveFailures % hosts.length
@@ -84,6 +89,54 @@ export function chooseNextHost({ settings, swarm: { polling } }: State): {
     consecutiveFailures,
     rounds: tried === 0 ? consecutiveFailures / hosts.length : 0,
   }
+}
+
+/** The host of the last reading, and then the others in the order in which they replace it. */
+function orderAfterLastHost(state: State, hosts: readonly number[]): readonly number[] {
+  const at = hosts.indexOf(state.swarm.reading?.host ?? -1)
+  if (at < 0) return sortNewestFirst(state, hosts)
+  return [...hosts.slice(at, at + 1), ...sortNewestFirst(state, [...hosts.slice(at + 1), ...hosts.slice(0, at)])]
+}
+
+/**
+ * A change through an older manager deletes the settings that only newer ones support. Hosts keep their order unless
+ * one is known to be older than the newest manager.
+ */
+export function sortNewestFirst(state: State, hosts: readonly number[]): readonly number[] {
+  const rankOf = (host: number): string => findEngineVersion(state, host) ?? findNewestVersion(state)
+  return hosts.toSorted((one, other) => compareEngineVersions(rankOf(other), rankOf(one)))
+}
+
+/** Whether `host` is known to have an older engine than the host of the last reading. */
+export function isOlderHost(state: State, host: number): boolean {
+  const version = findEngineVersion(state, host)
+  return (
+    version !== null && compareEngineVersions(version, state.swarm.reading?.cluster.snapshot.engineVersion ?? '') < 0
+  )
+}
+
+const listManagers = ({ swarm: { reading } }: State): readonly Node[] =>
+  reading?.cluster.quorum.members.flatMap(({ nodeId }) => reading.cluster.nodeById.get(nodeId)?.node ?? []) ?? []
+
+const findNewestVersion = (state: State): string =>
+  listManagers(state)
+    .map(({ engineVersion }) => engineVersion)
+    .toSorted(compareEngineVersions)
+    .at(-1) ?? ''
+
+/** A host is recognised by an earlier reading, or by the name or address in its URL. `null` if it is not. */
+function findEngineVersion(state: State, host: number): string | null {
+  const knownId = state.swarm.polling.nodeIdsByHost[host]
+  const url = URL.parse(state.settings.hosts[host] ?? '')
+  const name = url?.hostname.replace(/^\[|\]$/g, '') ?? ''
+  const isMeant = ({ id, hostname, manager }: Node): boolean =>
+    knownId === undefined
+      ? name !== '' &&
+        (removePort(manager?.address ?? '') === name ||
+          `${name}.`.startsWith(`${hostname}.`) ||
+          hostname.startsWith(`${name}.`))
+      : id === knownId
+  return listManagers(state).find(isMeant)?.engineVersion ?? null
 }
 
 /**

@@ -66,6 +66,7 @@ export function createInitialState(options: {
         lastProbedHost: 0,
         nextProbeAt: now,
         failedHost: null,
+        nodeIdsByHost: {},
         lockedHosts: {},
         knownManagers: '',
       },

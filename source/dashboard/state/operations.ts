@@ -137,6 +137,8 @@ export type RunningSequence = {
   readonly id: number
   readonly sequence: Sequence
   readonly startedAt: number
+  /** The engine version of the manager that was connected at the start. */
+  readonly engineVersion: string
   /** The index of the current or next operation. At the end, the number of operations. */
   readonly operationIndex: number
   /** The ID of the current operation; `null` before the next one is sent. */

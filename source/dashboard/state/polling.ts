@@ -32,6 +32,8 @@ export type Polling = {
   readonly nextProbeAt: number
   /** The host used before, and why it failed. Shown until the preferred host works again. */
   readonly failedHost: { readonly host: number; readonly problem: EngineProblem } | null
+  /** The IDs of the nodes that have given a reading, by their host. */
+  readonly nodeIdsByHost: Readonly<Record<number, string>>
   /** The node names of the hosts whose last answer since the last reading was that they are locked. */
   readonly lockedHosts: Readonly<Record<number, string>>
   /** The managers at the last search for hosts, as a key: hosts are searched again when it changes. */

@@ -76,7 +76,17 @@ export const MAX_LISTED_NODES = 20
 /** An `error` means that the command would end badly. */
 export type PlannedProblem = {
   readonly severity: 'error' | 'warning'
-  readonly kind: 'refused' | 'unplaced' | 'failing' | 'update' | 'downtime' | 'data' | 'port' | 'quorum'
+  readonly kind:
+    | 'refused'
+    | 'unplaced'
+    | 'failing'
+    | 'update'
+    | 'downtime'
+    | 'data'
+    | 'port'
+    | 'quorum'
+    | 'job'
+    | 'engine'
   readonly text: string
 }
 
@@ -93,6 +103,6 @@ export function judgePlan(plan: CommandPlan): PlanResult {
 
 export const hasError = ({ problems }: PlannedObject): boolean => problems.some(({ severity }) => severity === 'error')
 
-/** Whether the object or one of its tasks changes. */
-export const isAffected = ({ change, tasks }: PlannedObject): boolean =>
-  tasks !== null || (change !== 'unchanged' && change !== 'refused')
+/** Whether the object or one of its tasks changes. A job that runs again counts, even if its plan lists no tasks. */
+export const isAffected = ({ change, tasks, problems }: PlannedObject): boolean =>
+  tasks !== null || problems.some(({ kind }) => kind === 'job') || (change !== 'unchanged' && change !== 'refused')

@@ -42,9 +42,9 @@ function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Co
     }))
 }
 
-/** Lost data and downtime are dangers, even if the command does not fail because of them. */
+/** Lost data or settings, downtime and a job that runs again are dangers, even if the command does not fail because of them. */
 const weigh = ({ severity, kind }: PlannedProblem): Consequence['weight'] =>
-  severity === 'error' || kind === 'data' || kind === 'downtime' ? 'danger' : 'warning'
+  severity === 'error' || ['data', 'downtime', 'job', 'engine'].includes(kind) ? 'danger' : 'warning'
 
 function explainChange(
   verb: string,

@@ -23,9 +23,9 @@ export function explainRenewal(entry: ClusterService, cluster: Cluster, keepsSom
     case 'global':
       return explainGlobal(entry, pausedNodes(entry, cluster), keepsSome)
     case 'replicated-job':
-      return explainJobRestart(entry, formatCount(mode.totalCompletions, 'completion'))
+      return [info(`The new run needs ${formatCount(mode.totalCompletions, 'completion')}`)]
     case 'global-job':
-      return explainJobRestart(entry, 'once on each node')
+      return [info('The new run has one task on each node')]
     default:
       return assertNever(mode)
   }
@@ -129,18 +129,6 @@ export function explainRunningUpdate(
 /** Whether any change of the service stops more of its tasks, because it resumes a paused update. */
 export const resumesUpdate = ({ service: { update } }: ClusterService): boolean =>
   update?.state === 'paused' || update?.state === 'rollback_paused'
-
-/**
- * Every update of a job starts a new iteration, even if it changes nothing.
- * Source: moby/swarmkit manager/controlapi/service.go (UpdateService), manager/orchestrator/jobs.
- */
-export function explainJobRestart({ service, slots }: ClusterService, extent: string): readonly Consequence[] {
-  const running = slots.filter(({ isRunning }) => isRunning).length
-  return [
-    danger(`Runs the job ${service.name} again from the start: ${extent}`),
-    ...(running === 0 ? [] : [warning(`Stops and removes ${formatCount(running, 'task')} of the current run`)]),
-  ]
-}
 
 /**
  * Whether tasks are stopped. Tasks that keep failing run in one reading and not in the next, so the desired number of

@@ -12,7 +12,7 @@ import { explainPlannedData } from '../data/explain-planned-data.ts'
 import { findDataOfAllServices } from '../data/service-data.ts'
 import type { Plan } from '../plan/plan.ts'
 import { isStuck } from '../progress/slot-state.ts'
-import { explainOldApiVersion } from '../questions/api-version-consequences.ts'
+import { explainNewerManager, explainOldApiVersion } from '../questions/api-version-consequences.ts'
 import { gracefulDrain } from '../questions/graceful-drain.ts'
 import { type CheckedHealth, checkHealth } from './check-health.ts'
 import { findForeignLock, formatLock } from './lock.ts'
@@ -183,10 +183,11 @@ function checkApiVersion(
   cluster: Cluster,
   asked: string | undefined,
 ): readonly NodeCheck[] {
-  if (asked === undefined) return []
   const drain = { kind: 'drain', nodeId: entry.node.id, name: entry.name } as const
   const operations = manner === 'graceful' ? gracefulDrain(entry, cluster).sequence.operations : [drain]
-  return explainOldApiVersion(operations, { asked, engine: cluster.snapshot.apiVersion }).map(({ weight, text }) => ({
+  const ofVariable =
+    asked === undefined ? [] : explainOldApiVersion(operations, { asked, engine: cluster.snapshot.apiVersion })
+  return [...ofVariable, ...explainNewerManager(operations, cluster)].map(({ weight, text }) => ({
     kind: 'api-version',
     verdict: weight === 'danger' ? 'bad' : 'good',
     text,

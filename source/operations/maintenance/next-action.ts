@@ -10,6 +10,7 @@ import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
 import { followUpdate } from '../progress/follow-update.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
+import { explainNewerManager } from '../questions/api-version-consequences.ts'
 import { gracefulDrain, type LeftToDrain } from '../questions/graceful-drain.ts'
 import { type CheckInput, checkNode, checkQuorumWithoutNode } from './check-node.ts'
 import { addLockLabel, findForeignLock, formatLockLabel, REMOVE_LOCK_LABEL, readLock } from './lock.ts'
@@ -214,7 +215,11 @@ function forceUpdateService(
   const { forceUpdate } = service.service
   const operation = { kind: 'force-update', serviceId: renewing.serviceId, name: renewing.name } as const
   if (forceUpdate <= renewing.forceUpdate) {
-    return startOperation(operation)
+    // Since the checks, swarmtop may have changed to an older manager.
+    const [risk] = node.accepted.includes('api-version') ? [] : explainNewerManager([operation], cluster)
+    return risk?.weight === 'danger'
+      ? hold(maintenance, 'check', risk.text, ['api-version'])
+      : startOperation(operation)
   }
   const progress = followUpdate(service, cluster, {
     isNew: task => task.forceUpdate >= forceUpdate,

@@ -24,11 +24,13 @@ export function addPlanToQuestion(question: Question, plan: Plan): Question {
       (isGuess !== true || plan.estimateReason !== null) && (needsObjects !== true || plan.missingObjects.length === 0),
   )
   const data = explainPlannedData(plan, question.data ?? [])
+  const isCertain = !kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
+  const isTrue = (consequence: Consequence): boolean => isCertain || consequence !== NO_TASKS_AFFECTED
   return {
     ...question,
-    consequences: [...data, ...kept, ...explainPlan(plan)].toSorted(compareBySeverity),
+    consequences: [...data, ...kept, ...explainPlan(plan)].filter(isTrue).toSorted(compareBySeverity),
     summary: {
-      effects: summariseEffects(plan, findEffects(question.consequences)),
+      effects: summariseEffects(plan, findEffects(question.consequences)).filter(isTrue),
       risks: rankRisks([data, explainObstacles(plan), kept, ...summarisePlannedRisks(plan), explainLimits(plan)]),
     },
     confirmation: chooseConfirmation(plan, question),

@@ -1,12 +1,21 @@
 import { formatNames } from '../../basics/name-lists.ts'
-import { capitaliseFirstLetter } from '../../basics/text.ts'
+import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { type Consequence, compareBySeverity, danger, remark } from '../consequences/consequence.ts'
+import { isJob } from '../../swarm/snapshot/service.ts'
+import { type Consequence, compareBySeverity, danger, remark, warning } from '../consequences/consequence.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { findDataOfAllServices } from '../data/service-data.ts'
 import { explainLock } from '../maintenance/lock.ts'
-import { definitionOf, findSubject, formatDockerCommand, type Operation, type OperationSubject } from '../operation.ts'
+import {
+  definitionOf,
+  findSubject,
+  formatDockerCommand,
+  type Operation,
+  type OperationSubject,
+  updatesService,
+} from '../operation.ts'
 import { formatSequence, type Sequence } from '../sequence.ts'
+import { explainNewerManager } from './api-version-consequences.ts'
 import { decideConfirmation } from './confirmation.ts'
 import type { Question } from './question.ts'
 import type { NamedConsequence } from './summary.ts'
@@ -23,14 +32,18 @@ export function askQuestion(
   return createQuestion(action, [...others, ...own], cluster)
 }
 
-/** `others`: all consequences except the effects on data, which are added here. */
+/** `others`: all consequences except those of data and of engine versions, which are added here. */
 export function createQuestion(
   action: Operation | Sequence,
   others: readonly Consequence[],
   cluster: Cluster,
 ): Question {
   const operations = action.kind === 'sequence' ? action.operations : [action]
-  const consequences = [...explainDataEffects(operations, cluster), ...others].toSorted(compareBySeverity)
+  const consequences = [
+    ...explainDataEffects(operations, cluster),
+    ...explainNewerManager(operations, cluster),
+    ...others,
+  ].toSorted(compareBySeverity)
   return {
     action,
     title:
@@ -49,11 +62,28 @@ function consequencesOf(operation: Operation, cluster: Cluster): readonly Conseq
   if (subject === undefined) {
     return [danger(`${operation.name} ${'nodeId' in operation ? 'is no longer in the swarm' : 'no longer exists'}`)]
   }
-  return [...explainLockOf(subject), ...definitionOf(operation).consequences(operation, subject, cluster)]
+  return [
+    ...explainLockOf(subject),
+    ...explainJobRestart(operation, subject),
+    ...definitionOf(operation).consequences(operation, subject, cluster),
+  ]
 }
 
 const explainLockOf = (subject: OperationSubject): readonly Consequence[] =>
   subject !== null && 'node' in subject ? explainLock(subject) : []
+
+/**
+ * Every update of a job starts a new iteration, even if it changes nothing.
+ * Source: moby/swarmkit manager/controlapi/service.go (UpdateService), manager/orchestrator/jobs.
+ */
+function explainJobRestart(operation: Operation, subject: OperationSubject): readonly Consequence[] {
+  if (subject === null || !('service' in subject) || !isJob(subject.service) || !updatesService(operation)) return []
+  const running = subject.slots.filter(({ isRunning }) => isRunning).length
+  return [
+    { ...danger(`Runs the job ${subject.service.name} again from the start`), hasUnplannedTasks: true },
+    ...(running === 0 ? [] : [warning(`Stops and removes ${formatCount(running, 'task')} of the current run`)]),
+  ]
+}
 
 /** Returns only the serious consequences of each operation, with its name. The others would be many similar lines. */
 function consequencesOfSequence({ operations }: Sequence, cluster: Cluster): readonly Consequence[] {

@@ -15,10 +15,11 @@ import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
 import { createValueMasker, formatMaskedCommand, type KnownValues } from '../../swarm/masking/mask-variables.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { createNodeNames, readNode } from '../../swarm/snapshot/node.ts'
-import { asObject, asTexts } from '../../swarm/snapshot/read-field.ts'
+import { createNodeNames, type Node, readNode } from '../../swarm/snapshot/node.ts'
+import { asObject, asText, asTexts } from '../../swarm/snapshot/read-field.ts'
 import { buildPlan } from '../build-plan.ts'
 import { latestReplicaCount, measureShortage } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
@@ -62,9 +63,14 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const affectedIds = new Set([...movesById.keys(), ...plan.pendingTasks.map(({ serviceId }) => serviceId)])
   const quorumProblems = findQuorumProblems(plan)
   if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
+  const nodes = reading.nodes.map(readNode)
+  const engineProblems = findEngineProblems(nodes, asText(reading.info.ServerVersion))
+  const updatedIds = new Set(
+    writes.flatMap(({ verb, refusal, id }) => (verb === 'update' && refusal === null ? id : [])),
+  )
   const context = {
     run,
-    nodeNames: createNodeNames(reading.nodes.map(readNode)),
+    nodeNames: createNodeNames(nodes),
     explainUnplaced: createUnplacedExplainer(copy),
   }
   const known = listKnownValues(run, writes)
@@ -80,7 +86,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     return {
       ...object,
       tasks: describeTasks(effects, runs),
-      problems: [...refusals, ...findServiceProblems(effects, context)],
+      problems: [...refusals, ...findServiceProblems(effects, context), ...(updatedIds.has(id) ? engineProblems : [])],
     }
   })
   const { exitCode, requestCount, unansweredRequests, refusedCalls } = end
@@ -123,6 +129,14 @@ function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], 
   const texts = writes.flatMap(write => (write.kind === kind && write.name === name ? (write.refusal ?? []) : []))
   const severity = end.exitCode === 0 ? 'warning' : 'error'
   return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${text}` }))
+}
+
+/** The reading lacks the settings that only a newer engine supports, so the copy cannot show their loss. */
+function findEngineProblems(nodes: readonly Node[], ownVersion: string): readonly PlannedProblem[] {
+  const newer = findNewerManager(nodes, ownVersion)?.node
+  if (newer === undefined) return []
+  const text = `may lose newer settings and restart: ${newer.hostname} has a newer engine (${newer.engineVersion}, here ${ownVersion}), so connect to it`
+  return [{ severity: 'warning', kind: 'engine', text }]
 }
 
 function findQuorumProblems({ quorum: { before, during, after }, leaderChange }: Plan): readonly PlannedProblem[] {

@@ -38,6 +38,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...findRepeatedFailure(effects, context.run),
     ...findDataLeftBehind(effects, context),
     ...findSystemPorts(effects),
+    ...findJobRestart(effects),
   ]
 }
 
@@ -167,6 +168,12 @@ function formatStay(mounts: readonly Mount[], nodes: string): string {
   const names = formatNames(mounts.map(formatMountName))
   const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
   return `its ${isVolume ? 'volume' : 'data in'} ${names} stays on ${nodes}`
+}
+
+/** Every update of a job starts a new iteration, even a deploy of the same file. */
+function findJobRestart({ before, after }: ServiceEffects): readonly PlannedProblem[] {
+  const isRestarted = before?.job != null && after?.job != null && after.job.iteration !== before.job.iteration
+  return isRestarted ? [warning('job', 'the job runs again from the start')] : []
 }
 
 /** Swarm accepts these ports. As ingress ports, they take the traffic of the program that listens there. */

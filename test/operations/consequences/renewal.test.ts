@@ -119,16 +119,14 @@ describe('a job runs again', () => {
     const tasks = [apiTask({ service: 'backup', node: 'w1', desired: 'complete', jobIteration: 2 })]
     assert.deepEqual(ask({ name: 'backup', mode, jobIteration: 2 }, tasks), [
       'Force update backup?',
-      '!! Runs the job backup again from the start: 5 completions',
+      '!! Runs the job backup again from the start',
       '! Stops and removes 1 task of the current run',
+      'The new run needs 5 completions',
       'Enter: no',
     ])
   })
 
   test('on each node if it is global', () => {
-    assert.equal(
-      ask({ name: 'backup', mode: { GlobalJob: {} } }, [])[1],
-      '!! Runs the job backup again from the start: once on each node',
-    )
+    assert.equal(ask({ name: 'backup', mode: { GlobalJob: {} } }, [])[1], '!! Runs the job backup again from the start')
   })
 })
