@@ -1,3 +1,5 @@
+import { parseExactJson } from './exact-json.ts'
+
 export type JsonObject = Readonly<Record<string, unknown>>
 
 export const isJsonObject = (value: unknown): value is JsonObject =>
@@ -6,7 +8,7 @@ export const isJsonObject = (value: unknown): value is JsonObject =>
 /** Parses JSON. Returns `null` if the text is not JSON. */
 export function parseJsonOrNull(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return parseExactJson(text)
   } catch {
     return null
   }

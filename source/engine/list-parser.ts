@@ -1,3 +1,4 @@
+import { parseExactJson } from '../basics/exact-json.ts'
 import { isSameList } from '../basics/objects.ts'
 
 /** An object of the list, and the position of its JSON text in the last answer. */
@@ -137,7 +138,7 @@ function parseObject<Item extends { readonly ID: string }>(
   end: number,
 ): Entry<Item> | null {
   try {
-    const item = JSON.parse(answer.toString('utf8', start, end))
+    const item = parseExactJson(answer.toString('utf8', start, end)) as Item
     return typeof item.ID === 'string' ? { item, answer, start, end, index: -1, lastReading: 0 } : null
   } catch {
     return null

@@ -1,4 +1,5 @@
 import { type Clock, sleep } from '../basics/clock.ts'
+import { parseExactJson } from '../basics/exact-json.ts'
 import { type CallReply, type OperationCall, type Outcome, refusedOutcome } from '../operations/changes/calls.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
 import type { EngineClient } from './client.ts'
@@ -54,25 +55,9 @@ const EMPTY_REPLY: CallReply = { ok: true, value: null }
 /** The answer to a change may be empty. The answer to a GET must be JSON. */
 function readReply({ method, path }: OperationCall & { kind: 'call' }, body: string): EngineResult<CallReply> {
   try {
-    return okResult({ ok: true, value: parseExactly(body) })
+    return okResult({ ok: true, value: parseExactJson(body) })
   } catch {
     if (method !== 'GET') return okResult(EMPTY_REPLY)
     return { ok: false, problem: { kind: 'bad-answer', path, detail: 'not JSON' } }
   }
-}
-
-type WithRawJson = { rawJSON(text: string): unknown }
-
-/**
- * Like JSON.parse, but keeps the digits of integers that are too large for a number, so that JSON.stringify writes them
- * unchanged. An update sends back the whole spec, which may contain any 64-bit integer.
- */
-function parseExactly(text: string): unknown {
-  return JSON.parse(text, keepLargeInteger)
-}
-
-function keepLargeInteger(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
-  if (typeof value !== 'number' || Number.isSafeInteger(value) || !Number.isInteger(value)) return value
-  const source = context?.source ?? ''
-  return /^-?\d+$/.test(source) ? (JSON as unknown as WithRawJson).rawJSON(source) : value
 }

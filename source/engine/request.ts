@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { addAbortSignal } from 'node:stream'
 import type { Clock } from '../basics/clock.ts'
+import { parseExactJson } from '../basics/exact-json.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import { runInSteps } from '../basics/steps.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
@@ -82,7 +83,7 @@ export async function requestJson(client: EngineClient, call: RequestCall): Prom
 
 function parseJson(text: string, { path }: RequestCall): EngineResult<unknown> {
   try {
-    return okResult(JSON.parse(text))
+    return okResult(parseExactJson(text))
   } catch {
     return failedResult(createBadAnswer(path, describeInvalidJson(text)))
   }

@@ -105,7 +105,8 @@ const NETWORK_DRAIN_MS = 2_000
 const hasNetwork = ({ spec, endpointSpec }: Task): boolean =>
   (spec.Networks ?? []).length > 0 || usesIngress(endpointSpec)
 
-const stopGraceMs = ({ spec }: Task): number => (spec.ContainerSpec?.StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6
+const stopGraceMs = ({ spec }: Task): number =>
+  Number(spec.ContainerSpec?.StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6
 
 /**
  * Containers that are created on a node at the same time slow each other down. An engine starts a few of them as fast

@@ -25,7 +25,9 @@ const isText = (value: unknown): value is string => typeof value === 'string' &&
 
 /** Any text, with masked passwords: users write them even into names. */
 export const recordText = leaf(value => (isText(value) ? maskTextStrictly(value) : undefined))
-export const recordNumber = leaf(value => (typeof value === 'number' && Number.isFinite(value) ? value : undefined))
+export const recordNumber = leaf(value =>
+  typeof value === 'bigint' || (typeof value === 'number' && Number.isFinite(value)) ? value : undefined,
+)
 export const recordFlag = leaf(value => (typeof value === 'boolean' ? value : undefined))
 
 /** Masks the values of secret labels, like `recordSettings`. */

@@ -1,4 +1,5 @@
 import type { z } from 'zod'
+import { parseExactJson } from '../basics/exact-json.ts'
 import { isJsonObject, type JsonObject } from '../basics/objects.ts'
 import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK } from '../swarm/masking/masking.ts'
@@ -17,7 +18,7 @@ type ParseLineResult =
 export function parseLine(text: string): ParseLineResult {
   let value: unknown
   try {
-    value = JSON.parse(text)
+    value = parseExactJson(text)
   } catch {
     return invalid('it is not JSON')
   }

@@ -1,6 +1,6 @@
 import { isJsonObject, isSameList, type JsonObject, setField } from '../basics/objects.ts'
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json }
+export type Json = null | boolean | number | bigint | string | readonly Json[] | { readonly [key: string]: Json }
 
 /**
  * The difference between two JSON values. `is` replaces the whole value. Otherwise the value is an object: `set` has a

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { parseExactJson } from '../../source/basics/exact-json.ts'
 import { runToEnd } from '../../source/basics/steps.ts'
 import { ListParser } from '../../source/engine/list-parser.ts'
 import { anyCharacter } from '../helpers/hostile-text.ts'
@@ -55,7 +56,7 @@ for (const text of INVALID) {
 
 test('an empty list is accepted', () => assert.deepEqual(parseAll(new ListParser(), '[]\n'), []))
 
-test('every list is parsed like JSON.parse does, whatever was parsed before', () => {
+test('every list is parsed as it is in one piece, whatever was parsed before', () => {
   const items = fc.uniqueArray(
     fc.record({ ID: fc.string({ unit: anyCharacter, maxLength: 3 }), Spec: fc.jsonValue({ maxDepth: 2 }) }),
     { selector: ({ ID }) => ID, maxLength: 8 },
@@ -63,7 +64,7 @@ test('every list is parsed like JSON.parse does, whatever was parsed before', ()
   fc.assert(
     fc.property(fc.array(items, { maxLength: 5 }), readings => {
       const list = new ListParser<Item>()
-      for (const reading of readings) assert.deepEqual(parseAll(list, answer(reading)), JSON.parse(answer(reading)))
+      for (const reading of readings) assert.deepEqual(parseAll(list, answer(reading)), parseExactJson(answer(reading)))
     }),
     { seed: 1 },
   )

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { parseExactJson } from '../../source/basics/exact-json.ts'
 import { formatPlanAsText } from '../../source/cli/format-plan.ts'
 import type { CommandPlan } from '../../source/operations/commands/command-plan.ts'
 import type { CommandEnd } from '../../source/planning/commands/build-command-plan.ts'
@@ -36,7 +37,7 @@ export function planRequests(
     const headers = { 'content-type': 'application/json' }
     const answer = copy.answer({ method, path, headers, body: JSON.stringify(body) ?? '' }, pausedMs)
     if (answer === null) return { status: 0, value: null, headers: {} }
-    return { ...answer, value: /^[[{]/.test(answer.body) ? JSON.parse(answer.body) : answer.body }
+    return { ...answer, value: /^[[{]/.test(answer.body) ? parseExactJson(answer.body) : answer.body }
   }
   command({
     call,

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { parseExactJson } from '../../source/basics/exact-json.ts'
 import { buildWorld } from '../../source/simulator/scenarios/build-world.ts'
 import { createSimulator, type Simulator } from '../../source/simulator/simulator.ts'
 import type { Headers, Request } from '../../source/simulator/state/call.ts'
@@ -166,7 +167,7 @@ function requestOf(machine: string, method: string, path: string, body: unknown)
 
 function answerOf(status: number, headers: Headers, body: string): Answer {
   const isJson = headers['Content-Type'] === 'application/json'
-  return { status, value: isJson ? JSON.parse(body) : null, body }
+  return { status, value: isJson ? parseExactJson(body) : null, body }
 }
 
 /** The spec of a service as `docker service create` sends it. */

@@ -396,6 +396,7 @@ for (const name of [
   'c10f333/maintenance-returning.json',
   '5b5a130e/maintenance-held.json',
   '5b5a130e/maintenance-moving.json',
+  '5b5a130e/maintenance-in-hand.json',
 ]) {
   test(`${name} can be continued`, async () => {
     // What cannot be read is put aside under another name.

@@ -1,3 +1,4 @@
+import type { Integer } from '../../basics/exact-json.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Consequence } from '../../operations/consequences/consequence.ts'
@@ -161,7 +162,7 @@ export type RunningOperation = {
   /** `sent`: not answered yet. `watched`: accepted by the engine, but not converged. */
   readonly phase: 'sent' | 'watched'
   readonly version: number
-  readonly forceUpdate: number | null
+  readonly forceUpdate: Integer | null
   readonly progress: Progress
   /** `null` if the operation is not part of a sequence. */
   readonly sequenceId: number | null

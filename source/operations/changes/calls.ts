@@ -1,3 +1,4 @@
+import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiNode } from '../../swarm/api/node.ts'
 import type { ApiService } from '../../swarm/api/service.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
@@ -33,7 +34,7 @@ export type Outcome =
   | {
       readonly kind: 'accepted'
       readonly version: number
-      readonly forceUpdate: number | null
+      readonly forceUpdate: Integer | null
       readonly warnings: readonly string[]
     }
   | { readonly kind: 'refused'; readonly detail: ResultDetail }
@@ -49,7 +50,7 @@ export type SpecChange =
   | {
       readonly body: object
       readonly query?: Readonly<Record<string, string | number | boolean>>
-      readonly forceUpdate?: number | null
+      readonly forceUpdate?: Integer | null
     }
   | { readonly refusal: ResultDetail }
 

@@ -1,3 +1,4 @@
+import { isInteger } from '../../basics/exact-json.ts'
 import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { CHECK_KINDS, MAINTENANCE_STEPS, type MaintainedNode, type Maintenance } from './maintenance.ts'
@@ -67,7 +68,7 @@ const NODE: Readonly<Record<keyof MaintainedNode, Shape>> = {
   step: oneOf(MAINTENANCE_STEPS),
   before: oneOf([...AVAILABILITIES, null]),
   accepted: [oneOf(CHECK_KINDS)],
-  renewing: { orNull: { serviceId: string, name: string, forceUpdate: number } },
+  renewing: { orNull: { serviceId: string, name: string, forceUpdate: isInteger } },
   handedOver: { orNull: { at: number, version: number, sawDownAt: numberOrNull, sawBackAt: numberOrNull } },
   steadySince: numberOrNull,
   outcome: oneOf(['done', 'skipped']),

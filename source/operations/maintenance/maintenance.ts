@@ -1,3 +1,4 @@
+import type { Integer } from '../../basics/exact-json.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/snapshot/node.ts'
 import type { CommandRemedy } from '../consequences/consequence.ts'
@@ -45,7 +46,7 @@ export type MaintainedNode = {
   /** Checks that the user has skipped. */
   readonly accepted: readonly CheckKind[]
   /** The service that is force updated now to move its tasks, with its `ForceUpdate` counter before the update. */
-  readonly renewing: { readonly serviceId: string; readonly name: string; readonly forceUpdate: number } | null
+  readonly renewing: { readonly serviceId: string; readonly name: string; readonly forceUpdate: Integer } | null
   readonly handedOver: Handover | null
   /** In the step `returning`: since when the node has been up; `null` while it is not. */
   readonly steadySince: number | null

@@ -1,3 +1,4 @@
+import type { Integer } from '../../basics/exact-json.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { formatResultDetail, type ResultDetail } from './result-detail.ts'
 
@@ -35,7 +36,7 @@ export type WatchedOperation = {
   /** Readings with this version of the object, or an older one, do not show the change. */
   readonly version: number
   /** The counter of a forced update; otherwise `null`. */
-  readonly forceUpdate: number | null
+  readonly forceUpdate: Integer | null
   readonly elapsedMs: number
   /** The progress at the previous reading; left out at the first one. */
   readonly previous?: Progress

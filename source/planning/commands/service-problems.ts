@@ -97,7 +97,7 @@ function findRepeatedFailure({ id, before, after }: ServiceEffects, run: Command
   const tasks = listInitialTasks(run.copy).get(id) ?? []
   const isFailing = tasks.some(({ status }) => FAILING_STATES.has(status.state))
   const running = tasks.filter(task => isLiveTask(task) && task.status.state === 'running')
-  const replicas = after.spec.Mode?.Replicated?.Replicas ?? 0
+  const replicas = Number(after.spec.Mode?.Replicated?.Replicas ?? 0)
   if (!isFailing || running.length >= replicas || after.previous === before.previous) return []
   const losesRollback = before.previous !== null && !isSameSpec(before.previous.spec, after.previous?.spec)
   return [

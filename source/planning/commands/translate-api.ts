@@ -1,3 +1,4 @@
+import { parseExactJson } from '../../basics/exact-json.ts'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { API_VERSION, isVersionBelow } from '../../simulator/engine-api/request.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
@@ -75,7 +76,7 @@ export function toRealAnswer(request: CopyRequest, answer: CopyAnswer, { version
 
 export const withJson = (answer: CopyAnswer, change: (value: JsonObject) => unknown): CopyAnswer => ({
   ...answer,
-  body: `${JSON.stringify(change(JSON.parse(answer.body)))}\n`,
+  body: `${JSON.stringify(change(parseExactJson(answer.body) as JsonObject))}\n`,
 })
 
 const restoreService = ({ Spec, PreviousSpec, ...service }: ApiService): ApiService => ({

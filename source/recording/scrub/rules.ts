@@ -20,7 +20,8 @@ export type Rule = (value: unknown, parent?: unknown) => Json | undefined
 
 export const keepFlag: Rule = value => (typeof value === 'boolean' ? value : undefined)
 
-export const keepNumber: Rule = value => (typeof value === 'number' && Number.isFinite(value) ? value : undefined)
+export const keepNumber: Rule = value =>
+  typeof value === 'bigint' || (typeof value === 'number' && Number.isFinite(value)) ? value : undefined
 
 /** RFC 3339, as Go writes it. */
 export const keepTime: Rule = value => (typeof value === 'string' && TIME.test(value) ? value : undefined)

@@ -183,7 +183,7 @@ function createAgentTask(world: World, machine: Machine, task: Task): AgentTask 
     assigned: task,
     behaviour: applyBehaviourLabels(behaviour, { ...task.serviceLabels, ...Labels }),
     commandOutput: output,
-    stopGraceMs: (StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6,
+    stopGraceMs: Number(StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6,
     hasNetwork: (task.spec.Networks ?? []).length > 0 || usesIngress(task.endpointSpec),
     desiredState: task.desiredState,
     isDeleted: false,

@@ -1,3 +1,4 @@
+import { isInteger } from '../../basics/exact-json.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import {
   type Container,
@@ -137,7 +138,7 @@ function isFailingCheck({ Test, Timeout }: Readonly<Record<string, unknown>>): b
 }
 
 function toMilliseconds(nanoseconds: unknown, defaultMs: number): number {
-  return typeof nanoseconds === 'number' && nanoseconds > 0 ? Math.max(1, nanoseconds / 1e6) : defaultMs
+  return isInteger(nanoseconds) && nanoseconds > 0 ? Math.max(1, Number(nanoseconds) / 1e6) : defaultMs
 }
 
 /** Time that a small program needs to start and exit. */

@@ -124,7 +124,7 @@ function checkResources({ Resources }: ApiTaskSpec): string | null {
   for (const resources of [Resources?.Limits, Resources?.Reservations]) {
     const { NanoCPUs: nanoCpus = 0, MemoryBytes: memory = 0 } = resources ?? {}
     if (nanoCpus !== 0 && nanoCpus < MIN_NANO_CPUS) {
-      return `invalid cpu value ${formatShortest(nanoCpus / 1e9)}: Must be at least 0.001`
+      return `invalid cpu value ${formatShortest(Number(nanoCpus) / 1e9)}: Must be at least 0.001`
     }
     if (memory !== 0 && memory < MIN_MEMORY_BYTES) return `invalid memory value ${memory}: Must be at least 4MiB`
   }
@@ -238,7 +238,7 @@ function checkEndpoint(endpoint: ApiEndpointSpec | null | undefined): string | n
 /** Swarm accepts any number of tasks and fails under the load. The simulator sets a limit instead. */
 function checkTaskCount({ Mode }: ApiServiceSpec): Answer<null> {
   const { MaxConcurrent = 0, TotalCompletions = 0 } = Mode?.ReplicatedJob ?? {}
-  const wanted = Math.max(Mode?.Replicated?.Replicas ?? 0, MaxConcurrent, TotalCompletions)
+  const wanted = Math.max(...[Mode?.Replicated?.Replicas ?? 0, MaxConcurrent, TotalCompletions].map(Number))
   if (wanted <= MAX_TASKS) return granted(null)
   return refused(501, `a simulated service has at most ${MAX_TASKS} tasks, not ${wanted}`)
 }

@@ -1,3 +1,4 @@
+import { type Integer, isInteger } from '../../basics/exact-json.ts'
 import type { ApiCluster } from '../../swarm/api/info.ts'
 import { renewCertificate } from '../membership/certificates.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
@@ -128,10 +129,6 @@ function pickGivenFields<T extends object, K extends keyof T>(
   return given
 }
 
-function isInteger(value: unknown): value is number {
-  return Number.isSafeInteger(value)
-}
-
-function isNonZeroInteger(value: unknown): value is number {
+function isNonZeroInteger(value: unknown): value is Integer {
   return isInteger(value) && value !== 0
 }

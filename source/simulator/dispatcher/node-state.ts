@@ -86,6 +86,6 @@ function replaceTimerSerial({ leaderMemory }: Swarm, nodeId: string): number {
 /** The time until the next heartbeat. The leader chooses it again for each heartbeat. */
 function drawPeriodMs(world: World, swarm: Swarm): number {
   const period =
-    (swarm.cluster.spec.Dispatcher?.HeartbeatPeriod || DEFAULT_CLUSTER_SPEC.Dispatcher.HeartbeatPeriod) / 1e6
+    Number(swarm.cluster.spec.Dispatcher?.HeartbeatPeriod || DEFAULT_CLUSTER_SPEC.Dispatcher.HeartbeatPeriod) / 1e6
   return period + drawWithin(world.random, [-JITTER_MS, JITTER_MS])
 }

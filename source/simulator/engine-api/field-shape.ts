@@ -1,3 +1,4 @@
+import type { Integer } from '../../basics/exact-json.ts'
 import type { Field, GoNumber } from '../../swarm/api/field.ts'
 import {
   bool,
@@ -45,7 +46,7 @@ function toShape(field: Field): Shape<unknown> {
   }
 }
 
-const NUMBERS: Readonly<Record<GoNumber, Shape<number>>> = {
+const NUMBERS: Readonly<Record<GoNumber, Shape<Integer>>> = {
   int64,
   uint64,
   uint32,

@@ -1,3 +1,5 @@
+import { type Integer, isInteger } from '../../basics/exact-json.ts'
+
 /**
  * Reads a JSON value as Go's `encoding/json` reads it into a type. Field names match in any letter case, unknown fields
  * are ignored, and `null` counts as missing. A value of the wrong type is reported with Go's error message. Empty
@@ -32,10 +34,11 @@ export const bool: Shape<boolean> = (value, context, path) => {
 
 export const int64 = integer('int64', -(2 ** 63), 2 ** 63)
 export const uint64 = integer('uint64', 0, 2 ** 64)
-export const uint32 = integer('uint32', 0, 2 ** 32)
+export const uint32 = integer('uint32', 0, 2 ** 32) as Shape<number>
 export const duration = integer('time.Duration', -(2 ** 63), 2 ** 63)
 
 export const float32: Shape<number> = (value, context, path) => {
+  if (typeof value === 'bigint') return Number(value)
   if (typeof value === 'number' && Number.isFinite(value)) return value === 0 ? undefined : value
   return reportMismatch(value, context, path, 'float32')
 }
@@ -52,7 +55,7 @@ export const bytes: Shape<string> = (value, context, path) => {
 }
 
 /** A Go pointer to a simple value. It keeps `0`, `false` and `''`, which other fields omit. */
-export function pointer<T extends number | boolean | string>(shape: Shape<T>): Shape<T> {
+export function pointer<T extends Integer | boolean | string>(shape: Shape<T>): Shape<T> {
   return (value, context, path) => {
     const read = shape(value, context, path)
     if (read !== undefined || value === null || value === undefined) return read
@@ -115,9 +118,9 @@ export function struct<F extends Fields>(name: string, fields: F): Shape<Struct<
   }
 }
 
-function integer(name: string, min: number, limit: number): Shape<number> {
+function integer(name: string, min: number, limit: number): Shape<Integer> {
   return (value, context, path) => {
-    if (typeof value === 'number' && Number.isInteger(value) && value >= min && value < limit) {
+    if (isInteger(value) && value >= min && value < limit) {
       return value === 0 ? undefined : value
     }
     return reportMismatch(value, context, path, name)
@@ -133,7 +136,7 @@ function reportMismatch(value: unknown, context: ReadContext, path: string, type
 
 function describeValue(value: unknown): string {
   if (Array.isArray(value)) return 'array'
-  if (typeof value === 'number') return `number ${value}`
+  if (typeof value === 'number' || typeof value === 'bigint') return `number ${value}`
   return typeof value === 'boolean' ? 'bool' : typeof value
 }
 

@@ -245,7 +245,7 @@ function renderHostConfig(container: Container, task: Task | undefined) {
     Devices: null,
     MemoryReservation: 0,
     // Docker allows a container as much swap as memory.
-    MemorySwap: MemoryBytes * 2,
+    MemorySwap: Number(MemoryBytes) * 2,
     MemorySwappiness: null,
     OomKillDisable: null,
     PidsLimit: Pids || null,

@@ -1,3 +1,4 @@
+import { parseExactJson } from '../../basics/exact-json.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { Request, RouteResult } from '../state/call.ts'
 import type { Machine } from '../state/machine.ts'
@@ -48,7 +49,7 @@ export function readBody<T extends object>(call: Call, root: string, shape: Shap
 
 function parseJson(text: string): Answer<unknown> {
   try {
-    return granted(JSON.parse(text))
+    return granted(parseExactJson(text))
   } catch {
     return refused(400, 'invalid JSON')
   }

@@ -187,7 +187,7 @@ function countDesiredTasks(service: Service, tasks: ReturnType<typeof tasksOfSer
   if (isGlobalJob(service)) {
     return tasks.filter(({ desiredState, status }) => desiredState === 'complete' && status.state !== 'complete').length
   }
-  if (isJob(service)) return service.spec.Mode?.ReplicatedJob?.MaxConcurrent ?? 1
+  if (isJob(service)) return Number(service.spec.Mode?.ReplicatedJob?.MaxConcurrent ?? 1)
   return tasks.filter(({ desiredState }) => desiredState === 'running').length
 }
 

@@ -76,10 +76,10 @@ type Load = {
 function findLoad({ tasks, memoryBytes, nanoCpus }: Machine, { id, taskId, image }: Container): Load {
   const { assigned, behaviour } = tasks[taskId] ?? {}
   const { MemoryBytes, NanoCPUs } = assigned?.spec.Resources?.Limits ?? {}
-  const limitBytes = MemoryBytes || memoryBytes
+  const limitBytes = Number(MemoryBytes || memoryBytes)
   const share = deriveShare(image)
   return {
-    peakNanoCpus: Math.min(behaviour?.nanoCpus ?? (0.01 + 0.07 * share) * 1e9, NanoCPUs || nanoCpus),
+    peakNanoCpus: Math.min(behaviour?.nanoCpus ?? (0.01 + 0.07 * share) * 1e9, Number(NanoCPUs || nanoCpus)),
     peakBytes: behaviour?.memoryBytes || Math.min((12 + 84 * share) * 2 ** 20, 0.6 * limitBytes),
     limitBytes,
     phase: 2 * Math.PI * deriveShare(id),

@@ -96,7 +96,7 @@ const RENEWAL_RETRY_MS = 60 * 60_000
  * Leaves out: certificates that expire, since no machine here is away for three months.
  */
 export function scheduleCertificateRenewal(world: World, { cluster }: Swarm, machine: Machine): void {
-  const lifeMs = (cluster.spec.CAConfig?.NodeCertExpiry ?? 0) / 1e6
+  const lifeMs = Number(cluster.spec.CAConfig?.NodeCertExpiry ?? 0) / 1e6
   const lifeFraction = RENEWAL_WINDOW.from + draw(world.random) * (RENEWAL_WINDOW.to - RENEWAL_WINDOW.from)
   const nodeId = machine.membership?.nodeId ?? ''
   if (lifeMs > 0) setTimer(world, lifeMs * lifeFraction, { kind: 'certificate-renewal', machine: machine.name, nodeId })

@@ -45,8 +45,8 @@ function findNoncompliantTasks(swarm: Swarm, node: Node): readonly Task[] {
       rejected.push(task)
       continue
     }
-    available.nanoCpus -= nanoCpus
-    available.memoryBytes -= memoryBytes
+    available.nanoCpus -= Number(nanoCpus)
+    available.memoryBytes -= Number(memoryBytes)
   }
   return rejected
 }

@@ -74,7 +74,7 @@ function reconcileReplicatedJob(world: World, swarm: Swarm, service: Service): v
   const current = tasks.filter(task => task.jobIteration === service.job?.iteration)
   const completed = current.filter(isCompleted)
   const active = current.filter(task => !isCompleted(task) && isLiveTask(task))
-  const missing = Math.min(concurrent - active.length, total - completed.length - active.length)
+  const missing = Math.min(Number(concurrent) - active.length, Number(total) - completed.length - active.length)
   const outdated = tasks.filter(task => task.jobIteration !== service.job?.iteration && !isTerminalTask(task))
 
   transact(world, swarm, transaction => {

@@ -40,7 +40,7 @@ export function needsRestart(swarm: Swarm, task: Task): boolean {
 }
 
 export function restartDelayMs({ spec }: Task): number {
-  return (spec.RestartPolicy?.Delay ?? DEFAULT_RESTART_POLICY.Delay) / 1e6
+  return Number(spec.RestartPolicy?.Delay ?? DEFAULT_RESTART_POLICY.Delay) / 1e6
 }
 
 /**
@@ -61,7 +61,7 @@ export function shouldRestart(swarm: Swarm, task: Task): boolean {
   // SwarmKit stores restarts of global jobs by node but looks them up without it, so their limit never applies.
   if (maxAttempts === 0 || (isJob && task.isBound)) return true
   if (history === undefined || history.specVersion !== task.specVersion) return true
-  const windowMs = (policy?.Window ?? 0) / 1e6
+  const windowMs = Number(policy?.Window ?? 0) / 1e6
   if (windowMs === 0) return history.at.length < maxAttempts
   const endedAt = task.appliedAt ?? task.status.at
   return history.at.filter(at => at > endedAt - windowMs && at < endedAt).length < maxAttempts
@@ -80,7 +80,7 @@ export function recordRestart(swarm: Swarm, replacement: Task): void {
   const key = slotKey(replacement)
   const { createdAt, specVersion } = replacement
   const history = restartHistory[key]?.specVersion === specVersion ? restartHistory[key].at : []
-  const windowMs = (policy?.Window ?? 0) / 1e6
+  const windowMs = Number(policy?.Window ?? 0) / 1e6
   const relevant = windowMs === 0 ? history : history.filter(at => at > createdAt - 2 * windowMs)
   restartHistory[key] = { specVersion, at: [...relevant, createdAt] }
 }

@@ -117,9 +117,9 @@ function readHistoryLimit(swarm: Swarm, task: Task | undefined): number {
   const service = swarm.services[task?.serviceId ?? '']
   if (service === undefined || isJob(service)) return Number.POSITIVE_INFINITY
   const maxAttempts = service.spec.TaskTemplate?.RestartPolicy?.MaxAttempts ?? 0
-  if (maxAttempts > 0) return maxAttempts + 1
+  if (maxAttempts > 0) return Number(maxAttempts) + 1
   const limit = swarm.cluster.spec.Orchestration?.TaskHistoryRetentionLimit ?? 0
-  return limit < 0 ? Number.POSITIVE_INFINITY : limit
+  return limit < 0 ? Number.POSITIVE_INFINITY : Number(limit)
 }
 
 function isRemovable(task: Task): boolean {

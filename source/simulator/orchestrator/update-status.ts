@@ -130,9 +130,9 @@ export function readUpdateConfig(spec: ApiServiceSpec, isRollback: boolean): Upd
   const config = isRollback ? spec.RollbackConfig : spec.UpdateConfig
   const action = config?.FailureAction
   return {
-    parallelism: config == null ? DEFAULT_UPDATE_CONFIG.Parallelism : (config.Parallelism ?? 0),
-    delayMs: (config?.Delay ?? 0) / 1e6,
-    monitorMs: (config?.Monitor ?? DEFAULT_UPDATE_CONFIG.Monitor) / 1e6,
+    parallelism: config == null ? DEFAULT_UPDATE_CONFIG.Parallelism : Number(config.Parallelism ?? 0),
+    delayMs: Number(config?.Delay ?? 0) / 1e6,
+    monitorMs: Number(config?.Monitor ?? DEFAULT_UPDATE_CONFIG.Monitor) / 1e6,
     failureAction: action === 'continue' || action === 'rollback' ? action : 'pause',
     maxFailureRatio: config?.MaxFailureRatio ?? DEFAULT_UPDATE_CONFIG.MaxFailureRatio,
     order: config?.Order === 'start-first' ? 'start-first' : 'stop-first',

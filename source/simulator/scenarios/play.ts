@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { incrementCounter } from '../../basics/exact-json.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { findNode, findService } from '../control-api/find.ts'
 import { createNetwork } from '../control-api/networks.ts'
@@ -77,7 +78,7 @@ function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: num
     case 'force-update':
       changeService(world, swarm, pickForRound(action.services, round), spec => ({
         ...spec,
-        TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: (spec.TaskTemplate?.ForceUpdate ?? 0) + 1 },
+        TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: incrementCounter(spec.TaskTemplate?.ForceUpdate ?? 0) },
       }))
       return
     case 'roll-back':

@@ -21,7 +21,7 @@ export function selectGenericResources(swarm: Swarm, task: Task, node: Node): re
     const named = findFreeNames(node, kind, held)
     if (named.length > 0 || hasNamedResources(node, kind)) {
       if (named.length < count) return null
-      claims.push(...named.slice(0, count).map(Value => ({ NamedResourceSpec: { Kind: kind, Value } })))
+      claims.push(...named.slice(0, Number(count)).map(Value => ({ NamedResourceSpec: { Kind: kind, Value } })))
     } else {
       if (sumCounts(node.description.genericResources, kind) - sumCounts(held, kind) < count) return null
       claims.push({ DiscreteResourceSpec: { Kind: kind, Value: count } })
@@ -56,7 +56,7 @@ function listNames(resources: readonly ApiGenericResource[] | undefined, kind: s
 
 function sumCounts(resources: readonly ApiGenericResource[] | undefined, kind: string): number {
   return (resources ?? []).reduce(
-    (sum, { DiscreteResourceSpec: counted }) => sum + (counted?.Kind === kind ? (counted.Value ?? 0) : 0),
+    (sum, { DiscreteResourceSpec: counted }) => sum + (counted?.Kind === kind ? Number(counted.Value ?? 0) : 0),
     0,
   )
 }

@@ -60,8 +60,8 @@ export function updateNodeUsage(memory: SchedulerMemory, task: Task, sign: 1 | -
   if (!hasReservations(task)) return
   const usage = getNodeUsage(memory, task.nodeId)
   const { Reservations: reservations } = task.spec.Resources ?? {}
-  usage.nanoCpus += sign * (reservations?.NanoCPUs ?? 0)
-  usage.memoryBytes += sign * (reservations?.MemoryBytes ?? 0)
+  usage.nanoCpus += sign * Number(reservations?.NanoCPUs ?? 0)
+  usage.memoryBytes += sign * Number(reservations?.MemoryBytes ?? 0)
   if (!isLiveTask(task)) return
   usage.activeTasks += sign
   const active = (usage.activeByService[task.serviceId] ?? 0) + sign

@@ -60,7 +60,7 @@ export function isGlobalJob(service: Pick<Service, 'spec'>): boolean {
 }
 
 export function replicasOf(service: Service): number {
-  return service.spec.Mode?.Replicated?.Replicas ?? 1
+  return Number(service.spec.Mode?.Replicated?.Replicas ?? 1)
 }
 
 /** The port is published on every node, through the ingress network. */

@@ -1,3 +1,5 @@
+import type { Integer } from '../../basics/exact-json.ts'
+
 /**
  * A field of an API object: its type in Go, and what this program does with it. Unless a field says otherwise, the
  * simulated engine reads it, recordings have it with masked passwords, and comparisons call it by its name in words.
@@ -71,13 +73,14 @@ export const base64: Field<string> = { type: 'base64' }
 export const flag: Field<boolean> = { type: 'flag' }
 
 const number = (goType: GoNumber, unit: Unit | null = null): Field<number> => ({ type: 'number', goType, unit })
-export const int64 = number('int64')
-export const uint64 = number('uint64')
+const integer = (goType: GoNumber, unit: Unit | null = null): Field<Integer> => ({ type: 'number', goType, unit })
+export const int64 = integer('int64')
+export const uint64 = integer('uint64')
 export const uint32 = number('uint32')
 export const float32 = number('float32')
-export const duration = number('time.Duration', 'nanoseconds')
-export const nanoCpus = number('int64', 'nano CPUs')
-export const memory = number('int64', 'bytes')
+export const duration = integer('time.Duration', 'nanoseconds')
+export const nanoCpus = integer('int64', 'nano CPUs')
+export const memory = integer('int64', 'bytes')
 export const fileMode = number('uint32', 'file mode')
 
 /** Commands and variables may contain passwords: a recording has only a sign that there are some. */

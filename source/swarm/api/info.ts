@@ -1,3 +1,4 @@
+import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiNode } from './node.ts'
 import type { ApiService } from './service.ts'
 import type { ApiTask } from './task.ts'
@@ -38,18 +39,18 @@ export type ApiCluster = {
   readonly Spec?: {
     readonly Name?: string
     readonly Labels?: Readonly<Record<string, string>> | null
-    readonly Orchestration?: { readonly TaskHistoryRetentionLimit?: number }
+    readonly Orchestration?: { readonly TaskHistoryRetentionLimit?: Integer }
     readonly Raft?: {
-      readonly ElectionTick?: number
-      readonly HeartbeatTick?: number
-      readonly SnapshotInterval?: number
-      readonly KeepOldSnapshots?: number
-      readonly LogEntriesForSlowFollowers?: number
+      readonly ElectionTick?: Integer
+      readonly HeartbeatTick?: Integer
+      readonly SnapshotInterval?: Integer
+      readonly KeepOldSnapshots?: Integer
+      readonly LogEntriesForSlowFollowers?: Integer
     }
-    readonly Dispatcher?: { readonly HeartbeatPeriod?: number }
+    readonly Dispatcher?: { readonly HeartbeatPeriod?: Integer }
     readonly CAConfig?: {
-      readonly NodeCertExpiry?: number
-      readonly ForceRotate?: number
+      readonly NodeCertExpiry?: Integer
+      readonly ForceRotate?: Integer
       readonly ExternalCAs?: readonly { readonly Protocol?: string; readonly URL?: string }[] | null
     }
     readonly TaskDefaults?: object

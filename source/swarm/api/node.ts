@@ -1,3 +1,5 @@
+import type { Integer } from '../../basics/exact-json.ts'
+
 /**
  * A node in the answer to `GET /nodes`. Every field except the ID can be missing: a node that has just joined has no
  * description, and a proxy can remove fields.
@@ -38,13 +40,13 @@ export type ApiNodeSpec = {
 
 /** CPU in billionths of a core, memory in bytes. */
 export type ApiResources = {
-  readonly NanoCPUs?: number
-  readonly MemoryBytes?: number
+  readonly NanoCPUs?: Integer
+  readonly MemoryBytes?: Integer
   readonly GenericResources?: readonly ApiGenericResource[] | null
 }
 
 /** A number of resources of one kind, or a single named resource. */
 export type ApiGenericResource = {
-  readonly DiscreteResourceSpec?: { readonly Kind?: string; readonly Value?: number }
+  readonly DiscreteResourceSpec?: { readonly Kind?: string; readonly Value?: Integer }
   readonly NamedResourceSpec?: { readonly Kind?: string; readonly Value?: string }
 }

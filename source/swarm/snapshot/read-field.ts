@@ -3,6 +3,8 @@
  * types of the API describe what a daemon sends, but a broken proxy or a hostile server can send anything.
  */
 
+import type { Integer } from '../../basics/exact-json.ts'
+
 /** Returns `{}` if the value is not an object. */
 export const asObject = <T extends object>(value: T | null | undefined): Partial<T> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? value : {}
@@ -15,7 +17,10 @@ export const asText = (value: unknown): string =>
 const MAX_TEXT_LENGTH = 65_536
 
 export const asNumber = (value: unknown, fallback = 0): number =>
-  typeof value === 'number' && Number.isFinite(value) ? value : fallback
+  typeof value === 'bigint' || Number.isFinite(value) ? Number(value) : fallback
+
+/** For counters that are compared, and may use all 64 bits. */
+export const asCounter = (value: unknown): Integer => (typeof value === 'bigint' && value > 0 ? value : asCount(value))
 
 /** For counts, versions and bytes. Returns `fallback` for negative numbers and fractions. */
 export const asCount = (value: unknown, fallback = 0): number =>

@@ -1,8 +1,9 @@
+import { isInteger } from '../../basics/exact-json.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../rules/service-defaults.ts'
 import { type GenericResource, type Resources, readGenericResources, readResources } from './node.ts'
-import { asCount, asLabels, asList, asNumber, asObject, asOneOf, asText, asTexts } from './read-field.ts'
+import { asCount, asCounter, asLabels, asList, asNumber, asObject, asOneOf, asText, asTexts } from './read-field.ts'
 
 /**
  * The settings of a service that only its own page and a few checks need. Missing settings have Swarm's defaults. Of
@@ -96,7 +97,7 @@ export function readServiceSettings(raw: ApiServiceSpec): ServiceSettings {
     nameServers: asTexts(asObject(container.DNSConfig).Nameservers),
     containerLabels: asLabels(container.Labels),
     isReadOnly: container.ReadOnly === true,
-    stopGraceMs: typeof container.StopGracePeriod === 'number' ? readMilliseconds(container.StopGracePeriod) : null,
+    stopGraceMs: isInteger(container.StopGracePeriod) ? readMilliseconds(container.StopGracePeriod) : null,
     stopSignal: asText(container.StopSignal),
     healthCheck: readHealthCheck(container.Healthcheck),
     logDriver: readLogDriver(template.LogDriver),
@@ -140,7 +141,7 @@ function readUpdateSettings(raw: ApiUpdateConfig | null | undefined): UpdateSett
 function readRestart(raw: ApiTaskSpec['RestartPolicy']): ServiceSettings['restart'] {
   const policy = asObject(raw)
   return {
-    delayMs: typeof policy.Delay === 'number' ? readMilliseconds(policy.Delay) : DEFAULT_RESTART_POLICY.Delay / 1e6,
+    delayMs: isInteger(policy.Delay) ? readMilliseconds(policy.Delay) : DEFAULT_RESTART_POLICY.Delay / 1e6,
     maxAttempts: asCount(policy.MaxAttempts),
     windowMs: readMilliseconds(policy.Window),
   }
@@ -167,4 +168,4 @@ function readLogDriver(raw: ApiTaskSpec['LogDriver']): ServiceSettings['logDrive
   return name === '' ? null : { name, options: asLabels(driver.Options) }
 }
 
-const readMilliseconds = (nanoseconds: unknown): number => asCount(nanoseconds) / 1e6
+const readMilliseconds = (nanoseconds: unknown): number => Number(asCounter(nanoseconds)) / 1e6

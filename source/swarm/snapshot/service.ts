@@ -1,9 +1,10 @@
 import { parseTime } from '../../basics/durations.ts'
+import type { Integer } from '../../basics/exact-json.ts'
 import { getField } from '../../basics/objects.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../api/service.ts'
 import { type Mount, readMounts } from './mount.ts'
 import { type Resources, readResources } from './node.ts'
-import { asCount, asLabels, asList, asObject, asOneOf, asText, asTexts } from './read-field.ts'
+import { asCount, asCounter, asLabels, asList, asObject, asOneOf, asText, asTexts } from './read-field.ts'
 import { readServiceSettings, type ServiceSettings } from './service-settings.ts'
 
 /** A service of the swarm. All fields have a value, even if the API left them out. */
@@ -26,7 +27,7 @@ export type Service = {
   /** The unchanged specs, for comparison. They contain environment variables, so show them only through `diffSpecs`. */
   readonly specs: { readonly present: unknown; readonly previous: unknown }
   /** The counter that `docker service update --force` increases. Each task has the value at its creation. */
-  readonly forceUpdate: number
+  readonly forceUpdate: Integer
   readonly jobIteration: number
   /** The daemon's counts of tasks (`ServiceStatus`). `null` if the engine did not send them. */
   readonly status: { readonly running: number; readonly desired: number; readonly completed: number } | null
@@ -95,7 +96,7 @@ export function readService(raw: ApiService): Service {
     update: readUpdate(service.UpdateStatus),
     hasPreviousSpec: isObject(service.PreviousSpec),
     specs: { present: service.Spec, previous: service.PreviousSpec },
-    forceUpdate: asCount(template.ForceUpdate),
+    forceUpdate: asCounter(template.ForceUpdate),
     jobIteration: asCount(asObject(asObject(service.JobStatus).JobIteration).Index),
     status: readStatus(service.ServiceStatus),
     ports: readPorts(asObject(service.Endpoint).Ports),

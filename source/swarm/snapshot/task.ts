@@ -1,8 +1,9 @@
 import { parseTime } from '../../basics/durations.ts'
+import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiTask } from '../api/task.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
 import { type Resources, readResources } from './node.ts'
-import { asCount, asList, asObject, asOneOf, asText } from './read-field.ts'
+import { asCount, asCounter, asList, asObject, asOneOf, asText } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 
 /** A task of the swarm. Swarm never restarts or moves a task: a new task replaces it in its slot. */
@@ -25,7 +26,7 @@ export type Task = {
   /** `null` if the task has no container that has ended. */
   readonly exitCode: number | null
   readonly image: string
-  readonly forceUpdate: number
+  readonly forceUpdate: Integer
   readonly jobIteration: number
   readonly reservation: Resources
   /** 0 for a resource without a limit. */
@@ -57,7 +58,7 @@ export function readTask(raw: ApiTask): Task {
     error: asText(status.Err),
     exitCode: readExitCode(state, container),
     image: asText(asObject(spec.ContainerSpec).Image),
-    forceUpdate: asCount(spec.ForceUpdate),
+    forceUpdate: asCounter(spec.ForceUpdate),
     jobIteration: asCount(asObject(task.JobIteration).Index),
     reservation: readResources(asObject(spec.Resources).Reservations),
     limit: readResources(asObject(spec.Resources).Limits),

@@ -129,7 +129,7 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
   ],
   [
     { kind: 'no-leader', how: 'quorum', detail: 'The swarm does not have a leader. …' },
-    'The swarm has no leader; an election can take 90 s; if it fails, start managers until more than half are up',
+    'The swarm has no leader; an election can take 90 s; if it fails, start or unlock managers until more than half are up',
   ],
   [
     { kind: 'no-leader', how: 'timeout', detail: 'context deadline exceeded' },

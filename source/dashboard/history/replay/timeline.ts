@@ -1,4 +1,5 @@
 import { assertNever } from '../../../basics/assert-never.ts'
+import { parseExactJson } from '../../../basics/exact-json.ts'
 import type { RecordedLine } from '../../../recording/line.ts'
 import { moveLinkBack } from '../../state/clock.ts'
 import type { PastEvent, PastMoment, PastOutline, PastReading, SeekTarget } from '../../state/observations.ts'
@@ -242,7 +243,7 @@ class StoredTimeline implements Timeline {
     for (;;) {
       const stored = position.lines[position.next]
       if (stored === undefined) break
-      const line = typeof stored === 'string' ? (JSON.parse(stored) as RecordedLine) : stored
+      const line = typeof stored === 'string' ? (parseExactJson(stored) as RecordedLine) : stored
       if (position.state.monotonicTimeOf(line) > at) break
       position.state.apply(line)
       position.next += 1

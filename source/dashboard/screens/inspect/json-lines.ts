@@ -51,7 +51,7 @@ export function jsonLines({ value }: MaskedDocument, folds: ReadonlySet<string>)
 }
 
 /** Also escapes characters that JSON allows in strings, but that a terminal might act on or not show. */
-function formatJsonScalar(value: null | boolean | number | string): string {
+function formatJsonScalar(value: null | boolean | number | bigint | string): string {
   return JSON.stringify(value).replace(INVISIBLE, character =>
     Array.from(
       { length: character.length },

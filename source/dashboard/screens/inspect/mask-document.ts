@@ -6,6 +6,7 @@ export type DocumentValue =
   | null
   | boolean
   | number
+  | bigint
   | string
   | readonly DocumentValue[]
   | { readonly [name: string]: DocumentValue }

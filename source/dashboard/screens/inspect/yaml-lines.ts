@@ -94,7 +94,7 @@ export const sizeOf = (value: Container): number => (Array.isArray(value) ? valu
 export const formatFoldedValue = (value: Container): string =>
   Array.isArray(value) ? `[…] ${formatCount(value.length, 'item')}` : `{…} ${formatCount(sizeOf(value), 'key')}`
 
-const scalarPiece = (value: null | boolean | number | string): LinePiece =>
+const scalarPiece = (value: null | boolean | number | bigint | string): LinePiece =>
   linePiece(formatYamlScalar(value), typeof value === 'string' ? 'text' : 'value')
 
 /** The header says how the block ends, and how far it is indented if its first line begins with a blank. */
@@ -105,7 +105,7 @@ function formatBlockHeader(text: string): string {
 }
 
 /** A scalar in one line, without characters that could control a terminal. */
-export function formatYamlScalar(value: null | boolean | number | string): string {
+export function formatYamlScalar(value: null | boolean | number | bigint | string): string {
   if (typeof value !== 'string') return String(value)
   if (UNSAFE.test(value)) return quoteWithEscapes(value)
   return isPlain(value) ? value : `'${value.replaceAll("'", "''")}'`
