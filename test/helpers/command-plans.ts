@@ -51,7 +51,7 @@ export function planRequests(
       return call('POST', `/nodes/${ID}/update?version=${Version?.Index}`, { ...Spec, ...change })
     },
   })
-  const lists = { unansweredRequests: [], refusedCalls: [], unconfirmedImages: [] }
+  const lists = { unansweredRequests: [], refusedCalls: [], registryCalls: [], unconfirmedImages: [] }
   return copy.finish({ words: ['docker'], exitCode: 0, output: '', requestCount: 1, ...lists, ...end })
 }
 

@@ -91,6 +91,13 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     }
   })
 
+  test('sends nothing to a registry for docker manifest push', async t => {
+    const { plan } = await serveShop(t)
+    const { code, error } = await plan('--', 'sh', '-c', 'docker manifest push 127.0.0.1:1/app:1; docker node ls')
+    assert.equal(code, 4)
+    assert.match(error, /^swarmtop: Refused to run docker manifest push, which could change a registry: [^\n]+\n$/)
+  })
+
   test('needs a manager', async t => {
     const { pathOf } = await serveShop(t)
     for (const [machine, sentence] of [

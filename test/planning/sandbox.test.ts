@@ -9,7 +9,7 @@ import { temporaryFolder } from '../helpers/whole-program.ts'
 /** All programs that the wrappers stand in front of only print how they were called. */
 function createEnvironment(t: TestContext): NodeJS.ProcessEnv & { readonly FOLDER: string } {
   const FOLDER = temporaryFolder(t)
-  for (const name of ['docker', 'sudo', 'doas', 'su', 'ssh']) {
+  for (const name of ['docker', 'docker-compose', 'sudo', 'doas', 'su', 'ssh']) {
     const script =
       '#!/bin/sh\necho "ran $DOCKER_HOST$DOCKER_CONTEXT$DOCKER_TLS$DOCKER_TLS_VERIFY$DOCKER_CERT_PATH $*"\n'
     writeFileSync(join(FOLDER, name), script, { mode: 0o700 })
@@ -51,6 +51,45 @@ test('the wrapper refuses every spelling of another engine', t => {
       const words = `docker ${options} node ls`.split(' ')
       assert.deepEqual(run(t, words), { status: 126, out: '', refused: [call] }, options)
     }
+  }
+})
+
+test('commands that could change a registry without the engine are refused', t => {
+  const environment = createEnvironment(t)
+  for (const [line, call] of [
+    ['docker manifest push app:1', 'docker manifest push'],
+    ['docker -D --config push -l debug manifest --insecure push app:1', 'docker manifest push'],
+    ['docker trust sign app:1', 'docker trust sign'],
+    ['docker trust revoke app:1', 'docker trust revoke'],
+    ['docker trust signer add --key k.pub ops app', 'docker trust signer'],
+    ['docker build --push .', 'docker build'],
+    ['docker image build --output type=registry .', 'docker image build'],
+    ['docker builder build --push .', 'docker builder build'],
+    ['docker buildx --builder ls bake --push', 'docker buildx bake'],
+    ['docker buildx imagetools create -t app:2 app:1', 'docker buildx imagetools'],
+    ['docker compose -f config publish app:1', 'docker compose publish'],
+    ['docker compose build --push', 'docker compose build'],
+    ['docker-compose -p config push', 'docker compose push'],
+    [`${environment.FOLDER}/docker-compose publish app:1`, 'docker compose publish'],
+    ['docker scout push app:1', 'docker scout'],
+  ]) {
+    assert.deepEqual(run(t, line.split(' '), environment), { status: 126, out: '', refused: [call] }, line)
+  }
+})
+
+test('commands that only read a registry, or that go through the engine, run', t => {
+  const environment = createEnvironment(t)
+  for (const line of [
+    'docker --version',
+    'docker manifest inspect push',
+    'docker trust inspect app:1',
+    'docker buildx --builder b imagetools inspect app:1',
+    'docker compose -f push.yml --env-file .env config',
+    'docker-compose config',
+    'docker image push build',
+    'docker service create --name build app:1 manifest push',
+  ]) {
+    assert.deepEqual(run(t, line.split(' '), environment).refused, [], line)
   }
 })
 

@@ -16,8 +16,10 @@ export type CommandPlan = {
   readonly requestCount: number
   /** Requests that only a real engine can answer: `POST /build`. */
   readonly unansweredRequests: readonly string[]
-  /** Calls that could have reached the real swarm, and were not run: `sudo`, `docker --host`. */
+  /** Calls that could have reached the real swarm or changed a registry, and were not run: `sudo`, `docker --host`. */
   readonly refusedCalls: readonly string[]
+  /** Those of them that could have changed a registry: `docker manifest push`. */
+  readonly registryCalls: readonly string[]
   /** The objects that the command sends, and the services whose tasks it affects. */
   readonly objects: readonly PlannedObject[]
   readonly quorum: { readonly before: Tolerance; readonly after: Tolerance }

@@ -164,11 +164,17 @@ const listNodes = (slots: readonly PlannedSlot[], side: 'from' | 'to'): readonly
 
 /** The reasons why a plan does not show all that the command would do. Each is a sentence. Empty if it does. */
 export function explainFailure(plan: CommandPlan): readonly string[] {
-  const { exitCode, requestCount, unansweredRequests, refusedCalls } = plan
+  const { exitCode, requestCount, unansweredRequests, refusedCalls, registryCalls } = plan
+  const swarmCalls = refusedCalls.filter(call => !registryCalls.includes(call))
   const reasons = [
-    ...(refusedCalls.length === 0
+    ...(registryCalls.length === 0
       ? []
-      : [`Refused to run ${formatList(refusedCalls)}, which could reach the real swarm: call plain docker instead`]),
+      : [
+          `Refused to run ${formatList(registryCalls)}, which could change a registry: leave such commands out of the plan`,
+        ]),
+    ...(swarmCalls.length === 0
+      ? []
+      : [`Refused to run ${formatList(swarmCalls)}, which could reach the real swarm: call plain docker instead`]),
     ...(unansweredRequests.length === 0
       ? []
       : [`The copy can't answer ${unansweredRequests.join(', ')}: leave such commands out of the plan`]),

@@ -31,7 +31,7 @@ import type { Write } from './writes.ts'
 /** What is known about a command apart from its requests to the copy. Nothing in it is masked. */
 export type CommandEnd = Pick<
   CommandPlan,
-  'exitCode' | 'output' | 'requestCount' | 'unansweredRequests' | 'refusedCalls'
+  'exitCode' | 'output' | 'requestCount' | 'unansweredRequests' | 'refusedCalls' | 'registryCalls'
 > & {
   readonly words: readonly string[]
   /** Images that the registry has not confirmed. */
@@ -89,7 +89,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       problems: [...refusals, ...findServiceProblems(effects, context), ...(updatedIds.has(id) ? engineProblems : [])],
     }
   })
-  const { exitCode, requestCount, unansweredRequests, refusedCalls } = end
+  const { exitCode, requestCount, unansweredRequests, refusedCalls, registryCalls } = end
   return {
     command: formatMaskedCommand(end.words, known),
     exitCode,
@@ -97,6 +97,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     requestCount,
     unansweredRequests,
     refusedCalls,
+    registryCalls,
     objects,
     quorum: { before: plan.quorum.before, after: plan.quorum.after },
     isSettled,

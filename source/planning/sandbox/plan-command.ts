@@ -103,5 +103,6 @@ async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOption
     exitCode: stopped.signal.aborted ? null : ended.exitCode,
     output: ended.output,
     refusedCalls: sandbox.listRefusedCalls(),
+    registryCalls: sandbox.listRegistryCalls(),
   })
 }

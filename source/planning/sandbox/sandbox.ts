@@ -4,8 +4,9 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
 import { withDockerHost } from '../../engine/docker-environment.ts'
 import { findProgram } from '../../engine/run-program.ts'
+import { formatDockerGuard, formatPluginGuard, formatRefusal, formatWrapper, readRefusals } from './wrappers.ts'
 
-/** A private folder with the socket of the copy, and with wrappers that keep a command away from the real swarm. */
+/** A private folder with the socket of the copy, and with wrappers that keep a command away from the real swarm and from registries. */
 export type Sandbox = {
   readonly socketPath: string
   /** The command, through a wrapper even if the user wrote the path of the program. */
@@ -13,11 +14,16 @@ export type Sandbox = {
   readonly environment: NodeJS.ProcessEnv
   /** The calls that the wrappers have refused, each once. A script may have ignored their exit codes. */
   readonly listRefusedCalls: () => readonly string[]
+  /** Those of the refused calls that could change a registry. */
+  readonly listRegistryCalls: () => readonly string[]
   readonly remove: () => void
 }
 
 /** The message says what is missing and how to get it. */
 export class SandboxError extends Error {}
+
+/** Plugins that scripts also call as programs: `docker-compose`. */
+const PLUGINS = ['compose', 'buildx']
 
 const SOCKET_NAME = 'copy.sock'
 
@@ -29,7 +35,11 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
   const [program = '', ...rest] = words
   const name = basename(program)
   const docker = findDocker(name === 'docker' ? program : 'docker', environment)
-  const isWrapped = name === 'docker' || REFUSED_PROGRAMS.includes(name)
+  const plugins = PLUGINS.flatMap(plugin => {
+    const path = findProgram(name === `docker-${plugin}` ? program : `docker-${plugin}`, environment)
+    return path === null ? [] : [{ plugin, path }]
+  })
+  const isWrapped = ['docker', ...REFUSED_PROGRAMS, ...plugins.map(({ plugin }) => `docker-${plugin}`)].includes(name)
   if (!isWrapped && findProgram(program, environment) === null) throw new SandboxError(explainMissingProgram(program))
 
   const directory = mkdtempSync(chooseSocketFolderPrefix(resolve(tmpdir()), [SOCKET_NAME]))
@@ -46,9 +56,10 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
     mkdirSync(bin, { mode: 0o700 })
     writeFileSync(log, '', { mode: 0o600 })
     const write = (wrapped: string, script: string) =>
-      writeFileSync(join(bin, wrapped), `${formatPreamble(log)}\n${script}\n`, { mode: 0o700 })
-    write('docker', formatDockerWrapper(docker, host))
-    for (const refused of REFUSED_PROGRAMS) write(refused, `refuse ${refused}`)
+      writeFileSync(join(bin, wrapped), formatWrapper(log, script), { mode: 0o700 })
+    write('docker', formatDockerGuard(docker, host))
+    for (const { plugin, path } of plugins) write(`docker-${plugin}`, formatPluginGuard(plugin, path))
+    for (const refused of REFUSED_PROGRAMS) write(refused, formatRefusal(refused))
     // A shell skips wrappers that it cannot run, and would find the real programs.
     if (findProgram('docker', { PATH }) !== join(bin, 'docker'))
       throw new SandboxError(
@@ -62,7 +73,9 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
     socketPath,
     words: isWrapped ? [join(bin, name), ...rest] : words,
     environment: { ...withDockerHost(environment, host), PATH },
-    listRefusedCalls: () => [...new Set(readFileSync(log, 'utf8').split('\n').filter(Boolean))],
+    listRefusedCalls: () => readRefusals(readFileSync(log, 'utf8')).map(({ call }) => call),
+    listRegistryCalls: () =>
+      readRefusals(readFileSync(log, 'utf8')).flatMap(({ call, isRegistry }) => (isRegistry ? call : [])),
     remove,
   }
 }
@@ -83,44 +96,3 @@ function explainMissingProgram(program: string): string {
     ? `Command not found: ${program} is missing or not executable; check the path, and chmod +x`
     : `Command not found: ${program} is not on the PATH; for a script in this folder, write ./${program}`
 }
-
-const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`
-
-const formatPreamble = (log: string): string => `#!/bin/sh
-refuse() {
-  echo "$1" >>${quote(log)}
-  echo "swarmtop plan: refused to run $1, which could reach the real swarm" >&2
-  exit 126
-}`
-
-/**
- * Checks the options before the subcommand. Short ones can be joined, as in `-Dcprod`, and `-l` takes the rest of its
- * word or the next word.
- * Source: docker/cli cli/flags/options.go (InstallFlags)
- */
-const formatDockerWrapper = (docker: string, host: string): string => `check_options() {
-  while [ $# -gt 0 ]; do
-    case $1 in
-      --host | --host=*) refuse 'docker --host' ;;
-      --context | --context=*) refuse 'docker --context' ;;
-      --config | --log-level | --tlscacert | --tlscert | --tlskey) [ $# -gt 1 ] && shift ;;
-      --*) ;;
-      -?*)
-        case \${1%%[l=]*} in
-          *H*) refuse 'docker -H' ;;
-          *c*) refuse 'docker -c' ;;
-        esac
-        [ "\${1%%[l=]*}l" = "$1" ] && [ $# -gt 1 ] && shift
-        ;;
-      *) return ;;
-    esac
-    shift
-  done
-}
-check_options "$@"
-copy=${quote(host)}
-[ "\${DOCKER_HOST:-$copy}" = "$copy" ] || refuse 'docker with another DOCKER_HOST'
-[ -z "\${DOCKER_CONTEXT:-}" ] || refuse 'docker with DOCKER_CONTEXT'
-unset DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH
-export DOCKER_HOST="$copy"
-exec ${quote(docker)} "$@"`
