@@ -1,7 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { capitalise } from '../../basics/text.ts'
+import { capitaliseFirstLetter } from '../../basics/text.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Area } from '../drawing/area.ts'
@@ -69,7 +69,7 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Paragrap
       return [
         { text, look: DANGER },
         ...(remedy === undefined ? [] : [{ ...remedy, look: PLAIN }]),
-        { text: capitalise(formatRetry(link, state)), look: QUIET },
+        { text: capitaliseFirstLetter(formatRetry(link, state)), look: QUIET },
       ]
     }
     default:

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { NodeProblem } from '../../../source/swarm/nodes/node-problem.ts'
 import { apiManager, apiNode } from '../../helpers/api-builders.ts'
-import { type App, appWith } from '../../helpers/app.ts'
+import { App, appWith } from '../../helpers/app.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 
 const workers = (count: number) => Array.from({ length: count }, (_, index) => apiNode({ name: `w${index + 1}` }))
@@ -72,6 +72,11 @@ for (const [what, problem] of [
     assert.deepEqual(watchW1(app.press('2'), 5), [0])
   })
 }
+
+test('a manager that has refused the login promises no retry, and names the key', () => {
+  assert.match(frameOf(new App().pass(0).fail(REFUSED.problem).state), /No retry until you press R/)
+  assert.match(frameOf(new App().pass(0).fail(NO_DOCKER.problem).state), /Retry in 1 s/)
+})
 
 test('after R, the node that has refused is asked last', () => {
   const app = appWith(readingOf(workers(2))).press('2')
