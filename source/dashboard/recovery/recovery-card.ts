@@ -1,6 +1,6 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
-import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
+import { formatLocked } from '../../swarm/cluster/autolock.ts'
 import type { RecoveryPlan, RecoveryStep } from '../../swarm/cluster/recovery.ts'
 import type { Area } from '../drawing/area.ts'
 import type { Card } from '../drawing/card.ts'
@@ -11,7 +11,12 @@ import { type Row, type Span, span } from '../drawing/row.ts'
 import { DANGER, GOOD, glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../drawing/theme.ts'
 import { measureLeaderlessMs } from '../state/lost-quorum.ts'
 import type { State } from '../state/state.ts'
-import { type RecoveryCardContent as Content, type RecoveryChoice, selectedCardLine } from './recovery.ts'
+import {
+  type RecoveryCardContent as Content,
+  formatUnlockCommand,
+  type RecoveryChoice,
+  selectedCardLine,
+} from './recovery.ts'
 
 export function recoveryCard(state: State, card: Content, body: Area, looks: Looks): Card {
   if (card.kind === 'remaining') {
@@ -48,7 +53,7 @@ function lostRows(
       ? []
       : [
           ...lines(explainUnlock(recovery, locked), STRONG),
-          ...commandRows(UNLOCK_COMMAND, width, looks),
+          ...commandRows(formatUnlockCommand(state, locked), width, looks),
           ...onlyInWhole([]),
         ]),
     ...lines(formatDanger(recovery, detail), DANGER),

@@ -1,3 +1,4 @@
+import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
 import { UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -11,6 +12,7 @@ import {
 import { askForFault, askForNewCluster } from '../actions/ask-question.ts'
 import { withRecovery } from '../actions/send-new-cluster.ts'
 import { readNow } from '../connection/polling.ts'
+import { socketFolderOf } from '../connection/simulation.ts'
 import { goTo, push } from '../navigation/views.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
@@ -71,7 +73,9 @@ function findSurvivor(state: State): string | null {
 function listChoices(state: State): readonly RecoveryChoice[] {
   if (state.settings.isReadOnly) return []
   const { present, absent } = findManagerMachines(state)
-  return [...absent.flatMap(choicesForAbsent), ...present.map(choiceForPresent)]
+  // Enter must not offer a new cluster while an unlock is enough.
+  const canForce = !absent.some(({ state }) => state === 'locked')
+  return [...absent.flatMap(choicesForAbsent), ...(canForce ? present.map(choiceForPresent) : [])]
 }
 
 function choicesForAbsent({ nodeId, machine, state }: ManagerMachine): readonly RecoveryChoice[] {
@@ -140,8 +144,9 @@ function openStep(state: State, step: RecoveryStep | null): State {
 /** The notice repeats the condition: it may be all that is left on the screen when the user pastes the command. */
 function copyCommand(state: State, { command, survivor, otherManagers, locked }: RecoveryPlan): Step {
   if (locked !== null) {
-    const notified = notify(state, 'info', `Copied. Run it on each manager that has restarted: ${UNLOCK_COMMAND}`)
-    return { state: notified, effects: [{ kind: 'copy', text: UNLOCK_COMMAND }] }
+    const unlock = formatUnlockCommand(state, locked)
+    const notified = notify(state, 'info', `Copied. Run it for each manager that has restarted: ${unlock}`)
+    return { state: notified, effects: [{ kind: 'copy', text: unlock }] }
   }
   const where = survivor?.name ?? 'one manager'
   const notified = notify(
@@ -152,6 +157,12 @@ function copyCommand(state: State, { command, survivor, otherManagers, locked }:
       : `Copied for ${where}. Run it only if docker node ls fails on all other managers: ${command}`,
   )
   return { state: notified, effects: [{ kind: 'copy', text: command }] }
+}
+
+/** A simulated machine has no shell, so the command names its socket. */
+export function formatUnlockCommand({ swarm: { simulation } }: State, [first]: readonly string[]): string {
+  if (simulation?.status == null || first === undefined) return UNLOCK_COMMAND
+  return formatShellCommand(['docker', '-H', `unix://${socketFolderOf(simulation)}/${first}.sock`, 'swarm', 'unlock'])
 }
 
 export const RECOVERY_COMMAND: PromptCommand = {
