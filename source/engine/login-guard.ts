@@ -1,7 +1,14 @@
 import { type Duplex, PassThrough } from 'node:stream'
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
-import { isRefusedLogin } from '../swarm/connection/engine-problem.ts'
+import { isCountedLogin } from '../swarm/connection/engine-problem.ts'
 import { SshError } from './ssh-connection.ts'
+
+type GuardOptions = {
+  /** The time after which logins are allowed again without `allow`. */
+  readonly pauseMs?: number | undefined
+  readonly clock?: Clock
+  readonly isRefusal?: (error: SshError) => boolean
+}
 
 /**
  * Stops all its ssh logins after one was refused. SSHGuard blocks an address after three refusals, on all ports. Nodes
@@ -10,10 +17,15 @@ import { SshError } from './ssh-connection.ts'
 export class LoginGuard {
   readonly #pauseMs: number
   readonly #clock: Clock
+  readonly #isRefusal: (error: SshError) => boolean
   #refusal: { readonly error: SshError; readonly at: number } | null = null
 
-  /** `pauseMs`: the time after which logins are allowed again without `allow`. */
-  constructor(pauseMs = Number.POSITIVE_INFINITY, clock: Clock = SYSTEM_CLOCK) {
+  constructor({
+    pauseMs = Number.POSITIVE_INFINITY,
+    clock = SYSTEM_CLOCK,
+    isRefusal = isCountedLogin,
+  }: GuardOptions = {}) {
+    this.#isRefusal = isRefusal
     this.#pauseMs = pauseMs
     this.#clock = clock
   }
@@ -23,7 +35,7 @@ export class LoginGuard {
     const refusal = this.#refusal
     if (refusal !== null && this.#clock.monotonicNow() - refusal.at < this.#pauseMs) return failWith(refusal.error)
     return logIn().on('error', error => {
-      if (error instanceof SshError && isRefusedLogin(error)) this.#refusal = { error, at: this.#clock.monotonicNow() }
+      if (error instanceof SshError && this.#isRefusal(error)) this.#refusal = { error, at: this.#clock.monotonicNow() }
     })
   }
 

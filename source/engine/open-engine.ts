@@ -32,9 +32,9 @@ export type OpenEngine = Engine & { readonly client: EngineClient; readonly logi
 export function openEngine(
   endpoint: Endpoint,
   { clock = SYSTEM_CLOCK, connect, apiVersion = null, loginPauseMs }: EngineOptions = {},
+  logins = new LoginGuard({ pauseMs: loginPauseMs, clock }),
 ): OpenEngine {
   const isSsh = endpoint.kind === 'ssh'
-  const logins = new LoginGuard(loginPauseMs, clock)
   const maxSockets = isSsh ? SSH_CONNECTIONS : Number.POSITIVE_INFINITY
   const callAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
   // Pings must not wait for calls that hang, and calls must not wait for endless streams.

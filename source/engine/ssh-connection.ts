@@ -60,7 +60,10 @@ export const createSshArguments = (endpoint: SshEndpoint): readonly string[] => 
   formatShellCommand(['docker', ...listDockerOptions(endpoint), 'system', 'dial-stdio']),
 ]
 
-/** The arguments before the remote command. Without BatchMode, a question of ssh would appear on the dashboard. */
+/**
+ * The arguments before the remote command. Without BatchMode, a question of ssh would appear on the dashboard. With
+ * `LogLevel QUIET` in the user's configuration, a refused login would look like any other failure.
+ */
 export function createLoginArguments(
   { user, host, port, jump, requiresKnownHostKey }: SshEndpoint,
   terminal: '-T' | '-t',
@@ -71,7 +74,19 @@ export function createLoginArguments(
     ...(user === '' ? [] : ['-l', user]),
     ...(port === null ? [] : ['-p', String(port)]),
   ]
-  return ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=30', ...hostKey, terminal, ...route, '--', host]
+  return [
+    '-o',
+    'BatchMode=yes',
+    '-o',
+    'ConnectTimeout=30',
+    '-o',
+    'LogLevel=INFO',
+    ...hostKey,
+    terminal,
+    ...route,
+    '--',
+    host,
+  ]
 }
 
 /** The options of the docker CLI on the remote host. */

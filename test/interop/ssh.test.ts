@@ -10,7 +10,7 @@ import { findSshServerObstacle, startSshServer } from '../helpers/ssh-server.ts'
 const NOBODY_STOPS_IT = new AbortController().signal
 const NOT_LISTENING = () => {}
 
-const QUIET = '-o BatchMode=yes -o ConnectTimeout=30 -T'
+const QUIET = '-o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=INFO -T'
 
 for (const [part, said] of [
   [{}, `${QUIET} -l ops -- m1 docker system dial-stdio`],

@@ -71,7 +71,7 @@ test('commands that could change a registry without the engine are refused', t =
     ['docker compose build --push', 'docker compose build'],
     ['docker-compose -p config push', 'docker compose push'],
     [`${environment.FOLDER}/docker-compose publish app:1`, 'docker compose publish'],
-    ['docker scout push app:1', 'docker scout'],
+    ['docker scout push app:1', 'docker scout (unknown, or a plugin)'],
   ]) {
     assert.deepEqual(run(t, line.split(' '), environment), { status: 126, out: '', refused: [call] }, line)
   }

@@ -18,7 +18,7 @@ import { readBlocks } from './read-page.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
 const PAGES = ['readme.md', ...globSync('media/*.md', { cwd: ROOT }).toSorted()]
-const PROGRAM = /^(?:on \S+ )?(?:(?:npx )?swarmtop|node dist\/cli\.js|npm (?:run swarmtop|start) --)(?= |$)/
+const PROGRAM = /^(?:on \S+ )?(?:(?:npx )?swarmtop|node dist\/cli\.js|npm (?:run -s swarmtop|start) --)(?= |$)/
 
 for (const page of PAGES) {
   const text = readFileSync(join(ROOT, page), 'utf8')

@@ -1,6 +1,6 @@
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
-import { type EngineProblem, explainEngineProblem, isRefusedLogin } from '../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, explainEngineProblem, isCountedLogin } from '../../swarm/connection/engine-problem.ts'
 import { machineOfSocket } from '../state/journal-text.ts'
 import { keyHint } from '../state/key-hints.ts'
 import type { State } from '../state/state.ts'
@@ -58,6 +58,6 @@ export function formatRetry(link: ConnectionStatus & { readonly kind: 'failed' }
 export const waitsForRetryKey = (
   { problem }: ConnectionStatus & { readonly kind: 'failed' },
   { past }: State,
-): boolean => past === null && problem.kind === 'ssh' && isRefusedLogin(problem)
+): boolean => past === null && problem.kind === 'ssh' && isCountedLogin(problem)
 
 export const hostName = (state: State, host: number): string => state.settings.hosts[host] ?? ''

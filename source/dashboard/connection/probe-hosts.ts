@@ -20,14 +20,17 @@ export function probeDueAt(state: State): number {
 }
 
 /**
- * Switches to the probed host, unless it is no longer needed or belongs to another swarm. The probe is a full reading:
- * a host without a leader fails it.
+ * Switches to the probed host, unless it is no longer needed, belongs to another swarm, or is older than a named
+ * host that works. The probe is a full reading: a host without a leader fails it.
  */
 export function onProbeAnswered(state: State, requestId: number, clusterId: string): Step {
   const { probe } = state.swarm.polling
   if (probe?.requestId !== requestId) return stay(state)
   const ended = endProbe(state)
   if (!probeTargets(state).includes(probe.host) || isOtherSwarm(state, probe.host, clusterId)) return stay(ended)
+  const { host, link } = state.swarm.polling
+  const isNamedHostLive = link.kind === 'live' && listPreferredHosts(state.settings).includes(host)
+  if (isNamedHostLive && isOlderHost(state, probe.host)) return stay(withPolling(ended, { failedHost: null }))
   return andThen(abandonReading(ended), rest => switchToHost(rest, probe.host))
 }
 
@@ -43,8 +46,8 @@ function nextProbeTarget(state: State): number | null {
 }
 
 /**
- * While a host serves, the preferred host is probed, or all named hosts if a discovered one serves. A named host
- * is not left for an older engine.
+ * While a host serves, the preferred host is probed, or all named hosts if a discovered one serves. An older engine
+ * is probed only while the banner says that it has failed.
  * Without a leader all managers hang alike, unless only the current host is cut off from the others. So the preferred
  * hosts are probed too, and after a while all hosts.
  */
@@ -55,7 +58,9 @@ function probeTargets(state: State): readonly number[] {
   const preferred = listPreferredHosts(settings)
   if (link.kind === 'live') {
     return preferred.includes(host)
-      ? preferred.slice(0, 1).filter(first => first !== host && !isOlderHost(state, first))
+      ? preferred
+          .slice(0, 1)
+          .filter(first => first !== host && (polling.failedHost !== null || !isOlderHost(state, first)))
       : sortNewestFirst(state, preferred)
   }
   if (link.kind !== 'no-leader') return []

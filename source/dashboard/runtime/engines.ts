@@ -43,7 +43,8 @@ export type Engines = {
 /** Opens the engines of a source. Each connects with its first request. */
 export function openEngines(first: Source, engineOptions: EngineOptions = {}): Engines {
   let source = first
-  const open = (endpoint: Endpoint) => openEngine(endpoint, { ...engineOptions, apiVersion: source.apiVersion ?? null })
+  const withVersion = (): EngineOptions => ({ ...engineOptions, apiVersion: source.apiVersion ?? null })
+  const open = (endpoint: Endpoint) => openEngine(endpoint, withVersion())
   /** The hosts that the user named, followed by the managers that were found. */
   let endpoints = source.endpoints
   let engines = endpoints.map(open)
@@ -66,7 +67,7 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     endpointAt: host => pickHost(endpoints, host),
     open,
     onClose: listener => void closeListeners.push(listener),
-    openAgain: host => open(pickHost(endpoints, host)),
+    openAgain: host => openEngine(pickHost(endpoints, host), withVersion(), pickHost(engines, host).logins),
     dockerEnvironment: (host, environment) =>
       withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),
     allowLogins: () => {

@@ -1,4 +1,5 @@
 import { LoginGuard } from '../../engine/login-guard.ts'
+import { isRefusedLogin } from '../../swarm/connection/engine-problem.ts'
 import { isLoginRefusal, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../state/node-requests.ts'
 
@@ -7,8 +8,8 @@ import type { NodeTarget } from '../state/node-requests.ts'
  * runs alone, and after a refusal no node is tried until `allow`.
  */
 export class NodeLogins {
-  /** Also stops a link whose connection has ended from logging in again. */
-  readonly guard = new LoginGuard()
+  /** Also stops a link whose connection has ended from logging in again. A wrong host key concerns only one node. */
+  readonly guard = new LoginGuard({ isRefusal: isRefusedLogin })
   #hasSucceeded = false
   #refusal: { readonly node: NodeTarget['node']; readonly problem: NodeProblem } | null = null
   #queue: Promise<unknown> = Promise.resolve()

@@ -105,6 +105,8 @@ export function judgePlan(plan: CommandPlan): PlanResult {
 
 export const hasError = ({ problems }: PlannedObject): boolean => problems.some(({ severity }) => severity === 'error')
 
-/** Whether the object or one of its tasks changes. A job that runs again counts, even if its plan lists no tasks. */
+/** Whether the object or one of its tasks changes. The copy shows no tasks for some jobs, and none for lost settings. */
 export const isAffected = ({ change, tasks, problems }: PlannedObject): boolean =>
-  tasks !== null || problems.some(({ kind }) => kind === 'job') || (change !== 'unchanged' && change !== 'refused')
+  tasks !== null ||
+  problems.some(({ kind }) => kind === 'job' || kind === 'engine') ||
+  (change !== 'unchanged' && change !== 'refused')

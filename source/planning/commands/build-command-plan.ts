@@ -134,10 +134,11 @@ function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], 
 
 /** The reading lacks the settings that only a newer engine supports, so the copy cannot show their loss. */
 function findEngineProblems(nodes: readonly Node[], ownVersion: string): readonly PlannedProblem[] {
-  const newer = findNewerManager(nodes, ownVersion)?.node
-  if (newer === undefined) return []
+  const found = findNewerManager(nodes, ownVersion)
+  if (found === null) return []
+  const { node: newer, hasNewApi } = found
   const text = `may lose newer settings and restart: ${newer.hostname} has a newer engine (${newer.engineVersion}, here ${ownVersion}), so connect to it`
-  return [{ severity: 'warning', kind: 'engine', text }]
+  return [{ severity: 'warning', kind: hasNewApi ? 'engine' : 'update', text }]
 }
 
 function findQuorumProblems({ quorum: { before, during, after }, leaderChange }: Plan): readonly PlannedProblem[] {

@@ -90,12 +90,13 @@ check_command() {
   find_operands "$@"
   case $command in
     ${ENGINE_COMMANDS.join(' | ')}) return ;;
+    build) first= ;;
     image) [ "$first" = build ] || return 0 ;;
     manifest) case $first in '' | inspect | create | annotate | rm) return ;; esac ;;
     trust) case $first in '' | inspect | key) return ;; esac ;;
     compose) case $first in '' | config | convert | version) return ;; esac ;;
     buildx | builder) case "$first $second" in ' ' | 'version '* | 'ls '* | 'imagetools inspect') return ;; esac ;;
-    *) first= ;;
+    *) refuse_registry "docker $command (unknown, or a plugin)" ;;
   esac
   refuse_registry "docker $command\${first:+ $first}"
 }`

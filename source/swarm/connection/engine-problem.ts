@@ -159,6 +159,10 @@ export const isRefusedLogin = ({ stderr, exitCode }: Pick<ProblemOf<'ssh'>, 'std
     stderr,
   )
 
+/** Whether a server counts this login against the client's address. ssh ends a login with a wrong host key halfway. */
+export const isCountedLogin = (failure: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>
+  isRefusedLogin(failure) || /host key verification failed/i.test(failure.stderr)
+
 type ProblemOf<Kind extends EngineProblem['kind']> = Extract<EngineProblem, { readonly kind: Kind }>
 
 function advisePermission(group: string): string {

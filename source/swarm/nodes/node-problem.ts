@@ -1,6 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { type EngineProblem, explainEngineProblem, isRefusedLogin } from '../connection/engine-problem.ts'
+import {
+  type EngineProblem,
+  explainEngineProblem,
+  isCountedLogin,
+  isRefusedLogin,
+} from '../connection/engine-problem.ts'
 
 /** The data of a node that is needed to reach its own engine. All of it comes from the swarm: untrusted. */
 export type NodeAddress = {
@@ -73,13 +78,10 @@ export const isSshFailure = (problem: NodeProblem): boolean =>
 export const isLoginRefusal = (problem: NodeProblem): boolean =>
   problem.kind === 'engine' && problem.problem.kind === 'ssh' && isRefusedLogin(problem.problem)
 
-/** True if only the user may repeat the attempt. A server also counts a login that ssh ends because of the host key. */
+/** True if only the user may repeat the attempt. */
 export const needsManualRetry = (problem: NodeProblem): boolean =>
   problem.kind === 'not-tried' ||
-  isLoginRefusal(problem) ||
-  (problem.kind === 'engine' && problem.problem.kind === 'ssh' && UNKNOWN_HOST_KEY.test(problem.problem.stderr))
-
-const UNKNOWN_HOST_KEY = /host key verification failed/i
+  (problem.kind === 'engine' && problem.problem.kind === 'ssh' && isCountedLogin(problem.problem))
 
 /** The words of a docker command on a node. With ssh, the node's shell reads them again, so they must be plain. */
 export const listDockerWords = (
@@ -110,7 +112,7 @@ function explainSshFailure(
     return advise(text, 'ssh-keygen', ...(file === undefined ? [] : ['-f', file]), '-R', host)
   }
   if (/revoked host key/i.test(stderr)) return null
-  if (UNKNOWN_HOST_KEY.test(stderr))
+  if (/host key verification failed/i.test(stderr))
     return advise(`The host key of ${name} is not known: connect once, and compare it`, 'ssh', ...login)
   if (/permission denied \(/i.test(stderr)) {
     const options = login.map((word, index) =>

@@ -216,6 +216,8 @@ function add({ settings, counts }: Found, { title, field, listItem }: Place, tex
 
 function formatValue(value: unknown, field: Field | undefined): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no'
+  if (typeof value === 'bigint' && field?.type === 'number' && field.unit !== null)
+    return formatValue(Number(value), field)
   if (typeof value !== 'number' || field?.type !== 'number') return String(value)
   switch (field.unit) {
     case 'nanoseconds':

@@ -7,11 +7,12 @@ import { atEnd } from '../../helpers/at-end.ts'
 import { putSshOnPath, SSH_ENDPOINT } from '../../helpers/fake-ssh.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
-/** The user ops is refused by all hosts but `ok…`, and `off…` can't be reached. A node's ID is its name. */
+/** The user ops is refused by all hosts but `ok…`, `off…` can't be reached, and `new…` is unknown. A node's ID is its name. */
 const SSH = `
 for word; do case $previous in -l) user=$word;; --) host=$word;; esac; previous=$word; done
 case $user@$host in
   *@off*) echo "ssh: connect to host $host port 22: No route to host" >&2; exit 255;;
+  *@new*) echo 'Host key verification failed.' >&2; exit 255;;
   *@ok* | admin@*) while read -r line; do [ -z "$line" ] || printf '%s 2026-01-01T00:00:00Z\\n#0#\\n' "$host"; done;;
   *) echo "$user@$host: Permission denied (publickey)." >&2; exit 255;;
 esac`
@@ -64,16 +65,28 @@ test('when logins are allowed again, one node is tried first again', async t => 
   assert.equal(listLogins().length, 3)
 })
 
-test('a node that cannot be reached stops no other', async t => {
+test('a node that cannot be reached or has an unknown host key stops no other', async t => {
   const { use } = start(t)
   assert.match(await use('off1'), /^Can't reach off1/)
+  assert.match(await use('new1'), /host key of new1 is not known/)
   assert.equal(await use('ok1'), 'ok')
+})
+
+test('a manager with an unknown host key gets one login', async t => {
+  const { engines, listLogins } = start(t)
+  const engine = engines.open({ ...SSH_ENDPOINT, host: 'new1' })
+  for (const _ of [1, 2]) assert.match((await engine.ping(t.signal)).problem.stderr, /Host key/)
+  assert.deepEqual(listLogins(), ['new1'])
 })
 
 test('a manager that has refused the login gets no other until that is allowed, or its pause is over', async t => {
   const { engines, clock, listLogins } = start(t, 60_000)
   const countAfterCalls = async () => {
-    for (const answer of [await engines.at(0).readSwarm(t.signal, () => {}), await engines.at(0).ping(t.signal)]) {
+    for (const answer of [
+      await engines.at(0).readSwarm(t.signal, () => {}),
+      await engines.at(0).ping(t.signal),
+      await engines.openAgain(0).ping(t.signal),
+    ]) {
       assert.match(answer.problem.stderr, /Permission denied/)
     }
     return listLogins().length

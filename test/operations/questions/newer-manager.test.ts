@@ -99,6 +99,8 @@ test('the plan of a command warns for a service that it sends, even unchanged', 
       ),
     )
   assert.match(plan('27.5.1'), /api +may lose newer settings and restart: \S+ has a newer engine/)
+  assert.doesNotMatch(plan('27.5.1'), /Nothing changes/)
+  assert.match(plan('28.2.1'), /has a newer engine.*Nothing changes/s)
   assert.doesNotMatch(plan('28.2.2'), /newer/)
 })
 
@@ -124,6 +126,10 @@ describe('when the connected manager fails', () => {
       .pass(1000)
       .fail(GONE)
     app.answer(readingFrom('m3'))
+    while (app.state.swarm.polling.probe === null) app.readNext(readingFrom('m3'))
+    app.happen({ kind: 'probe-answered', requestId: app.state.swarm.polling.probe.requestId, clusterId: 'cluster' })
+    assert.deepEqual([app.state.swarm.polling.host, app.state.swarm.polling.failedHost], [1, null])
+    app.asked()
     for (let second = 0; second < 15; second += 1) app.readNext(readingFrom('m3'))
     assert.ok(!app.asked().includes('probe 0'))
     assert.ok(
