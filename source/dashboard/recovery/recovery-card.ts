@@ -30,7 +30,7 @@ export function recoveryCard(state: State, card: Content, body: Area, looks: Loo
   return { title: `No quorum${since}`, rows }
 }
 
-/** The most detailed version that fits is shown. All versions begin with the danger, or with autolock with the unlock. */
+/** The most detailed version that fits is shown. Each begins with the danger, or with the unlock if autolock is on. */
 const DETAILS = ['whole', 'brief', 'minimal'] as const
 type Detail = (typeof DETAILS)[number]
 

@@ -27,7 +27,7 @@ export type Connection = {
 
 export type EngineConnection = Connection & { readonly engines: Engines }
 
-/** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for 30 minutes at most. */
+/** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
 const UNATTENDED_LOGIN_PAUSE_MS = 35 * 60_000
 
 /** Opens the source's engines and starts the program, which requests the first reading at once. */

@@ -105,7 +105,7 @@ export function judgePlan(plan: CommandPlan): PlanResult {
 
 export const hasError = ({ problems }: PlannedObject): boolean => problems.some(({ severity }) => severity === 'error')
 
-/** Whether the object or one of its tasks changes. The copy shows no tasks for some jobs, and none for lost settings. */
+/** Whether the object or one of its tasks changes. The copy shows no tasks for some jobs or for lost settings. */
 export const isAffected = ({ change, tasks, problems }: PlannedObject): boolean =>
   tasks !== null ||
   problems.some(({ kind }) => kind === 'job' || kind === 'engine') ||

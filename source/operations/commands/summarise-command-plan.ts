@@ -42,7 +42,7 @@ function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Co
     }))
 }
 
-/** Lost data or settings, downtime and a job that runs again are dangers, even if the command does not fail because of them. */
+/** Lost data or settings, downtime and a job that runs again are dangers, even if the command succeeds. */
 const weigh = ({ severity, kind }: PlannedProblem): Consequence['weight'] =>
   severity === 'error' || ['data', 'downtime', 'job', 'engine'].includes(kind) ? 'danger' : 'warning'
 

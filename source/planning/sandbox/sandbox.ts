@@ -6,7 +6,7 @@ import { withDockerHost } from '../../engine/docker-environment.ts'
 import { findProgram } from '../../engine/run-program.ts'
 import { formatDockerGuard, formatPluginGuard, formatRefusal, formatWrapper, readRefusals } from './wrappers.ts'
 
-/** A private folder with the socket of the copy, and with wrappers that keep a command away from the real swarm and from registries. */
+/** A private folder with the copy's socket, and wrappers that keep a command from the real swarm and registries. */
 export type Sandbox = {
   readonly socketPath: string
   /** The command, through a wrapper even if the user wrote the path of the program. */

@@ -1,6 +1,6 @@
 import type { Node } from '../snapshot/node.ts'
 
-/** Compares the numbers of two versions such as `28.5.2` and `20.10.24+dfsg1`. A version such as `dev` is the oldest. */
+/** Compares the numbers of versions such as `28.5.2` and `20.10.24+dfsg1`. A version such as `dev` is the oldest. */
 export function compareEngineVersions(one: string, other: string): number {
   const [numbers, others] = [readNumbers(one), readNumbers(other)]
   return numbers.map((number, index) => number - (others[index] ?? 0)).find(difference => difference !== 0) ?? 0

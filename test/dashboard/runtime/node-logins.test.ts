@@ -7,7 +7,7 @@ import { atEnd } from '../../helpers/at-end.ts'
 import { putSshOnPath, SSH_ENDPOINT } from '../../helpers/fake-ssh.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
-/** The user ops is refused by all hosts but `ok…`, `off…` can't be reached, and `new…` is unknown. A node's ID is its name. */
+/** All hosts but `ok…` refuse the user ops, `off…` can't be reached, and `new…` is unknown. IDs are the names. */
 const SSH = `
 for word; do case $previous in -l) user=$word;; --) host=$word;; esac; previous=$word; done
 case $user@$host in
