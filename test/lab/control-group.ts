@@ -33,7 +33,9 @@ export function killGroup(group: string): void {
   // What was being started while we read the list is in the next one.
   for (let members = groupMembers(group); members.length > 0; members = groupMembers(group)) {
     if (Date.now() > deadline) throw new Error(`processes of ${group} survive SIGKILL: ${members.join(' ')}`)
-    members.forEach(kill)
+    // An engine that outlives its containers by a moment reports their tasks as failed.
+    for (const pid of members) send(pid, 'SIGSTOP')
+    for (const pid of members) send(pid, 'SIGKILL')
     holdStill(2)
   }
   removeGroup(group, deadline)
@@ -71,9 +73,9 @@ function isRemoved(directory: string): boolean {
   return !existsSync(directory)
 }
 
-function kill(pid: number): void {
+function send(pid: number, signal: NodeJS.Signals): void {
   try {
-    process.kill(pid, 'SIGKILL')
+    process.kill(pid, signal)
   } catch {}
 }
 
