@@ -7,7 +7,7 @@ import type { QuorumMember } from '../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../swarm/connection/engine-problem.ts'
 import { explainEngineState } from '../swarm/snapshot/snapshot.ts'
 import { explainFailure, formatRetry, hostName, waitsForRetryKey } from './connection/explain-failure.ts'
-import { isSimulationSilent, socketFolderOf } from './connection/simulation.ts'
+import { formatMachineUrl, isSimulationSilent } from './connection/simulation.ts'
 import { hasOlderTasks } from './connection/tasks-to-read.ts'
 import { joinRows, type Row, type Span, span } from './drawing/row.ts'
 import { DANGER, GOOD, glyphsOf, type Looks, PLAIN, QUIET, WARNING } from './drawing/theme.ts'
@@ -148,9 +148,7 @@ function otherManagersSpans({ settings, swarm: { reading, simulation } }: State)
   if (others.length === 0) return []
   // Simulated addresses are not reachable, but the sockets of all machines are in one folder.
   const hostOf = ({ name, address }: QuorumMember) =>
-    simulation === null
-      ? `${name} ${address.replace(/:\d+$/, '')}`
-      : `unix://${socketFolderOf(simulation)}/${name}.sock`
+    simulation === null ? `${name} ${address.replace(/:\d+$/, '')}` : formatMachineUrl(simulation, name)
   const names = others.map(hostOf)
   return [span(`try --host with ${names.join(', ')}`)]
 }

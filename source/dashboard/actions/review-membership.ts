@@ -6,7 +6,7 @@ import type { ApiMachine } from '../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { hostName } from '../connection/explain-failure.ts'
-import { socketFolderOf } from '../connection/simulation.ts'
+import { formatMachineUrl } from '../connection/simulation.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { explainNoChangeNow } from '../state/read-only-reason.ts'
 import type { State } from '../state/state.ts'
@@ -88,4 +88,4 @@ export const formatHost = (state: State, host: number): string =>
 
 /** Without `-H`, a pasted command would take the wrong node out of the swarm. */
 const formatNodeHost = ({ swarm: { simulation } }: State, hostname: string): string =>
-  simulation === null ? `ssh://${hostname}` : `unix://${socketFolderOf(simulation)}/${hostname}.sock`
+  simulation === null ? `ssh://${hostname}` : formatMachineUrl(simulation, hostname)

@@ -29,6 +29,10 @@ export function socketFolderOf({ controlSocket }: SimulationState): string {
   return controlSocket.replace(/\/[^/]*$/, '')
 }
 
+/** The value of `--host` for a simulated machine. */
+export const formatMachineUrl = (simulation: SimulationState, machine: string): string =>
+  `unix://${socketFolderOf(simulation)}/${machine}.sock`
+
 /** Whether requests to the control socket got no answer. */
 export function isSimulationSilent({ status, lastAnsweredId }: SimulationState): boolean {
   return status === null && lastAnsweredId > 0

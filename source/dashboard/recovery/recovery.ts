@@ -12,7 +12,7 @@ import {
 import { askForFault, askForNewCluster } from '../actions/ask-question.ts'
 import { withRecovery } from '../actions/send-new-cluster.ts'
 import { readNow } from '../connection/polling.ts'
-import { socketFolderOf } from '../connection/simulation.ts'
+import { formatMachineUrl } from '../connection/simulation.ts'
 import { goTo, push } from '../navigation/views.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { addToJournal } from '../state/add-to-journal.ts'
@@ -162,7 +162,7 @@ function copyCommand(state: State, { command, survivor, otherManagers, locked }:
 /** A simulated machine has no shell, so the command names its socket. */
 export function formatUnlockCommand({ swarm: { simulation } }: State, [first]: readonly string[]): string {
   if (simulation?.status == null || first === undefined) return UNLOCK_COMMAND
-  return formatShellCommand(['docker', '-H', `unix://${socketFolderOf(simulation)}/${first}.sock`, 'swarm', 'unlock'])
+  return formatShellCommand(['docker', '-H', formatMachineUrl(simulation, first), 'swarm', 'unlock'])
 }
 
 export const RECOVERY_COMMAND: PromptCommand = {
