@@ -7,6 +7,7 @@ import { helpSearch, pressHelpKey } from './help-lines.ts'
 import { actionOf } from './key-actions.ts'
 import { withdrawAbort } from './maintenance/maintenance-keys.ts'
 import { activeKeyGroups } from './navigation/active-keys.ts'
+import { OWN_ALT_KEYS } from './navigation/line-edit.ts'
 import { pageStep } from './navigation/page-step.ts'
 import { storeSelections } from './navigation/views.ts'
 import { pressKeyDuringCall } from './nodes/node-calls.ts'
@@ -45,6 +46,27 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   return (
     pressed ?? stay(notify(state, 'info', `${formatKey(key)} does nothing here. Esc closes this card, Ctrl+C quits.`))
   )
+}
+
+/**
+ * The keys that a pressed key stands for. Terminals send Alt as an Esc before the key, and so does a slow connection
+ * for two separate keys. In a text field, Alt is the safe meaning: Esc would close the field, and the letter would
+ * start an operation. Everywhere else it is Esc and the key.
+ */
+export function resolveAltKey(state: State, key: string): readonly string[] {
+  if (!key.startsWith('alt+')) return [key]
+  const plainKey = key.slice('alt+'.length)
+  if (isTyping(state) && !LEAVES_FIELD.test(plainKey)) return [key]
+  return OWN_ALT_KEYS.includes(plainKey) ? [plainKey] : ['esc', plainKey]
+}
+
+/** These keys only open a screen or another field. Users press them right after Esc, and tmux joins the two. */
+const LEAVES_FIELD = /^[\d:/?]$/
+
+function isTyping({ ui, swarm: { operations } }: State): boolean {
+  if (ui.nodeCall !== null) return false
+  const { question } = operations
+  return question === null ? ui.navigation.prompt !== null : question.question.confirmation.kind === 'type'
 }
 
 /**

@@ -49,6 +49,9 @@ const WORD_EDITS: Readonly<Record<string, (line: EditLine) => EditLine>> = {
   'alt+backspace': line => removeRange(line, findWordStart(line), line.caret),
 }
 
+/** Terminals have sequences of their own for Alt with these keys. */
+export const OWN_ALT_KEYS: readonly string[] = ['left', 'right', 'backspace', 'delete']
+
 /** As in readline, a word for Alt has only letters and digits, and a word for `Ctrl+W` ends at a space. */
 const WORD = /[\p{L}\p{N}][\p{L}\p{M}\p{N}]*/gu
 

@@ -1,3 +1,4 @@
+import { OWN_ALT_KEYS } from '../../dashboard/navigation/line-edit.ts'
 import { findEntry, findWord, formatWordSuggestion, type LineReader, TapeError } from './line-reader.ts'
 
 /** The names of keys in a tape, and the same keys in the key table. */
@@ -64,7 +65,7 @@ function keysSentFor(modifiers: ReadonlySet<Modifier>, key: string, column: numb
   const prefix = modifiers.has('Alt') ? ['esc'] : []
   if (modifiers.has('Ctrl')) return UNUSED_WITH_CTRL.includes(key) ? [] : [...prefix, keyWithCtrl(key, column)]
   const sent = modifiers.has('Shift') ? keyWithShift(key) : key
-  const editsText = [...sent].length === 1 || ['left', 'right', 'backspace', 'delete'].includes(sent)
+  const editsText = [...sent].length === 1 || OWN_ALT_KEYS.includes(sent)
   return modifiers.has('Alt') && editsText ? [`alt+${sent}`] : [...prefix, sent]
 }
 
