@@ -44,7 +44,7 @@ export class LoginGuard {
   }
 }
 
-/** The error comes later, as that of a real ssh does: an HTTP request needs a moment to take the connection. */
+/** The error is delayed, because an HTTP request needs a moment to attach to the connection. */
 function failWith(error: SshError): Duplex {
   const connection = new PassThrough({ transform: (_chunk, _encoding, done) => done() })
   setImmediate(() => connection.destroy(error))

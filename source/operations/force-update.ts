@@ -1,6 +1,6 @@
 import { incrementCounter } from '../basics/exact-json.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { asCounter } from '../swarm/snapshot/read-field.ts'
+import { asUint64 } from '../swarm/snapshot/read-field.ts'
 import { isJob } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -33,7 +33,7 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
    */
   calls: operation =>
     updateService(operation, spec => {
-      const counter = incrementCounter(asCounter(spec.TaskTemplate?.ForceUpdate))
+      const counter = incrementCounter(asUint64(spec.TaskTemplate?.ForceUpdate))
       return { body: { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: counter } }, forceUpdate: counter }
     }),
   replaces: 'service',

@@ -5,7 +5,7 @@ import { serviceSpecShape } from '../simulator/engine-api/request-shapes.ts'
 import { isJob, type Service, type UpdateStatus } from '../simulator/state/objects.ts'
 import type { ApiService, ApiServiceSpec } from '../swarm/api/service.ts'
 import { findLeftOut } from '../swarm/rules/left-out.ts'
-import { asCount, asCounter, asLabels, asList, asObject, asText } from '../swarm/snapshot/read-field.ts'
+import { asCount, asLabels, asList, asObject, asText, asUint64 } from '../swarm/snapshot/read-field.ts'
 import { UPDATE_STATES } from '../swarm/snapshot/service.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
@@ -78,7 +78,7 @@ function readMinimalSpec({ Name, Labels, TaskTemplate, Mode }: ApiServiceSpec): 
     Labels: asLabels(Labels),
     TaskTemplate: {
       ContainerSpec: { Image: asText(asObject(asObject(TaskTemplate).ContainerSpec).Image) },
-      ForceUpdate: asCounter(asObject(TaskTemplate).ForceUpdate),
+      ForceUpdate: asUint64(asObject(TaskTemplate).ForceUpdate),
       Runtime: 'container',
     },
     Mode: mode,

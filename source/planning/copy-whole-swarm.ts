@@ -10,7 +10,7 @@ import type { Cluster, Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
 import type { ApiCluster } from '../swarm/api/info.ts'
 import type { ApiService } from '../swarm/api/service.ts'
-import { asCount, asCounter, asLabels, asList, asObject, asText, readIds } from '../swarm/snapshot/read-field.ts'
+import { asCount, asLabels, asList, asObject, asText, asUint64, readIds } from '../swarm/snapshot/read-field.ts'
 import { readRootCertificates } from '../swarm/snapshot/swarm-settings.ts'
 import type { NameMachine } from './copy-nodes.ts'
 import { copyNetworks, copySecrets } from './copy-resources.ts'
@@ -88,7 +88,7 @@ function copyCluster(newCluster: Cluster, apiCluster: ApiCluster, random: Random
 function readClusterSpec(defaults: Cluster['spec'], apiCluster: ApiCluster): Cluster['spec'] {
   const { Name, Labels, Orchestration, Raft, Dispatcher, CAConfig } = asObject(apiCluster.Spec)
   const period = asCount(asObject(Dispatcher).HeartbeatPeriod)
-  const validity = asCounter(asObject(CAConfig).NodeCertExpiry)
+  const validity = asUint64(asObject(CAConfig).NodeCertExpiry)
   return {
     ...defaults,
     Name: asText(Name) || 'default',

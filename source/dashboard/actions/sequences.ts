@@ -67,7 +67,7 @@ function startNextOperation(state: State, running: RunningSequence): Step {
     : abortSequence(state, running, { kind: 'impossible', operation, text: reason })
 }
 
-/** The user has confirmed the sequence for a newer manager, so its question did not have this danger. */
+/** The user confirmed the sequence on a newer manager, so the question did not warn of lost settings. */
 function explainOlderManager(
   { engineVersion }: RunningSequence,
   operation: Operation,

@@ -2,7 +2,7 @@ import type { Operation } from '../../operations/operation.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import {
-  isLoginRefusal,
+  hasNodeRefusedLogin,
   isSshFailure,
   type NodeProblem,
   type NodeResult,
@@ -33,7 +33,7 @@ export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
   // A node that refuses again stops all further logins, so it comes last.
   const hasRefused = (nodeId: string): boolean => {
     const problem = nodeRequests.byNode.get(nodeId)?.usage?.problem
-    return problem != null && isLoginRefusal(problem)
+    return problem != null && hasNodeRefusedLogin(problem)
   }
   return TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId })))
     .toSorted((one, other) => Number(hasRefused(one.nodeId)) - Number(hasRefused(other.nodeId)))

@@ -1,6 +1,6 @@
 import { LoginGuard } from '../../engine/login-guard.ts'
 import { isRefusedLogin } from '../../swarm/connection/engine-problem.ts'
-import { isLoginRefusal, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
+import { hasNodeRefusedLogin, type NodeProblem, type NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../state/node-requests.ts'
 
 /**
@@ -46,6 +46,6 @@ export class NodeLogins {
 
   /** Stores the problem if it is the first refusal. */
   report(node: NodeTarget['node'], problem: NodeProblem): void {
-    if (isLoginRefusal(problem)) this.#refusal ??= { node, problem }
+    if (hasNodeRefusedLogin(problem)) this.#refusal ??= { node, problem }
   }
 }

@@ -34,7 +34,7 @@ export type Polling = {
   readonly failedHost: { readonly host: number; readonly problem: EngineProblem } | null
   /** The IDs of the nodes that have given a reading, by their host. */
   readonly nodeIdsByHost: Readonly<Record<number, string>>
-  /** The node names of the hosts whose last answer since the last reading was that they are locked. */
+  /** The names of the nodes that have reported a lock, by their host. A reading clears them. */
   readonly lockedHosts: Readonly<Record<number, string>>
   /** The managers at the last search for hosts, as a key: hosts are searched again when it changes. */
   readonly knownManagers: string

@@ -18,7 +18,7 @@ export type CommandPlan = {
   readonly unansweredRequests: readonly string[]
   /** Calls that could have reached the real swarm or changed a registry, and were not run: `sudo`, `docker --host`. */
   readonly refusedCalls: readonly string[]
-  /** Those of them that could have changed a registry: `docker manifest push`. */
+  /** The refused calls that could have changed a registry: `docker manifest push`. */
   readonly registryCalls: readonly string[]
   /** The objects that the command sends, and the services whose tasks it affects. */
   readonly objects: readonly PlannedObject[]

@@ -17,7 +17,7 @@ export type Consequence = {
   readonly needsObjects?: boolean
   /** A failure that continues as before. Its text may change in each reading, but that is not a new risk. */
   readonly isOngoing?: boolean
-  /** Tasks may start or stop because of it, although the plan shows none. */
+  /** Tasks may start or stop, although the plan shows none. */
   readonly hasUnplannedTasks?: boolean
   /** How to prevent it. */
   readonly remedy?: CommandRemedy

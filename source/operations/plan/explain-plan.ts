@@ -24,13 +24,13 @@ export function addPlanToQuestion(question: Question, plan: Plan): Question {
       (isGuess !== true || plan.estimateReason !== null) && (needsObjects !== true || plan.missingObjects.length === 0),
   )
   const data = explainPlannedData(plan, question.data ?? [])
-  const isCertain = !kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
-  const isTrue = (consequence: Consequence): boolean => isCertain || consequence !== NO_TASKS_AFFECTED
+  const mayAffectTasks = kept.some(({ hasUnplannedTasks }) => hasUnplannedTasks)
+  const isShown = (consequence: Consequence): boolean => !mayAffectTasks || consequence !== NO_TASKS_AFFECTED
   return {
     ...question,
-    consequences: [...data, ...kept, ...explainPlan(plan)].filter(isTrue).toSorted(compareBySeverity),
+    consequences: [...data, ...kept, ...explainPlan(plan)].filter(isShown).toSorted(compareBySeverity),
     summary: {
-      effects: summariseEffects(plan, findEffects(question.consequences)).filter(isTrue),
+      effects: summariseEffects(plan, findEffects(question.consequences)).filter(isShown),
       risks: rankRisks([data, explainObstacles(plan), kept, ...summarisePlannedRisks(plan), explainLimits(plan)]),
     },
     confirmation: chooseConfirmation(plan, question),

@@ -15,7 +15,7 @@ import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { manualRemedy, operationRemedy, type Pronouns, type Remedy, viewRemedy } from './remedy.ts'
 
-/** With autolock, these come before all other remedies for a missing manager, and before the restart of one. */
+/** With autolock, the unlock is the first remedy for a missing manager. The key is needed before a restart. */
 export function remediesForAutolock(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
   const { kind, subjects } = finding
   const unlock = (name: string): Remedy =>
@@ -32,7 +32,7 @@ export function remediesForAutolock(finding: Finding, subject: Subject, cluster:
   const hasRejoined = entry.node.state === 'down' && findRejoinedNode(entry.node.id, cluster) !== null
   if (!MISSING_MANAGER.includes(kind) || hasRejoined) return []
   // The doctor shows no commands for several subjects.
-  return [subjects.length > 1 ? manualRemedy(`Run ${UNLOCK_COMMAND} on each that has restarted`) : unlock(entry.name)]
+  return [subjects.length > 1 ? manualRemedy(`Run ${UNLOCK_COMMAND} on each restarted manager`) : unlock(entry.name)]
 }
 
 const MISSING_MANAGER: readonly Finding['kind'][] = [

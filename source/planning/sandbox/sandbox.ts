@@ -14,7 +14,7 @@ export type Sandbox = {
   readonly environment: NodeJS.ProcessEnv
   /** The calls that the wrappers have refused, each once. A script may have ignored their exit codes. */
   readonly listRefusedCalls: () => readonly string[]
-  /** Those of the refused calls that could change a registry. */
+  /** The refused calls that could change a registry. */
   readonly listRegistryCalls: () => readonly string[]
   readonly remove: () => void
 }

@@ -15,7 +15,7 @@ refuse_registry() {
 ${guard}
 `
 
-/** Each refused call once. */
+/** Returns each refused call once. */
 export const readRefusals = (log: string): readonly { readonly call: string; readonly isRegistry: boolean }[] =>
   [...new Set(log.match(/^(?:swarm|registry) .+/gm))].map(line => ({
     call: line.slice(line.indexOf(' ') + 1),

@@ -75,7 +75,7 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
 export const isSshFailure = (problem: NodeProblem): boolean =>
   problem.kind === 'engine' && problem.problem.kind === 'ssh'
 
-export const isLoginRefusal = (problem: NodeProblem): boolean =>
+export const hasNodeRefusedLogin = (problem: NodeProblem): boolean =>
   problem.kind === 'engine' && problem.problem.kind === 'ssh' && isRefusedLogin(problem.problem)
 
 /** True if only the user may repeat the attempt. */

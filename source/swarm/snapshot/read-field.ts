@@ -19,8 +19,8 @@ const MAX_TEXT_LENGTH = 65_536
 export const asNumber = (value: unknown, fallback = 0): number =>
   typeof value === 'bigint' || Number.isFinite(value) ? Number(value) : fallback
 
-/** For counters that are compared, and may use all 64 bits. */
-export const asCounter = (value: unknown): Integer => (typeof value === 'bigint' && value > 0 ? value : asCount(value))
+/** Like `asCount`, but keeps all 64 bits: for `ForceUpdate` and for durations. */
+export const asUint64 = (value: unknown): Integer => (typeof value === 'bigint' && value > 0 ? value : asCount(value))
 
 /** For counts, versions and bytes. Returns `fallback` for negative numbers and fractions. */
 export const asCount = (value: unknown, fallback = 0): number =>

@@ -3,7 +3,7 @@ import type { ApiServiceSpec, ApiUpdateConfig } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../rules/service-defaults.ts'
 import { type GenericResource, type Resources, readGenericResources, readResources } from './node.ts'
-import { asCount, asCounter, asLabels, asList, asNumber, asObject, asOneOf, asText, asTexts } from './read-field.ts'
+import { asCount, asLabels, asList, asNumber, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 
 /**
  * The settings of a service that only its own page and a few checks need. Missing settings have Swarm's defaults. Of
@@ -168,4 +168,4 @@ function readLogDriver(raw: ApiTaskSpec['LogDriver']): ServiceSettings['logDrive
   return name === '' ? null : { name, options: asLabels(driver.Options) }
 }
 
-const readMilliseconds = (nanoseconds: unknown): number => Number(asCounter(nanoseconds)) / 1e6
+const readMilliseconds = (nanoseconds: unknown): number => Number(asUint64(nanoseconds)) / 1e6

@@ -4,7 +4,7 @@ import { getField } from '../../basics/objects.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../api/service.ts'
 import { type Mount, readMounts } from './mount.ts'
 import { type Resources, readResources } from './node.ts'
-import { asCount, asCounter, asLabels, asList, asObject, asOneOf, asText, asTexts } from './read-field.ts'
+import { asCount, asLabels, asList, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 import { readServiceSettings, type ServiceSettings } from './service-settings.ts'
 
 /** A service of the swarm. All fields have a value, even if the API left them out. */
@@ -96,7 +96,7 @@ export function readService(raw: ApiService): Service {
     update: readUpdate(service.UpdateStatus),
     hasPreviousSpec: isObject(service.PreviousSpec),
     specs: { present: service.Spec, previous: service.PreviousSpec },
-    forceUpdate: asCounter(template.ForceUpdate),
+    forceUpdate: asUint64(template.ForceUpdate),
     jobIteration: asCount(asObject(asObject(service.JobStatus).JobIteration).Index),
     status: readStatus(service.ServiceStatus),
     ports: readPorts(asObject(service.Endpoint).Ports),

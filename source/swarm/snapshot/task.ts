@@ -3,7 +3,7 @@ import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiTask } from '../api/task.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
 import { type Resources, readResources } from './node.ts'
-import { asCount, asCounter, asList, asObject, asOneOf, asText } from './read-field.ts'
+import { asCount, asList, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 
 /** A task of the swarm. Swarm never restarts or moves a task: a new task replaces it in its slot. */
@@ -58,7 +58,7 @@ export function readTask(raw: ApiTask): Task {
     error: asText(status.Err),
     exitCode: readExitCode(state, container),
     image: asText(asObject(spec.ContainerSpec).Image),
-    forceUpdate: asCounter(spec.ForceUpdate),
+    forceUpdate: asUint64(spec.ForceUpdate),
     jobIteration: asCount(asObject(task.JobIteration).Index),
     reservation: readResources(asObject(spec.Resources).Reservations),
     limit: readResources(asObject(spec.Resources).Limits),
