@@ -23,9 +23,9 @@ export function explainRenewal(entry: ClusterService, cluster: Cluster, keepsSom
     case 'global':
       return explainGlobal(entry, pausedNodes(entry, cluster), keepsSome)
     case 'replicated-job':
-      return [info(`The new run needs ${formatCount(mode.totalCompletions, 'completion')}`)]
+      return [info(`The job needs ${formatCount(mode.totalCompletions, 'completion')}`)]
     case 'global-job':
-      return [info('The new run has one task on each node')]
+      return [info('The job runs one task on each node')]
     default:
       return assertNever(mode)
   }

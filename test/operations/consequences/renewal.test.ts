@@ -121,7 +121,7 @@ describe('a job runs again', () => {
       'Force update backup?',
       '!! Runs the job backup again from the start',
       '! Stops and removes 1 task of the current run',
-      'The new run needs 5 completions',
+      'The job needs 5 completions',
       'Enter: no',
     ])
   })
