@@ -100,7 +100,7 @@ function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: Detail)
 
 const MAX_NAMED: Readonly<Record<Detail, number>> = { whole: 6, brief: 4, minimal: 2 }
 
-function explainReturn({ members, majority, up, missing, neededCount }: RecoveryPlan): string {
+function explainReturn({ members, majority, up, missing, neededCount, locked }: RecoveryPlan): string {
   if (missing.length === 0) return 'Restart its engine.'
   const names = missing.map(({ name }) => name)
   const which =
@@ -111,7 +111,9 @@ function explainReturn({ members, majority, up, missing, neededCount }: Recovery
         : `${neededCount} of ${names.join(', ')}`
   const runningText =
     up.length === 0 ? '' : ` (${up.map(({ name }) => name).join(', ')} ${up.length === 1 ? 'is' : 'are'} up)`
-  return `Start or reconnect ${which}. The swarm recovers automatically when ${majority} of ${members} managers are connected${runningText}.`
+  const areAllLocked = names.every(name => locked?.includes(name))
+  const verb = areAllLocked ? 'Unlock' : locked === null ? 'Start or reconnect' : 'Start, reconnect or unlock'
+  return `${verb} ${which}. The swarm recovers automatically when ${majority} of ${members} managers are connected${runningText}.`
 }
 
 function explainFollowUp({ otherManagers, survivor }: RecoveryPlan): string {

@@ -78,6 +78,7 @@ describe('without a quorum', () => {
     const { lastRequestId: requestId } = app.state.swarm.simulation
     app.happen({ kind: 'simulation-reported', requestId, simulation: apiSimulation({ machines }) }).refuse(1)
     assert.match(lineAfter(show(app), 'No quorum for'), /First: unlock. m2, m3 are locked/)
+    assert.match(show(app), /Unlock m2 or m3\. The swarm recovers/)
     assert.match(show(app), /\$ docker -H unix:\/\/\/sim\/m2.sock swarm unlock/)
     assert.equal(app.press('enter').state.swarm.operations.question, null)
   })
