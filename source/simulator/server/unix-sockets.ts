@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { chmodSync } from 'node:fs'
 import { lstat, mkdir, rm, stat } from 'node:fs/promises'
 import { createServer, type IncomingMessage, type RequestListener } from 'node:http'
 import { connect } from 'node:net'
@@ -71,7 +72,8 @@ export async function listenOnSocket(
       upgraded.add(socket.once('close', () => upgraded.delete(socket)))
       onUpgrade(incoming, socket, head)
     })
-  const umask = process.umask(0o177)
+  // The umask also applies to folders that other threads create meanwhile, so it must leave the owner all rights.
+  const umask = process.umask(0o077)
   try {
     server.listen(path)
   } finally {
@@ -80,6 +82,7 @@ export async function listenOnSocket(
   await once(server, 'listening').catch(error => {
     throw new ListenError(`Can't listen on ${path}: ${error.message}`)
   })
+  chmodSync(path, 0o600)
   return {
     close: async () => {
       if (!server.listening) return
