@@ -3,8 +3,9 @@ import { askBeforeInit, askBeforeLeave } from '../../operations/membership/ask-m
 import type { InitSwarm, LeaveSwarm } from '../../operations/membership/membership-change.ts'
 import type { Question } from '../../operations/questions/question.ts'
 import type { ApiMachine } from '../../swarm/api/simulation.ts'
-import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { isPlainHostname } from '../../swarm/nodes/node-problem.ts'
 import { hostName } from '../connection/explain-failure.ts'
 import { formatMachineUrl } from '../connection/simulation.ts'
 import { keyHint } from '../state/key-hints.ts'
@@ -67,7 +68,7 @@ function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   if (entry === undefined) return `Node ${change.name} is no longer in the swarm`
   if (change.nodeId === null && change.host !== reading.host)
     return 'The connection changed to another manager: try again'
-  const engine = entry.isSelf ? formatHost(state, change.host) : formatNodeHost(state, entry.node.hostname)
+  const engine = entry.isSelf ? formatHost(state, change.host) : formatNodeHost(state, entry, cluster)
   const { kind } = state.swarm.polling.link
   const hasQuorum = cluster.quorum.hasQuorum && (kind === 'live' || kind === 'late')
   return explainNoLeave(state, entry) ?? askBeforeLeave(change, engine, { entry, cluster, hasQuorum })
@@ -86,6 +87,13 @@ function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode): stri
 export const formatHost = (state: State, host: number): string =>
   state.settings.hosts.length === 1 && state.swarm.simulation === null ? '' : hostName(state, host)
 
-/** Without `-H`, a pasted command would take the wrong node out of the swarm. */
-const formatNodeHost = ({ swarm: { simulation } }: State, hostname: string): string =>
-  simulation === null ? `ssh://${hostname}` : formatMachineUrl(simulation, hostname)
+/** The value of `docker -H`; `null` if the hostname is unsafe there, or could take another node out of the swarm. */
+function formatNodeHost({ swarm: { simulation } }: State, { node }: ClusterNode, { nodes }: Cluster): string | null {
+  const { id, hostname } = node
+  if (!isPlainHostname(hostname)) return null
+  if (simulation !== null) return formatMachineUrl(simulation, hostname)
+  const isShared = nodes.some(
+    ({ node: other }) => other.id !== id && other.hostname === hostname && other.state !== 'down',
+  )
+  return isShared || /^localhost(?:\.|$)/i.test(hostname) ? null : `ssh://${hostname}`
+}

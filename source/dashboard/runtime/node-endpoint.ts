@@ -4,7 +4,12 @@ import { type Endpoint, formatHostAndPort, type SshEndpoint } from '../../engine
 import { findEndpoints } from '../../engine/find-endpoints.ts'
 import { findNodeRule, type NodeRule, OFF, PLACEHOLDERS } from '../../engine/nodes/node-rules.ts'
 import { findSshUser, listDockerOptions } from '../../engine/ssh-connection.ts'
-import type { NodeAddress, NodeCommandLine, NodeResult } from '../../swarm/nodes/node-problem.ts'
+import {
+  isPlainHostname,
+  type NodeAddress,
+  type NodeCommandLine,
+  type NodeResult,
+} from '../../swarm/nodes/node-problem.ts'
 import { deriveManagerEndpoint, isLoopback, parseMachineIp } from './manager-endpoint.ts'
 
 export type NodeAccess = { readonly rules: readonly NodeRule[]; readonly environment: NodeJS.ProcessEnv }
@@ -57,11 +62,8 @@ async function applyRule(
   return { ok: true, value: { ...endpoint, ...tls, ...(host !== url && { headers: {} }) } }
 }
 
-/** A node chooses its own hostname. Resolvers read numbers such as `0xa9fea9fe` as addresses. */
-function isUsableHostname(hostname: string): boolean {
-  const isNumeric = hostname.split('.').every(part => /^(?:0x[\da-f]*|\d*)$/i.test(part))
-  return isNumeric ? parseMachineIp(hostname) !== null : /^\w[\w.-]*$/.test(hostname)
-}
+const isUsableHostname = (hostname: string): boolean =>
+  isPlainHostname(hostname) || (/^[\d.]+$/.test(hostname) && parseMachineIp(hostname) !== null)
 
 /** The manager's port may be a forwarded one, so the node gets the default port. */
 async function jumpTo(host: string, manager: SshEndpoint): Promise<SshEndpoint> {

@@ -28,19 +28,24 @@ export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boole
 /** The last reading. `hasQuorum`: the swarm can be changed now, which an old reading does not show. */
 type KnownNode = { readonly entry: ClusterNode; readonly cluster: Cluster; readonly hasQuorum: boolean }
 
-/** `known`: `null` for a worker that the dashboard is connected to, because a worker can't see its swarm. */
-export function askBeforeLeave(action: LeaveSwarm, engine: string, known: KnownNode | null): Question {
+/**
+ * `engine`: `null` if no `docker -H` leads to the node. `known`: `null` for a worker that the dashboard is connected
+ * to, because a worker can't see its swarm.
+ */
+export function askBeforeLeave(action: LeaveSwarm, engine: string | null, known: KnownNode | null): Question {
   const { name } = action
   const consequences =
     known === null ? [warning(`Stops all tasks on ${name}`), explainListing(name)] : explainLeave(known)
   return {
     action,
     title: `Let ${name} leave the swarm?`,
-    consequences: consequences.toSorted(compareBySeverity),
-    commands: [formatMembershipCommand(action, engine)],
+    consequences: [...(engine === null ? [ONLY_ON_NODE] : []), ...consequences].toSorted(compareBySeverity),
+    commands: [formatMembershipCommand(action, engine ?? '')],
     confirmation: { kind: 'type', name: /^[!-~]{1,64}$/.test(name) ? name : 'leave' },
   }
 }
+
+const ONLY_ON_NODE = warning('If you use the command below, run it on that node itself')
 
 /** The managers are not informed. Source: moby/moby daemon/cluster/swarm.go (Leave) */
 function explainLeave({ entry, cluster, hasQuorum }: KnownNode): readonly Consequence[] {

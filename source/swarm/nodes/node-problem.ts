@@ -18,6 +18,10 @@ export type NodeAddress = {
   readonly isSelf: boolean
 }
 
+/** A node chooses its own hostname. ssh reads `-o…` as an option, and resolvers read `0xa9fea9fe` as an address. */
+export const isPlainHostname = (hostname: string): boolean =>
+  /^\w[\w.-]*$/.test(hostname) && !hostname.split('.').every(part => /^(?:0x[\da-f]*|\d*)$/i.test(part))
+
 /** The way to a node in a shell. `login`: the arguments of ssh; empty without ssh. `docker`: the options of docker. */
 export type NodeCommandLine = { readonly login: readonly string[]; readonly docker: readonly string[] }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { maskUserSecrets } from '../../../source/demo/redact-state.ts'
-import { apiManager } from '../../helpers/api-builders.ts'
+import { apiManager, apiNode } from '../../helpers/api-builders.ts'
 import { appWith } from '../../helpers/app.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
@@ -114,4 +114,21 @@ test('a read-only session changes no membership', async t => {
   await press('enter')
   await pass(3000)
   assert.equal(state().swarm.reading?.cluster.nodes.length, 2)
+})
+
+test('the command to leave names a node only if its hostname leads there safely', () => {
+  const ask = (hostname: string, twin = 'w2', state: 'ready' | 'down' = 'ready') => {
+    const nodes = [apiNode({ name: hostname, id: 'leaver' }), apiNode({ name: twin, id: 'twin', state })]
+    const app = appWith({ nodes: [apiManager('m1', { isLeader: true }), ...nodes] })
+    return frameOf(app.press(':').type('leave leaver').press('enter').state)
+  }
+  for (const frame of [ask('w1'), ask('w1', 'w1', 'down')]) {
+    assert.match(frame, /\$ docker -H ssh:\/\/w1 swarm leave/)
+    assert.doesNotMatch(frame, /on that node itself/)
+  }
+  for (const frame of [
+    ...['-oProxyCommand=id', 'ops@other', '0xa9fea9fe', 'localhost'].map(name => ask(name)),
+    ask('w1', 'w1'),
+  ])
+    assert.match(frame, /run it on that node itself[\s\S]*\$ docker swarm leave/)
 })
