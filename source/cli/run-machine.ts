@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path'
+import { LIMITS } from '../basics/limits.ts'
 import { visibleText } from '../dashboard/drawing/visible-text.ts'
 import { openControl } from '../engine/open-control.ts'
 import type { ControlResult, SimulationControl } from '../engine/simulation-control.ts'
@@ -7,8 +8,6 @@ import type { ParsedCommand } from './parsed-command.ts'
 
 const EXIT_REFUSED = 1
 const EXIT_ABSENT = 66
-/** A simulation answers only after its current step, which takes long in a large swarm. */
-const MAX_ANSWER_MS = 60_000
 
 /**
  * Changes a machine of a running simulation and prints its name, as the docker CLI does, or lists the machines.
@@ -16,7 +15,7 @@ const MAX_ANSWER_MS = 60_000
  */
 export async function runMachine(command: ParsedCommand & { kind: 'machine' | 'machine-list' }): Promise<number> {
   const control = openControl(join(resolve(command.directory), 'control.sock'))
-  const output = await sendCommand(control, command, AbortSignal.timeout(MAX_ANSWER_MS))
+  const output = await sendCommand(control, command, AbortSignal.timeout(LIMITS.callsMs.simulationChange))
   if (output.ok) {
     process.stdout.write(output.value)
     return 0

@@ -1,5 +1,6 @@
 import { setTimeout } from 'node:timers/promises'
 import packageJson from '../../package.json' with { type: 'json' }
+import { LIMITS } from '../basics/limits.ts'
 import { readingFactsOf } from '../dashboard/history/recorder/observe-step.ts'
 import type { EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
@@ -17,8 +18,6 @@ export type TakenSnapshot =
   /** `text`: says why there is no reading. */
   | { readonly ok: false; readonly text: string }
 
-/** Time limit for the other lists, which are read after the engine has answered. */
-const MAX_LISTS_MS = 30_000
 /** After a late reading, there is less time for the lists, so that the command ends within 100 s. */
 const MAX_SNAPSHOT_MS = 99_000
 
@@ -33,7 +32,7 @@ export async function takeSnapshot(options: Options, source: Source, waitMs: num
     const { answers, notices } = await readLists(
       connection,
       shown.host,
-      Math.min(MAX_LISTS_MS, MAX_SNAPSHOT_MS - (performance.now() - startedAt)),
+      Math.min(LIMITS.callsMs.lists, MAX_SNAPSHOT_MS - (performance.now() - startedAt)),
     )
     const at = shown.receivedAt
     const header: HeaderLine = {

@@ -1,5 +1,6 @@
 import { readFile, stat } from 'node:fs/promises'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import { AnswerLimitError } from './answer-limits.ts'
 import { type Endpoint, formatEndpointAddress } from './endpoint.ts'
 import { ProxyError } from './proxy-connection.ts'
 import { SshError } from './ssh-connection.ts'
@@ -9,6 +10,7 @@ export async function diagnoseConnectionError(error: Error, endpoint: Endpoint, 
   if (error instanceof SshError) {
     return { kind: 'ssh', target: formatEndpointAddress(endpoint), stderr: error.stderr, exitCode: error.exitCode }
   }
+  if (error instanceof AnswerLimitError) return { kind: 'over-limit', path, ...error.exceeded }
   if (error instanceof ProxyError) {
     return { kind: 'proxy', proxy: error.proxy, address: formatEndpointAddress(endpoint), reason: error.reason }
   }

@@ -1,12 +1,13 @@
 import type { IncomingMessage } from 'node:http'
 import { addAbortSignal } from 'node:stream'
+import { LIMITS } from '../basics/limits.ts'
 import type { LogSource } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { createLineReader, createPartJoiner, type LogLine } from '../swarm/logs/line.ts'
 import { diagnoseErrorAnswer } from './answer-problem.ts'
 import type { EngineClient } from './client.ts'
 import type { LogListener, LogStart } from './engine.ts'
-import { type LogFrame, LogFrameParser, MAX_PAYLOAD_BYTES } from './log-frames.ts'
+import { type LogFrame, LogFrameParser } from './log-frames.ts'
 import { readAnswerBody } from './request.ts'
 
 /** Reads the log of a service or a task and follows new lines until `signal` aborts or the log ends. */
@@ -78,7 +79,7 @@ function createFrameReader(onEngineError: (text: string) => void): (frame: LogFr
       onEngineError(text.trim())
       return null
     }
-    const isWhole = text.endsWith('\n') || payload.length >= MAX_PAYLOAD_BYTES
+    const isWhole = text.endsWith('\n') || payload.length >= LIMITS.streams.logFrameBytes
     return join({ ...readLine(text.replace(/\r*\n$/, '')), isError: stream === STDERR, isWhole })
   }
 }

@@ -1,12 +1,11 @@
-/** A frame of a log stream. Its payload is cut at `MAX_PAYLOAD_BYTES`. */
+import { LIMITS } from '../basics/limits.ts'
+
+/** A frame of a log stream. Its payload is cut at `LIMITS.streams.logFrameBytes`. */
 export type LogFrame = {
   /** 1 is standard output, 2 standard error, 3 an error of the engine. */
   readonly stream: number
   readonly payload: Buffer
 }
-
-/** The engine itself cuts lines at 16 KiB. The rest of a longer frame is skipped. */
-export const MAX_PAYLOAD_BYTES = 65_536
 
 /**
  * Parses the frames of a log stream, whose chunks may end anywhere. The log of a service with a terminal has no frames.
@@ -72,7 +71,7 @@ export class LogFrameParser {
   }
 
   #appendPiece(piece: Buffer): void {
-    const room = MAX_PAYLOAD_BYTES - this.#keptBytes
+    const room = LIMITS.streams.logFrameBytes - this.#keptBytes
     if (room <= 0 || piece.length === 0) return
     this.#pieces.push(piece.length > room ? piece.subarray(0, room) : piece)
     this.#keptBytes += Math.min(room, piece.length)

@@ -1,4 +1,4 @@
-import { type IncomingMessage, request } from 'node:http'
+import { request } from 'node:http'
 import { connect } from 'node:net'
 import { dirname } from 'node:path'
 import type { Duplex } from 'node:stream'
@@ -6,6 +6,7 @@ import { isJsonObject, type JsonObject, parseJsonOrNull } from '../basics/object
 import { formatShellCommand } from '../basics/shell-command.ts'
 import type { ApiLoad, ApiMachine, ApiSimulation } from '../swarm/api/simulation.ts'
 import { asNumber, asOneOf, asText } from '../swarm/snapshot/read-field.ts'
+import { readAnswerBody } from './request.ts'
 import type { ControlResult, SimulationControl } from './simulation-control.ts'
 
 /** Creates a client of the control socket at `path`. `open` opens a new connection for each call. */
@@ -51,27 +52,15 @@ function sendRequest({ path, open, method, url, body, signal }: Call): Promise<{
     const requestText = body === undefined ? '' : JSON.stringify(body)
     const headers = { 'Content-Type': 'application/json', 'Content-Length': Buffer.byteLength(requestText) }
     const createConnection = () => open(path)
-    const outgoing = request({ createConnection, method, path: url, headers, signal }, answer => {
-      readAnswerText(answer).then(text => resolve({ status: answer.statusCode ?? 0, text }), reject)
+    const outgoing = request({ createConnection, method, path: url, headers, signal }, async answer => {
+      const read = await readAnswerBody(answer, { path: url, signal })
+      if (read.ok) resolve({ status: answer.statusCode ?? 0, text: read.value.toString() })
+      else reject(new Error(read.problem.kind === 'over-limit' ? 'the answer does not end' : 'the connection closed'))
     })
     outgoing.on('error', reject)
     outgoing.end(requestText)
   })
 }
-
-async function readAnswerText(answer: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = []
-  let sizeBytes = 0
-  for await (const chunk of answer) {
-    sizeBytes += chunk.length
-    if (sizeBytes > MAX_ANSWER_BYTES) throw new Error('the answer is too large')
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks).toString('utf8')
-}
-
-/** Much more than the 150 KiB of a simulation with a thousand machines. */
-const MAX_ANSWER_BYTES = 16 * 1024 * 1024
 
 const readErrorMessage = (value: unknown): string | null =>
   isJsonObject(value) && typeof value.message === 'string' ? value.message : null

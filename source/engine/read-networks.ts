@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { type Clock, sleep, withTimeout } from '../basics/clock.ts'
+import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { ApiNetwork } from '../swarm/api/network.ts'
@@ -61,7 +62,7 @@ export class NetworkReader {
    */
   async #readStatus(id: string, signal: AbortSignal): Promise<Status | null> {
     const path = `/networks/${encodeURIComponent(id.slice(0, -1))}`
-    const answer = await withTimeout(this.#clock, CALL_LIMIT_MS, limit =>
+    const answer = await withTimeout(this.#clock, LIMITS.callsMs.fetch, limit =>
       requestObject<ApiNetwork>(this.#client, { method: 'GET', path, signal: AbortSignal.any([signal, limit]) }),
     )
     return answer.ok && answer.value.Id === id ? (answer.value.Status ?? null) : null
@@ -79,8 +80,6 @@ const STATUS_MAX_AGE_MS = 30_000
 const MAX_PARALLEL_CALLS = 4
 /** The time that the list waits for the inspections. Later answers appear in the next list. */
 const LIST_WAIT_MS = 1000
-/** Longer than the 20 s after which the engine itself aborts a call to the leader. */
-const CALL_LIMIT_MS = 25_000
 
 const isOverlay = (network: unknown): network is { readonly Id: string } =>
   isJsonObject(network) &&

@@ -2,10 +2,12 @@ import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
 import { addAbortSignal } from 'node:stream'
 import type { Clock } from '../basics/clock.ts'
 import { parseExactJson } from '../basics/exact-json.ts'
+import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject } from '../basics/objects.ts'
 import { runInSteps } from '../basics/steps.ts'
-import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import type { EngineProblem, ExceededLimit } from '../swarm/connection/engine-problem.ts'
 import { AnswerBuffer } from './answer-buffer.ts'
+import { ANSWER_BUDGET, findAnswerLimit } from './answer-limits.ts'
 import { diagnoseErrorAnswer } from './answer-problem.ts'
 import type { EngineCall, EngineClient } from './client.ts'
 import { type EngineResult, failedResult, okResult } from './engine.ts'
@@ -82,11 +84,19 @@ export async function requestJson(client: EngineClient, call: RequestCall): Prom
 }
 
 function parseJson(text: string, { path }: RequestCall): EngineResult<unknown> {
+  if (hasTooManyObjects(text)) return failedResult(createBadAnswer(path, 'too many objects for its size'))
   try {
     return okResult(parseExactJson(text))
   } catch {
     return failedResult(createBadAnswer(path, describeInvalidJson(text)))
   }
+}
+
+function hasTooManyObjects(text: string): boolean {
+  let left = Math.max(LIMITS.json.objects, text.length / LIMITS.json.lengthPerObject)
+  for (const bracket of '{[')
+    for (let at = text.indexOf(bracket); at >= 0 && left >= 0; at = text.indexOf(bracket, at + 1)) left -= 1
+  return left < 0
 }
 
 function createBadAnswer(path: string, detail: string): EngineProblem {
@@ -98,39 +108,37 @@ function describeInvalidJson(body: string): string {
   return body.trimStart().startsWith('<') ? 'a web page' : `incomplete or broken JSON, ${body.length} characters long`
 }
 
-/** Much more than the answers of a swarm with thousands of tasks, and less than the longest string of Node. */
-export const MAX_BODY_BYTES = 256 * 1024 * 1024
-
-type BodyOptions = {
-  readonly path: string
-  readonly signal: AbortSignal
-  /** Called for each piece of the body. */
-  readonly onProgress?: () => void
-}
+type BodyOptions = Pick<RequestCall, 'path' | 'signal' | 'onProgress' | 'clock'>
 
 /**
- * Reads the whole body of an answer. A body that is incomplete, too large or aborted is a problem that contains `path`.
- * If the body is equal to `last`, the result is that buffer.
+ * Reads the whole body of an answer. A body that is incomplete, over its limit or aborted is a problem that contains
+ * `path`. If the body is equal to `last`, the result is that buffer.
  */
 export function readAnswerBody(
   answer: IncomingMessage,
-  { path, signal, onProgress }: BodyOptions,
+  { path, signal, onProgress, clock }: BodyOptions,
   last?: Buffer,
 ): Promise<EngineResult<Buffer>> {
   const body = new AnswerBuffer(last)
-  return new Promise(resolve => {
-    answer.on('error', error => resolve(failedResult({ kind: 'closed', path, detail: error.message })))
-    answer.on('close', () => resolve(failedResult({ kind: 'closed', path, detail: 'before the answer was complete' })))
-    answer.on('end', () => resolve(okResult(body.finish())))
-    answer.on('data', (chunk: Buffer) => {
-      onProgress?.()
-      if (body.sizeBytes + chunk.length <= MAX_BODY_BYTES) {
-        body.append(chunk)
-        return
-      }
-      resolve(failedResult({ kind: 'bad-answer', path, detail: `more than ${MAX_BODY_BYTES / 1024 / 1024} MiB` }))
-      answer.destroy()
-    })
-    if (!answer.complete) addAbortSignal(signal, answer)
+  const { promise, resolve } = Promise.withResolvers<EngineResult<Buffer>>()
+  const finish = (result: EngineResult<Buffer>) => {
+    meter.end()
+    resolve(result)
+  }
+  const onClose = () => finish(failedResult({ kind: 'closed', path, detail: 'before the answer was complete' }))
+  const onExceeded = (exceeded: ExceededLimit) => {
+    resolve(failedResult({ kind: 'over-limit', path, ...exceeded }))
+    answer.destroy()
+  }
+  const meter = ANSWER_BUDGET.open(findAnswerLimit(path, answer.statusCode ?? 0), onExceeded, clock)
+  answer.on('error', error => finish(failedResult({ kind: 'closed', path, detail: error.message })))
+  answer.on('close', onClose)
+  answer.on('end', () => finish(okResult(body.finish())))
+  answer.on('data', (chunk: Buffer) => {
+    onProgress?.()
+    if (meter.admit(chunk.length)) body.append(chunk)
   })
+  if (answer.closed) onClose()
+  else if (!answer.complete) addAbortSignal(signal, answer)
+  return promise
 }

@@ -90,7 +90,7 @@ export class VersionNegotiation {
     refusal: IncomingMessage,
     version: string,
   ): ReturnType<EngineClient['send']> {
-    refusal.on('error', () => {}).resume()
+    void readAnswerBody(refusal, call)
     return client.send({ ...call, version })
   }
 

@@ -1,4 +1,5 @@
 import { addAbortSignal } from 'node:stream'
+import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import type { EngineClient } from './client.ts'
 
@@ -20,7 +21,7 @@ export async function watchEvents(client: EngineClient, signal: AbortSignal, onE
   events.on('data', (text: string) => {
     const lines = (rest + text).split('\n')
     rest = lines.pop() ?? ''
-    if (rest.length > MAX_LINE_LENGTH) events.destroy()
+    if (rest.length > LIMITS.streams.eventLineLength) events.destroy()
     for (const line of lines) if (isEvent(line)) onEvent()
   })
   events.on('error', () => {}) // `close` follows.
@@ -29,9 +30,6 @@ export async function watchEvents(client: EngineClient, signal: AbortSignal, onE
   })
   addAbortSignal(signal, events)
 }
-
-/** Much longer than an event, which has a few hundred characters. A longer line ends the stream. */
-const MAX_LINE_LENGTH = 1024 * 1024
 
 function isEvent(line: string): boolean {
   const event = parseJsonOrNull(line)

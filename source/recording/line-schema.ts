@@ -170,6 +170,7 @@ const problem = unionOf<EngineProblem>({
   hanging: { node: text, paths: texts, forMs: count },
   'other-swarm': { address: text },
   'bad-answer': { path: text, detail: text },
+  'over-limit': { path: text, limit: oneOf({ size: true, time: true, budget: true }), amount: count },
   forbidden: { path: text },
   closed: { path: text, detail: text },
   http: { status: z.number().int(), message: text },

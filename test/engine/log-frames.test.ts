@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { type LogFrame, LogFrameParser, MAX_PAYLOAD_BYTES } from '../../source/engine/log-frames.ts'
+import { LIMITS } from '../../source/basics/limits.ts'
+import { type LogFrame, LogFrameParser } from '../../source/engine/log-frames.ts'
 import { logFrame } from '../helpers/log-frame.ts'
 
 /** Parses these bytes in chunks that end at these positions. */
@@ -58,7 +59,7 @@ test('A frame that is too long is cut, and the next frame is read', () => {
   )
   assert.deepEqual(
     frames.map(({ payload }) => payload.length),
-    [MAX_PAYLOAD_BYTES, 'after\n'.length],
+    [LIMITS.streams.logFrameBytes, 'after\n'.length],
   )
 })
 
@@ -67,7 +68,7 @@ test('A line that is too long is cut, and the next line is read', () => {
   for (let piece = 0; piece < 100; piece += 1) assert.deepEqual(frames.push(Buffer.from('7'.repeat(10_000))), [])
   assert.deepEqual(
     frames.push(Buffer.from('\nafter\n'))?.map(({ payload }) => payload.length),
-    [MAX_PAYLOAD_BYTES, 'after\n'.length],
+    [LIMITS.streams.logFrameBytes, 'after\n'.length],
   )
 })
 

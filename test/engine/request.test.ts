@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { createServer } from 'node:net'
 import { Readable } from 'node:stream'
 import { test } from 'node:test'
-import { MAX_BODY_BYTES } from '../../source/engine/request.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
 import { apiNode } from '../helpers/api-builders.ts'
 import { atEnd } from '../helpers/at-end.ts'
@@ -100,8 +99,23 @@ const badAnswers: readonly { readonly title: string; readonly reply: FakeReply; 
   },
   {
     title: 'A body that is too large',
-    reply: (_request, response) => Readable.from(blanks(MAX_BODY_BYTES + 1)).pipe(response),
-    problem: { kind: 'bad-answer', path: '/nodes', detail: 'more than 256 MiB' },
+    reply: (_request, response) => Readable.from(blanks(65 * 2 ** 20)).pipe(response),
+    problem: { kind: 'over-limit', path: '/nodes', limit: 'size', amount: 64 * 2 ** 20 },
+  },
+  {
+    title: 'A list of empty objects that would take long to parse',
+    reply: `[${'{},'.repeat(249_999)}{}]`,
+    problem: { kind: 'bad-answer', path: '/nodes', detail: 'too many objects for its size' },
+  },
+  {
+    title: 'A list with one object less',
+    reply: `[${'{},'.repeat(249_998)}{}]`,
+    problem: { kind: 'bad-answer', path: '/nodes', detail: 'entry 1 of the list has no ID' },
+  },
+  {
+    title: 'A list with more objects of a real size',
+    reply: `[${`{"Name":"${'x'.repeat(24)}"},`.repeat(300_000)}{}]`,
+    problem: { kind: 'bad-answer', path: '/nodes', detail: 'entry 1 of the list has no ID' },
   },
   {
     title: "The daemon's own refusal",

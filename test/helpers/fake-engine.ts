@@ -40,6 +40,18 @@ export function refusal(status: number, message: string): Reply {
   return (_request, response) => response.writeHead(status).end(`${JSON.stringify({ message })}\n`)
 }
 
+/** Answers with a body that never ends. */
+export function endlessReply(status = 200): Reply {
+  const chunk = Buffer.alloc(65_536, ' ')
+  return (_request, response) => {
+    const fill = () => {
+      while (response.write(chunk));
+    }
+    response.writeHead(status).on('drain', fill)
+    fill()
+  }
+}
+
 /** Starts an HTTP server on a unix socket. It answers like a manager, except for the paths in `replies`. */
 export async function startFakeEngine(test: TestContext, replies: Replies = {}): Promise<FakeEngine> {
   const { listener, versionedRequests, requests } = answering(replies)

@@ -96,7 +96,10 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
   )
 }
 
-/** For logins that fail without a refusal. Firewalls limit new connections, so the pauses grow quickly. */
+/**
+ * For logins that fail without a refusal, and for answers without an end, which cost their connection. Firewalls limit
+ * new connections, so the pauses grow quickly.
+ */
 const LOGIN_PAUSES_MS = [60_000, 180_000, 540_000]
 const LONGEST_LOGIN_PAUSE_MS = 900_000
 
@@ -113,12 +116,12 @@ function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: N
     const attempt = fail(Number.POSITIVE_INFINITY, 0)
     return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt })
   }
-  if (problem.kind === 'other-node' || isSshFailure(problem)) {
-    const failureCount = requests[topic]?.failureCount ?? 0
-    const attempt = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
-    return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt })
-  }
-  return withRequests(state, nodeId, { ...requests, [topic]: fail(INTERVALS_MS[topic], 0) })
+  const failureCount = requests[topic]?.failureCount ?? 0
+  const paused = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
+  if (problem.kind === 'other-node' || isSshFailure(problem))
+    return withRequests(state, nodeId, { ...requests, usage: paused, health: paused })
+  const isEndless = problem.kind === 'engine' && problem.problem.kind === 'over-limit'
+  return withRequests(state, nodeId, { ...requests, [topic]: isEndless ? paused : fail(INTERVALS_MS[topic], 0) })
 }
 
 /** Reads the needed nodes at once, even those that have failed, when the user asks for it. */

@@ -1,4 +1,5 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import type { Endpoint, SshEndpoint } from '../../engine/endpoint.ts'
 import type { EngineResult } from '../../engine/engine.ts'
@@ -26,8 +27,6 @@ export type NodeLinks = {
 
 const IDLE_MS = 3 * 60_000
 const MAX_LINKS = 64
-/** ssh gives up after 30 s without a connection, and reports the reason. */
-const MAX_LOGIN_MS = 45_000
 
 const CLOSED: NodeResult<never> = { ok: false, problem: { kind: 'off' } }
 
@@ -71,7 +70,7 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
   async function verify(link: NodeLink, { node }: NodeTarget, route: NodeRoute): Promise<NodeResult<null>> {
     if (node.isSelf) return { ok: true, value: null }
     const identify = async (): Promise<NodeResult<NodeIdentity>> =>
-      isClosed ? CLOSED : toNodeResult(await withTimeout(clock, MAX_LOGIN_MS, link.identify), route)
+      isClosed ? CLOSED : toNodeResult(await withTimeout(clock, LIMITS.callsMs.nodeLogin, link.identify), route)
     const identity = await (route.endpoint.kind === 'ssh'
       ? loginsOf(route.endpoint).attempt(node, identify)
       : identify())

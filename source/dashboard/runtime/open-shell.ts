@@ -1,4 +1,5 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import type { EngineClient } from '../../engine/client.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
 import { createSshExecCommand, findShell, startExec } from '../../engine/nodes/exec.ts'
@@ -19,7 +20,6 @@ type ShellContext = {
   readonly dispatch: (event: Event) => void
 }
 
-const MAX_START_MS = 30_000
 const CANCELLED = okResult({ kind: 'exited', exitCode: null } as const)
 
 /** Checks everything that can fail while the dashboard still has the terminal. Resolves when the shell has ended. */
@@ -45,7 +45,7 @@ async function runShell(
 ): Promise<EngineResult<ShellEnd>> {
   const { containerId, task, service, command } = shell
   if (cancelled.aborted) return CANCELLED
-  const found = await withTimeout(clock, MAX_START_MS, signal => findWords(client, shell, signal))
+  const found = await withTimeout(clock, LIMITS.callsMs.shellStart, signal => findWords(client, shell, signal))
   if (!found.ok) return found
   const words = found.value
   if (words === null) return okResult({ kind: 'no-shell' })
@@ -53,7 +53,7 @@ async function runShell(
   const started =
     endpoint.kind === 'ssh'
       ? okResult({ program: createSshExecCommand(endpoint, containerId, words) })
-      : await withTimeout(clock, MAX_START_MS, signal =>
+      : await withTimeout(clock, LIMITS.callsMs.shellStart, signal =>
           startExec(client, { containerId, words, size }, clock, AbortSignal.any([signal, cancelled])),
         )
   if (!started.ok) return started

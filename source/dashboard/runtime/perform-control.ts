@@ -1,18 +1,11 @@
 import { basename, dirname, join } from 'node:path'
 import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { Effect } from '../state/effect.ts'
 import type { Event } from './program.ts'
-
-/** A simulation answers only after its current step, which takes long in a large swarm. */
-const MAX_ANSWER_MS = 10_000
-
-/**
- * The engine first stops its tasks. Tasks that ignore SIGTERM take ten seconds. A simulation can be slow in addition.
- */
-const MAX_NEW_CLUSTER_MS = 60_000
 
 type ControlEffect = Extract<Effect, { readonly controlSocket: string }>
 
@@ -31,21 +24,23 @@ export async function performControl(
   switch (effect.kind) {
     case 'look-at-simulation': {
       const { requestId } = effect
-      const state = await withTimeout(clock, MAX_ANSWER_MS, signal => control.readState(signal))
+      const state = await withTimeout(clock, LIMITS.callsMs.simulation, signal => control.readState(signal))
       if (state.ok) dispatch({ kind: 'simulation-reported', requestId, simulation: state.value })
       else dispatch({ kind: 'simulation-unavailable', requestId })
       return
     }
     case 'change-clock': {
       const { requestId } = effect
-      const result = await withTimeout(clock, MAX_ANSWER_MS, signal => control.changeClock(effect.change, signal))
+      const result = await withTimeout(clock, LIMITS.callsMs.simulation, signal =>
+        control.changeClock(effect.change, signal),
+      )
       if (result.ok) dispatch({ kind: 'clock-changed', requestId, simulation: result.value })
       else dispatch({ kind: 'clock-refused', requestId, text: result.text })
       return
     }
     case 'strike': {
       const { fault } = effect
-      const result = await withTimeout(clock, MAX_ANSWER_MS, signal =>
+      const result = await withTimeout(clock, LIMITS.callsMs.simulation, signal =>
         control.changeMachine(fault.machine, fault.action, signal),
       )
       if (result.ok) dispatch({ kind: 'fault-injected', fault })
@@ -56,7 +51,7 @@ export async function performControl(
       const { newCluster } = effect
       const { forceNewCluster } = await import('../../engine/force-new-cluster.ts')
       const socket = join(dirname(effect.controlSocket), `${basename(newCluster.machine)}.sock`)
-      const answer = await withTimeout(clock, MAX_NEW_CLUSTER_MS, signal =>
+      const answer = await withTimeout(clock, LIMITS.callsMs.simulationChange, signal =>
         forceNewCluster(socket, newCluster.address, signal, connect),
       )
       const error = answer.ok ? null : explainEngineProblem(answer.problem)

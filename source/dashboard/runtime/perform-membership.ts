@@ -1,4 +1,5 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { initSwarm, joinSwarm, leaveSwarm } from '../../engine/change-membership.ts'
 import type { EngineClient } from '../../engine/client.ts'
 import type { EngineResult } from '../../engine/engine.ts'
@@ -6,9 +7,6 @@ import type { MembershipChange } from '../../operations/membership/membership-ch
 import { type EngineProblem, explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { Engines } from './engines.ts'
 import { deriveManagerEndpoint } from './manager-endpoint.ts'
-
-/** An engine that leaves first stops its tasks. */
-export const MAX_MEMBERSHIP_MS = 120_000
 
 /**
  * Changes the membership of a host or of a simulated machine. Returns the error, or `null`. The call gets a connection
@@ -27,7 +25,9 @@ export async function changeMembership(
   if (endpoint === null) return `${change.name} is not a machine of this simulation`
   const engine = engines.open(endpoint)
   try {
-    const answer = await withTimeout(clock, MAX_MEMBERSHIP_MS, signal => send(change, engine.client, engines, signal))
+    const answer = await withTimeout(clock, LIMITS.callsMs.membership, signal =>
+      send(change, engine.client, engines, signal),
+    )
     return answer.ok ? null : explainMembershipProblem(answer.problem)
   } finally {
     engine.close()

@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { leaveSwarm } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
@@ -14,7 +15,7 @@ import type { Engines } from './engines.ts'
 import type { NodeAccess } from './node-endpoint.ts'
 import { createNodeLinks } from './node-links.ts'
 import { openShell } from './open-shell.ts'
-import { explainMembershipProblem, MAX_MEMBERSHIP_MS } from './perform-membership.ts'
+import { explainMembershipProblem } from './perform-membership.ts'
 import type { Event } from './program.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
 
@@ -25,11 +26,6 @@ export type NodePerformer = {
 }
 
 type EffectOf<Kind extends NodeEffect['kind']> = Extract<NodeEffect, { readonly kind: Kind }>
-
-const MAX_READ_MS = 45_000
-/** Measurements on the connected engine wait for the readings of the swarm. */
-const MAX_SHARED_READ_MS = 300_000
-const MAX_PRUNE_MS = 600_000
 
 /** Performs the effects that need the engine of a node. */
 export function createNodePerformer(
@@ -49,7 +45,7 @@ export function createNodePerformer(
   async function readUsage({ target, tasks, capacity }: EffectOf<'read-usage'>): Promise<NodeResult<NodeReport>> {
     const { id: nodeId, isSelf } = target.node
     if (tasks.length === 0) return { ok: true, value: { nodeId, usage: { capacity, tasks: {} } } }
-    const limitMs = isSelf ? MAX_SHARED_READ_MS : MAX_READ_MS
+    const limitMs = isSelf ? LIMITS.callsMs.sharedNodeRead : LIMITS.callsMs.nodeRead
     const read = await links.use(target, link => within(limitMs, signal => link.readUsage(tasks, signal)))
     if (!read.ok) return read
     const byTask = tasks.map(({ taskId }) => [taskId, read.value.get(taskId) ?? NOT_REPORTED])
@@ -60,20 +56,20 @@ export function createNodePerformer(
     const { host, node } = target
     const manager = node.isSelf ? null : engines.at(host).client
     const read = await links.use(target, link =>
-      within(MAX_READ_MS, signal => readHealth(link, manager, neededImages, signal)),
+      within(LIMITS.callsMs.nodeRead, signal => readHealth(link, manager, neededImages, signal)),
     )
     return read.ok ? { ok: true, value: { nodeId: node.id, health: read.value } } : read
   }
 
   const listImages = ({ target, neededImages }: EffectOf<'list-images'>) =>
     links.use(target, async ({ client }, { commandLine }) => {
-      const images = await within(MAX_READ_MS, signal => listUnusedImages(client, neededImages, signal))
+      const images = await within(LIMITS.callsMs.nodeRead, signal => listUnusedImages(client, neededImages, signal))
       return images.ok ? okResult({ images: images.value, docker: listDockerWords(commandLine) }) : images
     })
 
   async function deleteImages({ requestId, target, operation }: EffectOf<'delete-images'>): Promise<Event> {
     const used = await links.use(target, async ({ client }) =>
-      okResult(await within(MAX_PRUNE_MS, signal => performOperation(client, operation, signal, clock))),
+      okResult(await within(LIMITS.callsMs.prune, signal => performOperation(client, operation, signal, clock))),
     )
     if (!used.ok) {
       const { text } = explainNodeProblem(target.node.name, used.problem)
@@ -87,7 +83,7 @@ export function createNodePerformer(
 
   async function leave({ target, change }: EffectOf<'leave-swarm'>): Promise<string | null> {
     const used = await links.use(target, async ({ client }) =>
-      okResult(await within(MAX_MEMBERSHIP_MS, signal => leaveSwarm(client, change.isForced, signal))),
+      okResult(await within(LIMITS.callsMs.membership, signal => leaveSwarm(client, change.isForced, signal))),
     )
     if (!used.ok) return explainNodeProblem(target.node.name, used.problem).text
     return used.value.ok ? null : explainMembershipProblem(used.value.problem)

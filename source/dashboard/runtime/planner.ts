@@ -1,5 +1,6 @@
 import type { Worker } from 'node:worker_threads'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { PlanWorkerAnswer, PlanWorkerMessage, ReadingList } from '../../planning/worker-messages.ts'
@@ -196,9 +197,6 @@ export function startWorker(): Worker {
   return new Worker(new URL(name, import.meta.url), { resourceLimits: WORKER_LIMITS })
 }
 
-/** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
-const MAX_ID_LIST_MS = 1_000
-
 /**
  * The objects that decide how an operation on a service ends. A rollback can return to a spec that names removed
  * objects. After such a rollback, the swarm refuses every change of the service.
@@ -211,7 +209,7 @@ export async function readExistingIds(
 ): Promise<ExistingIds | null> {
   if (!operations.some(operation => 'serviceId' in operation && operation.kind !== 'remove-service')) return null
   const readIds = async (kind: keyof ExistingIds): Promise<readonly string[] | null> => {
-    const answer = await withTimeout(clock, MAX_ID_LIST_MS, limit =>
+    const answer = await withTimeout(clock, LIMITS.callsMs.planIds, limit =>
       engine.listIds(kind, AbortSignal.any([signal, limit])),
     )
     return answer.ok ? answer.value : null

@@ -1,3 +1,4 @@
+import { LIMITS } from '../../basics/limits.ts'
 import type { LogSource } from '../../swarm/api/references.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { LogLine, LogOrigin } from '../../swarm/logs/line.ts'
@@ -65,8 +66,7 @@ export type FollowedLogStream = {
 export const logOriginKey = ({ taskId, serviceId, nodeId }: LogOrigin): string => taskId || `${serviceId}@${nodeId}`
 
 /** The limits of a log. Twice as much is kept while the user looks at lines that would be deleted. */
-export const MAX_LOG_LINES = 20_000
-const MAX_LOG_CHARACTERS = 8_000_000
+export const MAX_LOG_LINES = LIMITS.streams.logLines
 
 /** Adds lines at the end and deletes the oldest if there are too many. */
 export function appendLogLines(log: OpenLog, lines: readonly LogLine[], characterCount: number): OpenLog {
@@ -78,7 +78,7 @@ export function appendLogLines(log: OpenLog, lines: readonly LogLine[], characte
     characterCount: log.characterCount + characterCount,
     nextLineNumber: log.nextLineNumber + lines.length,
   }
-  return dropOldLines(grown, { lines: MAX_LOG_LINES, characters: MAX_LOG_CHARACTERS })
+  return dropOldLines(grown, { lines: MAX_LOG_LINES, characters: LIMITS.streams.logLength })
 }
 
 /** Deletes the older half, except lines that the user looks at. */
@@ -107,7 +107,7 @@ function dropOldLines(log: OpenLog, limits: { readonly lines: number; readonly c
     lineCount,
     characterCount,
     droppedLines: log.droppedLines + dropped,
-    isFull: log.topLine !== null && (lineCount > 2 * MAX_LOG_LINES || characterCount > 2 * MAX_LOG_CHARACTERS),
+    isFull: log.topLine !== null && (lineCount > 2 * MAX_LOG_LINES || characterCount > 2 * LIMITS.streams.logLength),
   }
 }
 

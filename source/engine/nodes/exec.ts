@@ -1,5 +1,6 @@
 import type { Duplex } from 'node:stream'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { asCount, asText } from '../../swarm/snapshot/read-field.ts'
 import { diagnoseErrorAnswer } from '../answer-problem.ts'
@@ -72,16 +73,14 @@ export async function startExec(
     : body
 }
 
-const MAX_CONTROL_MS = 3_000
-
 function controlExec(client: EngineClient, path: string, clock: Clock): Omit<Exec, 'stream'> {
   return {
     resize: ({ columns: w, rows: h }) =>
-      withTimeout(clock, MAX_CONTROL_MS, signal =>
+      withTimeout(clock, LIMITS.callsMs.shellControl, signal =>
         requestText(client, { method: 'POST', path: `${path}/resize`, query: { h, w }, signal }),
       ),
     readExitCode: async () => {
-      const answer = await withTimeout(clock, MAX_CONTROL_MS, signal =>
+      const answer = await withTimeout(clock, LIMITS.callsMs.shellControl, signal =>
         requestObject<{ readonly ExitCode?: number }>(client, { method: 'GET', path: `${path}/json`, signal }),
       )
       const exitCode = answer.ok ? asCount(answer.value.ExitCode, -1) : -1

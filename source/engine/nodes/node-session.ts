@@ -1,5 +1,7 @@
 import { Duplex, PassThrough, type Readable } from 'node:stream'
+import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { ANSWER_BUDGET, AnswerLimitError } from '../answer-limits.ts'
 import type { SshEndpoint } from '../endpoint.ts'
 import type { LoginGuard } from '../login-guard.ts'
 import { createLoginArguments, listDockerOptions, SshError, startSsh } from '../ssh-connection.ts'
@@ -28,7 +30,6 @@ const SCRIPT = [
 ].join(' ')
 
 const END_MARK = /\n#(\d{1,3})#\n$/
-const MAX_OUTPUT_BYTES = 32 * 2 ** 20
 
 /** The node needs neither the user's agent nor forwarded ports, and its address comes from the swarm. */
 export const NO_FORWARDING = ['-a', '-x', '-o', 'ClearAllForwardings=yes']
@@ -45,7 +46,10 @@ export class NodeSession {
     this.#logins = logins
   }
 
-  /** Resolves with the output. Rejects with an `SshError` if ssh or the command fails, or if `signal` aborts. */
+  /**
+   * Resolves with the output. Rejects with an `SshError` if ssh or the command fails, or if `signal` aborts, and with
+   * an `AnswerLimitError` if the output does not end.
+   */
   run(word: keyof typeof COMMANDS, signal: AbortSignal, input?: Readable): Promise<Buffer> {
     const output = this.#queue.then(() => this.#runNow(word, signal, input))
     this.#queue = output.catch(() => {})
@@ -91,13 +95,14 @@ export class NodeSession {
     const ssh = this.#open()
     const { promise, resolve, reject } = Promise.withResolvers<Buffer>()
     const chunks: Buffer[] = []
-    let [sizeBytes, tail] = [0, '']
+    const limit = LIMITS.programs[word === 'api' ? 'apiOnNode' : 'onNode']
+    const meter = ANSWER_BUDGET.open(limit, exceeded => ssh.destroy(new AnswerLimitError(exceeded)))
+    let tail = ''
     const onData = (chunk: Buffer) => {
+      if (!meter.admit(chunk.length)) return
       chunks.push(chunk)
-      sizeBytes += chunk.length
       tail = (tail + chunk.subarray(-8).toString('latin1')).slice(-8)
       const [mark, exitCode] = END_MARK.exec(tail) ?? []
-      if (sizeBytes > MAX_OUTPUT_BYTES) ssh.destroy(new SshError('it prints too much', 1))
       if (mark === undefined) return
       const output = Buffer.concat(chunks).subarray(0, -mark.length)
       if (exitCode === '0') resolve(output)
@@ -113,6 +118,7 @@ export class NodeSession {
     try {
       return await promise
     } finally {
+      meter.end()
       input?.unpipe(ssh)
       signal.removeEventListener('abort', onAbort)
       ssh.off('data', onData).off('error', reject).off('close', onClose)

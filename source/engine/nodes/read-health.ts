@@ -1,3 +1,4 @@
+import { isJsonObject } from '../../basics/objects.ts'
 import type { ClockDifference, NodeHealth } from '../../swarm/nodes/health.ts'
 import { findUnusedImages, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
@@ -65,7 +66,7 @@ export async function listUnusedImages(
 async function requestArray(client: EngineClient, call: EngineCall): Promise<EngineResult<readonly object[]>> {
   const answer = await requestJson(client, call)
   if (!answer.ok) return answer
-  return Array.isArray(answer.value)
+  return Array.isArray(answer.value) && answer.value.every(isJsonObject)
     ? okResult(answer.value)
-    : failedResult({ kind: 'bad-answer', path: call.path, detail: 'not a list' })
+    : failedResult({ kind: 'bad-answer', path: call.path, detail: 'not a list of objects' })
 }

@@ -44,19 +44,21 @@ export function createStatsReader(client: EngineClient, clock: Clock, { isShared
   ): Promise<EngineResult<ReadonlyMap<string, Usage>>> => {
     const measured = new Map<string, Measurement>()
     const waiting = tasks.values()
-    let failure: (EngineResult<never> & { readonly ok: false }) | undefined
+    const failures: (EngineResult<never> & { readonly ok: false })[] = []
     const measureWaiting = async () => {
       for (const { containerId } of waiting) {
         const result = await measure(containerId, signal)
         if (result.ok) measured.set(containerId, result.value)
         // The engine refuses the call for a container that has just stopped.
-        else if (result.problem.kind !== 'http' || ![404, 409].includes(result.problem.status)) failure = result
-        if (failure !== undefined) return
+        else if (result.problem.kind !== 'http' || ![404, 409].includes(result.problem.status)) failures.push(result)
+        if (failures.length > 0) return
       }
     }
     await Promise.all(Array.from({ length: isShared ? 1 : PARALLEL_CALLS }, measureWaiting))
     earlier = measured
-    if (failure !== undefined && measured.size === 0) return failure
+    // A partial result has no notice, and would repeat an endless answer every few seconds.
+    const failure = failures.find(({ problem }) => problem.kind === 'over-limit' || measured.size === 0)
+    if (failure !== undefined) return failure
     return okResult(
       new Map(
         tasks.flatMap(({ taskId, containerId }) => {

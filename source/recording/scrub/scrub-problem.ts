@@ -64,6 +64,7 @@ export function createProblemScrubber({ names, replaceSentences }: Replacers): S
       case 'bad-answer':
       case 'closed':
         return { ...problem, path: replaceApiPath(problem.path), detail: replaceSentences(problem.detail) }
+      case 'over-limit':
       case 'forbidden':
         return { ...problem, path: replaceApiPath(problem.path) }
       case 'http':

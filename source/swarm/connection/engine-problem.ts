@@ -1,5 +1,6 @@
+import { formatMemory } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
-import { formatDockerDuration } from '../../basics/durations.ts'
+import { formatDockerDuration, formatShortDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 
 /**
@@ -71,14 +72,19 @@ export type EngineProblem =
   | { readonly kind: 'hanging'; readonly node: string; readonly paths: readonly string[]; readonly forMs: number }
   /** The engine belongs to another swarm than the one on the screen. */
   | { readonly kind: 'other-swarm'; readonly address: string }
-  /** The answer is not valid for the Engine API: HTML, incomplete JSON, or a body that is too large. */
+  /** The answer is not valid for the Engine API: HTML, or incomplete JSON. */
   | { readonly kind: 'bad-answer'; readonly path: string; readonly detail: string }
+  /** swarmtop has stopped reading the answer. */
+  | ({ readonly kind: 'over-limit'; readonly path: string } & ExceededLimit)
   /** A proxy in front of the engine blocked the call. The engine did not receive it. */
   | { readonly kind: 'forbidden'; readonly path: string }
   | { readonly kind: 'closed'; readonly path: string; readonly detail: string }
   | { readonly kind: 'http'; readonly status: number; readonly message: string }
   /** The settings do not lead to an engine: the context does not exist, or the URL is malformed. */
   | { readonly kind: 'configuration'; readonly text: string }
+
+/** `budget`: the memory for all answers together. `amount`: the limit in bytes, or in milliseconds. */
+export type ExceededLimit = { readonly limit: 'size' | 'time' | 'budget'; readonly amount: number }
 
 /**
  * Formats a problem as one sentence without a full stop: what is wrong, where, and what to do. The result contains
@@ -139,6 +145,8 @@ export function explainEngineProblem(problem: EngineProblem): string {
       return `${problem.address} belongs to another swarm; remove it from the hosts`
     case 'bad-answer':
       return `The answer to ${problem.path} is not from a Docker engine: ${problem.detail}; check the address`
+    case 'over-limit':
+      return explainOverLimit(problem)
     case 'forbidden':
       return `A proxy in front of the engine blocks ${problem.path}; allow it there, or do without it`
     case 'closed':
@@ -227,6 +235,21 @@ function explainHanging({ node, paths, forMs }: ProblemOf<'hanging'>): string {
   // Only `/info` reports the leader.
   const although = paths.includes('/info') ? 'although it answers pings' : 'although the swarm has a leader'
   return `${formatEngineAtStart({ node })} has not answered ${calls} for ${formatDockerDuration(forMs)}, ${although}; restart that engine, or use another manager with --host`
+}
+
+/** The path of a container has an ID of 64 digits. */
+function explainOverLimit({ path, limit, amount }: ProblemOf<'over-limit'>): string {
+  const answer = `The answer to ${path.replace(/(?<=\/[\da-f]{12})[\da-f]{52}\b/, '')}`
+  switch (limit) {
+    case 'size':
+      return `${answer} is larger than ${formatMemory(amount)}; check the engine, and any proxy before it`
+    case 'time':
+      return `${answer} did not end within ${formatShortDuration(amount)}; check the engine and the connection to it`
+    case 'budget':
+      return `${answer} was dropped, because all answers together exceed ${formatMemory(amount)}; check the engine`
+    default:
+      return assertNever(limit)
+  }
 }
 
 function formatEngineAtStart({ node }: { readonly node: string }): string {

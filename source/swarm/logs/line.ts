@@ -1,3 +1,4 @@
+import { LIMITS } from '../../basics/limits.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 
 export type LogLine = {
@@ -24,14 +25,19 @@ type ParsedLine = { readonly time: string; readonly origin: LogOrigin; readonly 
  */
 export function createLineReader(): (line: string) => ParsedLine {
   const origins = new Map<string, LogOrigin>()
+  let detailsLength = 0
 
   function findOrigin(details: string): LogOrigin {
     const known = origins.get(details)
     if (known !== undefined) return known
     // Details also contain labels of the tasks. The limit keeps changing labels from filling the memory.
-    if (origins.size >= MAX_ORIGINS) origins.clear()
+    if (detailsLength > LIMITS.streams.logPartsLength) {
+      origins.clear()
+      detailsLength = 0
+    }
     const origin = parseOrigin(details)
-    origins.set(details, origin)
+    origins.set(copyText(details), origin)
+    detailsLength += details.length
     return origin
   }
 
@@ -42,7 +48,6 @@ export function createLineReader(): (line: string) => ParsedLine {
   }
 }
 
-const MAX_ORIGINS = 2000
 const UNKNOWN_ORIGIN: LogOrigin = { serviceId: '', taskId: '', nodeId: '' }
 
 /** Rejects month 13 and hour 25, so that `Date.parse` can read each accepted time. */
@@ -70,12 +75,12 @@ function parseOrigin(details: string): LogOrigin {
       return [name, value] as const
     }),
   )
-  return {
-    serviceId: values.get('com.docker.swarm.service.id') ?? '',
-    taskId: values.get('com.docker.swarm.task.id') ?? '',
-    nodeId: values.get('com.docker.swarm.node.id') ?? '',
-  }
+  const readId = (kind: string) => copyText((values.get(`com.docker.swarm.${kind}.id`) ?? '').slice(0, MAX_ID_LENGTH))
+  return { serviceId: readId('service'), taskId: readId('task'), nodeId: readId('node') }
 }
+
+/** Swarm's IDs have 25 characters. The limits of a log count only its texts. */
+const MAX_ID_LENGTH = 64
 
 /** A complete line, or a part of a line that the engine has split. `isWhole`: the part ends with a line break. */
 type LogPart = LogLine & { readonly isWhole: boolean }
@@ -88,20 +93,22 @@ type LogPart = LogLine & { readonly isWhole: boolean }
  */
 export function createPartJoiner(): (part: LogPart) => LogLine | null {
   const incompleteLines = new Map<string, LogLine>()
+  let heldLength = 0
   return ({ isWhole, ...line }) => {
     if (isWhole && incompleteLines.size === 0) return line
     const key = `${line.origin.taskId}${line.isError ? '!' : '|'}`
     const before = incompleteLines.get(key)
     const joined = before === undefined ? line : { ...before, text: before.text + line.text }
-    if (isWhole || joined.text.length >= MAX_LINE_LENGTH || incompleteLines.size >= MAX_INCOMPLETE_LINES) {
+    const isFull = incompleteLines.size >= MAX_INCOMPLETE_LINES || heldLength >= LIMITS.streams.logPartsLength
+    if (isWhole || isFull || joined.text.length >= LIMITS.streams.logLineLength) {
       incompleteLines.delete(key)
+      heldLength -= before?.text.length ?? 0
       return joined
     }
+    heldLength += line.text.length
     incompleteLines.set(key, joined)
     return null
   }
 }
 
-/** The engine splits lines at 16 KiB. Joined lines longer than this limit are shown as several lines. */
-const MAX_LINE_LENGTH = 65_536
 const MAX_INCOMPLETE_LINES = 1000

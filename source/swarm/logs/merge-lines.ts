@@ -1,3 +1,4 @@
+import { LIMITS } from '../../basics/limits.ts'
 import type { LogLine } from './line.ts'
 
 /**
@@ -6,6 +7,7 @@ import type { LogLine } from './line.ts'
  */
 export class LogMerger {
   #held: HeldLine[] = []
+  #heldLength = 0
   #openingEndsAt: number | null = null
   #isOpening = true
   #lastAt = 0
@@ -16,9 +18,13 @@ export class LogMerger {
     this.#openingEndsAt ??= now + MAX_OPENING_MS
     this.#lastAt = now
     for (const line of lines) this.#held.push({ line, at: now })
-    if (this.#held.length <= 2 * MAX_HELD_LINES) return
-    this.#skipped += this.#held.length - MAX_HELD_LINES
-    this.#held = sortByTime(this.#held).slice(-MAX_HELD_LINES)
+    this.#heldLength += measureLines(lines)
+    const { logLines, logLength } = LIMITS.streams
+    if (this.#held.length <= 2 * logLines && this.#heldLength <= 2 * logLength) return
+    const kept = keepNewest(this.#held)
+    this.#skipped += this.#held.length - kept.length
+    this.#held = kept
+    this.#heldLength = measureLines(kept.map(({ line }) => line))
   }
 
   /** The time at which `take` returns the next lines if no more arrive. Null if no line is held back. */
@@ -43,7 +49,9 @@ export class LogMerger {
     const due = this.#held.filter(isDue)
     this.#held = this.#held.filter(held => !isDue(held))
     this.#isOpening = false
-    return sortByTime(due).map(({ line }) => line)
+    const lines = sortByTime(due).map(({ line }) => line)
+    this.#heldLength -= measureLines(lines)
+    return lines
   }
 
   /** Returns the number of lines dropped since the last call because too many arrived at once. */
@@ -61,8 +69,19 @@ const HOLD_MS = 300
  * most.
  */
 const MAX_OPENING_MS = 1000
-/** The screen shows at most this many lines, so older ones need not be sorted. */
-const MAX_HELD_LINES = 20_000
+
+/** Returns as many lines as the screen can show, in order of time. */
+function keepNewest(held: readonly HeldLine[]): HeldLine[] {
+  const newest = sortByTime(held).slice(-LIMITS.streams.logLines)
+  let length = 0
+  const lastDropped = newest.findLastIndex(({ line }) => {
+    length += line.text.length
+    return length > LIMITS.streams.logLength
+  })
+  return newest.slice(lastDropped + 1)
+}
+
+const measureLines = (lines: readonly LogLine[]): number => lines.reduce((sum, { text }) => sum + text.length, 0)
 
 type HeldLine = { readonly line: LogLine; readonly at: number }
 

@@ -266,6 +266,7 @@ const PROBLEMS: readonly EngineProblem[] = [
   problem({ kind: 'no-leader', how: 'timeout', detail: 'context deadline exceeded', managers: ['10.0.1.1'] }),
   problem({ kind: 'bad-answer', path: '/nodes', detail: 'x' }),
   problem({ kind: 'forbidden', path: '/services/x/logs' }),
+  problem({ kind: 'over-limit', path: '/services/x', limit: 'size', amount: 1 }),
   problem({ kind: 'http', status: 500, message: 'x' }),
   problem({ kind: 'configuration', text: 'x' }),
 ]
@@ -296,6 +297,7 @@ const FORMAT_FIELDS: ReadonlySet<string> = new Set([
   'what',
   'side',
   'how',
+  'limit',
   'phase',
   'action',
   'availability',

@@ -144,6 +144,18 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
     'The answer to /nodes is not from a Docker engine: a web page; check the address',
   ],
   [
+    { kind: 'over-limit', path: '/tasks', limit: 'size', amount: 2 ** 28 },
+    'The answer to /tasks is larger than 256 MiB; check the engine, and any proxy before it',
+  ],
+  [
+    { kind: 'over-limit', path: '/tasks', limit: 'time', amount: 600_000 },
+    'The answer to /tasks did not end within 10 min; check the engine and the connection to it',
+  ],
+  [
+    { kind: 'over-limit', path: '/info', limit: 'budget', amount: 2 ** 28 },
+    'The answer to /info was dropped, because all answers together exceed 256 MiB; check the engine',
+  ],
+  [
     { kind: 'forbidden', path: '/secrets' },
     'A proxy in front of the engine blocks /secrets; allow it there, or do without it',
   ],

@@ -65,3 +65,26 @@ test('A line without an end is split at 64 KiB', () => {
   const lengths = Array.from({ length: 9 }, () => join(part('x'.repeat(16_384)))?.text.length ?? null)
   assert.deepEqual(lengths, [null, null, null, 65_536, null, null, null, 65_536, null])
 })
+
+test('Parts of many tasks are held only up to 1 MiB together', () => {
+  const join = createPartJoiner()
+  const part = (task: number, isWhole = false) =>
+    join({ ...logLine('x'.repeat(16_384)), origin: { ...ORIGIN, taskId: `t${task}` }, isWhole })
+  assert.equal(
+    Array.from({ length: 70 }, (_, task) => part(task)).findIndex(line => line !== null),
+    64,
+  )
+  assert.equal(part(0, true)?.text.length, 32_768)
+  assert.equal(part(0), null)
+})
+
+test('Long details are neither kept in the origin of a line nor cached without a limit', () => {
+  const read = createLineReader()
+  const originOf = (task: number) =>
+    read(`${TIME} com.docker.swarm.task.id=${String(task).padEnd(60_000, 'x')} a`).origin
+  const first = originOf(0)
+  assert.equal(first.taskId.length, 64)
+  assert.equal(originOf(0), first)
+  for (let task = 1; task < 20; task += 1) originOf(task)
+  assert.notEqual(originOf(0), first)
+})

@@ -172,3 +172,13 @@ test('Drops repeats even if many tasks share the limit of stored times', () => {
   deduplicator.expectRepeats()
   assert.deepEqual(dropRepeats(deduplicator, [...lines, logLine('new', { task, atMs: 5000 })]), ['new'])
 })
+
+test('Long lines that arrive at once are dropped from the start, and counted', () => {
+  const merger = new LogMerger()
+  const long = 'x'.repeat(100_000)
+  for (let atMs = 0; atMs < 161; atMs += 1) merger.add([logLine(atMs === 160 ? `${long}!` : long, { atMs })], 0)
+  const lines = merger.take(1000)
+  assert.deepEqual([lines.length, merger.takeSkippedCount(), lines.at(-1)?.text.at(-1)], [79, 82, '!'])
+  merger.add(Array(160).fill(logLine(long)), 2000)
+  assert.equal(merger.take(3000).length, 160)
+})

@@ -1,0 +1,102 @@
+/** The most bytes that an answer or an output may have, and the longest time that it may take. */
+export type Limit = { readonly bytes: number; readonly ms: number }
+
+const [KIB, MIB] = [2 ** 10, 2 ** 20]
+const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000]
+
+/**
+ * The limits on everything that engines and child processes send. They stop a fault, so they are far above what real
+ * swarms need. media/security.md names those that a user can meet.
+ */
+export const LIMITS = {
+  /** The body of one answer. Its time starts with the headers. `findAnswerLimit` has the paths of each kind. */
+  answers: {
+    /** 10,000 tasks have about 20 MiB. The longest string of Node has 512 MiB. */
+    largeList: { bytes: 256 * MIB, ms: 10 * MINUTE },
+    list: { bytes: 64 * MIB, ms: 5 * MINUTE },
+    /** A container takes about 2 KiB. */
+    nodeList: { bytes: 32 * MIB, ms: 5 * MINUTE },
+    /** Swarm stores objects of up to 1.5 MB, and JSON needs up to six bytes for a character. */
+    object: { bytes: 16 * MIB, ms: 2 * MINUTE },
+    /** The measurements of a container have about 4 KiB. */
+    short: { bytes: MIB, ms: 30 * SECOND },
+  },
+  /** For all answers that are arriving, together. */
+  answerBudgetBytes: 384 * MIB,
+  /**
+   * Objects and lists in an answer that is parsed at once: this many, or one in so many characters. Real answers have
+   * one in 60. A list of `{}` within the size limit would take half a minute and a gigabyte to parse.
+   */
+  json: { objects: 250_000, lengthPerObject: 32 },
+
+  /** Whole calls, with the wait for their headers. The readings of the dashboard adapt: see `reading-timeouts.ts`. */
+  callsMs: {
+    /** Longer than the 20 s after which the engine itself aborts a call to the leader. */
+    fetch: 25 * SECOND,
+    /** An update makes up to three short calls. Without a leader, each can take those 20 s. */
+    operation: 45 * SECOND,
+    /** Also waits for a manager to leave the raft, or for networks that are still in use. */
+    removal: 90 * SECOND,
+    /** An engine that leaves first stops its tasks. */
+    membership: 2 * MINUTE,
+    planReading: 90 * SECOND,
+    /** Networks, secrets and configs together, for a plan or an export. */
+    lists: 30 * SECOND,
+    /** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
+    planIds: SECOND,
+    /** Longer than the engine's own limits for a registry that does not answer. */
+    registry: 90 * SECOND,
+    /** ssh gives up after 30 s without a connection, and reports the reason. */
+    nodeLogin: 45 * SECOND,
+    nodeRead: 45 * SECOND,
+    /** Measurements on the connected engine wait for the readings of the swarm. */
+    sharedNodeRead: 5 * MINUTE,
+    prune: 10 * MINUTE,
+    shellStart: 30 * SECOND,
+    shellControl: 3 * SECOND,
+    /** A simulation answers only after its current step, which takes long in a large swarm. */
+    simulation: 10 * SECOND,
+    /** The same for `swarmtop machine`, and for a new cluster, whose engine first stops its tasks. */
+    simulationChange: MINUTE,
+  },
+
+  /** Child processes. They are stopped at their limit. */
+  programs: {
+    /** The copy simulates one hour, and its time passes while the command sleeps. */
+    planned: { bytes: 64 * MIB, ms: HOUR },
+    /** A command that has passed its plan. A stop leaves its work half done, so only a runaway meets this. */
+    confirmed: { bytes: 1024 * MIB, ms: 24 * HOUR },
+    alert: { bytes: MIB, ms: MINUTE },
+    /** `docker stats` and the like in the ssh session of a node. The time includes the login. */
+    onNode: { bytes: MIB, ms: 2 * MINUTE },
+    /** `docker system dial-stdio` there, for one answer. The time includes the engine's work, such as a prune. */
+    apiOnNode: { bytes: 32 * MIB, ms: 10 * MINUTE },
+    /** `ssh -G`, `stty` and `mkfifo`. */
+    tool: { bytes: MIB, ms: 5 * SECOND },
+  },
+  /** The bodies of all requests of a planned command. The copy keeps them for its replays. */
+  plannedRequestBytes: 64 * MIB,
+  /** The end of the output of a command, which is the only part that is kept. */
+  keptOutputBytes: 256 * KIB,
+  /** From SIGTERM to SIGKILL. swarmtop ends within a second of Ctrl+C. */
+  stopGraceMs: 500,
+
+  /** Streams last, so only the memory for their unfinished parts is limited. A shell is read as fast as it is shown. */
+  streams: {
+    /** An event has a few hundred characters. A longer line ends the stream. */
+    eventLineLength: MIB,
+    /** The engine splits lines at 16 KiB. The rest of a longer frame is skipped. */
+    logFrameBytes: 64 * KIB,
+    /** Lines that are longer after joining their parts are shown as several lines. */
+    logLineLength: 64 * KIB,
+    /** For each stream: the parts of unfinished lines, and the details that identify tasks. */
+    logPartsLength: MIB,
+    /** The lines that a log shows, and again the lines that wait for their turn. */
+    logLines: 20_000,
+    logLength: 8_000_000,
+    /** The lines of `watch` and the output of its commands that wait for a slow reader. Further ones are dropped. */
+    unreadBytes: 4 * MIB,
+    /** `LogLevel DEBUG` prints many lines after the reason of a failure. */
+    sshErrorLength: 64 * KIB,
+  },
+} as const
