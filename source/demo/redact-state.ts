@@ -1,6 +1,6 @@
 import { memoize, memoizeLast } from '../basics/memoize.ts'
 import { RecordedSwarm } from '../dashboard/history/replay/recorded-swarm.ts'
-import { withSwarm, withUi } from '../dashboard/state/change-state.ts'
+import { withNavigation, withSwarm, withUi } from '../dashboard/state/change-state.ts'
 import type { LogChunk } from '../dashboard/state/log.ts'
 import type { Resource } from '../dashboard/state/observations.ts'
 import type { OpenQuestion } from '../dashboard/state/operations.ts'
@@ -14,6 +14,7 @@ import type { ObjectKind } from '../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
+import { redactPrompt } from './redact-prompt.ts'
 
 /**
  * Replaces data that a recording of the swarm does not contain either: commands and their arguments, environment
@@ -22,7 +23,8 @@ import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 export function redactState(state: State): State {
   const { reading, resources, inspectBaseline, log, operations } = state.swarm
   const { screen } = currentView(state)
-  return withSwarm(state, {
+  const { prompt } = state.ui.navigation
+  return withSwarm(prompt === null ? state : withNavigation(state, { prompt: redactPrompt(prompt) }), {
     reading:
       reading === null || screen.kind !== 'service' ? reading : { ...reading, cluster: redactCluster(reading.cluster) },
     resources: Object.fromEntries(Object.entries(resources).map(([key, resource]) => [key, redactResource(resource)])),
@@ -144,7 +146,7 @@ const maskTypedText = (text: string): string =>
       .replace(/(:\/\/)[^/@:\s"]+$/, `$1${MASK}`),
   )
 
-const ENVIRONMENT_OPTION = /(--env[= ]+["']?[^\s=]+=)(?:[^\s"']|"[^"]*"?|'[^']*'?)+/g
+const ENVIRONMENT_OPTION = /(--env(?:-add)?[= ]+["']?[^\s=]*=)(?:[^\s"']|"[^"]*"?|'[^']*'?)+/g
 
 /** Masks secret values in labels such as `zone=a password="two words"`. The closing quote may not be typed yet. */
 const maskLabels = (text: string): string =>

@@ -138,3 +138,18 @@ test('a long notice is checked quickly', () => {
   const state = stateWith({ notice: { weight: 'danger', text } })
   assert.equal(maskUserSecrets(state), state)
 })
+
+test('a cast shows the program of a typed command without its arguments, and other commands as they are', () => {
+  const table = [
+    ['exec api.3 -- mysql shop', 'exec api.3 -- mysql •••'],
+    ['exec api.3 -- ps', 'exec api.3 -- ps'],
+    ['exec api.3 A=b psql', 'exec api.3 •••'],
+    ['plan docker service rm api', 'plan docker service rm •••'],
+    ['plan ./deploy.sh prod', 'plan ./deploy.sh •••'],
+    ['docker service create nginx', 'docker service create •••'],
+    ['scale api 3', 'scale api 3'],
+    ['deploy shop stack.yml', 'deploy shop stack.yml'],
+  ]
+  for (const [text, shown] of table)
+    assert.equal(redactState(typing(text, { kind: 'command' })).ui.navigation.prompt?.text, shown)
+})

@@ -78,7 +78,7 @@ const IMAGE = /^[a-z\d.-]+(?:\/[a-z\d._-]+)+:[\w.-]+$/
 
 /** The start of an error message about the object before the colon, such as `token: permission denied`. */
 const ERROR_START =
-  /(?:(?:permission|access|no|not|failed|could|cannot|can't|unable|unexpected|invalid|unknown|unsupported|rpc|context|open|error|is|was|has|must|does|authentication|connection|dial|unauthorized|device|executable|image|get|input\/output|the|it|server|secret|token|key|password) |(?:yes|no|eof)(?:\W|$)|exit(?:ed)? |\d+(?:\/\d+)? (?:of|tasks?|replicas?|nodes?|bytes)(?:\W|$)|denied|expired|missing|using |\[|<)/iy
+  /(?:(?:permission|access|no|not|failed|could|cannot|can't|unable|unexpected|invalid|required variable|unknown|unsupported|rpc|context|open|error|is|was|has|must|does|authentication|connection|dial|unauthorized|device|executable|image|get|input\/output|the|it|server|secret|token|key|password) |(?:yes|no|eof)(?:\W|$)|exit(?:ed)? |\d+(?:\/\d+)? (?:of|tasks?|replicas?|nodes?|bytes)(?:\W|$)|denied|expired|missing|using |\[|<)/iy
 /** Such as `secret: created by ops`. */
 const STATUS_START =
   /(?:created|updated|updating|scaled|paused|rolled|rolling|running|renewed|removed|started|stopped|drained|finished|pending)(?=\W|$)/y

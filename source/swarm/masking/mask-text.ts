@@ -1,6 +1,7 @@
 import { MASKED_VALUE, quoteForShell, splitShellCommand } from '../../basics/shell-command.ts'
 import { findCommandProgram, removeCommandArguments } from './mask-commands.ts'
 import { maskNamedValues } from './mask-named-values.ts'
+import { maskQuotedValues, QUOTING_WORDS } from './mask-quoted-values.ts'
 import { isSecretSetting, MASK, PASSWORD_WITHOUT_URL, SECRET_WORDS } from './masking.ts'
 
 /*
@@ -23,7 +24,7 @@ export function maskTextStrictly(text: string): string {
 }
 
 const maskRound = (text: string): string =>
-  maskJournalCommand(text) ?? maskNamedValues(maskPatterns(removeCommandArguments(text)))
+  maskJournalCommand(text) ?? maskNamedValues(maskPatterns(removeCommandArguments(maskQuotedValues(text))))
 const MAX_ROUNDS = 6
 
 /** Masks the value of a label or an option. */
@@ -103,6 +104,7 @@ const ID_OR_TIME = /^(?:[a-z\d]*|\d{4}-[\dT:.-]+Z)$/
 const POSSIBLE_SECRET = new RegExp(
   [
     SECRET_WORDS.source,
+    QUOTING_WORDS.source,
     /[=@|<$]|:\/\/|(?:^|[\s"'`,[])--?[a-z]|exec|stat |pw|psk|mdp|mot de|cred|auth|basic|sig|cookie|session|login|user|lookup|address|identified|thin:|invalid port/
       .source,
     // Known tokens
@@ -112,7 +114,7 @@ const POSSIBLE_SECRET = new RegExp(
 )
 
 /** Masks secrets that can be recognised by the text around them or by their form. */
-const maskPatterns = (text: string): string =>
+export const maskPatterns = (text: string): string =>
   SECRET_PATTERNS.reduce((masked, pattern) => masked.replace(pattern, `$1${MASK}`), maskUserInfo(text))
 
 const USER_IN_URL =
@@ -140,13 +142,16 @@ const passwordAfter = (words: RegExp): RegExp =>
 const QUOTE = /\\*["']?/
 const WORD_WITH_DIGIT = /(?!•)(?=[^\s"'`\\\d]*\d)(?=[^\s"'`\\a-z]*[a-z])[^\s"'`\\]{6,}/
 
+export const PRIVATE_KEY = /()-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g
+
 /** The first group of each pattern is kept. The rest of the match is masked. */
 const SECRET_PATTERNS: readonly RegExp[] = [
-  // `curl -u me:x`
-  /((?:^|[\s"'`])(?:-u|--user|--proxy-user)[ =]?["']?[\w.@-]{1,64}:)(?!•|\d+(?:\s|$|["']))[^\s"']+/g,
-  // Shares: `//me:x@nas/data`, `username=me%x`
+  // `curl -u me:x`. If the password has an `@`, only its start is masked so far.
+  /((?:^|[\s"'`])(?:-u|--user|--proxy-user)[ =]?["']?[\w.@-]{1,64}:)(?!•+[^•@]|\d+(?:\s|$|["']))[^\s"']+/g,
+  // Shares: `//me:x@nas/data`, `username=me%x`, `smbclient -U me%x`
   /((?<![:\w/])\/\/[^\s/:@]{1,64}:)(?!•)[^\s@/]{1,256}(?=@)/g,
   /(\buser(?:name)?=[^\s,%=]{1,64}%)(?!•|40)[^\s,"']+/gi,
+  /((?:^|\s)-U ?["']?[\w.@/\\-]{1,64}%)(?!•)[^\s"']+/g,
   // Oracle: `jdbc:oracle:thin:me/x@//db:1521/shop`, `me/"x"@shop`
   /(\bthin:@?(?:\/\/)?\w{1,64}\/)(?!•)(?:"[^"]{1,256}"|[^\s"'/]{1,256}(?=@))/gi,
   /((?<![\w./:@-])\w{1,64}\/)(?!•)[^\s/@"'`]{1,256}(?=@(?!sha(?:256|512):)(?:\/\/\w|\w[\w.-]{0,256}:\d+\/))/g,
@@ -188,7 +193,7 @@ const SECRET_PATTERNS: readonly RegExp[] = [
   /()(?:\bSWM(?:TKN|KEY)-1-|\bgh[pousr]_(?=\w{20})|\bgithub_pat_|\bgl(?:pat|rt)-|\bxox[abeoprs]-|\bxapp-|\bdckr_pat_|\bhvs\.|\bglsa_|\bnpm_(?=\w{30})|\b[sr]k_(?:live|test)_|\bsk-(?=[\w-]{20})|\btskey-|\bA[KS]IA(?=[A-Z0-9]{16}\b)|\bAIza|\bSG\.(?=[\w-]{16})|\bhf_(?=\w{20})|\bwhsec_|\bpypi-(?=\w{20})|\bdop_v1_|\bAGE-SECRET-KEY-)[\w.-]+/g,
   /()(?:\${1,2}(?:apr1|[156y]|2[abxy]?|argon2(?:id|i|d))\$|\{S?SHA\d*\}|SCRAM-SHA-\d+\$)[^\s"',;]{8,}/g,
   /()\beyJ[\w-]{10,}\.[\w-]{10,}(?:\.[\w-]*)?/g,
-  /()-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)/g,
+  PRIVATE_KEY,
 ]
 
 /**

@@ -1,6 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiTask } from '../api/task.ts'
+import { maskQuotedValues } from '../masking/mask-quoted-values.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
 import { type Resources, readResources } from './node.ts'
 import { asCount, asList, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
@@ -55,7 +56,7 @@ export function readTask(raw: ApiTask): Task {
     desired: asOneOf(task.DesiredState, TASK_STATES),
     stateAt: parseTime(asText(status.Timestamp)),
     message: asText(status.Message),
-    error: asText(status.Err),
+    error: maskQuotedValues(asText(status.Err)),
     exitCode: readExitCode(state, container),
     image: asText(asObject(spec.ContainerSpec).Image),
     forceUpdate: asUint64(spec.ForceUpdate),

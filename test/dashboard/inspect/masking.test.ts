@@ -15,8 +15,8 @@ test('the value of a variable is masked, but not its name', () => {
   const { value, maskedCount: count } = masked('task', {
     Spec: { ContainerSpec: { Env: ['A=1', 'B=x=y', 'C', '=d'] } },
   })
-  assert.deepEqual(value, { Spec: { ContainerSpec: { Env: [`A=${MASK}`, `B=${MASK}`, 'C', '=d'] } } })
-  assert.equal(count, 2)
+  assert.deepEqual(value, { Spec: { ContainerSpec: { Env: [`A=${MASK}`, `B=${MASK}`, 'C', `=${MASK}`] } } })
+  assert.equal(count, 3)
 })
 
 test('options and labels are masked if their names are secret or their values contain a password', () => {
@@ -113,4 +113,9 @@ test('masked values are in no line and no copy, neither in YAML nor in JSON', ()
     }),
     { seed: 17, numRuns: 60 },
   )
+})
+
+test('a value that the error of a task quotes is masked', () => {
+  const { value } = masked('task', { Status: { Err: 'invalid environment variable: =hunter2' } })
+  assert.deepEqual(value, { Status: { Err: `invalid environment variable: ${MASK}` } })
 })

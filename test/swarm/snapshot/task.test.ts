@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { formatTaskName } from '../../../source/swarm/snapshot/task.ts'
+import { formatTaskName, readTask } from '../../../source/swarm/snapshot/task.ts'
 import { apiManager, apiNode, apiService, apiTask } from '../../helpers/api-builders.ts'
 import { clusterOf } from '../../helpers/cluster-builders.ts'
 
@@ -29,3 +29,8 @@ for (const [options, name] of TABLE) {
     assert.equal(formatTaskName(task, cluster), name)
   })
 }
+
+test('no screen gets the value that the error of a task quotes', () => {
+  const { error } = readTask(apiTask({ service: 'db', error: 'invalid environment variable: =hunter2' }))
+  assert.equal(error, 'invalid environment variable: •••')
+})

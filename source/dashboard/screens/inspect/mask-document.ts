@@ -1,4 +1,5 @@
 import type { ObjectKind } from '../../../swarm/api/references.ts'
+import { maskQuotedValues } from '../../../swarm/masking/mask-quoted-values.ts'
 import { isSecretSetting, MASK, maskPasswords } from '../../../swarm/masking/masking.ts'
 import type { DocumentFormat } from '../../state/screen.ts'
 
@@ -71,10 +72,11 @@ export function maskDocument(
 }
 
 /** `named`: users choose these fields, and the names say which are secret. `sealed`: cannot be revealed. */
-type Secrecy = 'open' | 'environment' | 'named' | 'secret' | 'sealed'
+type Secrecy = 'open' | 'environment' | 'error' | 'named' | 'secret' | 'sealed'
 
 const SECRECY_BY_FIELD: ReadonlyMap<string, Secrecy> = new Map([
   ['Env', 'environment'],
+  ['Err', 'error'],
   ['Labels', 'named'],
   ['Options', 'named'],
   ['DriverOpts', 'named'],
@@ -89,6 +91,8 @@ function maskValue(value: DocumentValue, secrecy: Secrecy): DocumentValue {
       return value
     case 'environment':
       return maskVariable(value)
+    case 'error':
+      return typeof value === 'string' ? maskQuotedValues(value) : value
     case 'named':
       return typeof value === 'string' ? maskPasswords(value) : value
     case 'secret':
@@ -100,7 +104,7 @@ function maskValue(value: DocumentValue, secrecy: Secrecy): DocumentValue {
 /** A variable without `=` takes its value from the engine's environment: there is nothing to mask. */
 function maskVariable(value: DocumentValue): DocumentValue {
   if (typeof value !== 'string') return MASK
-  const end = value.indexOf('=', 1)
+  const end = value.indexOf('=')
   return end < 0 ? value : `${value.slice(0, end)}=${MASK}`
 }
 

@@ -1,0 +1,44 @@
+import { findCommands, splitCommandLine } from '../dashboard/commands.ts'
+import type { Prompt } from '../dashboard/state/state.ts'
+import { MASK } from '../swarm/masking/masking.ts'
+
+/**
+ * Hides the arguments of programs while the user types them. Any of them can be a password, and the words that would
+ * show this may come later, as in `echo … | docker login`.
+ */
+export function redactPrompt(prompt: Prompt): Prompt {
+  const { form } = prompt
+  if (form?.values.COMMAND === undefined && form?.focus !== 'COMMAND')
+    return prompt.kind === 'command' ? withText(prompt, redactCommandLine(prompt.text)) : prompt
+  const values = { ...form.values, COMMAND: keepStart(form.values.COMMAND ?? '', PROGRAM) }
+  const text = form.focus === 'COMMAND' ? keepStart(prompt.text, PROGRAM) : prompt.text
+  return withText({ ...prompt, form: { ...form, values } }, text)
+}
+
+function redactCommandLine(text: string): string {
+  const { word, argument, argumentAt } = splitCommandLine(text)
+  const [command, other] = findCommands(word)
+  // A mistyped command may be one of these.
+  const visible = command === undefined || other !== undefined ? NOTHING : VISIBLE_STARTS[command.name]
+  return argumentAt === null || visible === undefined ? text : text.slice(0, argumentAt) + keepStart(argument, visible)
+}
+
+const NOTHING = /^/
+const PROGRAM = /^\s*(?:[\w./+-]+(?:\s+|$))?/
+
+const VISIBLE_STARTS: Readonly<Record<string, RegExp>> = {
+  exec: /^\S*\s*(?:--(?:\s+|$))?(?:[\w./+-]+(?:\s+|$))?/,
+  plan: /^(?:--(?:\s+|$))?(?:docker(?: +[a-z]+){0,2}(?:\s+|$)|[\w./+-]+(?:\s+|$))?/,
+  create: NOTHING,
+}
+
+function keepStart(text: string, visible: RegExp): string {
+  const [start = ''] = visible.exec(text) ?? []
+  return start === text ? text : start + MASK
+}
+
+/** The caret, the selection and the completions belong to the old text. */
+function withText(prompt: Prompt, text: string): Prompt {
+  const { caret: _, selectionStart: __, completion: ___, ...rest } = prompt
+  return text === prompt.text ? prompt : { ...rest, text }
+}
