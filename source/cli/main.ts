@@ -15,7 +15,7 @@ import { createTerminalPort } from '../dashboard/terminal/terminal-port.ts'
 import type { openCast as createCast } from '../demo/cast-recorder.ts'
 import { readCommandLine } from './command-line.ts'
 import type { SaveCompileCache } from './compile-cache.ts'
-import { exitOnSignals } from './exit-on-signals.ts'
+import { exitAfterResult, exitOnSignals } from './exit-process.ts'
 import { type LoadedConfiguration, loadConfiguration } from './load-configuration.ts'
 import type { ParsedCommand } from './parsed-command.ts'
 import { resolveOptions } from './resolve-options.ts'
@@ -36,6 +36,11 @@ export async function main(arguments_: readonly string[], start: Start): Promise
   process.on('uncaughtException', exitOnCrash)
   process.stdout.on('error', ignoreBrokenPipe)
   const command = readCommandLine(arguments_, process.env)
+  await runCommand(command, start)
+  if (command.kind !== 'watch') exitAfterResult()
+}
+
+async function runCommand(command: ParsedCommand, start: Start): Promise<void> {
   switch (command.kind) {
     case 'help': {
       const { formatHelp } = await import('./help.ts')

@@ -3,9 +3,10 @@ import { isatty } from 'node:tty'
 import { visibleJson, visibleText } from '../dashboard/drawing/visible-text.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
+import { openCopyInWorker } from '../dashboard/runtime/perform-commands.ts'
+import { startWorker } from '../dashboard/runtime/planner.ts'
 import { type CommandPlan, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
 import { explainFailure } from '../operations/commands/explain-command-plan.ts'
-import { openCommandCopy } from '../planning/commands/command-copy.ts'
 import { type PlannedCommand, planCommand } from '../planning/sandbox/plan-command.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
 import type { ParsedCommand } from './parsed-command.ts'
@@ -33,6 +34,8 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
   const { options, source, userEnvironment } = context
   const { connection, read } = startReading(options, source)
   const interrupted = new AbortController()
+  // The copy of a large swarm works for seconds without a pause, and this thread has to handle Ctrl+C meanwhile.
+  const worker = startWorker()
   try {
     const found = await read(command.waitMs)
     if (!found.ok) return fail(found.text, EXIT_CODES['no-reading'], options)
@@ -43,7 +46,8 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
       environment: userEnvironment,
       engine: connection.engines.at(found.shown.host),
       reading: found.reading,
-      openCopy: openCommandCopy,
+      openCopy: initial => openCopyInWorker(worker, initial, interrupted.signal),
+      onSlow: () => process.stderr.write(STILL_RUNNING),
       signal: interrupted.signal,
       // The output is shown at the end, so the user could not see what a prompt asks for.
       hasInput: !isatty(0),
@@ -57,9 +61,12 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     if (!interrupted.signal.aborted) throw error
     return 128 + constants.signals[interrupted.signal.reason as NodeJS.Signals]
   } finally {
+    void worker.terminate()
     await connection.close()
   }
 }
+
+const STILL_RUNNING = 'swarmtop: the command still runs on the copy; its output follows at the end, Ctrl+C stops it\n'
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 

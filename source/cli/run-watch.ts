@@ -1,4 +1,3 @@
-import { writeSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { visibleJson, visibleText } from '../dashboard/drawing/visible-text.ts'
@@ -8,6 +7,7 @@ import { watchMemory } from '../dashboard/runtime/limit-memory.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
 import { type Alert, describeChange, formatAlert } from './watch/alert.ts'
+import { createDescriptorWriter } from './watch/descriptor-writer.ts'
 import { findOpenProblems } from './watch/find-open-problems.ts'
 import { followProblems } from './watch/follow-problems.ts'
 import { queueAlerts } from './watch/queue-alerts.ts'
@@ -22,11 +22,11 @@ export function runWatch(
   source: Source,
   { command, forMs }: { readonly command: string | null; readonly forMs: number },
 ): void {
-  const print = (line: string) => {
-    const problem = writeLine(1, visibleText(line, options.isAscii))
+  const write = createDescriptorWriter(1, code => {
     // Without a command, nothing is left to do when nothing reads the lines.
-    if (problem === 'EPIPE' && command === null) process.exit()
-  }
+    if (code === 'EPIPE' && command === null) process.exit()
+  })
+  const print = (line: string) => write(`${visibleText(line, options.isAscii)}\n`)
   const send = command === null ? null : queueAlerts(alert => runAlertCommand(alert, command), reportSkippedAlert)
   const observe = findOpenProblems(hostname())
   const follow = followProblems(forMs)
@@ -58,26 +58,14 @@ async function runAlertCommand(alert: Alert, command: string): Promise<void> {
     SWARMTOP_SEVERITY: severity,
     SWARMTOP_TEXT: visibleText(text),
   }
-  const problem = await runShellCommand({ command, input: `${visibleJson(JSON.stringify(alert))}\n`, environment })
+  const input = `${visibleJson(JSON.stringify(alert))}\n`
+  const problem = await runShellCommand({ command, input, environment, onOutput: writeError })
   if (problem !== null) printError(`The command for "${object}" (${event}) ${problem}`)
 }
 
 const reportSkippedAlert = ({ object }: Alert): void =>
   printError(`Too many alerts wait for the command: it is not started for "${object}"`)
 
-const printError = (text: string): void => {
-  writeLine(2, `swarmtop: ${visibleText(text)}`)
-}
+const writeError = createDescriptorWriter(2)
 
-/**
- * Returns the error code of a line that can't be written. A full disk or a closed pipe must not stop the alerts, and
- * after an error Node's own streams write nothing more.
- */
-function writeLine(descriptor: 1 | 2, line: string): string | null {
-  try {
-    writeSync(descriptor, `${line}\n`)
-    return null
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code ?? null
-  }
-}
+const printError = (text: string): void => writeError(`swarmtop: ${visibleText(text)}\n`)

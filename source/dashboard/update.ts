@@ -26,7 +26,7 @@ import {
   onSimulationReported,
   onSimulationUnavailable,
 } from './connection/simulation.ts'
-import { cancelUnwantedPlan, onCommandPlanned } from './deploy/plan-command.ts'
+import { cancelUnwantedPlan, onCommandPlanned, onCommandStillRuns } from './deploy/plan-command.ts'
 import { dropRevealedValues } from './drop-revealed-values.ts'
 import { readNeededNodes } from './find-node-needs.ts'
 import { askForAddressAgain } from './forms/init-form.ts'
@@ -145,6 +145,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onPlanReceived(onNodePlanned(state, event.requestId, event.plan), event.requestId, event.plan)
     case 'plan-failed':
       return onPlanFailed(onNodePlanned(state, event.requestId, null), event.requestId, event.text)
+    case 'command-still-runs':
+      return onCommandStillRuns(state, event.requestId)
     case 'command-planned':
       return onCommandPlanned(state, event.requestId, event.result)
     case 'simulation-reported':

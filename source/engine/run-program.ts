@@ -1,93 +1,101 @@
-import { spawn } from 'node:child_process'
-import { accessSync, constants, statSync } from 'node:fs'
-import { type FileHandle, mkdtemp, open, rm } from 'node:fs/promises'
-import { constants as system, tmpdir } from 'node:os'
-import { delimiter, join, resolve } from 'node:path'
+import { type ChildProcess, spawn } from 'node:child_process'
+import { accessSync, closeSync, constants, statSync } from 'node:fs'
+import { constants as system } from 'node:os'
+import { delimiter, resolve } from 'node:path'
+import { SYSTEM_CLOCK, sleep } from '../basics/clock.ts'
+import { LIMITS, type Limit } from '../basics/limits.ts'
+import { type OutputPipe, OutputTail, openOutputPipe } from './program-output.ts'
+import { signalGroup } from './stop-process.ts'
 
-/** `exitCode`: as a shell reports it, so 128 and more after a signal. `output`: both streams, cut at the start. */
-export type ProgramEnd = { readonly exitCode: number; readonly output: string }
+export type ProgramEnd = {
+  /** As a shell reports it, so 128 and more after a signal. */
+  readonly exitCode: number
+  /** Both streams, cut at the start. */
+  readonly output: string
+  /** The limit at which the program was stopped. */
+  readonly exceededLimit: 'output' | 'time' | null
+  /** True if a process that the program has started still runs, and holds the output open. */
+  readonly hasLeftProcess: boolean
+}
 
 type ProgramOptions = {
   readonly environment: NodeJS.ProcessEnv
+  readonly limit: Limit
   /** Whether the program reads the standard input of this process. */
   readonly hasInput?: boolean
   /**
-   * Ends the program. With a signal, neither the program nor anything that it has started outlives the call or this
-   * process. Without one, the program runs to its end even if this process does not.
+   * Ends the program. With a signal, no process of the program's group outlives the call or this process. Without one,
+   * the program runs to its end even if this process does not.
    */
   readonly signal?: AbortSignal
 }
 
 /** Runs a docker CLI or a script of the user, without a terminal. */
-export async function runProgram(
+export async function runProgram(words: readonly string[], options: ProgramOptions): Promise<ProgramEnd> {
+  const { limit, signal } = options
+  const pipe = await openOutputPipe()
+  const output = new OutputTail()
+  const overLimit = new AbortController()
+  const timer = setTimeout(() => overLimit.abort('time'), limit.ms).unref()
+  const closed = new AbortController()
+  pipe.stream.on('close', () => closed.abort())
+  pipe.stream.on('data', (chunk: Buffer) => {
+    output.append(chunk)
+    if (output.totalBytes > limit.bytes) overLimit.abort('output')
+  })
+  const stopped = AbortSignal.any([overLimit.signal, ...(signal === undefined ? [] : [signal])])
+  try {
+    const child = startProgram(words, pipe, options)
+    const exitCode = await superviseGroup(child, stopped, signal !== undefined)
+    // The output closes right after the program has ended, unless another process holds it.
+    if (!signal?.aborted) await sleep(SYSTEM_CLOCK, LIMITS.stopGraceMs, closed.signal)
+    const exceededLimit = overLimit.signal.reason ?? null
+    return { exitCode, output: output.toString(), exceededLimit, hasLeftProcess: !closed.signal.aborted }
+  } finally {
+    clearTimeout(timer)
+    // The relay discards the output of processes that may continue.
+    if (signal === undefined) pipe.stream.destroy()
+    else pipe.destroy()
+  }
+}
+
+function startProgram(
   [program = '', ...words]: readonly string[],
-  { environment, hasInput = false, signal }: ProgramOptions,
-): Promise<ProgramEnd> {
-  const file = await openUnnamedFile()
+  { descriptor }: OutputPipe,
+  { environment, hasInput = false }: ProgramOptions,
+): ChildProcess {
   try {
-    const child = spawn(program, words, {
-      env: environment,
-      stdio: [hasInput ? 'inherit' : 'ignore', file.fd, file.fd],
-      detached: true,
-    })
-    if (signal === undefined) child.unref()
-    const exited = new Promise<number>((resolve, reject) => {
-      child.once('error', reject)
-      child.once('exit', (code, name) => resolve(code ?? 128 + (name === null ? 0 : system.signals[name])))
-    })
-    const exitCode = await (signal === undefined ? exited : superviseGroup(child.pid, exited, signal))
-    return { exitCode, output: await readEnd(file) }
+    const input = hasInput ? 'inherit' : 'ignore'
+    return spawn(program, words, { env: environment, stdio: [input, descriptor, descriptor], detached: true })
   } finally {
-    await file.close()
+    closeSync(descriptor)
   }
 }
 
-/** A pipe would end the program with its next line of output after swarmtop has quit, in the middle of a deploy. */
-async function openUnnamedFile(): Promise<FileHandle> {
-  const directory = await mkdtemp(join(tmpdir(), 'swarmtop-'))
-  try {
-    return await open(join(directory, 'output'), 'a+', 0o600)
-  } finally {
-    await rm(directory, { recursive: true })
-  }
-}
-
-async function readEnd(file: FileHandle): Promise<string> {
-  const { size } = await file.stat()
-  const start = Math.max(0, size - MAX_OUTPUT_BYTES)
-  const { buffer, bytesRead } = await file.read(Buffer.alloc(size - start), 0, size - start, start)
-  const text = buffer.toString('utf8', 0, bytesRead)
-  return start === 0 ? text : `…${text.slice(text.indexOf('\n'))}`
-}
-
-const MAX_OUTPUT_BYTES = 256 * 1024
-/** The time for a script to clean up. */
-const GRACE_MS = 1_000
-
-async function superviseGroup(pid: number | undefined, exited: Promise<number>, signal: AbortSignal): Promise<number> {
-  const send = (name: NodeJS.Signals) => {
-    try {
-      if (pid !== undefined) process.kill(-pid, name)
-    } catch {
-      // All processes of the group have ended.
-    }
-  }
-  const kill = () => send('SIGKILL')
+/** Resolves with the exit code. `isOwned`: the group also ends when the program or this process does. */
+async function superviseGroup(child: ChildProcess, stopped: AbortSignal, isOwned: boolean): Promise<number> {
+  const { promise: exited, resolve, reject } = Promise.withResolvers<number>()
+  child.once('error', reject)
+  child.once('exit', (code, name) => resolve(code ?? 128 + (name === null ? 0 : system.signals[name])))
+  const kill = () => signalGroup(child, 'SIGKILL')
   let timer: NodeJS.Timeout | undefined
+  // A process that waits for a dead disk does not even end after SIGKILL, so nothing waits for that.
   const stop = () => {
-    send('SIGTERM')
-    timer = setTimeout(kill, GRACE_MS)
+    signalGroup(child, 'SIGTERM')
+    timer = setTimeout(resolve, LIMITS.stopGraceMs, 128 + system.signals.SIGKILL)
   }
-  process.prependOnceListener('exit', kill)
-  if (signal.aborted) stop()
-  else signal.addEventListener('abort', stop, { once: true })
+  if (isOwned) process.prependOnceListener('exit', kill)
+  else child.unref()
+  if (stopped.aborted) stop()
+  else stopped.addEventListener('abort', stop, { once: true })
   try {
     return await exited
   } finally {
-    signal.removeEventListener('abort', stop)
+    stopped.removeEventListener('abort', stop)
     clearTimeout(timer)
     process.off('exit', kill)
-    kill()
+    if (isOwned || stopped.aborted) kill()
+    child.unref()
   }
 }
 

@@ -1,8 +1,10 @@
 import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
+import { LIMITS } from '../basics/limits.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import type { SshEndpoint } from './endpoint.ts'
+import { releaseProcess, stopProcess, TOOL_OPTIONS } from './stop-process.ts'
 
 type Ssh = ChildProcessByStdio<Writable, Readable, Readable>
 
@@ -42,10 +44,11 @@ export function startSsh(words: readonly string[]): Duplex {
 function killOnExit(ssh: Ssh): void {
   if (runningProcesses.size === 0) process.on('exit', killRunningProcesses)
   runningProcesses.add(ssh)
-  ssh.once('close', () => {
+  const onEnd = () => {
     runningProcesses.delete(ssh)
     if (runningProcesses.size === 0) process.off('exit', killRunningProcesses)
-  })
+  }
+  ssh.once('exit', onEnd).once('error', onEnd)
 }
 
 const runningProcesses = new Set<Ssh>()
@@ -96,9 +99,10 @@ export const listDockerOptions = ({ socketPath }: SshEndpoint): readonly string[
 /** The user that the ssh configuration sets for this host; `''` if ssh does not say. `-G` does not connect. */
 export function findSshUser(host: string): Promise<string> {
   return new Promise(resolve => {
-    execFile('ssh', ['-G', '--', host], { timeout: 5_000 }, (_, output) =>
+    const ssh = execFile('ssh', ['-G', '--', host], TOOL_OPTIONS, (_, output) =>
       resolve(/^user (\w[\w.@-]*)$/m.exec(output)?.[1] ?? ''),
     )
+    ssh.once('exit', () => setTimeout(releaseProcess, PIPE_GRACE_MS, ssh).unref())
   })
 }
 
@@ -113,11 +117,11 @@ class SshConnection extends Duplex {
       if (!this.push(chunk)) ssh.stdout.pause()
     })
     ssh.stderr.setEncoding('utf8').on('data', text => {
-      this.#stderr = (this.#stderr + text).slice(-STDERR_LENGTH)
+      this.#stderr = (this.#stderr + text).slice(-LIMITS.streams.sshErrorLength)
     })
     ssh.stdin.on('error', () => {}) // The exit of ssh reports the reason.
     ssh.on('error', error => this.destroy(new SshError(error.message, null)))
-    ssh.on('exit', (code, signal) => setTimeout(() => this.#finish(code, signal), STDERR_GRACE_MS).unref())
+    ssh.on('exit', (code, signal) => setTimeout(() => this.#finish(code, signal), PIPE_GRACE_MS).unref())
     ssh.on('close', (code, signal) => this.#finish(code, signal))
   }
 
@@ -143,7 +147,9 @@ class SshConnection extends Duplex {
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    this.#ssh.kill()
+    // Its group is not stopped: a `ControlPersist` master may use a proxy command in it for the user's other sessions.
+    stopProcess(this.#ssh)
+    releaseProcess(this.#ssh)
     done(error)
   }
 
@@ -155,17 +161,10 @@ class SshConnection extends Duplex {
   unref = () => this
 }
 
-/**
- * The kept and the reported length of ssh's standard error. More is kept, because `LogLevel DEBUG` prints many lines
- * after the reason, which are removed from the report.
- */
-const STDERR_LENGTH = 64 * 1024
+/** The reported end of ssh's standard error, without its debug lines. */
 const REPORTED_LENGTH = 4096
-/**
- * The time to wait for the end of standard error after ssh has exited. A `ControlPersist` master process may keep it
- * open.
- */
-const STDERR_GRACE_MS = 250
+/** The time to wait for the end of the output after ssh has exited. A `ControlPersist` master may keep it open. */
+const PIPE_GRACE_MS = 250
 
 function removeDebug(stderr: string): string {
   return stderr

@@ -51,8 +51,17 @@ export function planRequests(
       return call('POST', `/nodes/${ID}/update?version=${Version?.Index}`, { ...Spec, ...change })
     },
   })
-  const lists = { unansweredRequests: [], refusedCalls: [], registryCalls: [], unconfirmedImages: [] }
-  return copy.finish({ words: ['docker'], exitCode: 0, output: '', requestCount: 1, ...lists, ...end })
+  const lists = { unansweredRequests: [], refusedCalls: [], registryCalls: [], unconfirmedImages: [], secrets: [] }
+  return copy.finish({
+    words: ['docker'],
+    exitCode: 0,
+    exceededLimit: null,
+    hasLeftProcess: false,
+    output: '',
+    requestCount: 1,
+    ...lists,
+    ...end,
+  })
 }
 
 type Container = NonNullable<NonNullable<ApiServiceSpec['TaskTemplate']>['ContainerSpec']>

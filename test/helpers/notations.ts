@@ -33,3 +33,24 @@ export const NOTATIONS: Readonly<Record<string, (password: string) => string>> =
   'smb user': password => `smbclient //files/backup -U app%${password}`,
   webhook: password => `https://hooks.slack.com/services/T0AB/B0CD/${password}`,
 }
+
+const ESCAPE = 'you may need to escape any $ with another $'
+
+/** Errors that quote a value under a harmless name, or without one. From docker 20.10 and 28.2, and from compose. */
+export const QUOTING_ERRORS: Readonly<Record<string, (value: string) => string>> = {
+  interpolation: value => `invalid interpolation format for services.db.environment.A: "${value}"; ${ESCAPE}`,
+  'interpolation of compose': value =>
+    `invalid interpolation format for services.db.command.\nY${ESCAPE.slice(1)}.\n${value}`,
+  anchor: value => `yaml: unknown anchor '${value}' referenced`,
+  tag: value => `yaml: cannot decode !!str \`${value}\` as a !!int`,
+  'map key': value => `yaml: invalid map key: ${value}`,
+  'line with a space': value => `invalid env file (db.env): variable '${value}' contains whitespaces`,
+  'line without a name': value => `poorly formatted environment: no variable name on line '${value}'`,
+  'line in another encoding': value => `env file db.env contains invalid utf8 bytes at line 1: ${value}`,
+  'line with a $': value => `failed to read db.env: Invalid template: "${value}"`,
+  'line with a sign': value => `failed to read db.env: line 1: unexpected character "!" in variable name "${value}"`,
+  'line with a quote': value => `failed to read db.env: line 2: unterminated quoted value ${value}`,
+  option: value => `invalid argument "${value}" for "-e, --env" flag: invalid environment variable: ${value}`,
+  variable: value => `invalid environment variable: ${value}`,
+  template: value => `expanding env "A=a{{${value}}}": template: expansion:1: function "${value}" not defined`,
+}

@@ -8,10 +8,12 @@ import { dockerClis, runDocker } from '../helpers/docker-clis.ts'
 import { servedWorld } from '../helpers/served-world.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import { startSocketProxy } from '../helpers/socket-proxy.ts'
-import { onSockets, runProgram, spawnProgram, temporaryFolder } from '../helpers/whole-program.ts'
+import { onSockets, runProgram, spawnProgram, spawnProgramInto, temporaryFolder } from '../helpers/whole-program.ts'
 import { waitFor } from '../lab/wait-for.ts'
 
 const DIGEST = `sha256:${'ab'.repeat(32)}`
+
+const STILL_RUNS = /^swarmtop: the command still runs on the copy.*\n/
 
 /** A simulated swarm behind a proxy that lists the requests, and answers for a registry. node6 is in no swarm. */
 async function serveShop(t: TestContext) {
@@ -24,7 +26,11 @@ async function serveShop(t: TestContext) {
     path.includes('/distribution/') ? { Descriptor: { digest: DIGEST }, Platforms } : true,
   )
   const socket = join(proxy.directory, 'node1.sock')
-  const plan = (...words: readonly string[]) => runProgram('plan', ...onSockets(socket), ...words)
+  // On a busy machine, any command can take some seconds.
+  const plan = async (...words: readonly string[]) => {
+    const ended = await runProgram('plan', ...onSockets(socket), ...words)
+    return { ...ended, error: ended.error.replace(STILL_RUNS, '') }
+  }
   return { swarm, pathOf, directory, proxy, socket, plan }
 }
 
@@ -59,6 +65,23 @@ secrets: { key: { file: key.txt } }`,
     assert.equal(changed.code, 2)
     assert.match(changed.out, /^~ shop_api +image api:1 → api:2\s+2 tasks replaced/m)
     assert.deepEqual([...new Set(proxy.asked.slice(from).map(({ method }) => method))], ['GET'])
+  })
+
+  test(`docker ${cli.version}: an error about a stack file does not quote a value`, async t => {
+    const { plan, directory } = await serveShop(t)
+    const file = join(directory, 'stack.yml')
+    writeFileSync(join(directory, 'db.env'), 'PASSWORD: letmein2\n')
+    for (const [format, setting, error] of [
+      ['--markdown', 'environment: { DB_PASSWORD: "letmein2$!" }', /invalid interpolation format.*DB_PASSWORD/],
+      ['--json', 'environment: { A: *letmein2 }', /unknown anchor/],
+      ['--ascii', 'env_file: db.env', /contains whitespaces/],
+    ] as const) {
+      writeFileSync(file, `version: "3.8"\nservices: { db: { image: db, ${setting} } }`)
+      const { code, out } = await plan(format, '--', cli.path, 'stack', 'deploy', '-c', file, 'shop')
+      assert.equal(code, 4)
+      assert.match(out, error)
+      assert.doesNotMatch(out, /letmein2/)
+    }
   })
 
   test(`docker ${cli.version}: a command that waits for the swarm ends, or is stopped after an hour`, async t => {
@@ -113,6 +136,55 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
   test('masks the variables that a command prints', async t => {
     const { code, out } = await (await serveShop(t)).plan('--', 'docker', 'service', 'inspect', 'web')
     assert.deepEqual([code, /"TOKEN=(.*)"/.exec(out)?.[1]], [0, '•••'])
+  })
+
+  test('masks the arguments of a container in a trace and in its inspection', async t => {
+    const { plan, directory } = await serveShop(t)
+    const script = join(directory, 'deploy.sh')
+    const update = `docker service update -d --args '--requirepass opensesame' --health-cmd 'redis-cli -a swordfish' web`
+    writeFileSync(script, `set -x\n${update}\ndocker service inspect web`)
+    const { out } = await plan('--', 'sh', script)
+    assert.match(out, /^\+ docker service update .*--requirepass •••.*redis-cli -a •••.*"--requirepass",\s+"•••"/ms)
+    assert.doesNotMatch(out, /opensesame|swordfish/)
+  })
+
+  test('stops a command that prints without an end', async t => {
+    const { plan } = await serveShop(t)
+    // `head` only protects the disk from a program without the limit.
+    const { code, out, error } = await plan(
+      '--json',
+      '--',
+      'sh',
+      '-c',
+      'docker node ls; yes "$PATH" | head -c 100000000',
+    )
+    assert.equal(code, 4)
+    assert.equal(error, 'swarmtop: The command printed more than 64 MiB and was stopped: make it print less\n')
+    assert.partialDeepStrictEqual(JSON.parse(out), { result: 'failed', exitCode: null, exceededLimit: 'output' })
+  })
+
+  test('stops a command whose requests are too large together', async t => {
+    const { plan } = await serveShop(t)
+    const script = `const socketPath = process.env.DOCKER_HOST.slice('unix://'.length)
+      let left = 20
+      const send = () => left-- > 0 && http.request({ socketPath, method: 'POST', path: '/configs/create' }, answer => answer.resume().on('end', send)).end(' '.repeat(4e6))
+      send()`
+    const { code, error } = await plan('--', process.execPath, '-e', script)
+    assert.equal(code, 4)
+    assert.match(error, /^swarmtop: The command sent more than 64 MiB to the copy and was stopped: [^\n]+\n$/)
+  })
+
+  test('says that a command still runs, and that a process has outlived it', { timeout: 120_000 }, async t => {
+    const { socket } = await serveShop(t)
+    const folder = temporaryFolder(t)
+    const leave = "child_process.spawn('sleep', ['20'], { detached: true, stdio: 'inherit' }).unref()"
+    const script = `docker node ls; '${process.execPath}' -e "${leave}"; until [ -e ${folder}/go ]; do sleep 0.1; done`
+    const child = spawnProgramInto(join(folder, 'out'), 'plan', ...onSockets(socket), '--', 'sh', '-c', script)
+    t.after(() => child.kill())
+    assert.match(String(await once(child.stderr, 'data')), STILL_RUNS)
+    writeFileSync(join(folder, 'go'), '')
+    assert.deepEqual(await once(child, 'exit'), [0, null])
+    assert.match(readFileSync(join(folder, 'out'), 'utf8'), /^A process that the command started still runs/m)
   })
 
   test('ends the command and removes the copy at Ctrl+C', async t => {

@@ -139,9 +139,9 @@ function reviewNewCluster(state: State, newCluster: NewCluster): Review {
 }
 
 /** Read-only mode refuses the plan too, because everything in a script but docker really runs. */
-function reviewCommand(state: State, { command, result }: CommandRequest): Review {
+function reviewCommand(state: State, { command, result, isSlow }: CommandRequest): Review {
   const reason = findObstacle(state, toOperation(command, null))
-  return reason === null ? { kind: 'question', question: askAboutCommand(command, result) } : refused(reason)
+  return reason === null ? { kind: 'question', question: askAboutCommand(command, result, isSlow) } : refused(reason)
 }
 
 const refused = (reason: string): Review => ({ kind: 'refused', reason })

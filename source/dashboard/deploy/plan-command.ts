@@ -52,6 +52,7 @@ export function startPlan(state: State, command: UserCommand, changedNames: read
     cluster: reading.cluster,
     changedNames,
     result: null,
+    isSlow: false,
   }
   return andThen(replaceQuestion(withOperations(state, { lastId: requestId }), request), asked =>
     asked.swarm.operations.question === null
@@ -81,6 +82,11 @@ export function onCommandPlanned(state: State, requestId: number, result: Comman
     return stay(withQuestion(next, { ...question, newRisks: { at: next.now, texts, isHighlighted: true } }))
   })
   return andThen(asked, planAgainIfOutdated)
+}
+
+export function onCommandStillRuns(state: State, requestId: number): Step {
+  const request = findOpenRequest(state)
+  return request?.requestId === requestId ? replaceQuestion(state, { ...request, isSlow: true }) : stay(state)
 }
 
 /** Toggles a switch of the open question and plans again. Null if the key is not that of a switch. */

@@ -1,5 +1,8 @@
 import { basename } from 'node:path'
+import { formatMemory } from '../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { formatShortDuration } from '../../basics/durations.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { type ProgramEnd, runProgram } from '../../engine/run-program.ts'
 import { digestStackFiles } from '../../files/digest-stack-files.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
@@ -17,7 +20,8 @@ import {
 } from '../../planning/sandbox/plan-command.ts'
 import type { PlanWorkerMessage } from '../../planning/worker-messages.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { createValueMasker, NO_KNOWN_VALUES } from '../../swarm/masking/mask-variables.ts'
+import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
+import { createOutputMasker } from '../../swarm/masking/mask-variables.ts'
 import type { Effect } from '../state/effect.ts'
 import type { Engines } from './engines.ts'
 import { type PlanWorker, type StartPlanWorker, sendReading } from './planner.ts'
@@ -34,7 +38,7 @@ type CommandEffect = { readonly host: number; readonly command: UserCommand }
 /** Plans a command in a worker thread of its own, so that no frame waits for the copy. `signal` ends both. */
 export async function planUserCommand(
   effect: CommandEffect,
-  context: CommandContext,
+  context: CommandContext & Pick<PlanOptions, 'onSlow'>,
   signal: AbortSignal,
 ): Promise<CommandPlanResult> {
   const worker = context.startPlanWorker()
@@ -49,29 +53,28 @@ export async function planUserCommand(
   }
 }
 
-const MAX_READING_MS = 90_000
-
 /** Reads the swarm again, on a connection of its own: the dashboard's readings may lack the latest tasks. */
 export async function readAndPlan(
   { host, command }: CommandEffect,
-  { engines, environment, clock }: Omit<CommandContext, 'startPlanWorker'>,
+  { engines, ...options }: Omit<CommandContext, 'startPlanWorker'> & Pick<PlanOptions, 'onSlow'>,
   openCopy: PlanOptions['openCopy'],
   signal: AbortSignal,
 ): Promise<PlannedCommand> {
   const engine = engines.openAgain(host)
   try {
-    const read = await withTimeout(SYSTEM_CLOCK, MAX_READING_MS, limit =>
+    const read = await withTimeout(SYSTEM_CLOCK, LIMITS.callsMs.planReading, limit =>
       engine.readSwarm(AbortSignal.any([signal, limit]), () => {}),
     )
     if (!read.ok) return { ok: false, reason: 'no-reading', text: explainEngineProblem(read.problem) }
     const words = wordsOf(command)
-    return await planCommand({ words, environment, engine, reading: read.value, openCopy, signal, clock })
+    return await planCommand({ ...options, words, engine, reading: read.value, openCopy, signal })
   } finally {
     engine.close()
   }
 }
 
-async function openCopyInWorker(
+/** `signal` rejects the calls that wait for the worker. */
+export async function openCopyInWorker(
   worker: PlanWorker,
   { reading, ...objects }: InitialSwarm,
   signal: AbortSignal,
@@ -107,22 +110,30 @@ export async function runUserCommand(
   if ((await digestFiles(command)) !== filesDigest)
     return notRun('a file of the stack changed after the plan; deploy again')
   try {
-    const ended = await runProgram(wordsOf(command), { environment })
-    if (ended.exitCode === 0) return acceptedOutcome()
-    return refusedOutcome({ kind: 'command-failed', exitCode: ended.exitCode, text: findError(command, ended) })
+    const ended = await runProgram(wordsOf(command), { environment, limit: LIMITS.programs.confirmed })
+    const { exitCode, exceededLimit } = ended
+    if (exitCode === 0 && exceededLimit === null) return acceptedOutcome()
+    const text = exceededLimit === null ? findError(command, ended, environment) : STOP_REASONS[exceededLimit]
+    return refusedOutcome({ kind: 'command-failed', exitCode, text })
   } catch (error) {
     return notRun(error instanceof Error ? error.message : String(error))
   }
 }
 
+const STOP_REASONS = {
+  output: `stopped after ${formatMemory(LIMITS.programs.confirmed.bytes)} of output; check what it has changed`,
+  time: `stopped after ${formatShortDuration(LIMITS.programs.confirmed.ms)}; check what it has changed`,
+} as const
+
 /**
  * The last error of the docker CLI. The text goes into the journal and into recordings, so other output of a script is
  * left out: it can contain any secret.
  */
-function findError(command: UserCommand, ended: ProgramEnd): string {
+function findError(command: UserCommand, ended: ProgramEnd, environment: NodeJS.ProcessEnv): string {
   const isDocker = basename(wordsOf(command)[0] ?? '') === 'docker'
   const isError = (line: string) => (isDocker ? !/^exit status \d+$/.test(line) : line.includes(DAEMON_ERROR))
-  return createValueMasker(NO_KNOWN_VALUES)(listOutputLines(ended).findLast(isError) ?? '')
+  const mask = createOutputMasker(wordsOf(command), { variables: [], secrets: listSecretValues(environment) })
+  return listOutputLines({ output: mask(ended.output) }).findLast(isError) ?? ''
 }
 
 const DAEMON_ERROR = 'Error response from daemon: '

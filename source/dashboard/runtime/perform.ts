@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { runInSteps } from '../../basics/steps.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
@@ -19,12 +20,6 @@ import { createSeek, type SeekableTimeline } from './perform-seek.ts'
 import { createPlanner, readExistingIds, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
 import type { ProgramTerminal } from './terminal-port.ts'
-
-/** An update makes up to three short calls. Without a leader, each can hang for the engine's limit of 20 s. */
-const MAX_OPERATION_MS = 45_000
-/** These operations also wait for a manager to leave the raft, or for networks that are still in use. */
-const MAX_REMOVAL_MS = 90_000
-const MAX_FETCH_MS = 25_000
 
 type Dispatch = (event: Event) => void
 
@@ -209,7 +204,8 @@ export function createPerform(
     commandPlan = new AbortController()
     const { signal } = commandPlan
     const { planUserCommand } = await import('./perform-commands.ts')
-    const result = await planUserCommand(effect, commandContext, signal)
+    const onSlow = () => dispatch({ kind: 'command-still-runs', requestId: effect.requestId })
+    const result = await planUserCommand(effect, { ...commandContext, onSlow }, signal)
     if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
   }
 
@@ -307,7 +303,7 @@ async function operate(
 }
 
 const maxDurationOf = ({ kind }: Operation): number =>
-  kind === 'remove-node' || kind === 'remove-stack' ? MAX_REMOVAL_MS : MAX_OPERATION_MS
+  kind === 'remove-node' || kind === 'remove-stack' ? LIMITS.callsMs.removal : LIMITS.callsMs.operation
 
 async function fetchResource(
   engine: Engine,
@@ -315,7 +311,7 @@ async function fetchResource(
   dispatch: Dispatch,
   clock: Clock,
 ): Promise<void> {
-  const answer = await withTimeout(clock, MAX_FETCH_MS, signal => engine.fetchResource(ref, signal))
+  const answer = await withTimeout(clock, LIMITS.callsMs.fetch, signal => engine.fetchResource(ref, signal))
   const key = resourceKey(ref)
   if (answer.ok) dispatch({ kind: 'fetched', key, requestId, value: answer.value })
   else dispatch({ kind: 'fetch-failed', key, requestId, problem: answer.problem })

@@ -4,6 +4,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { stopProcess } from '../../engine/stop-process.ts'
 import type { OpenedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
 
 /** Releases the terminal while `run` is pending, and restores the dashboard afterwards, also after an error. */
@@ -148,7 +149,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     isInBackground: () => isInBackground,
     close: () => {
       closed.abort()
-      child?.kill()
+      if (child !== null) stopProcess(child)
       removeFile()
     },
   }

@@ -2,6 +2,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
 import type { Exec } from '../../engine/nodes/exec.ts'
+import { stopProcess, TOOL_OPTIONS } from '../../engine/stop-process.ts'
 import { visibleText } from '../drawing/visible-text.ts'
 import { findEndPrompt, type Shell } from '../runtime/terminal-port.ts'
 
@@ -37,7 +38,7 @@ const SSH_FAILED = 255
 
 async function runSsh([program = '', ...words]: readonly string[], signal: AbortSignal): Promise<number | null> {
   const ssh = spawn(program, words, { stdio: 'inherit' })
-  signal.addEventListener('abort', () => ssh.kill())
+  signal.addEventListener('abort', () => stopProcess(ssh))
   const [code, name] = (await once(ssh, 'exit')) as [number | null, NodeJS.Signals | null]
   if (name !== null) return 128 + constants.signals[name]
   return code === SSH_FAILED ? null : code
@@ -63,7 +64,7 @@ async function attach({ stream, resize, readExitCode }: Exec, signal: AbortSigna
     keys => (keys.includes(LEAVE_KEY) ? leave() : stream.write(keys)),
     () => {
       // Node's raw mode still adds a carriage return to each line feed, which moves the cursor of editors.
-      spawnSync('stty', ['-opost'], { stdio: ['inherit', 'ignore', 'ignore'] })
+      spawnSync('stty', ['-opost'], { ...TOOL_OPTIONS, stdio: ['inherit', 'ignore', 'ignore'] })
       stream.pipe(stdout, { end: false })
     },
   )

@@ -27,7 +27,7 @@ export const SWITCH_KEYS: Readonly<Record<DeploySwitch, string>> = {
 }
 
 /** The plan of a command as a question. `result`: null while the command runs on the copy. */
-export function askAboutCommand(command: UserCommand, result: CommandPlanResult | null): Question {
+export function askAboutCommand(command: UserCommand, result: CommandPlanResult | null, isSlow = false): Question {
   const plan = result?.kind === 'plan' ? result.plan : null
   const action = toOperation(command, plan)
   const question: Question = {
@@ -40,8 +40,10 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
       switches: DEPLOY_SWITCHES.map(name => ({ name, key: SWITCH_KEYS[name], isOn: command.switches.includes(name) })),
     }),
   }
-  if (result === null)
-    return { ...question, consequences: [info('Planning on a copy of the swarm…')], obstacle: 'The plan is not ready' }
+  if (result === null) {
+    const text = isSlow ? 'The command still runs on the copy… Esc stops it' : 'Planning on a copy of the swarm…'
+    return { ...question, consequences: [info(text)], obstacle: 'The plan is not ready' }
+  }
   if (result.kind === 'failed') return { ...question, consequences: [danger(result.text)], obstacle: NO_PLAN }
   const output = listOutputLines(result.plan).map(text => ({ ...info(text), label: '  > ', recorded: NOT_RECORDED }))
   const lines = explainPlan(result.plan)

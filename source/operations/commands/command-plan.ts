@@ -8,8 +8,12 @@ import type { Tolerance } from '../consequences/tolerance.ts'
 export type CommandPlan = {
   /** As a shell would take it. */
   readonly command: string
-  /** `null` if the command was stopped, because it waited for something that does not happen on the copy. */
+  /** `null` if the command was stopped: at a limit, or while it waited for something that never happens on the copy. */
   readonly exitCode: number | null
+  /** The limit at which the command was stopped. `requests`: the size of all its requests to the copy. */
+  readonly exceededLimit: 'output' | 'time' | 'requests' | null
+  /** True if a process of the command has outlived it. Only those that hold its output open are noticed. */
+  readonly hasLeftProcess: boolean
   /** Standard output and standard error, in the order of writing. */
   readonly output: string
   /** The number of requests that the copy received. */
@@ -96,9 +100,9 @@ export type PlannedProblem = {
 export type PlanResult = 'unchanged' | 'changes' | 'harmful' | 'failed'
 
 export function judgePlan(plan: CommandPlan): PlanResult {
-  const { exitCode, requestCount, unansweredRequests, refusedCalls, objects, isSettled } = plan
-  if ((exitCode ?? 0) !== 0 || requestCount === 0 || unansweredRequests.length + refusedCalls.length > 0)
-    return 'failed'
+  const { exitCode, exceededLimit, requestCount, unansweredRequests, refusedCalls, objects, isSettled } = plan
+  const hasFailed = (exitCode ?? 0) !== 0 || exceededLimit !== null
+  if (hasFailed || requestCount === 0 || unansweredRequests.length + refusedCalls.length > 0) return 'failed'
   if (!isSettled || exitCode === null || objects.some(hasError)) return 'harmful'
   return objects.some(isAffected) ? 'changes' : 'unchanged'
 }

@@ -1,5 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
-import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
+import { formatMemory } from '../../basics/amounts.ts'
+import { A_MOMENT, formatRoughDuration, formatShortDuration } from '../../basics/durations.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { formatAlternatives, formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
@@ -23,7 +25,7 @@ type PlanText = {
   readonly entries: readonly PlanEntry[]
   /** `4 services unchanged`; `''` if the command sends no unchanged object. */
   readonly unchanged: string
-  /** The duration and the quorum. Empty if the plan has failed: `explainFailure` has the reasons. */
+  /** The duration and the quorum are missing if the plan has failed: `explainFailure` has the reasons. */
   readonly notes: readonly PlanLine[]
 }
 
@@ -50,7 +52,7 @@ export function explainCommandPlan(plan: CommandPlan): PlanText {
   return {
     entries: plan.objects.filter(isShown).map(explainObject),
     unchanged: counts.length === 0 ? '' : `${formatList(counts)} unchanged`,
-    notes: judgePlan(plan) === 'failed' ? [] : summarise(plan),
+    notes: [...(judgePlan(plan) === 'failed' ? [] : summarise(plan)), ...(plan.hasLeftProcess ? [LEFT_PROCESS] : [])],
   }
 }
 
@@ -164,9 +166,10 @@ const listNodes = (slots: readonly PlannedSlot[], side: 'from' | 'to'): readonly
 
 /** The reasons why a plan does not show all that the command would do. Each is a sentence. Empty if it does. */
 export function explainFailure(plan: CommandPlan): readonly string[] {
-  const { exitCode, requestCount, unansweredRequests, refusedCalls, registryCalls } = plan
+  const { exitCode, exceededLimit, requestCount, unansweredRequests, refusedCalls, registryCalls } = plan
   const swarmCalls = refusedCalls.filter(call => !registryCalls.includes(call))
   const reasons = [
+    ...(exceededLimit === null ? [] : [LIMIT_TEXTS[exceededLimit]]),
     ...(registryCalls.length === 0
       ? []
       : [
@@ -184,6 +187,17 @@ export function explainFailure(plan: CommandPlan): readonly string[] {
   return requestCount > 0
     ? []
     : ['The copy received no request, so nothing was planned: the command must reach Docker through DOCKER_HOST']
+}
+
+const LIMIT_TEXTS: Readonly<Record<NonNullable<CommandPlan['exceededLimit']>, string>> = {
+  output: `The command printed more than ${formatMemory(LIMITS.programs.planned.bytes)} and was stopped: make it print less`,
+  time: `The command ran for ${formatShortDuration(LIMITS.programs.planned.ms)} and was stopped: leave its slow steps out of the plan`,
+  requests: `The command sent more than ${formatMemory(LIMITS.plannedRequestBytes)} to the copy and was stopped: check it for an endless loop`,
+}
+
+const LEFT_PROCESS: PlanLine = {
+  weight: 'warning',
+  text: 'A process that the command started still runs, without the guards of the plan: end it yourself',
 }
 
 function summarise(plan: CommandPlan): readonly PlanLine[] {

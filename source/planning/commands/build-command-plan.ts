@@ -1,5 +1,4 @@
 import { formatList, formatOneOf } from '../../basics/name-lists.ts'
-import { parseJsonOrNull } from '../../basics/objects.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import {
   type CommandPlan,
@@ -14,26 +13,36 @@ import type { Plan, PlannedMove } from '../../operations/plan/plan.ts'
 import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
-import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
-import { createValueMasker, formatMaskedCommand, type KnownValues } from '../../swarm/masking/mask-variables.ts'
+import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { createOutputMasker, formatMaskedCommand } from '../../swarm/masking/mask-variables.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { createNodeNames, type Node, readNode } from '../../swarm/snapshot/node.ts'
-import { asObject, asText, asTexts } from '../../swarm/snapshot/read-field.ts'
+import { asText } from '../../swarm/snapshot/read-field.ts'
 import { buildPlan } from '../build-plan.ts'
 import { latestReplicaCount, measureShortage } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
 import { type ComparedObject, compareObjects } from './compare-objects.ts'
 import { createUnplacedExplainer } from './explain-unplaced.ts'
+import { listKnownValues } from './known-values.ts'
 import { findServiceProblems, type ServiceEffects } from './service-problems.ts'
 import type { Write } from './writes.ts'
 
 /** What is known about a command apart from its requests to the copy. Nothing in it is masked. */
 export type CommandEnd = Pick<
   CommandPlan,
-  'exitCode' | 'output' | 'requestCount' | 'unansweredRequests' | 'refusedCalls' | 'registryCalls'
+  | 'exitCode'
+  | 'exceededLimit'
+  | 'hasLeftProcess'
+  | 'output'
+  | 'requestCount'
+  | 'unansweredRequests'
+  | 'refusedCalls'
+  | 'registryCalls'
 > & {
   readonly words: readonly string[]
+  /** Values in the environment of the command that must not be shown. */
+  readonly secrets: readonly string[]
   /** Images that the registry has not confirmed. */
   readonly unconfirmedImages: readonly string[]
 }
@@ -73,8 +82,8 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     nodeNames: createNodeNames(nodes),
     explainUnplaced: createUnplacedExplainer(copy),
   }
-  const known = listKnownValues(run, writes)
-  const mask = createValueMasker(known)
+  const known = listKnownValues(before, writes, end.secrets)
+  const mask = createOutputMasker(end.words, known)
   const services: ServiceEffects[] = []
   const objects = compareObjects(before, copy.swarm, writes, affectedIds).map((compared): PlannedObject => {
     const { id, ...object } = compared
@@ -89,22 +98,32 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
       problems: [...refusals, ...findServiceProblems(effects, context), ...(updatedIds.has(id) ? engineProblems : [])],
     }
   })
-  const { exitCode, requestCount, unansweredRequests, refusedCalls, registryCalls } = end
+  const { exitCode, exceededLimit, hasLeftProcess, requestCount } = end
   return {
     command: formatMaskedCommand(end.words, known),
     exitCode,
+    exceededLimit,
+    hasLeftProcess,
     output: mask(end.output),
     requestCount,
-    unansweredRequests,
-    refusedCalls,
-    registryCalls,
-    objects,
+    unansweredRequests: end.unansweredRequests.map(mask),
+    refusedCalls: end.refusedCalls.map(mask),
+    registryCalls: end.registryCalls.map(mask),
+    objects: objects.map(maskProblems),
     quorum: { before: plan.quorum.before, after: plan.quorum.after },
     isSettled,
     durationMs: isSettled ? plan.end.afterMs : copy.world.now,
-    unknowns: listUnknowns(services, input),
+    unknowns: listUnknowns(services, input).map(maskTextStrictly),
   }
 }
+
+/** Problems quote the errors of tasks, and the sources of mounts. A constraint such as `auth==ldap2` stays. */
+const maskProblems = (object: PlannedObject): PlannedObject => ({
+  ...object,
+  problems: object.problems.map(problem =>
+    problem.kind === 'unplaced' ? problem : { ...problem, text: maskTextStrictly(problem.text) },
+  ),
+})
 
 function selectEffects(
   plan: Plan,
@@ -198,23 +217,6 @@ function describeMove({ task, change, from, to, possibleTasks, count }: PlannedM
     isCertain: possibleTasks.length === 1 && count === null,
     from: listNames(from),
     to: listNames(to),
-  }
-}
-
-/** The variables of all services, because a command can print any of them, and the data of the secrets that it sends. */
-function listKnownValues({ before }: CommandRun, writes: readonly Write[]): KnownValues {
-  const bodiesOf = (kind: Write['kind']) =>
-    writes.filter(write => write.kind === kind).map(({ request }) => asObject(parseJsonOrNull(request.body) as object))
-  const specs: readonly (ApiServiceSpec | undefined)[] = [
-    ...Object.values(before.services).flatMap(({ spec, previous }) => [spec, previous?.spec]),
-    ...bodiesOf('service'),
-  ]
-  const data = bodiesOf('secret').flatMap(({ Data }: { readonly Data?: unknown }) =>
-    typeof Data === 'string' ? Data : [],
-  )
-  return {
-    variables: specs.flatMap(spec => asTexts(asObject(asObject(spec?.TaskTemplate).ContainerSpec).Env)),
-    secrets: data.flatMap(base64 => [base64, Buffer.from(base64, 'base64').toString()]),
   }
 }
 

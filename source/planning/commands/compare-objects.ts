@@ -78,7 +78,9 @@ function toMaskedField({ title, before, after, isSecret, isCommand }: SettingCha
     if (value === null || title === 'image' || title.endsWith(' com.docker.stack.image')) return value
     if (isSecret || title.startsWith('join tokens')) return MASK
     if (isCommand) return maskTextStrictly(value) === value ? value : MASK
-    return /\b(?:label|option|opts) /.test(title) ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value) : value
+    return /\b(?:label|option|opts) /.test(title)
+      ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value)
+      : maskTextStrictly(value)
   }
   // `resources limits memory` is `memory limit`.
   const name = title

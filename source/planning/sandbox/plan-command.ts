@@ -1,10 +1,12 @@
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import type { Engine, ListedKind } from '../../engine/engine.ts'
 import { runProgram } from '../../engine/run-program.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
 import { ListenError } from '../../simulator/server/unix-sockets.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { readScenarioLabel } from '../../swarm/snapshot/snapshot.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import type { CopyAnswer, CopyRequest } from '../commands/command-trial.ts'
@@ -34,6 +36,8 @@ export type PlanOptions = {
   /** Ends the command and rejects the call. */
   readonly signal: AbortSignal
   readonly hasInput?: boolean
+  /** Called once if the command still runs after a few seconds. */
+  readonly onSlow?: () => void
   /** Measures the pauses of the command. */
   readonly clock?: Clock
 }
@@ -58,11 +62,10 @@ export async function planCommand(options: PlanOptions): Promise<PlannedCommand>
 }
 
 const LISTS: readonly ListedKind[] = ['networks', 'secrets', 'configs']
-const MAX_LISTS_MS = 30_000
 
 /** Adds the objects that a reading lacks. Returns a sentence if a list cannot be read. */
 async function readObjects({ engine, reading, signal }: PlanOptions): Promise<InitialSwarm | string> {
-  const answers = await withTimeout(SYSTEM_CLOCK, MAX_LISTS_MS, limit =>
+  const answers = await withTimeout(SYSTEM_CLOCK, LIMITS.callsMs.lists, limit =>
     Promise.all(LISTS.map(kind => engine.fetchResource({ kind }, AbortSignal.any([signal, limit])))),
   )
   const lists = []
@@ -77,6 +80,8 @@ async function readObjects({ engine, reading, signal }: PlanOptions): Promise<In
   return { reading, cluster: null, networks, secrets, configs, hasQuorum: true }
 }
 
+const SLOW_AFTER_MS = 5_000
+
 async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOptions): Promise<CommandPlan> {
   const { words, engine, reading, hasInput = false, clock = SYSTEM_CLOCK } = options
   const stopped = new AbortController()
@@ -88,20 +93,28 @@ async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOption
       return answer
     },
     askRegistry: engine.askRegistry,
+    onTooMuch: () => stopped.abort('requests'),
     clock,
   })
   const signal = AbortSignal.any([options.signal, stopped.signal])
   const { environment } = sandbox
-  const ended = await runProgram(sandbox.words, { environment, hasInput, signal }).finally(server.close)
+  const limit = LIMITS.programs.planned
+  const slowTimer = setTimeout(() => options.onSlow?.(), SLOW_AFTER_MS)
+  const ended = await runProgram(sandbox.words, { environment, limit, hasInput, signal }).finally(() => {
+    clearTimeout(slowTimer)
+    return server.close()
+  })
   options.signal.throwIfAborted()
   const requests = server.requests()
   const hasRegistry = readScenarioLabel(reading.info.Labels) === ''
   return copy.finish({
+    ...ended,
     ...requests,
     unconfirmedImages: hasRegistry ? requests.unconfirmedImages : [],
     words,
-    exitCode: stopped.signal.aborted ? null : ended.exitCode,
-    output: ended.output,
+    exitCode: stopped.signal.aborted || ended.exceededLimit !== null ? null : ended.exitCode,
+    exceededLimit: stopped.signal.reason === 'requests' ? 'requests' : ended.exceededLimit,
+    secrets: listSecretValues(environment),
     refusedCalls: sandbox.listRefusedCalls(),
     registryCalls: sandbox.listRegistryCalls(),
   })

@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
+import { LIMITS } from '../../basics/limits.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { readRequestBody, sendFailure, sendTooLarge } from '../../simulator/server/requests.ts'
@@ -20,6 +21,8 @@ type ServerOptions = {
   /** Null: the command has been stopped, and gets no answer. */
   readonly answer: (request: CopyRequest, pausedMs: number) => Promise<CopyAnswer | null>
   readonly askRegistry: Engine['askRegistry']
+  /** Called if the requests exceed their limit. They get no answer then. */
+  readonly onTooMuch: () => void
   /** Measures the pauses of the command. */
   readonly clock: Clock
 }
@@ -28,11 +31,13 @@ type ServerOptions = {
  * Serves the copy of a swarm on a unix socket. Questions about images go to the real engine, and are the only requests
  * that reach it: without their digests, every pinned image would look changed.
  */
-export async function serveCopy({ socketPath, answer, askRegistry, clock }: ServerOptions): Promise<CopyServer> {
+export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
+  const { socketPath, answer, askRegistry, onTooMuch, clock } = options
   const unanswered = new Set<string>()
   const unconfirmed = new Set<string>()
   const closed = new AbortController()
   let requestCount = 0
+  let requestBytes = 0
   let answeredAt = clock.monotonicNow()
   const listener = await listenOnSocket(socketPath, (incoming, response) => {
     requestCount += 1
@@ -58,6 +63,8 @@ export async function serveCopy({ socketPath, answer, askRegistry, clock }: Serv
     }
     const body = await readRequestBody(incoming)
     if (body === null) return sendTooLarge(response)
+    requestBytes += Buffer.byteLength(body)
+    if (requestBytes > LIMITS.plannedRequestBytes) return onTooMuch()
     const headers = { 'content-type': incoming.headers['content-type'], 'x-registry-auth': credentials }
     const request = { method, path, headers, body }
     if (createsLocalNetwork(request)) return send(response, refuse('POST /networks/create for a local network'))
@@ -78,7 +85,7 @@ export async function serveCopy({ socketPath, answer, askRegistry, clock }: Serv
   async function lookUpImage(image: string, credentials: string): Promise<CopyAnswer> {
     // Any other text could make the path lead to another endpoint of the real engine.
     if (!isImageReference(image)) return createErrorAnswer(400, 'invalid reference format')
-    const found = await withTimeout(SYSTEM_CLOCK, MAX_REGISTRY_MS, limit =>
+    const found = await withTimeout(SYSTEM_CLOCK, LIMITS.callsMs.registry, limit =>
       askRegistry(image, credentials, AbortSignal.any([limit, closed.signal])),
     )
     if (!found.ok || found.value.status !== 200) unconfirmed.add(image)
@@ -87,6 +94,3 @@ export async function serveCopy({ socketPath, answer, askRegistry, clock }: Serv
       : createErrorAnswer(502, explainEngineProblem(found.problem))
   }
 }
-
-/** Longer than the engine's own limits for a registry that does not answer. */
-const MAX_REGISTRY_MS = 90_000

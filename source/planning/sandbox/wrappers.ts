@@ -96,9 +96,9 @@ check_command() {
     trust) case $first in '' | inspect | key) return ;; esac ;;
     compose) case $first in '' | config | convert | version) return ;; esac ;;
     buildx | builder) case "$first $second" in ' ' | 'version '* | 'ls '* | 'imagetools inspect') return ;; esac ;;
-    *) refuse_registry "docker $command (unknown, or a plugin)" ;;
+    *) refuse_registry "docker $(printf %.60s "$command") (unknown, or a plugin)" ;;
   esac
-  refuse_registry "docker $command\${first:+ $first}"
+  refuse_registry "docker $command$(printf %.60s "\${first:+ $first}")"
 }`
 
 const quote = (text: string): string => `'${text.replaceAll("'", String.raw`'\''`)}'`

@@ -5,12 +5,13 @@ import { createReadStream } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
 import { runShellCommand } from '../../../source/cli/watch/run-command.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { newFolder } from '../../helpers/served-world.ts'
 
-const run = (command: string, input = '{}\n', clock = new HeldClock()) =>
-  runShellCommand({ command, input, environment: { ...process.env, SWARMTOP_EVENT: 'begin' } }, clock)
+const run = (command: string, input = '{}\n', clock = new HeldClock(), onOutput = (_: Buffer) => {}) =>
+  runShellCommand({ command, input, environment: { ...process.env, SWARMTOP_EVENT: 'begin' }, onOutput }, clock)
 
 test('a command can read the alert from /dev/stdin', async context => {
   const file = join(await newFolder(context), 'read')
@@ -43,4 +44,25 @@ test('a command that hangs is stopped after a minute, with all its child process
   clock.advance(5000)
   assert.equal(await result, 'took longer than 60 s and was stopped')
   await once(stream.resume(), 'end')
+})
+
+test('the output of a command is passed on before its end is reported', async () => {
+  const chunks: Buffer[] = []
+  assert.equal(await run('echo 1; echo 2 >/dev/stderr', '', undefined, chunk => chunks.push(chunk)), null)
+  assert.equal(chunks.join(''), '1\n2\n')
+})
+
+test('a command has ended even if it leaves a process behind', async () => {
+  const chunks: Buffer[] = []
+  const result = await run('sleep 1000 & echo $!; exit 3', '', undefined, chunk => chunks.push(chunk))
+  process.kill(Number(chunks.join('')))
+  assert.equal(result, 'failed with exit code 3')
+})
+
+test('a command that prints without an end is stopped', async () => {
+  let printedBytes = 0
+  const clock = { ...SYSTEM_CLOCK, after: (ms, call) => SYSTEM_CLOCK.after(ms === 5000 ? 0 : ms, call) }
+  const result = await run('yes', '', clock, chunk => (printedBytes += chunk.length))
+  assert.equal(result, 'printed more than 1 MiB and was stopped')
+  assert.ok(printedBytes > 0 && printedBytes <= 2 ** 20)
 })

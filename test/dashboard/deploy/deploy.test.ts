@@ -101,6 +101,23 @@ describe(':deploy', () => {
     assert.ok(session.swarm.services().every(({ UpdateStatus }) => UpdateStatus?.State !== 'updating'))
   })
 
+  test('says that a command still runs, unless that is about an earlier plan', () => {
+    const session = new Session().enter('plan ./deploy.sh')
+    const { requestId } = session.effects.findLast(effect => effect.kind === 'plan-command')
+    session.on.app.happen({ kind: 'command-still-runs', requestId: requestId - 1 })
+    assert.match(session.screen, /Planning on a copy of the swarm/)
+    session.on.app.happen({ kind: 'command-still-runs', requestId })
+    assert.match(session.screen, /The command still runs on the copy… Esc stops it/)
+    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web/)
+  })
+
+  test('refuses a plan whose command was stopped at a limit', () => {
+    const session = new Session().enter('plan ./deploy.sh').plan(GOOD, { exitCode: null, exceededLimit: 'time' })
+    assert.match(session.screen, /The command ran for 60 min and was stopped/)
+    session.on.press('y')
+    assert.deepEqual(session.commands('run-command'), [])
+  })
+
   test('ends when a service that runs once has completed', () => {
     const spec = serviceSpec('shop_migrate', { image: 'once', restart: { Condition: 'on-failure' } })
     const session = new Session().deploy(({ call }) => call('POST', '/services/create', inShop(spec)))

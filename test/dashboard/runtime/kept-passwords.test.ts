@@ -3,18 +3,28 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import fc from 'fast-check'
+import { formatPlanAsMarkdown } from '../../../source/cli/format-plan.ts'
 import { exportRecording } from '../../../source/cli/run-export.ts'
 import { runReport } from '../../../source/cli/run-report.ts'
+import { describeChange, formatAlert } from '../../../source/cli/watch/alert.ts'
+import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.ts'
 import { openFlightRecorder } from '../../../source/dashboard/history/recorder/flight-recorder.ts'
 import { explainCrash } from '../../../source/dashboard/terminal/report-crash.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
+import { drawFrame } from '../../../source/demo/draw-frame.tsx'
+import { redactState } from '../../../source/demo/redact-state.ts'
+import { askAboutCommand } from '../../../source/operations/commands/ask-command.ts'
+import { parseDeploy } from '../../../source/operations/commands/user-command.ts'
 import { formatMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'
 import { recordState } from '../../../source/recording/record-state.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
-import { timeAgo } from '../../helpers/api-builders.ts'
+import { apiManager, apiService, apiTask, timeAgo } from '../../helpers/api-builders.ts'
+import { appWith } from '../../helpers/app.ts'
+import { planRequests, printPlan, withContainer } from '../../helpers/command-plans.ts'
 import { everyPlace } from '../../helpers/every-screen.ts'
-import { NOTATIONS } from '../../helpers/notations.ts'
+import { NOTATIONS, QUOTING_ERRORS } from '../../helpers/notations.ts'
 import { RecordedApp } from '../../helpers/recorded-app.ts'
+import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { stateWithText } from '../../helpers/state-with-text.ts'
 import { fillTexts, TEXT_FIELDS } from '../../helpers/text-fields.ts'
 import { temporaryFolder } from '../../helpers/whole-program.ts'
@@ -28,7 +38,7 @@ const password = fc
   )
   .map(parts => parts.join(''))
 
-const notations = Object.values(NOTATIONS)
+const notations = [...Object.values(NOTATIONS), ...Object.values(QUOTING_ERRORS)]
 const firstNotation = fc.nat(notations.length - 1)
 
 /** Returns a function that writes the password in another notation each time. */
@@ -237,5 +247,101 @@ test('casts contain no passwords on any screen', async context => {
     opened.recorder.recordFrame(stateWithText(write(), { columns: 80, rows: 24, view }))
     await opened.recorder.close()
     assertNoPassword(readFileSync(file, 'utf8'), secret, JSON.stringify(view))
+  }
+})
+
+/** Plans a command that has the password in its words and in a spec, and that prints both with an error. */
+function planWithPassword(variable: string, written: string, error: string, exitCode: number) {
+  const swarm = simulatedSwarm({ managers: 1, workers: 0 })
+  swarm.create(serviceSpec('db'))
+  swarm.pass(10_000)
+  const words = ['docker', 'service', 'update', '--args', written, '--label-add', `note=${written}`, 'db']
+  const container = {
+    Args: ['sh', '-c', written],
+    Env: [`A=${variable}`, `=${variable}`],
+    Dir: written,
+    Labels: { note: written },
+    Healthcheck: { Test: ['CMD-SHELL', written] },
+    Mounts: [{ Type: 'bind', Source: `/srv/ ${written}`, Target: '/srv' }],
+  }
+  // Only the spec shows that the last line is a password.
+  const output = [`+ ${words.join(' ')}`, JSON.stringify(container, null, 4), error, variable].join('\n')
+  const plan = planRequests(swarm, ({ changeService }) => changeService('db', withContainer(container)), {
+    words,
+    output,
+    exitCode,
+  })
+  assert.equal(plan.objects[0]?.change, 'changed')
+  return { plan, words }
+}
+
+test('plans in all three formats, and the questions of :deploy and :plan, contain no passwords', () => {
+  const errors = Object.values(QUOTING_ERRORS)
+  const secrets = fc.sample(password, { numRuns: 2 * notations.length, seed: 17 })
+  for (const [index, secret] of secrets.entries()) {
+    const commands = Object.values(NOTATIONS)
+    const written = commands[index % commands.length](secret)
+    const [quoted, variable] = [secrets.at(index - 1), secrets.at(index - 2)]
+    const { plan, words } = planWithPassword(variable, written, errors[index % errors.length](quoted), index % 3)
+    const result = { kind: 'plan', plan, filesDigest: '' } as const
+    const texts = {
+      text: printPlan(plan),
+      Markdown: formatPlanAsMarkdown(plan),
+      JSON: JSON.stringify(plan),
+      ':deploy': JSON.stringify(askAboutCommand(parseDeploy('shop stack.yml'), result)),
+      ':plan': JSON.stringify(askAboutCommand({ kind: 'other', words }, result)),
+      ':plan before its result': JSON.stringify(askAboutCommand({ kind: 'other', words }, null)),
+      ':plan of a script': JSON.stringify(askAboutCommand({ kind: 'other', words: ['sh', '-c', written] }, null)),
+    }
+    for (const [where, text] of Object.entries(texts))
+      for (const one of [secret, quoted, variable]) assertNoPassword(text, one, where)
+  }
+})
+
+test('the output of a script contains no password that only its notation reveals', () => {
+  const swarm = simulatedSwarm({ managers: 1, workers: 0 })
+  const secrets = fc.sample(password, { numRuns: 10 * notations.length, seed: 17 })
+  const output = secrets.map((secret, index) => `+ ${notations[index % notations.length](secret)}`).join('\n')
+  const plan = planRequests(swarm, () => {}, { words: ['./deploy.sh'], output })
+  for (const secret of secrets) assertNoPassword(plan.output, secret, 'the output')
+})
+
+test('alerts contain no passwords', () => {
+  const secrets = fc.sample(password, { numRuns: 3 * notations.length, seed: 17 })
+  for (const [index, secret] of secrets.entries()) {
+    const error = notations[index % notations.length](secret)
+    const state = ['rejected', 'failed', 'pending'][Math.floor(index / notations.length)]
+    const app = appWith({
+      nodes: [apiManager('m1', { isLeader: true })],
+      services: [apiService({ name: 'db', replicas: 1 })],
+      tasks: [1, 2, 3].map(age =>
+        apiTask({ service: 'db', slot: 1, node: 'm1', state, error, createdAgoMs: age * 40_000 }),
+      ),
+    })
+    const { problems } = findOpenProblems('m1')(app.state, 0)
+    assert.equal(problems.length, 1)
+    const change = { event: 'begin', problem: problems[0], since: 0, lastedMs: 0 } as const
+    const alert = describeChange(change, { source: { kind: 'engine', name: 'm1' }, time: 0 })
+    assertNoPassword(JSON.stringify(alert) + formatAlert(alert), secret, 'the alert')
+  }
+})
+
+test('casts contain no password that is typed as the argument of a program, at any key', async () => {
+  const starts = [':exec db -- ', ':sh db ', ':exce db ', ':plan ', ':plan docker service update ', ':create redis ']
+  const commands = [...Object.values(NOTATIONS), (secret: string) => `login ${secret}`]
+  const secrets = fc.sample(password, { numRuns: commands.length, seed: 17 })
+  for (const [index, secret] of secrets.entries()) {
+    const typed = `run ${commands[index](secret)}`
+    const end = typed.indexOf(secret.slice(0, 6)) + 6
+    const app = appWith({ nodes: [apiManager('m1', { isLeader: true })] })
+    app.happen({ kind: 'resized', columns: 200, rows: 24 })
+    const start = starts[index % (starts.length + 1)]
+    if (start === undefined) app.press('n').type('redis').press('tab', 'tab', 'tab', 'tab')
+    else app.press(':').type(start.slice(1))
+    for (const part of [typed.slice(0, end), typed.slice(end)]) {
+      const frame = await drawFrame(redactState(app.type(part).state), { depth: 1, isAscii: false })
+      assert.match(frame, /•••/)
+      assertNoPassword(frame, secret, `${start}${typed}`)
+    }
   }
 })

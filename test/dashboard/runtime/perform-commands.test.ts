@@ -50,3 +50,8 @@ test('a failure reports the error of docker, and no other output of a script', a
   assert.deepEqual(await run(t, `echo ${error}; echo hunter2; exit 3`, { isScript: true }), failure(error))
   assert.deepEqual(await run(t, 'echo hunter2; exit 3', { isScript: true }), failure(''))
 })
+
+test('a failure does not quote a value, even if only an earlier line shows that it is one', async t => {
+  const outcome = await run(t, `printf '%s\\n' 'You may need to escape any $ with another $.' hunter2; exit 1`)
+  assert.deepEqual(outcome, refusedOutcome({ kind: 'command-failed', exitCode: 1, text: '•••' }))
+})

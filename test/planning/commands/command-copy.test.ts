@@ -236,3 +236,53 @@ describe('the copy', () => {
     })
   })
 })
+
+test('a plan keeps the names, images and constraints that equal or resemble a password', () => {
+  const swarm = simulatedSwarm()
+  const spec = serviceSpec('postgres1', {
+    image: 'registry.example.com/db:16',
+    constraints: ['node.labels.auth==ldap2'],
+  })
+  const output = 'postgres1 registry.example.com/db:16'
+  const plan = planRequests(swarm, ({ call }) => call('POST', '/services/create', spec), {
+    output: `${output} swordfish`,
+    secrets: ['postgres1', 'registry.example.com', 'swordfish'],
+  })
+  assert.equal(plan.output, `${output} •••`)
+  assert.match(printPlan(plan), /no node meets node\.labels\.auth==ldap2/)
+})
+
+test('a plan hides the passwords in the specs and configs of the swarm, wherever a command prints them', () => {
+  const swarm = simulatedSwarm()
+  const container = {
+    Args: ['--requirepass', 'opensesame'],
+    Healthcheck: { Test: ['CMD-SHELL', 'redis-cli -a swordfish'] },
+  }
+  swarm.create({
+    ...withContainer(container)(serviceSpec('cache')),
+    Labels: { 'db.password': 'letmein2', auth: 'shop' },
+  })
+  const Data = btoa('password: hunter2')
+  swarm.call('POST', '/configs/create', { Name: 'settings', Data })
+  const plan = planRequests(swarm, () => {}, { output: `opensesame\nswordfish\nletmein2\n${Data}\nshop` })
+  assert.equal(plan.output, '•••\n•••\n•••\n•••\nshop')
+})
+
+test('a plan has no password in the calls that it refused, or in the error of a task', () => {
+  const swarm = simulatedSwarm({ images: { bad: { exit: { chance: 1, afterMs: [100, 100], code: 1 } } } })
+  swarm.create(serviceSpec('db', { image: 'bad' }))
+  swarm.pass(60_000)
+  const initial = readWholeSwarm(swarm)
+  const Err = 'starting container failed: mount //app:hunter2@nas/data failed'
+  const tasks = initial.reading.tasks.map(task =>
+    task.Status.Err ? { ...task, Status: { ...task.Status, Err } } : task,
+  )
+  const calls = ['docker swordfish (unknown, or a plugin)']
+  const plan = planRequests(
+    { ...initial, reading: { ...initial.reading, tasks } },
+    ({ changeService }) => changeService('db', spec => ({ ...spec, Mode: { Replicated: { Replicas: 2 } } })),
+    { refusedCalls: calls, registryCalls: calls, secrets: ['swordfish'] },
+  )
+  assert.match(JSON.stringify(plan.objects), /app:•••@nas/)
+  assert.doesNotMatch(JSON.stringify(plan), /hunter2|swordfish/)
+})

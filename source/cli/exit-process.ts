@@ -20,6 +20,19 @@ export function exitOnSignals(): () => void {
 }
 
 /**
+ * Ends this process soon after its result, even if a child process or a connection is still open. Only the output and
+ * files are completed. Usually nothing is open, and the process ends before that.
+ */
+export function exitAfterResult(): void {
+  const isWriting = () =>
+    process.stdout.writableLength + process.stderr.writableLength > 0 ||
+    process.getActiveResourcesInfo().some(kind => kind.startsWith('FSReq'))
+  setInterval(() => isWriting() || process.exit(), EXIT_CHECK_MS).unref()
+}
+
+const EXIT_CHECK_MS = 200
+
+/**
  * Whether a thread looks up a host name or waits for a disk, which can take minutes. Node's own exit waits for it; a
  * signal does not, and gives the same exit code in a shell.
  */

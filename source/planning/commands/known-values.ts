@@ -1,0 +1,61 @@
+import { parseJsonOrNull } from '../../basics/objects.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { findSettingSecrets } from '../../swarm/masking/find-passwords.ts'
+import { findCommandPasswords, type KnownValues } from '../../swarm/masking/mask-variables.ts'
+import { asLabels, asList, asObject, asText, asTexts } from '../../swarm/snapshot/read-field.ts'
+import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
+import type { SwarmObjects } from './command-trial.ts'
+import type { Write } from './writes.ts'
+
+/**
+ * The values that must not appear in a plan. A command can print any object of the swarm, so they come from all of
+ * them, and from the objects that the command sends. `ownSecrets`: from the environment of the command.
+ */
+export function listKnownValues(
+  before: SwarmObjects,
+  writes: readonly Write[],
+  ownSecrets: readonly string[],
+): KnownValues {
+  const bodiesOf = (kind: Write['kind']) =>
+    writes.filter(write => write.kind === kind).map(({ request }) => asObject(parseJsonOrNull(request.body) as object))
+  const dataOf = (kind: 'secret' | 'config') =>
+    bodiesOf(kind).map(({ Data }: { readonly Data?: string }) => asText(Data))
+  const specs: readonly ApiServiceSpec[] = [
+    ...Object.values(before.services).flatMap(({ spec, previous }) =>
+      previous === null ? spec : [spec, previous.spec],
+    ),
+    ...bodiesOf('service'),
+  ]
+  return {
+    variables: specs.flatMap(spec => asTexts(containerOf(spec).Env)),
+    names: new Set([...writes.flatMap(({ name, stack }) => [name, stack]), ...specs.flatMap(listNames)]),
+    secrets: [
+      ...ownSecrets,
+      ...specs.flatMap(findSpecSecrets),
+      ...dataOf('secret').flatMap(base64 => [base64, Buffer.from(base64, 'base64').toString()]),
+      // Base64 would hide the passwords in a config from all patterns.
+      ...dataOf('config'),
+      ...Object.values(before.configs).map(({ data }) => data),
+    ],
+  }
+}
+
+const containerOf = ({ TaskTemplate }: ApiServiceSpec) => asObject(asObject(TaskTemplate).ContainerSpec)
+
+/** The names of a service and of its stack, its image, and the parts of that. */
+function listNames(spec: ApiServiceSpec): readonly string[] {
+  const [image = ''] = asText(containerOf(spec).Image).split('@')
+  return [asText(spec.Name), asLabels(spec.Labels)[STACK_LABEL] ?? '', image, ...image.split(/[/:]/)]
+}
+
+function findSpecSecrets(spec: ApiServiceSpec): readonly string[] {
+  const { Command, Args, Healthcheck, Labels, Mounts } = containerOf(spec)
+  const commands = [[...asTexts(Command), ...asTexts(Args)], asTexts(asObject(Healthcheck).Test)]
+  const settings = [
+    spec.Labels,
+    Labels,
+    asObject(asObject(spec.TaskTemplate).LogDriver).Options,
+    ...asList(Mounts).map(mount => asObject(asObject(asObject(mount).VolumeOptions).DriverConfig).Options),
+  ]
+  return [...commands.flatMap(findCommandPasswords), ...settings.map(asLabels).flatMap(findSettingSecrets)]
+}

@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import fc from 'fast-check'
+import { OutputTail } from '../../source/engine/program-output.ts'
+import { runProgram } from '../../source/engine/run-program.ts'
+import { temporaryFolder } from '../helpers/whole-program.ts'
+import { waitFor } from '../lab/wait-for.ts'
+
+const KEPT_BYTES = 256 * 1024
+
+const run = (script: string, limit = {}) =>
+  runProgram(['/bin/sh', '-c', script], {
+    environment: process.env,
+    limit: { bytes: 2 ** 20, ms: 600_000, ...limit },
+    signal: new AbortController().signal,
+  })
+
+test('both streams arrive in order, also through /dev/stderr', async () => {
+  const ended = await run('echo 1; echo 2 >&2; echo 3 >/dev/stderr; echo 4 >/dev/stdout; exit 7')
+  assert.deepEqual(ended, { exitCode: 7, output: '1\n2\n3\n4\n', exceededLimit: null, hasLeftProcess: false })
+})
+
+test('a program may print as much as its limit, and no more', async () => {
+  assert.equal((await run('printf 12345', { bytes: 5 })).exceededLimit, null)
+  assert.equal((await run('printf 123456; sleep 600', { bytes: 5 })).exceededLimit, 'output')
+})
+
+test('a program that ignores SIGTERM is stopped at its limit, with its children', async () => {
+  const { exitCode, exceededLimit, output, hasLeftProcess } = await run("trap '' TERM; sleep 600 & yes")
+  assert.deepEqual([exitCode, exceededLimit, hasLeftProcess], [137, 'output', false])
+  assert.match(output.slice(0, 8), /^…\ny\ny/)
+  assert.ok(output.length <= KEPT_BYTES + 1)
+})
+
+test('a program is stopped at its time limit', async () => {
+  assert.equal((await run('sleep 600', { ms: 1 })).exceededLimit, 'time')
+})
+
+test('a process in a group of its own is reported, and not waited for', async t => {
+  const script = "require('child_process').spawn('sleep', ['600'], { detached: true, stdio: 'inherit' })"
+  const { output, hasLeftProcess } = await run(`'${process.execPath}' -e "console.log(${script}.pid); process.exit()"`)
+  t.after(() => process.kill(Number(output)))
+  assert.equal(hasLeftProcess, true)
+})
+
+test('a program without a signal outlives this process, however much it prints then', async t => {
+  const folder = temporaryFolder(t)
+  const script = 'touch started; while kill -0 $PPID; do sleep 0.05; done; seq 200000 && echo complete >result'
+  const program = `
+    import { existsSync } from 'node:fs'
+    import { runProgram } from '${join(import.meta.dirname, '../../source/engine/run-program.ts')}'
+    process.chdir('${folder}')
+    runProgram(['sh', '-c', '${script}'], { environment: process.env, limit: { bytes: 9999, ms: 600000 } })
+    const timer = setInterval(() => existsSync('started') && clearInterval(timer), 10)`
+  execFileSync(process.execPath, ['--input-type=module', '-e', program])
+  assert.equal(await waitFor('the end', () => readFileSync(join(folder, 'result'), 'utf8') || null), 'complete\n')
+})
+
+test('the tail is the end of the output without its cut line, however the chunks are split', () => {
+  const whole = Buffer.from(Array.from({ length: 150_000 }, (_, index) => `${index}\n`).join(''))
+  fc.assert(
+    fc.property(fc.array(fc.nat(300_000), { maxLength: 8 }), sizes => {
+      const tail = new OutputTail()
+      let at = 0
+      for (const size of sizes) {
+        tail.append(whole.subarray(at, at + size))
+        at = Math.min(whole.length, at + size)
+      }
+      const end = whole.toString('latin1', Math.max(0, at - KEPT_BYTES), at)
+      assert.ok(String(tail) === (at > KEPT_BYTES ? `…${end.slice(end.indexOf('\n'))}` : end))
+    }),
+    { numRuns: 100, seed: 17 },
+  )
+})
