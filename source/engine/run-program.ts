@@ -28,11 +28,13 @@ type ProgramOptions = {
    * the program runs to its end even if this process does not.
    */
   readonly signal?: AbortSignal
+  /** Stops the program as a limit does. Unlike after `signal`, the result has all of its output. */
+  readonly stopSignal?: AbortSignal
 }
 
 /** Runs a docker CLI or a script of the user, without a terminal. */
 export async function runProgram(words: readonly string[], options: ProgramOptions): Promise<ProgramEnd> {
-  const { limit, signal } = options
+  const { limit, signal, stopSignal } = options
   const pipe = await openOutputPipe()
   const output = new OutputTail()
   const overLimit = new AbortController()
@@ -43,7 +45,7 @@ export async function runProgram(words: readonly string[], options: ProgramOptio
     output.append(chunk)
     if (output.totalBytes > limit.bytes) overLimit.abort('output')
   })
-  const stopped = AbortSignal.any([overLimit.signal, ...(signal === undefined ? [] : [signal])])
+  const stopped = AbortSignal.any([overLimit.signal, signal, stopSignal].filter(one => one !== undefined))
   try {
     const child = startProgram(words, pipe, options)
     const exitCode = await superviseGroup(child, stopped, signal !== undefined)

@@ -11,11 +11,12 @@ import { waitFor } from '../lab/wait-for.ts'
 
 const KEPT_BYTES = 256 * 1024
 
-const run = (script: string, limit = {}) =>
+const run = (script: string, limit = {}, stopSignal?: AbortSignal) =>
   runProgram(['/bin/sh', '-c', script], {
     environment: process.env,
     limit: { bytes: 2 ** 20, ms: 600_000, ...limit },
     signal: new AbortController().signal,
+    stopSignal,
   })
 
 test('both streams arrive in order, also through /dev/stderr', async () => {
@@ -37,6 +38,11 @@ test('a program that ignores SIGTERM is stopped at its limit, with its children'
 
 test('a program is stopped at its time limit', async () => {
   assert.equal((await run('sleep 600', { ms: 1 })).exceededLimit, 'time')
+})
+
+test('a program that is stopped is not reported as a process left behind', async () => {
+  const ended = await run('sleep 600', {}, AbortSignal.abort())
+  assert.deepEqual(ended, { exitCode: 143, output: '', exceededLimit: null, hasLeftProcess: false })
 })
 
 test('a process in a group of its own is reported, and not waited for', async t => {

@@ -91,6 +91,7 @@ secrets: { key: { file: key.txt } }`,
     const stuck = await plan('--markdown', '--', cli.path, 'service', 'update', '--reserve-memory', '99G', 'web')
     assert.equal(stuck.code, 1)
     assert.match(stuck.out, /^### Plan: something would end badly.*no node has room.*after one simulated hour/s)
+    assert.doesNotMatch(stuck.out, /still runs/)
   })
 }
 

@@ -83,7 +83,7 @@ async function readObjects({ engine, reading, signal }: PlanOptions): Promise<In
 const SLOW_AFTER_MS = 5_000
 
 async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOptions): Promise<CommandPlan> {
-  const { words, engine, reading, hasInput = false, clock = SYSTEM_CLOCK } = options
+  const { words, engine, reading, signal, hasInput = false, clock = SYSTEM_CLOCK } = options
   const stopped = new AbortController()
   const server = await serveCopy({
     socketPath: sandbox.socketPath,
@@ -93,18 +93,17 @@ async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOption
       return answer
     },
     askRegistry: engine.askRegistry,
-    onTooMuch: () => stopped.abort('requests'),
+    onRequestLimit: () => stopped.abort('requests'),
     clock,
   })
-  const signal = AbortSignal.any([options.signal, stopped.signal])
   const { environment } = sandbox
-  const limit = LIMITS.programs.planned
+  const run = { environment, limit: LIMITS.programs.planned, hasInput, signal, stopSignal: stopped.signal }
   const slowTimer = setTimeout(() => options.onSlow?.(), SLOW_AFTER_MS)
-  const ended = await runProgram(sandbox.words, { environment, limit, hasInput, signal }).finally(() => {
+  const ended = await runProgram(sandbox.words, run).finally(() => {
     clearTimeout(slowTimer)
     return server.close()
   })
-  options.signal.throwIfAborted()
+  signal.throwIfAborted()
   const requests = server.requests()
   const hasRegistry = readScenarioLabel(reading.info.Labels) === ''
   return copy.finish({

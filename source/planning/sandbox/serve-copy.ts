@@ -22,7 +22,7 @@ type ServerOptions = {
   readonly answer: (request: CopyRequest, pausedMs: number) => Promise<CopyAnswer | null>
   readonly askRegistry: Engine['askRegistry']
   /** Called if the requests exceed their limit. They get no answer then. */
-  readonly onTooMuch: () => void
+  readonly onRequestLimit: () => void
   /** Measures the pauses of the command. */
   readonly clock: Clock
 }
@@ -32,7 +32,7 @@ type ServerOptions = {
  * that reach it: without their digests, every pinned image would look changed.
  */
 export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
-  const { socketPath, answer, askRegistry, onTooMuch, clock } = options
+  const { socketPath, answer, askRegistry, onRequestLimit, clock } = options
   const unanswered = new Set<string>()
   const unconfirmed = new Set<string>()
   const closed = new AbortController()
@@ -64,7 +64,7 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
     const body = await readRequestBody(incoming)
     if (body === null) return sendTooLarge(response)
     requestBytes += Buffer.byteLength(body)
-    if (requestBytes > LIMITS.plannedRequestBytes) return onTooMuch()
+    if (requestBytes > LIMITS.plannedRequestBytes) return onRequestLimit()
     const headers = { 'content-type': incoming.headers['content-type'], 'x-registry-auth': credentials }
     const request = { method, path, headers, body }
     if (createsLocalNetwork(request)) return send(response, refuse('POST /networks/create for a local network'))
