@@ -21,7 +21,7 @@ import {
 import type { PlanWorkerMessage } from '../../planning/worker-messages.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
-import { createOutputMasker } from '../../swarm/masking/mask-variables.ts'
+import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import type { Effect } from '../state/effect.ts'
 import type { Engines } from './engines.ts'
 import { type PlanWorker, type StartPlanWorker, sendReading } from './planner.ts'

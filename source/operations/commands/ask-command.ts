@@ -1,4 +1,4 @@
-import { formatMaskedCommand } from '../../swarm/masking/mask-variables.ts'
+import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, danger, info } from '../consequences/consequence.ts'
 import { definitionOf } from '../operation.ts'

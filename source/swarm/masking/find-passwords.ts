@@ -3,7 +3,7 @@ import { maskPatterns, maskSettingStrictly } from './mask-text.ts'
 import { isSecretSetting, MASK } from './masking.ts'
 
 /*
- * A password that is recognised in one place can appear in another one without the words that gave it away: as an
+ * A password that is recognised in one place can appear in another one without its name or option: as an
  * element of a list in `docker service inspect`, or after `echo` in the trace of a script.
  */
 
@@ -22,7 +22,7 @@ const maskPiped = (text: string): string => text.replace(PIPED_PASSWORD, `$1${MA
 const PIPED_PASSWORD =
   /(\b(?:echo|printf) +(?:-n +|["']?%s\S{0,3} +)?["']?)(?!["']?\$\{?\w+\}?["']? *\|)[^\n]{1,300}?(?=["']? *\| *[^|\n]{0,200}?(?:pass|login|secret create))/g
 
-/** Short options mean something else in each program, so their value has to look like a password or follow a client. */
+/** Each program has its own short options. So a value is masked only after a known client, or if it looks generated. */
 const maskShortOptions = (text: string): string =>
   text.replace(SHORT_OPTION, (whole, option: string, value: string, at: number) => {
     const followsClient = CLIENT.test(text.slice(Math.max(0, at - 200), at))
@@ -40,7 +40,7 @@ const CLIENT =
 /** Another option, shell syntax, a variable, a plain path, a port, or the rest of a long option with one dash. */
 const NO_PASSWORD =
   /^(?:•|-|[|;&<>,)\]]+$|\$\{?\w+\}?$|\/[a-z_./-]*$|\d{1,5}(?:[-:.]\d{1,5})*(?:\/(?:tcp|udp|sctp))?[;,)]?$|(?:published|target|mode|protocol)=|ass(?:word|wd)?$)/
-/** Long, with both cases and a digit or a sign. Names and files such as `prod1` and `deploy2.log` are not. */
+/** A long word with both cases and a digit or a sign. `prod1` and `deploy2.log` do not match. */
 const GENERATED = /^(?=.*[a-z])(?=.*[A-Z])(?=.*[^a-zA-Z_./-])[^/]{8,}$/
 
 /** The mask in `sh -c 'PASSWORD=x run'` reaches to the quote, so the first word of a masked part counts too. */
@@ -49,6 +49,13 @@ export const findPasswords = (text: string): readonly string[] =>
     const [first = ''] = part.split(' ', 1)
     return first !== part && isDistinctive(first) ? [part, first] : part
   })
+
+/** A word can be a script with commands of its own. */
+export function findCommandPasswords(words: readonly string[]): readonly string[] {
+  const isScript = (word: string, index: number) => /[\s'"]/.test(word) && !/^-[apPw]$/.test(words[index - 1] ?? '')
+  const line = words.map((word, index) => (isScript(word, index) ? '-' : /\s/.test(word) ? `'${word}'` : word))
+  return [line.join(' '), ...words.filter(isScript)].flatMap(findPasswords)
+}
 
 /** The secrets in labels or options. Short ones are left out: `auth=shop` must not hide `shop` everywhere. */
 export const findSettingSecrets = (settings: Readonly<Record<string, string>>): readonly string[] =>

@@ -2,7 +2,7 @@ import { MASK } from './masking.ts'
 
 /**
  * Masks the values that errors of Docker quote from stack files, files of variables and specs. Such a value is often a
- * password: characters such as `$`, `*` and `{{` are what makes it invalid. Its name may be missing or harmless.
+ * password: characters such as `$`, `*` and `{{` make it invalid. Its name may be missing or harmless.
  */
 export const maskQuotedValues = (text: string): string =>
   QUOTING_WORDS.test(text) ? QUOTING_ERRORS.reduce((masked, error) => masked.replace(error, `$1${MASK}`), text) : text

@@ -146,7 +146,7 @@ export const PRIVATE_KEY = /()-----BEGIN [A-Z ]*PRIVATE KEY-----[\s\S]*?(?:-----
 
 /** The first group of each pattern is kept. The rest of the match is masked. */
 const SECRET_PATTERNS: readonly RegExp[] = [
-  // `curl -u me:x`. If the password has an `@`, only its start is masked so far.
+  // `curl -u me:x`. `maskUserInfo` has masked a password with an `@` only up to that sign.
   /((?:^|[\s"'`])(?:-u|--user|--proxy-user)[ =]?["']?[\w.@-]{1,64}:)(?!•+[^•@]|\d+(?:\s|$|["']))[^\s"']+/g,
   // Shares: `//me:x@nas/data`, `username=me%x`, `smbclient -U me%x`
   /((?<![:\w/])\/\/[^\s/:@]{1,64}:)(?!•)[^\s@/]{1,256}(?=@)/g,

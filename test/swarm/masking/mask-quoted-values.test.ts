@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { createOutputMasker } from '../../../source/swarm/masking/mask-output.ts'
 import { maskQuotedValues } from '../../../source/swarm/masking/mask-quoted-values.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
-import { createOutputMasker, NO_KNOWN_VALUES } from '../../../source/swarm/masking/mask-variables.ts'
+import { NO_KNOWN_VALUES } from '../../../source/swarm/masking/mask-variables.ts'
 import { QUOTING_ERRORS } from '../../helpers/notations.ts'
 
 const maskOutput = createOutputMasker([], NO_KNOWN_VALUES)

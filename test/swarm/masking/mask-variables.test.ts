@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { listSecretValues } from '../../../source/swarm/masking/find-passwords.ts'
-import {
-  createOutputMasker,
-  createValueMasker,
-  formatMaskedCommand,
-  NO_KNOWN_VALUES,
-} from '../../../source/swarm/masking/mask-variables.ts'
+import { formatMaskedCommand } from '../../../source/swarm/masking/format-masked-command.ts'
+import { createOutputMasker } from '../../../source/swarm/masking/mask-output.ts'
+import { createValueMasker, NO_KNOWN_VALUES } from '../../../source/swarm/masking/mask-variables.ts'
 
 test('the output of a program has no values of variables and secrets', () => {
   const mask = createValueMasker({
