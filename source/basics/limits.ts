@@ -5,7 +5,7 @@ const [KIB, MIB] = [2 ** 10, 2 ** 20]
 const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000]
 
 /**
- * The limits on everything that engines and child processes send. They stop a fault, so they are far above what real
+ * The limits on everything that engines and child processes send. They only stop faults, and are far above what real
  * swarms need. media/security.md names those that a user can meet.
  */
 export const LIMITS = {
@@ -64,7 +64,7 @@ export const LIMITS = {
   programs: {
     /** The copy simulates one hour, and its time passes while the command sleeps. */
     planned: { bytes: 64 * MIB, ms: HOUR },
-    /** A command that has passed its plan. A stop leaves its work half done, so only a runaway meets this. */
+    /** A command that has passed its plan. A stop leaves its work half done, so the limit is very high. */
     confirmed: { bytes: 1024 * MIB, ms: 24 * HOUR },
     alert: { bytes: MIB, ms: MINUTE },
     /** `docker stats` and the like in the ssh session of a node. The time includes the login. */

@@ -66,7 +66,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
   }
 }
 
-const STILL_RUNNING = 'swarmtop: the command still runs on the copy; its output follows at the end, Ctrl+C stops it\n'
+const STILL_RUNNING = 'swarmtop: the command still runs on the copy. Its output follows at the end; Ctrl+C stops it\n'
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 

@@ -147,7 +147,7 @@ class SshConnection extends Duplex {
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    // Its group is not stopped: a `ControlPersist` master may use a proxy command in it for the user's other sessions.
+    // The process group of ssh stays: a `ControlPersist` master may need a proxy command there for other sessions.
     stopProcess(this.#ssh)
     releaseProcess(this.#ssh)
     done(error)

@@ -4,7 +4,7 @@ import { LIMITS } from '../../basics/limits.ts'
 const RETRY_MS = 20
 
 /**
- * Writes to a file descriptor without blocking and without throwing. A full disk or a closed pipe must not stop the
+ * Writes to a file descriptor without throwing. A full disk or a closed pipe must not stop the
  * alerts, and after an error Node's own streams write nothing more. Data for a slow reader waits, up to a limit.
  * `onError` receives the code of each error that loses data.
  */

@@ -97,7 +97,7 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
 }
 
 /**
- * For logins that fail without a refusal, and for answers without an end, which cost their connection. Firewalls limit
+ * For logins that fail without a refusal, and for answers without an end, which close their connection. Firewalls limit
  * new connections, so the pauses grow quickly.
  */
 const LOGIN_PAUSES_MS = [60_000, 180_000, 540_000]
