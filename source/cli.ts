@@ -9,10 +9,10 @@ if (message !== null) {
   process.stderr.write(message)
   process.exit(69)
 }
-// Everything else is imported after this. React and chalk read the environment while they load, and the compile cache
+// Everything else is imported after this. React reads the environment while it loads, and the compile cache
 // contains only files that are loaded after it.
 const userEnvironment = { ...process.env }
-prepareEnvironment(process.env, process.argv)
+prepareEnvironment(process.env)
 const cacheFolder = openCacheFolder(process.env)
 const saveCompileCache = cacheFolder === null ? () => {} : enableCompileCache(import.meta.dirname, cacheFolder)
 import('./cli/main.ts').then(({ main }) => main(process.argv.slice(2), { userEnvironment, saveCompileCache }))

@@ -57,6 +57,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
   dashboard: [
     'state',
     'drawing',
+    'components',
     'screens',
     'navigation',
     'connection',
@@ -71,6 +72,8 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'forms',
     'recovery',
     '.',
+    'frame',
+    'app',
     'runtime',
     'terminal',
   ],
@@ -112,10 +115,10 @@ function mayImport(from: string, to: string): boolean {
 
 const isIn = (place: string, file: string): boolean => file.startsWith(`${place}/`)
 
-/** `state` for `simulator/state/world.ts`, `raft` for `simulator/raft.ts`; `.` for a file directly in `dashboard/`. */
+/** `state` for `simulator/state/world.ts`, `raft` for `simulator/raft.ts`; `.` for a `.ts` file directly in `dashboard/`. */
 function partOf(file: string): string {
   const [folder, part = '', ...rest] = file.split('/')
-  return folder === 'dashboard' && rest.length === 0 ? '.' : part.replace(/\.ts$/, '')
+  return folder === 'dashboard' && rest.length === 0 && part.endsWith('.ts') ? '.' : part.replace(/\.tsx?$/, '')
 }
 
 test('each folder imports only from folders above it in the table', () => {
@@ -145,6 +148,17 @@ test('packages and Node modules are used only in their folders', () => {
   assert.deepEqual(wrong.map(explain), [])
 })
 
+test('only <Line> creates a <Text>, so all text passes through visibleText', () => {
+  const root = join(import.meta.dirname, '..', 'source')
+  const files = globSync('**/*.{ts,tsx}', { cwd: root }).filter(file =>
+    USES_TEXT.test(readFileSync(join(root, file), 'utf8')),
+  )
+  assert.deepEqual(files, ['dashboard/components/line.tsx'])
+})
+
+/** Ink's components that print their children, by name or with the whole module, and the element behind them. */
+const USES_TEXT = /\b(Text|Transform)\b[^}]*\} from 'ink'|\*( as \w+)? from 'ink'|import\('ink'\)|\bink-text\b/
+
 test('no files import each other in a circle, types included', () => {
   assert.deepEqual(findCircle(graphOf(importsOfSource())), [])
 })
@@ -155,7 +169,7 @@ function graphOf(imports: readonly Import[]): ReadonlyMap<string, readonly strin
   return new Map(Array.from(byFile, ([from, all]) => [from, all.map(({ to }) => join(dirname(from), to))]))
 }
 
-test('nothing heavy is loaded for the first frame', () => {
+test('nothing heavy is loaded before a command needs it', () => {
   const imports = importsOfSource('start')
   const loaded = new Set(['cli.ts', 'cli/main.ts', 'cli/run-status.ts'])
   for (const file of loaded) {
@@ -163,7 +177,7 @@ test('nothing heavy is loaded for the first frame', () => {
       loaded.add(to.startsWith('.') ? join(dirname(file), to) : to)
     }
   }
-  assert.ok(loaded.has('dashboard/draw-dashboard.ts'), 'the dashboard is not found by its imports')
+  assert.ok(loaded.has('dashboard/update.ts'), 'the dashboard is not found by its imports')
   const heavy = [...loaded].filter(file => HEAVY.test(file) && !LIGHT.has(file))
   assert.deepEqual(heavy, [])
 })

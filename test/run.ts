@@ -39,7 +39,8 @@ async function main(): Promise<number> {
   const canRun = (file: string): boolean => runnable.files.includes(file)
   const tests = { ...found.tests, fast: found.tests.fast.filter(canRun), program: found.tests.program.filter(canRun) }
   const needsProgram = tests.program.length + tests.engines.length > 0
-  if (needsProgram && !build()) return end('The program could not be built.', 1)
+  if (needsProgram && !runHook('build')) return end('The program could not be built.', 1)
+  if (!needsProgram && !runHook('patch')) return end('The libraries could not be patched.', 1)
 
   const obstacle = tests.engines.length > 0 ? labObstacle() : null
   const output = openOutput(process.stdout)
@@ -111,8 +112,9 @@ function settleEnvironment(): void {
   process.env.SWARMTOP_COMPILE_CACHE = join(process.cwd(), 'node_modules/.cache/swarmtop')
 }
 
-function build(): boolean {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['source/cli/package-hooks.js', 'build'])
+/** A build applies the patches too. */
+function runHook(name: 'build' | 'patch'): boolean {
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['source/cli/package-hooks.js', name])
   if (status !== 0) process.stdout.write(`${stdout}${stderr}`)
   return status === 0
 }

@@ -1,17 +1,19 @@
 /*
  * The npm scripts that build the package, by name: `prepare` runs after `npm install` in a clone, `prepack` and `postpack`
- * around `npm pack` and `npm publish`. This is JavaScript because an installation from a git URL runs it on Nodes that can't
- * strip types yet.
+ * around `npm pack` and `npm publish`, and `patch` before tests that need no build. This is JavaScript because an
+ * installation from a git URL runs it on Nodes that can't strip types yet.
  */
 import { spawnSync } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 const BUNDLER = 'node_modules/rolldown/bin/cli.mjs'
+const PATCHER = 'node_modules/patch-package/index.js'
 const PROGRAM = 'dist/cli.js'
 
 const SCRIPTS = {
   build,
+  patch,
   prepare: () => {
     const isInstalledFromGit = /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(process.cwd())
     const isStartedByNpx = process.env.npm_command === 'exec'
@@ -58,9 +60,16 @@ function build() {
   if (!existsSync(BUNDLER)) {
     fail("swarmtop can't be built without its development packages: run npm install --include=dev\n")
   }
+  patch()
   run([BUNDLER, '-c'])
   // npm makes the program executable only when it creates the link to it, and not after another build.
   chmodSync(PROGRAM, 0o755)
+}
+
+/** Applies the patches that `node_modules` does not have yet. Tests and the bundle then run the same libraries. */
+function patch() {
+  if (!existsSync(PATCHER)) fail('The development packages are incomplete: run npm install --include=dev\n')
+  run([PATCHER, '--patch-dir', 'source/patches', '--error-on-fail', '--error-on-warn'])
 }
 
 /** Changes the text, so that the order and the format of the file stay. */

@@ -1,13 +1,8 @@
 import { homedir } from 'node:os'
 
-/**
- * Sets variables that libraries read while they load. chalk, and therefore Ink, supports FORCE_COLOR but not NO_COLOR
- * (https://no-color.org). React is faster in production mode.
- */
-export function prepareEnvironment(environment: NodeJS.ProcessEnv, arguments_: readonly string[]): void {
+/** Sets variables that libraries read while they load. React is faster in production mode. */
+export function prepareEnvironment(environment: NodeJS.ProcessEnv): void {
   environment.NODE_ENV ??= 'production'
-  const isPlain = (environment.NO_COLOR ?? '') !== '' || arguments_.includes('--no-color')
-  if (isPlain) environment.FORCE_COLOR = '0'
   if (!hasHome()) environment.HOME = '/'
 }
 

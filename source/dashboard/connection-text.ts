@@ -10,7 +10,7 @@ import { explainFailure, formatRetry, hostName, waitsForRetryKey } from './conne
 import { formatMachineUrl, isSimulationSilent } from './connection/simulation.ts'
 import { hasOlderTasks } from './connection/tasks-to-read.ts'
 import { joinRows, type Row, type Span, span } from './drawing/row.ts'
-import { DANGER, GOOD, glyphsOf, type Looks, PLAIN, QUIET, WARNING } from './drawing/theme.ts'
+import { DANGER, GOOD, glyphsOf, type Looks, QUIET, WARNING } from './drawing/theme.ts'
 import { findRecoveryCard } from './recovery/recovery.ts'
 import { isDiscoveredHost } from './state/hosts.ts'
 import { machineOfSocket } from './state/journal-text.ts'
@@ -63,20 +63,16 @@ export function linkRow(state: State, looks: Looks): Row {
  */
 export function bannerRow(state: State, looks: Looks): Row | null {
   const { link } = state.swarm.polling
-  if (link.kind === 'live')
-    return recoveryStepsRow(state, looks) ?? otherHostRow(state, looks) ?? engineStateRow(state, looks)
-  const { warning, separator } = glyphsOf(looks)
-  if (lacksTasks(state)) return [span(` ${warning} `, WARNING), span(TASKS_ARE_READ)]
+  if (link.kind === 'live') return recoveryStepsRow(state) ?? otherHostRow(state) ?? engineStateRow(state)
+  const { separator } = glyphsOf(looks)
+  if (lacksTasks(state)) return [span(TASKS_ARE_READ)]
   const age =
     state.swarm.reading === null
       ? []
       : [[span(`Data is ${formatShortDuration(state.now - state.swarm.reading.receivedAt)} old`, WARNING)]]
   const reason = reasonSpans(link, state)
   if (age.length === 0 && reason.length === 0) return null
-  return [
-    span(` ${warning} `, WARNING),
-    ...joinRows([...age, ...reason.map(piece => [piece])], span(` ${separator} `, QUIET)),
-  ]
+  return joinRows([...age, ...reason.map(piece => [piece])], span(` ${separator} `, QUIET))
 }
 
 const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
@@ -154,24 +150,22 @@ function otherManagersSpans({ settings, swarm: { reading, simulation } }: State)
 }
 
 /** The next step after a new cluster was forced, while the recovery card is closed. */
-function recoveryStepsRow(state: State, looks: Looks): Row | null {
+function recoveryStepsRow(state: State): Row | null {
   const card = state.swarm.recovery.isCardClosed ? findRecoveryCard(state) : null
   if (card?.kind !== 'remaining') return null
   const open = card.steps.filter(({ isDone }) => !isDone)
-  const { warning } = glyphsOf(looks)
   const text = `${formatCount(open.length, 'recovery step')} left (:recovery): ${open[0]?.text ?? ''}`
-  return [span(` ${warning} `, WARNING), span(text, PLAIN)]
+  return [span(text)]
 }
 
 /** Left out in a simulation: machines are stopped on purpose, and the header names the one in use. */
-function otherHostRow(state: State, looks: Looks): Row | null {
+function otherHostRow(state: State): Row | null {
   const { host, failedHost } = state.swarm.polling
   if (host === 0 || failedHost === null || isSimulated(state)) return null
-  const { warning } = glyphsOf(looks)
   const found = isDiscoveredHost(state.settings, host) ? ', another manager,' : ''
   const instead = `${hostName(state, host)}${found} instead of ${hostName(state, failedHost.host)}`
   const text = `connected to ${instead}: ${explainEngineProblem(failedHost.problem)}`
-  return [span(` ${warning} `, WARNING), span(text, PLAIN)]
+  return [span(text)]
 }
 
 /**
@@ -198,9 +192,9 @@ function explainElection(state: State): string {
 }
 
 /** The engine in use works, but reports a problem. */
-function engineStateRow({ swarm: { reading } }: State, looks: Looks): Row | null {
+function engineStateRow({ swarm: { reading } }: State): Row | null {
   const text = reading === null ? null : explainEngineState(reading.cluster.snapshot)
-  return text === null ? null : [span(` ${glyphsOf(looks).warning} `, WARNING), span(text, PLAIN)]
+  return text === null ? null : [span(text)]
 }
 
 function reasonSpans(link: Exclude<ConnectionStatus, { readonly kind: 'live' }>, state: State): readonly Span[] {

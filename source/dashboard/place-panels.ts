@@ -1,6 +1,6 @@
 import type { Area } from './drawing/area.ts'
 import { type DrawnPanel, drawPanel, titleWidth } from './drawing/panel.ts'
-import { fitRow, type Row, span } from './drawing/row.ts'
+import { span } from './drawing/row.ts'
 import { type Looks, QUIET } from './drawing/theme.ts'
 import { drawTable } from './screens/draw-table.ts'
 import { findMissingObject, MISSING_OBJECT } from './screens/missing-object.ts'
@@ -18,15 +18,6 @@ export function placePanels(state: State, body: Area, looks: Looks): readonly Ba
   return layout?.(state, body, looks) ?? [[{ panel: panels[0], area: body, tabs: [] }]]
 }
 
-/** The rows of all panels of the screen, from top to bottom. */
-export const drawPanels = (state: State, body: Area, looks: Looks): readonly Row[] =>
-  placePanels(state, body, looks).flatMap(band => {
-    const drawn = band.map(placed => ({ width: placed.area.width, rows: drawPlaced(state, placed, looks).rows }))
-    return Array.from({ length: Math.max(...drawn.map(({ rows }) => rows.length)) }, (_, index) =>
-      drawn.flatMap(({ rows, width }) => fitRow(rows[index] ?? [], width, looks)),
-    )
-  })
-
 export function drawPlaced(state: State, placed: PlacedPanel, looks: Looks): DrawnPanel {
   const { panel, area } = placed
   if (lacksTasks(state) && panel.worksWithoutTasks !== true) return drawWaitingPanel(state, placed, looks)
@@ -40,5 +31,5 @@ function drawWaitingPanel(state: State, placed: PlacedPanel, looks: Looks): Draw
   const panel = { ...placed.panel, isCounted: false }
   const title = panelTitle(state, { panel, tabs: [] }, titleWidth(area), looks)
   const isFocused = currentView(state).focus === panel.name
-  return drawPanel({ area, title, isFocused, rows: [[span('Tasks are still being read…', QUIET)]], looks })
+  return drawPanel({ area, title, isFocused, rows: [[span('Tasks are still being read…', QUIET)]] })
 }

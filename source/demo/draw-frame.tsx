@@ -1,10 +1,9 @@
 import { renderToString } from 'ink'
-import { drawDashboard } from '../dashboard/draw-dashboard.ts'
+import { Dashboard } from '../dashboard/app.tsx'
 import { loadCharts } from '../dashboard/drawing/charts/load-charts.ts'
 import type { TerminalLooks } from '../dashboard/drawing/theme.ts'
 import { currentView } from '../dashboard/state/screen.ts'
 import type { State } from '../dashboard/state/state.ts'
-import { FrameView } from '../dashboard/terminal/frame-view.tsx'
 import { maskTexts } from '../recording/mask-texts.ts'
 import { maskUserSecrets } from './redact-state.ts'
 
@@ -12,6 +11,5 @@ import { maskUserSecrets } from './redact-state.ts'
 export async function drawFrame(state: State, looks: TerminalLooks): Promise<string> {
   if (currentView(state).screen.kind === 'trends') await loadCharts()
   const { columns } = state.ui.size
-  const frame = drawDashboard(maskTexts(maskUserSecrets(state)), looks)
-  return renderToString(<FrameView frame={frame} />, { columns })
+  return renderToString(<Dashboard state={maskTexts(maskUserSecrets(state))} terminal={looks} />, { columns })
 }

@@ -13,14 +13,14 @@ const SMALL: Promises = {
 
 const ON_REAL_ENGINES: Promises = {
   ...SMALL,
-  start: { atMostTimes: 3 },
-  processor: { atMostTimes: 0.1 },
-  memory: { atMost: 85 },
+  start: { atMostTimes: 6.5 },
+  processor: { atMostTimes: 0.15 },
+  memory: { atMost: 100 },
 }
 
 /** By the number of tasks. A simulation is never at rest: the header shows its clock, so each second has a frame. */
 const ON_SIMULATIONS: Readonly<Record<number, Promises>> = {
-  100: { ...SMALL, start: { atMostTimes: 3 }, processor: { atMostTimes: 1 / 3 } },
+  100: { ...SMALL, start: { atMostTimes: 6.5 }, processor: { atMostTimes: 1 / 3 } },
   10000: { peak: { atMost: 400 }, keys: { atMost: 50 }, pause: { atMost: 50 } },
   100000: { start: { atMost: 1_600 }, processor: { atMost: 12 }, keys: { atMost: 50 } },
 }

@@ -19,17 +19,17 @@ const refused = { kind: 'refused', address: '10.0.0.1:2375' } as const
 
 const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner: string | null])[] = [
   [{ kind: 'live' }, '● live 1 s ·  10 ms', null],
-  [{ kind: 'connecting', since }, '○ connecting 14 s', ' ▲ Data is 16 s old · connecting to ssh://ops@m1'],
-  [{ kind: 'late', since }, '○ no answer for 14 s', ' ▲ Data is 16 s old · checking if ssh://ops@m1 is still up'],
+  [{ kind: 'connecting', since }, '○ connecting 14 s', 'Data is 16 s old · connecting to ssh://ops@m1'],
+  [{ kind: 'late', since }, '○ no answer for 14 s', 'Data is 16 s old · checking if ssh://ops@m1 is still up'],
   [
     { kind: 'no-leader', phase: 'election', since },
     '○ electing a leader 14 s',
-    ' ▲ Data is 16 s old · an election takes 10 to 90 s; running tasks keep running',
+    'Data is 16 s old · an election takes 10 to 90 s; running tasks keep running',
   ],
   [
     { kind: 'no-leader', phase: 'no-quorum', since },
     '○ no quorum 14 s',
-    " ▲ Data is 16 s old · you can't change the swarm; running tasks keep running",
+    "Data is 16 s old · you can't change the swarm; running tasks keep running",
   ],
 ]
 

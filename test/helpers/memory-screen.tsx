@@ -1,12 +1,11 @@
 import { EventEmitter } from 'node:events'
 import headless from '@xterm/headless'
 import { render } from 'ink'
-import { drawDashboard } from '../../source/dashboard/draw-dashboard.ts'
+import { Dashboard } from '../../source/dashboard/app.tsx'
 import type { TerminalLooks } from '../../source/dashboard/drawing/theme.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { delayResize } from '../../source/dashboard/terminal/delay-resize.ts'
 import { diffOutput } from '../../source/dashboard/terminal/diff-output.ts'
-import { FrameView } from '../../source/dashboard/terminal/frame-view.tsx'
 import { screenLines } from './screen.ts'
 
 /** A dashboard on a terminal in memory. It receives the same bytes as a real terminal. */
@@ -36,7 +35,7 @@ export function openScreen(first: State, { isAscii = false }: Partial<TerminalLo
   terminal.onTitleChange(named => {
     title = named
   })
-  const app = render(<FrameView frame={drawDashboard(first, looks)} />, {
+  const app = render(<Dashboard state={first} terminal={looks} />, {
     stdout: output.stream,
     alternateScreen: true,
     interactive: true,
@@ -50,7 +49,7 @@ export function openScreen(first: State, { isAscii = false }: Partial<TerminalLo
       const before = stdout.bytes
       const isResized = stdout.columns !== state.ui.size.columns || stdout.rows !== state.ui.size.rows
       Object.assign(stdout, state.ui.size)
-      app.rerender(<FrameView frame={drawDashboard(state, looks)} />)
+      app.rerender(<Dashboard state={state} terminal={looks} />)
       if (isResized) output.emitResize(app.clear)
       await app.waitUntilRenderFlush()
       await stdout.drawn()

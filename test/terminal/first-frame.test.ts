@@ -6,7 +6,6 @@ import { atEnd } from '../helpers/at-end.ts'
 import { startFakeEngine } from '../helpers/fake-engine.ts'
 import { openTerminal } from '../helpers/terminal.ts'
 import { openProgram, temporaryFolder } from '../helpers/whole-program.ts'
-import { waitFor } from '../lab/wait-for.ts'
 
 /** Writes the name of each file of the program to `LOG` when it is opened, and `frame` for each frame. */
 const LOG_START = `
@@ -26,7 +25,7 @@ process.stdout.write = (text, ...rest) => {
 }
 `
 
-test('the first frame needs one file of code, neither Ink nor an answer from the engine', async context => {
+test('the first frame needs only the code of the start and of Ink, and no answer from the engine', async context => {
   const folder = temporaryFolder(context)
   const [hook, log] = [join(folder, 'log-start.cjs'), join(folder, 'log')]
   writeFileSync(hook, LOG_START)
@@ -35,12 +34,11 @@ test('the first frame needs one file of code, neither Ink nor an answer from the
   await openProgram(context, ['--host', endpoint.name], { env }).waitForScreen('connecting')
 
   // A file that only exports another one has the same name.
-  const steps = () => [...new Set(readFileSync(log, 'utf8').split('\n'))]
-  await waitFor('Ink', async () => steps().includes('live-dashboard'))
-  assert.deepEqual(steps().slice(0, 3), ['main', 'frame', 'live-dashboard'])
+  const steps = [...new Set(readFileSync(log, 'utf8').split('\n'))]
+  assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'live-dashboard', 'app', 'pin-columns'])
 })
 
-test('Ink continues with the first frame: it neither erases nor repeats it', async context => {
+test('the screen is opened and erased once', async context => {
   const { endpoint } = await startFakeEngine(context)
   const terminal = openProgram(context, ['--host', endpoint.name])
   await terminal.waitForScreen('live')
@@ -50,7 +48,7 @@ test('Ink continues with the first frame: it neither erases nor repeats it', asy
   assert.deepEqual([count('\u001b[?1049h'), count('\u001b[H\u001b[J'), count('\u001b[2J')], [1, 1, 0])
 })
 
-test('the terminal is restored if an update has deleted Ink after the first frame', async context => {
+test('the terminal stays as it is if an update has deleted Ink', async context => {
   const dist = join(temporaryFolder(context), 'dist')
   cpSync(new URL('../../dist', import.meta.url), dist, { recursive: true })
   for (const chunk of globSync('live-dashboard-*.js', { cwd: dist })) rmSync(join(dist, chunk))
@@ -63,17 +61,41 @@ test('the terminal is restored if an update has deleted Ink after the first fram
   assert.deepEqual(modes, [false, false, true])
 })
 
-test('a crash while the first frame is drawn is reported', async context => {
-  const hook = join(temporaryFolder(context), 'break-drawing.cjs')
-  writeFileSync(
-    hook,
-    "const { repeat } = String.prototype; String.prototype.repeat = function (n) { if (this == '─') throw new Error('no lines'); return repeat.call(this, n) }",
-  )
-  const { endpoint } = await startFakeEngine(context)
-  const terminal = openProgram(context, ['--host', endpoint.name], { env: { NODE_OPTIONS: `--require ${hook}` } })
-  assert.equal((await terminal.exited).exitCode, 70)
-  assert.match(terminal.rawOutput(), /swarmtop crashed[\s\S]*no lines/)
-})
+/** Repeating the text fails. The header repeats `─` while React renders, and Ink repeats `━` while it paints a border. */
+const CRASHES = [
+  ['a component of the first frame', '─', ''],
+  ['a component of a later frame', '─', '?'],
+  ['Ink in a later frame', '━', '?'],
+] as const
+
+for (const [where, text, key] of CRASHES) {
+  test(`a crash of ${where} is reported on the restored terminal`, async context => {
+    const folder = temporaryFolder(context)
+    const [hook, trigger] = [join(folder, 'break-drawing.cjs'), join(folder, 'break')]
+    writeFileSync(
+      hook,
+      `const { repeat } = String.prototype
+      String.prototype.repeat = function (count) {
+        if (this.includes('${text}') && require('node:fs').existsSync('${trigger}')) throw new Error('no lines')
+        return repeat.call(this, count)
+      }`,
+    )
+    if (key === '') writeFileSync(trigger, '')
+    const { endpoint } = await startFakeEngine(context)
+    const terminal = openProgram(context, ['--host', endpoint.name], {
+      columns: 200,
+      env: { NODE_OPTIONS: `--require ${hook}` },
+    })
+    if (key !== '') {
+      await terminal.waitForScreen('live')
+      writeFileSync(trigger, '')
+      terminal.press(key)
+    }
+    assert.equal((await terminal.exited).exitCode, 70)
+    assert.match(terminal.rawOutput(), /swarmtop crashed[\s\S]*no lines/)
+    assert.deepEqual([terminal.isAlternateScreen(), terminal.isCursorVisible()], [false, true])
+  })
+}
 
 test('a terminal that is too small from the start says so once', async context => {
   const { endpoint } = await startFakeEngine(context)

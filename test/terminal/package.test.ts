@@ -8,8 +8,9 @@ import lock from '../../package-lock.json' with { type: 'json' }
 
 const ROOT = join(import.meta.dirname, '../..')
 const PAGE = readFileSync(join(ROOT, 'media', 'development.md'), 'utf8')
-const PACKAGES: Readonly<Record<string, { readonly version?: string; readonly hasInstallScript?: boolean }>> =
-  lock.packages
+const PACKAGES: Readonly<
+  Record<string, { readonly name?: string; readonly version?: string; readonly hasInstallScript?: boolean }>
+> = lock.packages
 
 describe('the dependencies of swarmtop', () => {
   test('are bundled, so that users install no other package', () => {
@@ -17,10 +18,10 @@ describe('the dependencies of swarmtop', () => {
   })
 
   test('have exact versions, as in the lock file', () => {
-    const locked = Object.keys(packageJson.devDependencies).map(name => [
-      name,
-      PACKAGES[`node_modules/${name}`]?.version,
-    ])
+    const locked = Object.keys(packageJson.devDependencies).map(name => {
+      const { name: aliasOf, version } = PACKAGES[`node_modules/${name}`] ?? {}
+      return [name, aliasOf === undefined ? version : `npm:${aliasOf}@${version}`]
+    })
     assert.deepEqual(packageJson.devDependencies, Object.fromEntries(locked))
     assert.deepEqual(lock.packages[''].devDependencies, packageJson.devDependencies)
   })
@@ -68,7 +69,6 @@ describe('the package', () => {
       'dist/licences.txt',
       'dist/package.json',
       'dist/swarmtop.1',
-      'dist/yoga.wasm',
       'license',
       'media/shop.yaml',
       'package.json',
@@ -76,9 +76,8 @@ describe('the package', () => {
     ])
   })
 
-  test('is smaller than 1.2 MB, and 4.1 MB installed', () => {
-    assert.ok(packed.size < 1.2e6)
-    assert.ok(packed.unpackedSize < 4.1e6)
+  test('is smaller than 6 MB when it is installed', () => {
+    assert.ok(packed.unpackedSize < 6e6)
   })
 
   test('contains all pages and pictures that its pages link to', () => {

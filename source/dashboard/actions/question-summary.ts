@@ -1,9 +1,8 @@
 import { formatCount } from '../../basics/text.ts'
 import type { Consequence } from '../../operations/consequences/consequence.ts'
-import { paragraph } from '../drawing/card-text.ts'
-import { cutText, type Row, span, textWidth, wrapText } from '../drawing/row.ts'
-import { glyphsOf, type Looks, PLAIN, weightLook } from '../drawing/theme.ts'
-import { visibleText } from '../drawing/visible-text.ts'
+import { countRows, type Passage } from '../drawing/passage.ts'
+import { wrapText } from '../drawing/row.ts'
+import { glyphsOf, type Looks, weightLook } from '../drawing/theme.ts'
 
 /** Effects start in the same column as the text of a warning. */
 const INDENT = '  '
@@ -20,64 +19,60 @@ const USUAL_RISK_ROWS = 4
 const MAX_RISK_ROWS = 9
 
 /** The first effect, and as many of the others as fit beside it. */
-export function effectRows(effects: readonly Consequence[], width: number, looks: Looks): readonly Row[] {
+export function fitEffects(effects: readonly Consequence[], width: number, looks: Looks): readonly Passage[] {
   const { separator, cut } = glyphsOf(looks)
   const [first, ...others] = effects
   if (first === undefined) return []
-  const room = width - INDENT.length
-  const countRows = (text: string) => wrapText(text, room, looks).length
+  const countLines = (text: string) => wrapText(text, width - INDENT.length, looks).length
   let text = first.text
   for (const effect of others) {
     const longer = `${text} ${separator} ${effect.text}`
-    if (countRows(longer) > countRows(text)) {
+    if (countLines(longer) > countLines(text)) {
       if (effect.isEffect) text = `${text} ${cut}`
       break
     }
     text = longer
   }
-  return limitRows(text, MAX_EFFECT_ROWS, room, looks).map(line => [span(INDENT + line, PLAIN)])
+  return [{ text, sign: INDENT, maxRows: MAX_EFFECT_ROWS }]
 }
 
 /**
  * The dangers and warnings, the most serious first, in at most `height` rows. Warnings give way to dangers. Many
  * dangers are cut to one row each before any is left out. The last row counts the risks that are left out.
  */
-export function riskRows(risks: readonly Consequence[], width: number, height: number, looks: Looks): readonly Row[] {
+export function fitRisks(
+  risks: readonly Consequence[],
+  width: number,
+  height: number,
+  looks: Looks,
+): readonly Passage[] {
   const sign = `${glyphsOf(looks).warning} `
-  const draw = ({ text, weight }: Consequence, maxRows: number): readonly Row[] =>
-    limitRows(text, maxRows, width - sign.length, looks).map((line, index) => [
-      span((index === 0 ? sign : INDENT) + line, weightLook(weight)),
-    ])
-  const whole = risks.slice(0, height + 1).flatMap(risk => draw(risk, height))
-  if (whole.length <= height) return whole
+  const limit = ({ text, weight }: Consequence, maxRows: number): Passage => ({
+    text,
+    sign,
+    look: weightLook(weight),
+    maxRows,
+  })
+  const whole = risks.slice(0, height + 1).map(risk => limit(risk, height))
+  if (countRows(whole, width, looks) <= height) return whole
   const dangerCount = risks.filter(({ weight }) => weight === 'danger').length
-  const room = dangerCount === risks.length && dangerCount <= height ? height : height - 1
-  const rows: Row[] = []
-  let shown = 0
-  for (const risk of risks) {
-    const laterDangers = Math.max(0, dangerCount - shown - 1)
-    const free = room - rows.length
-    const drawn = draw(risk, risk.weight === 'danger' || shown === 0 ? Math.max(1, free - laterDangers) : height)
-    if (drawn.length > free) break
-    rows.push(...drawn)
-    shown += 1
+  let free = dangerCount === risks.length && dangerCount <= height ? height : height - 1
+  const shown: Passage[] = []
+  for (const [index, risk] of risks.entries()) {
+    const laterDangers = Math.max(0, dangerCount - index - 1)
+    const passage = limit(risk, risk.weight === 'danger' || index === 0 ? Math.max(1, free - laterDangers) : height)
+    free -= countRows([passage], width, looks)
+    if (free < 0) break
+    shown.push(passage)
   }
-  return [...rows, ...countRisks(risks.slice(shown), sign, width, looks)]
+  return [...shown, ...countRisks(risks.slice(shown.length), sign)]
 }
 
-function countRisks(hidden: readonly Consequence[], sign: string, width: number, looks: Looks): readonly Row[] {
+function countRisks(hidden: readonly Consequence[], sign: string): readonly Passage[] {
   const [worst] = hidden
   if (worst === undefined) return []
   const counts = [...Map.groupBy(hidden, ({ weight }) => weight)].map(([weight, alike]) =>
     formatCount(alike.length, `more ${weight}`),
   )
-  return paragraph(`${counts.join(', ')}: press ?`, width, looks, weightLook(worst.weight), sign)
-}
-
-/** Wraps a text, and cuts it at the end of the last row. */
-function limitRows(text: string, maxRows: number, width: number, looks: Looks): readonly string[] {
-  const lines = wrapText(text, width, looks)
-  if (lines.length <= maxRows) return lines
-  const rest = visibleText(lines.slice(maxRows - 1).join(' '), looks.isAscii)
-  return [...lines.slice(0, maxRows - 1), textWidth(rest) > width ? cutText(rest, width, looks) : rest]
+  return [{ text: `${counts.join(', ')}: press ?`, look: weightLook(worst.weight), sign }]
 }

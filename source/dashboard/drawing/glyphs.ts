@@ -53,7 +53,7 @@ export type Glyphs = {
   readonly states: Readonly<Record<TaskState, string>>
 }
 
-type BoxStyle = Readonly<
+export type BoxStyle = Readonly<
   Record<'top' | 'bottom' | 'left' | 'right' | 'topLeft' | 'topRight' | 'bottomLeft' | 'bottomRight', string>
 >
 

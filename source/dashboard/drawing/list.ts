@@ -55,7 +55,6 @@ export function drawList<T>(props: ListProps<T>): DrawnPanel {
       ...Array.from({ length: below.length === 0 ? 0 : height - Math.max(1, rows.length) }, () => []),
       ...below.map(row => [UNMARKED, ...row]),
     ],
-    looks,
   })
   return { ...panel, ids, top: BORDER_ROWS / 2 + headers.length }
 }

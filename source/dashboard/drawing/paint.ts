@@ -2,18 +2,15 @@ import { fitRow, type Row } from './row.ts'
 import { type Look, type Looks, styleOf } from './theme.ts'
 import type { Style } from './themes.ts'
 
-/**
- * A line of exactly `width` cells, with the escape sequences of its looks. All text on the screen comes from here, so
- * that text from the cluster always passes through `visibleText`, and nothing is wider than its place.
- */
+/** A visible line of exactly `width` cells, with the escape sequences of its looks. */
 export const paintRow = (row: Row, width: number, looks: Looks): string =>
   fitRow(row, width, looks)
     .map(({ text, look }) => paint(addOwnColours(text, look, looks), styleOf(look, looks)))
     .join('')
 
 /** Adds the colours of a log line. Terminals without colours have none. */
-const addOwnColours = (text: string, { ownColours }: Look, { depth }: Looks): string =>
-  ownColours === undefined || depth === 1 ? text : `\u001b[${ownColours}m${text}\u001b[0m`
+const addOwnColours = (text: string, { ownColours }: Look, { depth, isFaded }: Looks): string =>
+  ownColours === undefined || depth === 1 || isFaded ? text : `\u001b[${ownColours}m${text}\u001b[0m`
 
 /** A text with the escape sequences that give it this style, and those that end it. */
 export function paint(text: string, { colour, bold, dim, inverse }: Style): string {

@@ -1,5 +1,5 @@
 import stringWidth from 'string-width'
-import { glyphsOf, type Look, type Looks, PLAIN } from './theme.ts'
+import { glyphsOf, isSameLook, type Look, type Looks, PLAIN } from './theme.ts'
 import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Text with one look. The text can be anything: it is made visible where it is measured and drawn. */
@@ -12,6 +12,15 @@ export const span = (text: string, look: Look = PLAIN): Span => ({ text, look })
 
 /** The row in exactly `width` cells: cut with `…` or filled with blanks. */
 export function fitRow(row: Row, width: number, looks: Looks): Row {
+  const { spans, left } = takeSpans(row, width, looks)
+  return left > 0 ? padRow(spans, left) : spans
+}
+
+/** The row in at most `width` cells, cut with `…`. */
+export const cutRow = (row: Row, width: number, looks: Looks): Row => takeSpans(row, width, looks).spans
+
+/** The spans that fit, made visible. `left`: the cells that stay free. */
+function takeSpans(row: Row, width: number, looks: Looks): { readonly spans: Row; readonly left: number } {
   const fitted: Span[] = []
   let left = width
   for (let index = 0; index < row.length; index += 1) {
@@ -24,8 +33,14 @@ export function fitRow(row: Row, width: number, looks: Looks): Row {
     left -= isTooMuch ? textWidth(kept) : cells
     if (isTooMuch) break
   }
-  return left > 0 ? padRow(fitted, left) : fitted
+  return { spans: fitted, left }
 }
+
+export const isSameRow = (one: Row, other: Row): boolean =>
+  one.length === other.length && one.every((piece, index) => isSameSpan(piece, other[index]))
+
+const isSameSpan = ({ text, look }: Span, other: Span | undefined): boolean =>
+  text === other?.text && isSameLook(look, other.look)
 
 /** The row without its first cells. The remaining half of a wide character becomes a blank. */
 export function dropStart(row: Row, cells: number, looks: Looks): Row {
@@ -41,17 +56,6 @@ export function dropStart(row: Row, cells: number, looks: Looks): Row {
     const rest = dropTextStart(shown, left)
     left = 0
     return [{ text: rest, look }]
-  })
-}
-
-/** The first cells of a fitted row, without a cut sign. Half of a wide character becomes a blank. */
-export function keepStart(row: Row, cells: number): Row {
-  let left = cells
-  return row.flatMap(({ text, look }) => {
-    const kept = takeCells(text, left)
-    const blanks = kept === text ? '' : ' '.repeat(left - textWidth(kept))
-    left -= textWidth(kept) + blanks.length
-    return kept + blanks === '' ? [] : [{ text: kept + blanks, look }]
   })
 }
 
@@ -82,13 +86,16 @@ export function rowWidth(row: Row, looks: Pick<Looks, 'isAscii'>): number {
 }
 
 /** One row at the left edge and one at the right edge of `width` cells. The left one is cut if both do not fit. */
-export function justifyRows(left: Row, right: Row, width: number, looks: Looks, filling: Span = span(' ')): Row {
+export function justifyRows(left: Row, right: Row, width: number, looks: Looks): Row {
   const rightWidth = Math.min(rowWidth(right, looks), width)
   const leftWidth = Math.min(rowWidth(left, looks), width - rightWidth)
   const gap = width - rightWidth - leftWidth
-  const fill = gap > 0 ? [{ ...filling, text: filling.text.repeat(gap) }] : []
+  const fill = gap > 0 ? [span(' '.repeat(gap))] : []
   return [...fitRow(left, leftWidth, looks), ...fill, ...fitRow(right, rightWidth, looks)]
 }
+
+/** The row with a blank at each end. */
+export const addMargins = (row: Row): Row => [span(' '), ...row, span(' ')]
 
 /** Joins rows with a separator. */
 export function joinRows(rows: readonly Row[], between: Span): Row {

@@ -17,6 +17,8 @@ export type Looks = {
   readonly hasConsoleFont?: boolean
   /** The domain that all nodes share. It is the first part of a node's name to be cut. */
   readonly nodeDomain?: string
+  /** All text is quiet, whatever its look is. */
+  readonly isFaded?: boolean
 }
 
 /** The looks that do not depend on the user's preferences. */
@@ -31,6 +33,12 @@ export type Look = {
   readonly bold?: boolean
   readonly inverse?: boolean
 }
+
+export const isSameLook = (one: Look, other: Look): boolean =>
+  one.role === other.role &&
+  one.ownColours === other.ownColours &&
+  one.bold === other.bold &&
+  one.inverse === other.inverse
 
 export const PLAIN: Look = {}
 export const QUIET: Look = { role: 'quiet' }
@@ -66,9 +74,9 @@ export function glyphsOf({ isAscii, hasConsoleFont = false }: Pick<Looks, 'isAsc
 export const isCoarse = ({ isAscii, hasConsoleFont = false }: Looks): boolean => isAscii || hasConsoleFont
 
 /** The style of a look on this terminal. */
-export function styleOf(look: Look, { theme, depth }: Looks): Style {
+export function styleOf(look: Look, { theme, depth, isFaded }: Looks): Style {
   if (depth === 1) return {}
-  const { role = 'plain', bold, inverse } = look
+  const { role = 'plain', bold, inverse } = isFaded ? QUIET : look
   const style = THEMES[theme][role][depth]
   if (bold === undefined && inverse === undefined) return style
   return { ...style, ...(bold && { bold }), ...(inverse && { inverse }) }

@@ -6,7 +6,7 @@ import { findInspectedDocument } from '../screens/inspect/inspected-document.ts'
 import { filterLogLines } from '../screens/logs/log-lines.ts'
 import { logOptionsOf } from '../screens/logs/log-options.ts'
 import { logArea, maxTopIndex, topIndex } from '../screens/logs/log-size.ts'
-import type { Panel } from '../screens/panel.ts'
+import type { PanelDefinition } from '../screens/panel.ts'
 import { findPanel, selectedId } from '../screens/registry.ts'
 import { findSelectedId, findSelectedRow, listRows } from '../screens/rows.ts'
 import { findInspectedObject } from '../screens/selection.ts'
@@ -113,7 +113,7 @@ function copyDocumentPart(state: State): Copied | null {
 }
 
 /** Names are useful in commands. For a single item, the second press copies the ID. */
-function copyNames(state: State, panel: Panel): Copied | null {
+function copyNames(state: State, panel: PanelDefinition): Copied | null {
   const marked = currentView(state).marks[panel.name] ?? []
   const chosen: readonly (string | null)[] = marked.length > 0 ? marked : [findSelectedId(state, panel)]
   const picked = listRows(state, panel).filter(row => chosen.includes(panel.idOf(row)))

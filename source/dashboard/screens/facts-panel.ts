@@ -2,7 +2,7 @@ import { memoize } from '../../basics/memoize.ts'
 import type { Area } from '../drawing/area.ts'
 import { commandRows, commandStart, cutRows, toPrintableCommand } from '../drawing/command-rows.ts'
 import { drawList, listWidth } from '../drawing/list.ts'
-import type { DrawnPanel } from '../drawing/panel.ts'
+import { addRowsBelow, type DrawnPanel } from '../drawing/panel.ts'
 import { fitRow, type Row, rowWidth, span, textWidth, wrapText } from '../drawing/row.ts'
 import { removeNodeDomain, shortenNames } from '../drawing/short-names.ts'
 import { DANGER, GOOD, glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../drawing/theme.ts'
@@ -10,12 +10,15 @@ import { visibleText } from '../drawing/visible-text.ts'
 import type { State } from '../state/state.ts'
 import { listProps } from './draw-table.ts'
 import { type Fact, type Piece, type PieceWeight, textOfFact } from './fact.ts'
-import type { Panel, PanelContext } from './panel.ts'
+import type { PanelContext, PanelDefinition } from './panel.ts'
 import { findSelectedRow, listRows } from './rows.ts'
 
-type PageOptions<Name extends string> = Pick<Panel<Fact, Name>, 'name' | 'title' | 'empty'> &
+type PageOptions<Name extends string> = Pick<PanelDefinition<Fact, Name>, 'name' | 'title' | 'empty'> &
   Partial<
-    Pick<Panel<Fact, Name>, 'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'draw'>
+    Pick<
+      PanelDefinition<Fact, Name>,
+      'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'draw'
+    >
   > & {
     readonly facts: (state: State) => readonly Fact[]
     /** Shortens the names of nodes. Not for settings, where the domain is part of a value. */
@@ -23,9 +26,9 @@ type PageOptions<Name extends string> = Pick<Panel<Fact, Name>, 'name' | 'title'
   }
 
 /** A page of facts, each a label and a text. */
-export function factsPanel<Name extends string>(options: PageOptions<Name>): Panel<Fact, Name> {
+export function factsPanel<Name extends string>(options: PageOptions<Name>): PanelDefinition<Fact, Name> {
   const { facts, hasNodeNames = false, ...rest } = options
-  const panel: Panel<Fact, Name> = {
+  const panel: PanelDefinition<Fact, Name> = {
     rows: facts,
     idOf: ({ id }) => id,
     fieldsOf: fact => ({ name: `${fact.label} ${textOfFact(fact)}` }),
@@ -39,7 +42,7 @@ export function factsPanel<Name extends string>(options: PageOptions<Name>): Pan
 
 /** `note`: for the border. */
 export function drawFacts<Name extends string>(
-  panel: Panel<Fact, Name>,
+  panel: PanelDefinition<Fact, Name>,
   context: PanelContext,
   hasNodeNames: boolean,
   note: Row = [],
@@ -61,7 +64,7 @@ export function drawFacts<Name extends string>(
       return hasNodeNames ? removeNodeDomain(row, listWidth(area), looks) : row
     },
   })
-  return { ...list, rows: [...list.rows, ...whole] }
+  return addRowsBelow(list, whole)
 }
 
 const labelsOf = memoize((facts: readonly Fact[]) => facts.map(({ label }) => label))

@@ -1,9 +1,9 @@
 import type { Area } from '../drawing/area.ts'
-import type { Band, Panel, PlacedPanel } from './panel.ts'
+import type { Band, PanelDefinition, PlacedPanel } from './panel.ts'
 import { SUMMARY } from './summary.ts'
 
 /** Places a panel that does not take turns with others. */
-export const placeAlone = (panel: Panel, area: Area): PlacedPanel => ({ panel, area, tabs: [] })
+export const placeAlone = (panel: PanelDefinition, area: Area): PlacedPanel => ({ panel, area, tabs: [] })
 
 /** From this width on, the facts about an object are beside its tasks. */
 export const WIDE_COLUMNS = 150
@@ -29,13 +29,13 @@ export function placeSideBySide({ width, height }: Area, left: Share, right: Sha
 
 export type Parts = {
   /** Stays above. `rows`: how many it has. */
-  readonly upper: Panel
+  readonly upper: PanelDefinition
   readonly rows: number
   /** Take turns below it. The first is shown while the focus is elsewhere. */
-  readonly lower: readonly [Panel, ...Panel[]]
+  readonly lower: readonly [PanelDefinition, ...PanelDefinition[]]
   /** Take turns beside the lower panels, or with them if the terminal is not wide enough. */
-  readonly beside: readonly Panel[]
-  readonly shownBeside: Panel | null
+  readonly beside: readonly PanelDefinition[]
+  readonly shownBeside: PanelDefinition | null
   /** In addition to the usual three. */
   readonly extraSummaryRows?: number
 }
@@ -68,7 +68,7 @@ export function lowerBand(area: Area, focus: string, { lower, beside, shownBesid
   )
 }
 
-export const findPanelNamed = (name: string, panels: readonly Panel[]): Panel | undefined =>
+export const findPanelNamed = (name: string, panels: readonly PanelDefinition[]): PanelDefinition | undefined =>
   panels.find(panel => panel.name === name)
 
 /** The share of the upper panel while a page of facts below it has the focus. */

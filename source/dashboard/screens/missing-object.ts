@@ -3,7 +3,7 @@ import { span } from '../drawing/row.ts'
 import { WARNING } from '../drawing/theme.ts'
 import { currentView, serviceIdOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { type Panel, WITHOUT_ROWS } from './panel.ts'
+import { type PanelDefinition, WITHOUT_ROWS } from './panel.ts'
 import { servicesByStack } from './services/services.ts'
 
 /** The kind of object that the screen shows, if the last reading does not contain this object. Otherwise `null`. */
@@ -26,7 +26,7 @@ export function findMissingObject(state: State): 'node' | 'service' | 'stack' | 
 }
 
 /** Replaces the panels of an object that was removed. */
-export const MISSING_OBJECT: Panel<never> = {
+export const MISSING_OBJECT: PanelDefinition<never> = {
   ...WITHOUT_ROWS,
   name: 'missing-object',
   worksWithoutTasks: true,
@@ -34,11 +34,11 @@ export const MISSING_OBJECT: Panel<never> = {
     state.past === null
       ? `This ${findMissingObject(state)} was not found`
       : `This ${findMissingObject(state)} did not exist at this time`,
-  draw: ({ state, area, title, looks }) => {
+  draw: ({ state, area, title }) => {
     const text =
       state.past === null
         ? 'It was removed, or is missing from the latest data. Esc goes back.'
         : 'It was created later or removed earlier. Esc goes back.'
-    return drawPanel({ area, title: title.map(part => ({ ...part, look: WARNING })), rows: [[span(text)]], looks })
+    return drawPanel({ area, title: title.map(part => ({ ...part, look: WARNING })), rows: [[span(text)]] })
   },
 }

@@ -2,7 +2,7 @@ import { joinRows, type Row, rowWidth, span } from '../drawing/row.ts'
 import { type Looks, QUIET, titleLook, WARNING } from '../drawing/theme.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import type { Panel, PlacedPanel } from './panel.ts'
+import type { PanelDefinition, PlacedPanel } from './panel.ts'
 import { findFilter, listRows } from './rows.ts'
 
 /**
@@ -25,7 +25,7 @@ export function tabAt(
   width: number,
   column: number,
   looks: Looks,
-): Panel | null {
+): PanelDefinition | null {
   let left = 0
   for (const tab of tabs.length < 2 ? [] : chooseTabs(state, panel, tabs, width, looks)) {
     const cells = rowWidth(tab.row, looks)
@@ -38,9 +38,15 @@ export function tabAt(
 const TAB_GAP = span('  ')
 
 /** `panel`: `null` for the sign that there are more. */
-type Tab = { readonly panel: Panel | null; readonly row: Row }
+type Tab = { readonly panel: PanelDefinition | null; readonly row: Row }
 
-function chooseTabs(state: State, panel: Panel, tabs: readonly Panel[], width: number, looks: Looks): readonly Tab[] {
+function chooseTabs(
+  state: State,
+  panel: PanelDefinition,
+  tabs: readonly PanelDefinition[],
+  width: number,
+  looks: Looks,
+): readonly Tab[] {
   const currentIndex = tabs.indexOf(panel)
   const choices = [tabs.length, 1, 0].map(reach => tabsWithin(state, tabs, currentIndex, reach))
   const widthOf = (named: readonly Tab[]) =>
@@ -55,7 +61,12 @@ function chooseTabs(state: State, panel: Panel, tabs: readonly Panel[], width: n
 }
 
 /** `reach`: the number of titles on each side. */
-function tabsWithin(state: State, tabs: readonly Panel[], currentIndex: number, reach: number): readonly Tab[] {
+function tabsWithin(
+  state: State,
+  tabs: readonly PanelDefinition[],
+  currentIndex: number,
+  reach: number,
+): readonly Tab[] {
   const first = Math.max(0, currentIndex - reach)
   const end = Math.min(tabs.length, currentIndex + reach + 1)
   const named = tabs.slice(first, end).map((panel, index): Tab => {
@@ -67,7 +78,7 @@ function tabsWithin(state: State, tabs: readonly Panel[], currentIndex: number, 
 }
 
 /** `longTitle`: replaces the title and the count. */
-function ownTitle(state: State, panel: Panel, longTitle?: (state: State) => string): Row {
+function ownTitle(state: State, panel: PanelDefinition, longTitle?: (state: State) => string): Row {
   const filter = findFilter(state, panel.name)
   const isFocused = currentView(state).focus === panel.name
   const shortTitle = typeof panel.title === 'string' ? panel.title : panel.title(state)

@@ -22,7 +22,7 @@ export type PanelContext = PanelPlace & { readonly title: Row }
  * A part of a screen, with everything that belongs to it. `T`: one of its rows.
  * Functions of rows are methods, so that a panel of services can be used where the type of the rows is unknown.
  */
-export type Panel<T = unknown, Name extends string = string> = {
+export type PanelDefinition<T = unknown, Name extends string = string> = {
   /** Unique. For tables, this is also the name in the user's configuration. */
   readonly name: Name
   readonly title: string | ((state: State) => string)
@@ -67,7 +67,7 @@ export type Panel<T = unknown, Name extends string = string> = {
 }
 
 /** The part of a panel that draws something other than a list. */
-export const WITHOUT_ROWS: Pick<Panel<never>, 'rows' | 'idOf' | 'fieldsOf' | 'empty'> = {
+export const WITHOUT_ROWS: Pick<PanelDefinition<never>, 'rows' | 'idOf' | 'fieldsOf' | 'empty'> = {
   rows: () => NO_ROWS,
   idOf: () => '',
   fieldsOf: () => ({}),
@@ -84,16 +84,20 @@ export type ScreenCommand = {
 }
 
 /** A panel with its size. `tabs`: the panels that take turns here, as the border shows. */
-export type PlacedPanel = { readonly panel: Panel; readonly area: Area; readonly tabs: readonly Panel[] }
+export type PlacedPanel = {
+  readonly panel: PanelDefinition
+  readonly area: Area
+  readonly tabs: readonly PanelDefinition[]
+}
 
 /** Panels side by side, all of one height. Bands fill the body from top to bottom. */
 export type Band = readonly PlacedPanel[]
 
-export type Screen = {
+export type ScreenDefinition = {
   readonly name: string
   readonly command?: ScreenCommand
   /** The panels that can have the focus, in the order of Tab. */
-  readonly panels: readonly [Panel, ...Panel[]]
+  readonly panels: readonly [PanelDefinition, ...PanelDefinition[]]
   /** The keys for the object of the screen. They work in all panels. */
   readonly keys?: readonly KeyGroup[]
   /** The name of the panel that has the focus first. Omitted: the first one. */
@@ -104,10 +108,10 @@ export type Screen = {
 }
 
 /** The screen that shows one panel. */
-export function screenWith<P extends Panel>(panel: P) {
+export function screenWith<P extends PanelDefinition>(panel: P) {
   const { name, command, needs = [] } = panel
   return { name, ...(command === undefined ? {} : { command }), panels: [panel], needs: () => needs } as const
 }
 
 /** Whether the rows have visible columns. The other panels only sort by theirs. */
-export const isTable = ({ columns = [] }: Panel): boolean => columns.some(({ cell }) => cell !== undefined)
+export const isTable = ({ columns = [] }: PanelDefinition): boolean => columns.some(({ cell }) => cell !== undefined)

@@ -13,7 +13,7 @@ import { NODE_SCREEN } from './node/node.ts'
 import { NODES } from './nodes/nodes.ts'
 import { OPERATIONS_PANEL } from './operations/operations.ts'
 import { OVERVIEW_SCREEN } from './overview/overview.ts'
-import { type Panel, type Screen, screenWith } from './panel.ts'
+import { type PanelDefinition, type ScreenDefinition, screenWith } from './panel.ts'
 import { REBALANCE_SCREEN } from './rebalance/rebalance-screen.ts'
 import { NETWORKS } from './resources/networks.ts'
 import { CONFIGS, SECRETS } from './resources/secrets.ts'
@@ -57,7 +57,7 @@ const REGISTERED = [
   INSPECT_SCREEN,
 ] as const
 
-export const SCREENS: readonly Screen[] = REGISTERED
+export const SCREENS: readonly ScreenDefinition[] = REGISTERED
 
 /** The screens that a command opens. The dashboard can start with any of them. */
 export const FIRST_SCREENS: readonly string[] = SCREENS.filter(({ command }) => command !== undefined).map(
@@ -66,20 +66,21 @@ export const FIRST_SCREENS: readonly string[] = SCREENS.filter(({ command }) => 
 
 type AnyPanel = (typeof REGISTERED)[number]['panels'][number]
 export type PanelName = AnyPanel['name']
-export type RowOf<Name extends PanelName> = Extract<AnyPanel, { name: Name }> extends Panel<infer T> ? T : never
+export type RowOf<Name extends PanelName> =
+  Extract<AnyPanel, { name: Name }> extends PanelDefinition<infer T> ? T : never
 
-const SCREEN_BY_NAME: ReadonlyMap<string, Screen> = new Map(SCREENS.map(screen => [screen.name, screen]))
-const PANEL_BY_NAME: ReadonlyMap<string, Panel> = new Map(
+const SCREEN_BY_NAME: ReadonlyMap<string, ScreenDefinition> = new Map(SCREENS.map(screen => [screen.name, screen]))
+const PANEL_BY_NAME: ReadonlyMap<string, PanelDefinition> = new Map(
   SCREENS.flatMap(({ panels }) => panels.map(panel => [panel.name, panel])),
 )
 
-export function findScreen({ kind }: Pick<ScreenRef, 'kind'>): Screen {
+export function findScreen({ kind }: Pick<ScreenRef, 'kind'>): ScreenDefinition {
   const screen = SCREEN_BY_NAME.get(kind)
   if (screen === undefined) throw new Error(`There is no screen ${kind}`)
   return screen
 }
 
-export function findPanel(name: string): Panel {
+export function findPanel(name: string): PanelDefinition {
   const panel = PANEL_BY_NAME.get(name)
   if (panel === undefined) throw new Error(`There is no panel ${name}`)
   return panel
@@ -99,7 +100,7 @@ export function openView(screen: ScreenRef): View {
 export const firstView = (screen: string): View | null => (screen === 'overview' ? null : openView({ kind: screen }))
 
 /** The panel that has the focus. */
-export const focusedPanel = (state: State): Panel => findPanel(currentView(state).focus)
+export const focusedPanel = (state: State): PanelDefinition => findPanel(currentView(state).focus)
 
 export function selectedRow<Name extends PanelName>(state: State, name: Name): RowOf<Name> | null {
   return findSelectedRow(state, findPanel(name)) as RowOf<Name> | null
@@ -115,7 +116,7 @@ export const rowIds = (state: State, name: string): readonly string[] =>
 export const allIds = (state: State, name: string): ReadonlySet<string> =>
   new Set(idsOf(findPanel(name))(findPanel(name).rows(state)))
 
-const idsOf = memoize((panel: Panel) =>
+const idsOf = memoize((panel: PanelDefinition) =>
   memoize((rows: readonly unknown[]): readonly string[] => rows.map(row => panel.idOf(row))),
 )
 
@@ -127,7 +128,7 @@ export function fieldNames(state: State): readonly string[] {
 }
 
 /** The columns that the panel can be sorted by. */
-export const sortableColumns = ({ columns = [] }: Panel): readonly string[] =>
+export const sortableColumns = ({ columns = [] }: PanelDefinition): readonly string[] =>
   columns.flatMap(({ name, sortBy }) => (sortBy === undefined ? [] : [name]))
 
 /** The panels whose columns the user can choose, with the names of these columns. */

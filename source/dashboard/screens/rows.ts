@@ -3,11 +3,11 @@ import { compareNaturally } from '../../basics/text.ts'
 import { type Filter, NO_FILTER, passesFilter, searchesProblems } from '../state/filter.ts'
 import { currentView, type Sort } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import type { Panel } from './panel.ts'
+import type { PanelDefinition } from './panel.ts'
 import { problemsOf } from './problems/problems.ts'
 
 /** The rows as on the screen. */
-export function listRows<T>(state: State, panel: Panel<T>): readonly T[] {
+export function listRows<T>(state: State, panel: PanelDefinition<T>): readonly T[] {
   const sort = currentView(state).sorts[panel.name]
   return arrangeRows(panel, panel.rows(state), { filter: findFilter(state, panel.name), sort }, state)
 }
@@ -23,7 +23,7 @@ export function findFilter(state: State, panel: string): Filter {
 const LISTS: readonly string[] = ['nodes', 'services']
 
 /** The ID of the selected row: the user's selection if it is still there, otherwise usually the first. */
-export function findSelectedId<T>(state: State, panel: Panel<T>): string | null {
+export function findSelectedId<T>(state: State, panel: PanelDefinition<T>): string | null {
   const rows = listRows(state, panel)
   const chosen = currentView(state).selection[panel.name] ?? panel.preselected?.(state) ?? null
   if (chosen !== null && findRow(rows, panel, chosen) !== undefined) return chosen
@@ -31,25 +31,25 @@ export function findSelectedId<T>(state: State, panel: Panel<T>): string | null 
   return first === undefined ? null : panel.idOf(first)
 }
 
-export function findSelectedRow<T>(state: State, panel: Panel<T>): T | null {
+export function findSelectedRow<T>(state: State, panel: PanelDefinition<T>): T | null {
   const id = findSelectedId(state, panel)
   return id === null ? null : ((findRow(listRows(state, panel), panel, id) as T | undefined) ?? null)
 }
 
 /** One frame asks for the selected row many times, and a list can have 100,000 rows. */
-const findRow = memoizeLast((rows: readonly unknown[], panel: Panel, id: string) =>
+const findRow = memoizeLast((rows: readonly unknown[], panel: PanelDefinition, id: string) =>
   rows.find(row => panel.idOf(row) === id),
 )
 
 /** An empty list says if that is because of the filter. */
-export function emptyText<T>(state: State, { name, empty }: Panel<T>): string {
+export function emptyText<T>(state: State, { name, empty }: PanelDefinition<T>): string {
   const filter = findFilter(state, name)
   if (filter.text !== '') return `Nothing matches </${filter.text}>: Esc clears the filter`
   return typeof empty === 'string' ? empty : empty(state)
 }
 
 function arrangeRows<T>(
-  panel: Panel<T>,
+  panel: PanelDefinition<T>,
   all: readonly T[],
   { filter, sort }: { readonly filter: Filter; readonly sort: Sort | undefined },
   state: State,
@@ -77,7 +77,7 @@ const arrangedRowsOf = memoizeLast(
 )
 const MAX_CACHED = 8
 
-function sortRows<T>({ columns = [] }: Panel<T>, rows: readonly T[], sort: Sort, state: State): readonly T[] {
+function sortRows<T>({ columns = [] }: PanelDefinition<T>, rows: readonly T[], sort: Sort, state: State): readonly T[] {
   const column = columns.find(({ name }) => name === sort.column)
   if (column?.sortBy === undefined) return rows
   const direction = sort.isDescending ? -1 : 1

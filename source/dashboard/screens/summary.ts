@@ -5,20 +5,20 @@ import { currentView, serviceIdOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { nodeSummary } from './node/node-summary.ts'
 import { formatMachineState } from './nodes/nodes.ts'
-import { type Panel, WITHOUT_ROWS } from './panel.ts'
+import { type PanelDefinition, WITHOUT_ROWS } from './panel.ts'
 import { serviceSummary } from './service/service-summary.ts'
 import { stackSummary } from './stacks/stack-summary.ts'
 import { findStack } from './stacks/stacks.ts'
 import { drawReservedAndUsed } from './usage/node-usage.ts'
 
 /** A few rows about the object of the screen. The panel can't have the focus. */
-export const SUMMARY: Panel<never, 'summary'> = {
+export const SUMMARY: PanelDefinition<never, 'summary'> = {
   name: 'summary',
   title: '',
   ...WITHOUT_ROWS,
   draw: ({ state, area, looks }) => {
     const { title, rows, note = [] } = summaryOf(state, looks)
-    return drawPanel({ area, title: [span(title, titleLook(false))], note, rows, looks })
+    return drawPanel({ area, title: [span(title, titleLook(false))], note, rows })
   },
 }
 

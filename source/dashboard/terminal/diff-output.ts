@@ -4,14 +4,14 @@ import { pinColumns } from './pin-columns.ts'
 /**
  * Wraps the terminal's stream, so that a frame from Ink becomes the cells that differ from the frame before. Ink itself
  * writes whole lines, and the whole log when one line is added to it. Only `write` behaves differently.
+ * `onFrame` receives the lines of each frame. Ink writes none that looks like the one before.
  */
-export function diffOutput(stream: NodeJS.WriteStream): NodeJS.WriteStream {
+export function diffOutput(
+  stream: NodeJS.WriteStream,
+  onFrame?: (lines: readonly string[]) => void,
+): NodeJS.WriteStream {
   let shown: Frame | null = null
-  let isAlternate = false
   const diffChunk = (chunk: string): string => {
-    // Ink enters the alternate screen when the first frame is on it already. That would erase the frame.
-    if (isAlternate && chunk === ENTER_ALTERNATE_SCREEN) return ''
-    isAlternate = chunk.includes(ENTER_ALTERNATE_SCREEN) || (isAlternate && !chunk.includes(LEAVE_ALTERNATE_SCREEN))
     const { columns, rows } = stream
     const lines = chunk.replace(ERASE_SEQUENCES, '').split('\n')
     if (lines.length !== rows) {
@@ -21,6 +21,7 @@ export function diffOutput(stream: NodeJS.WriteStream): NodeJS.WriteStream {
     const hasPrevious = shown !== null && shown.columns === columns && shown.lines.length === rows
     const change = hasPrevious && shown !== null ? diffFrames(shown.lines, lines) : CLEAR + writeFrame(lines)
     shown = { lines, columns }
+    onFrame?.(lines)
     return change
   }
   return new Proxy(stream, {
@@ -37,9 +38,6 @@ export function diffOutput(stream: NodeJS.WriteStream): NodeJS.WriteStream {
     },
   })
 }
-
-export const ENTER_ALTERNATE_SCREEN = '\u001b[?1049h'
-export const LEAVE_ALTERNATE_SCREEN = '\u001b[?1049l'
 
 type Frame = { readonly lines: readonly string[]; readonly columns: number }
 

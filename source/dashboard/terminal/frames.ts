@@ -1,23 +1,22 @@
 import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
-import { drawDashboard, type Frame } from '../draw-dashboard.ts'
 import { loadCharts, loadedCharts } from '../drawing/charts/load-charts.ts'
-import type { TerminalLooks } from '../drawing/theme.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
 import { findScreen } from '../screens/registry.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import type { TerminalSize } from '../state/terminal-size.ts'
 import { rateChange, type Urgency } from './change-urgency.ts'
 import { type FrameOutput, paceFrames } from './frame-pace.ts'
 
-/** The frames of a running program. */
+/** Decides which states of a running program become frames. */
 export type Frames = {
-  /** The same object until a frame looks different, or the terminal is resized. */
-  readonly latest: () => { readonly frame: Frame; readonly size: TerminalSize }
+  /** The state to render. A new object for each frame. */
+  readonly latest: () => { readonly state: State }
   /** Calls the listener when `latest` has changed. Returns a function that removes it. */
   readonly subscribe: (listener: () => void) => () => void
+  /** Call this with the lines of each frame that looks different. */
+  readonly onShown: (lines: readonly string[]) => void
   readonly stop: () => void
 }
 
@@ -34,48 +33,49 @@ const STILL_MS = 4_500
 /** Draws the program's state at once, and again when the frame may look different, within the limits. */
 export function drawOnChange(options: {
   readonly program: Program
-  readonly looks: TerminalLooks
   readonly clock: Clock
   readonly limits: FrameLimits
   readonly output: FrameOutput
   readonly onDrawn: (state: State) => void
 }): Frames {
-  const { program, looks, clock, limits, output, onDrawn } = options
+  const { program, clock, limits, output, onDrawn } = options
   const listeners = new Set<() => void>()
   const pace = paceFrames({ clock, limits, output, draw })
-  let drawn = program.state()
-  let latest = { frame: drawWithCharts(drawn), size: drawn.ui.size }
+  let latest = { state: program.state() }
+  let shownLines: readonly string[] = []
   let drawnAt = clock.monotonicNow()
   let changedAt = drawnAt
-  onDrawn(drawn)
+  prepareCharts(latest.state)
+  onDrawn(latest.state)
   const unsubscribe = program.subscribe((state, event) => {
-    const urgency = rateChange(drawn, state, event)
+    const urgency = rateChange(latest.state, state, event)
     if (urgency !== 'nothing' && !(urgency === 'time' && isStill())) pace.requestFrame(DELAY_MS[urgency])
   })
 
   function isStill(): boolean {
     const now = clock.monotonicNow()
-    return now - changedAt > TICKING_MS && now - drawnAt < STILL_MS && [drawn, program.state()].every(isFresh)
+    return now - changedAt > TICKING_MS && now - drawnAt < STILL_MS && [latest.state, program.state()].every(isFresh)
   }
 
   function draw(): void {
-    drawn = program.state()
+    latest = { state: program.state() }
     drawnAt = clock.monotonicNow()
-    const frame = drawWithCharts(drawn)
-    if (drawn.ui.size === latest.size && isSameList(frame, latest.frame)) return
-    // A new round trip in the header is no sign that the screen shows seconds again.
-    if (drawnAt - changedAt <= TICKING_MS || !isSameList(frame.slice(1), latest.frame.slice(1))) changedAt = drawnAt
-    latest = { frame, size: drawn.ui.size }
+    prepareCharts(latest.state)
     for (const listener of listeners) listener()
-    onDrawn(drawn)
+    onDrawn(latest.state)
+  }
+
+  function onShown(lines: readonly string[]): void {
+    // A new round trip in the header is no sign that the screen shows seconds again.
+    if (drawnAt - changedAt <= TICKING_MS || !isSameList(lines.slice(1), shownLines.slice(1))) changedAt = drawnAt
+    shownLines = lines
   }
 
   /** The first screen with charts loads them, and is drawn again when they are there. */
-  function drawWithCharts(state: State): Frame {
+  function prepareCharts(state: State): void {
     if (loadedCharts() === null && findScreen(currentView(state).screen).panels.some(({ hasCharts }) => hasCharts)) {
       void loadCharts().then(() => pace.requestFrame(DELAY_MS.answer))
     }
-    return drawDashboard(state, looks)
   }
 
   return {
@@ -84,6 +84,7 @@ export function drawOnChange(options: {
       listeners.add(listener)
       return () => listeners.delete(listener)
     },
+    onShown,
     stop: () => {
       unsubscribe()
       pace.stop()

@@ -1,33 +1,116 @@
-import { type Instance, render, useApp } from 'ink'
-import { useEffect, useState, useSyncExternalStore } from 'react'
+import { type Instance, type RenderOptions, render, useApp } from 'ink'
+import { Component, type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
+import { SYSTEM_CLOCK } from '../../basics/clock.ts'
+import { Dashboard } from '../app.tsx'
+import type { TerminalLooks } from '../drawing/theme.ts'
+import { targetAt } from '../mouse-target.ts'
+import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
 import type { State } from '../state/state.ts'
-import type { DelayedResize } from './delay-resize.ts'
+import { delayResize } from './delay-resize.ts'
+import { diffOutput } from './diff-output.ts'
 import type { ExternalPrograms } from './external-program.ts'
-import { FrameView } from './frame-view.tsx'
-import type { Frames } from './frames.ts'
+import { drawOnChange, type Frames } from './frames.ts'
 import { useKeys } from './keyboard.ts'
 import { syncMouseMode } from './mouse-mode.ts'
+import { filterMouseInput, type MouseAction } from './mouse-parser.ts'
 
-type Props = { readonly program: Program; readonly frames: Frames; readonly externalPrograms: ExternalPrograms }
-
-/** Gives the terminal to Ink, which shows the frames and reads the keys until it is unmounted. */
-export function renderLiveDashboard(props: Props, stdin: NodeJS.ReadStream, output: DelayedResize): Instance {
-  const screen: Instance = render(<LiveDashboard {...props} onResized={() => output.emitResize(screen.clear)} />, {
-    stdin,
-    stdout: output.stream,
-    alternateScreen: true,
-    exitOnCtrlC: false,
-    patchConsole: false,
-    interactive: true,
-    maxFps: 60,
-  })
-  return screen
+type ShowOptions = {
+  readonly program: Program
+  readonly looks: TerminalLooks
+  readonly limits: FrameLimits
+  readonly externalPrograms: ExternalPrograms
+  readonly onDrawn: (state: State) => void
+  /** Called after the first frame. */
+  readonly onStarted: () => Promise<void>
+  readonly whenEnded: Promise<void>
 }
 
-/** `onResized`: called after the first frame for a new size of the terminal. */
-function LiveDashboard({ program, frames, externalPrograms, onResized }: Props & { readonly onResized: () => void }) {
-  const { frame, size } = useSyncExternalStore(frames.subscribe, frames.latest)
+/** Gives the terminal to Ink until the program ends. Settles when the terminal is restored, also after an error. */
+export async function showDashboard(options: ShowOptions): Promise<void> {
+  const { program, looks, limits, externalPrograms, onDrawn, onStarted, whenEnded } = options
+  const frames = drawOnChange({ program, clock: SYSTEM_CLOCK, limits, output: process.stdout, onDrawn })
+  const output = delayResize(diffOutput(process.stdout, frames.onShown), externalPrograms.isOpen)
+  // Ink enables raw mode only after its first frame. The echo of keys that were typed ahead must not stay anywhere.
+  process.stdin.setRawMode(true)
+  process.stdout.write(CLEAR_LINE)
+  const { promise: whenFailed, reject: onError } = Promise.withResolvers<never>()
+  const onResized = () => output.emitResize(screen.clear)
+  const dashboard = (
+    <ExitOnError onError={onError}>
+      <LiveDashboard {...{ program, looks, frames, externalPrograms, onResized }} />
+    </ExitOnError>
+  )
+  const stdin = filterMouseInput(process.stdin, action => dispatchMouseAction(program, looks, action))
+  const screen: Instance = restoreOnError(() => render(dashboard, { ...INK_OPTIONS, stdin, stdout: output.stream }))
+  const whenStarted = screen.waitUntilRenderFlush().then(onStarted)
+  try {
+    await Promise.race([whenEnded, whenFailed, whenStarted.then(screen.waitUntilExit)])
+  } finally {
+    frames.stop()
+    restoreOnError(screen.unmount)
+    await screen.waitUntilExit()
+  }
+  await whenStarted
+}
+
+const INK_OPTIONS: RenderOptions = {
+  alternateScreen: true,
+  exitOnCtrlC: false,
+  patchConsole: false,
+  interactive: true,
+  // Ink's output for screen readers has neither columns nor a fixed height.
+  isScreenReaderEnabled: false,
+  maxFps: 60,
+}
+
+/** Ink paints a last frame before it restores the terminal. If painting fails, it leaves the terminal as it is. */
+function restoreOnError<T>(paint: () => T): T {
+  try {
+    return paint()
+  } catch (error) {
+    process.stdout.write(RESTORE_TERMINAL)
+    throw error
+  }
+}
+
+/** Turns off the marks around pasted text, leaves the alternate screen, and shows the cursor. */
+const RESTORE_TERMINAL = '\u001b[?2004l\u001b[?1049l\u001b[?25h'
+const CLEAR_LINE = '\r\u001b[K'
+
+function dispatchMouseAction(program: Program, looks: TerminalLooks, { column, row, ...action }: MouseAction): void {
+  const target = targetAt(program.state(), looks, column, row)
+  if (action.kind === 'click') program.dispatch({ kind: 'clicked', target, button: action.button })
+  else program.dispatch({ kind: 'wheeled', target, steps: action.steps })
+}
+
+type BoundaryProps = { readonly onError: (error: Error) => void; readonly children: ReactNode }
+
+/** Ink would show the error with lines of the bundle's source, on a screen that is closed at once. */
+export class ExitOnError extends Component<BoundaryProps, { readonly hasFailed: boolean }> {
+  override state = { hasFailed: false }
+
+  static getDerivedStateFromError = () => ({ hasFailed: true })
+
+  override componentDidCatch(error: Error): void {
+    this.props.onError(error)
+  }
+
+  override render(): ReactNode {
+    return this.state.hasFailed ? null : this.props.children
+  }
+}
+
+type LiveProps = Pick<ShowOptions, 'program' | 'looks' | 'externalPrograms'> & {
+  readonly frames: Frames
+  /** Called after the first frame for a new size of the terminal. */
+  readonly onResized: () => void
+}
+
+/** Renders the frames of the program, and sends it the keys. */
+export function LiveDashboard({ program, looks, frames, externalPrograms, onResized }: LiveProps): ReactNode {
+  const { state } = useSyncExternalStore(frames.subscribe, frames.latest)
+  const { size } = state.ui
   const { suspendTerminal } = useApp()
   useEffect(() => {
     const mouse = syncMouseMode(program, sequence => process.stdout.write(sequence))
@@ -46,7 +129,7 @@ function LiveDashboard({ program, frames, externalPrograms, onResized }: Props &
     },
     text => program.dispatch({ kind: 'pasted', text }),
   )
-  return <FrameView frame={frame} />
+  return <Dashboard state={state} terminal={looks} />
 }
 
 /** In raw mode, the terminal does not turn this key into SIGTSTP. */

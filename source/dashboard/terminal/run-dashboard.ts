@@ -13,10 +13,9 @@ import { detectTerminalLooks } from './capabilities.ts'
 import { exitBySignal, releaseTerminal } from './exit-in-background.ts'
 import { explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
-import { waitForFirstReading } from './first-frame.ts'
+import { waitForFirstReading } from './first-reading.ts'
 import { disableBlockingWrites, waitUntilStalled } from './non-blocking-output.ts'
 import { EXIT_CRASHED, exitOnCrash, explainCrash } from './report-crash.ts'
-import { showFrames } from './show-frames.ts'
 
 const EXIT_NO_READING = 3
 const EXIT_INPUT = 66
@@ -59,6 +58,8 @@ export async function runDashboard(
   const { program, whenQuit, close } = connection
   const size = () => ({ columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 })
   const looks = detectTerminalLooks(options, process.env, process.stdout)
+  // Other commands start without Ink.
+  const { showDashboard } = await import('./live-dashboard.tsx')
   await waitForFirstReading(program)
   let castError: string | null = null
   const onStop = (text: string) => {
@@ -92,7 +93,7 @@ export async function runDashboard(
   const restoreBlockingWrites = disableBlockingWrites(process.stdout)
   let stopWatchingMemory = () => {}
   program.dispatch({ kind: 'resized', ...size() })
-  const whenUnmounted = showFrames({
+  const whenUnmounted = showDashboard({
     program,
     looks,
     limits: options.frameLimits,

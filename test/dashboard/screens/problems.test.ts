@@ -251,7 +251,7 @@ for (const scenario of ['maintenance', 'high-availability']) {
     for (const size of [SMALL, { columns: 120, rows: 36 }]) {
       const state = (await startSimulatedProgram(t, scenario, size)).state()
       const placed = placePanels(state, layoutDashboard(state, looks).body, looks).flat()
-      const spans = placed.flatMap(one => drawPlaced(state, one, looks).rows.slice(1)).flat()
+      const spans = placed.flatMap(one => drawPlaced(state, one, looks).boxes.flatMap(({ rows }) => rows)).flat()
       const loud = spans.filter(
         ({ text, look }) => ['warning', 'danger', 'strong'].includes(look.role ?? '') || /[█▲]/.test(text),
       )

@@ -94,7 +94,7 @@ describe('discovered hosts', () => {
     app.answer(wellReading).asked()
     assert.match(
       banner(app),
-      /^ ▲ connected to tcp:\/\/10\.0\.0\.2:2376, another manager, instead of tcp:\/\/m1:2376: Connection refused: m1:2376/,
+      /^connected to tcp:\/\/10\.0\.0\.2:2376, another manager, instead of tcp:\/\/m1:2376: Connection refused: m1:2376/,
     )
     assert.ok(app.readNext(wellReading).pass(10_000).asked().includes('probe 0'))
     assert.equal(answerProbe(app).answer(wellReading).state.swarm.reading?.host, 0)

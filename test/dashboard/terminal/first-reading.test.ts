@@ -4,7 +4,7 @@ import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import type { AppEvent } from '../../../source/dashboard/state/event.ts'
 import type { ReadingInFlight } from '../../../source/dashboard/state/polling.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { waitForFirstReading } from '../../../source/dashboard/terminal/first-frame.ts'
+import { waitForFirstReading } from '../../../source/dashboard/terminal/first-reading.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
 

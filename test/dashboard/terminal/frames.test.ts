@@ -8,6 +8,7 @@ import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { apiReading, NOW, timeAgo } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
+import { frameOf } from '../../helpers/frame.tsx'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
 const settings = {
@@ -53,18 +54,18 @@ function runOnQuietSwarm({
   })
   const drawnAt: number[] = []
   const shown: string[] = []
-  const looks = {
-    isAscii: false,
-    // Each frame copies the looks once.
-    get depth() {
-      drawnAt.push(clock.now() - NOW)
-      return 1 as const
-    },
-  }
   const output = { bytesWritten: 0, writableNeedDrain: false }
   const limits = { minGapMs, bytesPerSecond: null }
-  const frames = drawOnChange({ program, clock, limits, output, looks, onDrawn: () => {} })
-  frames.subscribe(() => shown.push(frames.latest().frame.join('\n')))
+  const frames = drawOnChange({ program, clock, limits, output, onDrawn: () => {} })
+  let lastFrame = frameOf(frames.latest().state)
+  frames.subscribe(() => {
+    drawnAt.push(clock.now() - NOW)
+    const frame = frameOf(frames.latest().state)
+    if (frame === lastFrame) return
+    lastFrame = frame
+    shown.push(frame)
+    frames.onShown(frame.split('\n'))
+  })
   const pass = (ms: number) => {
     drawnAt.length = 0
     shown.length = 0

@@ -3,10 +3,10 @@ import { span } from '../../drawing/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG } from '../../drawing/theme.ts'
 import type { State } from '../../state/state.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 
 /** The docker contexts as `docker context ls` lists them. `*` marks the one that `docker` uses. */
-export const CONTEXTS: Panel<ListedContext, 'contexts'> = {
+export const CONTEXTS: PanelDefinition<ListedContext, 'contexts'> = {
   name: 'contexts',
   worksWithoutTasks: true,
   title: 'Docker contexts',

@@ -20,7 +20,7 @@ import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { findSelectedRow, listRows } from '../rows.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
@@ -36,7 +36,7 @@ export type DoctorRow = {
 }
 
 /** The findings, the most severe first. Enter lists the subjects of a finding below it. */
-export const DOCTOR: Panel<DoctorRow, 'doctor'> = {
+export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
   name: 'doctor',
   title: 'Doctor',
   isCounted: true,

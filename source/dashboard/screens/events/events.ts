@@ -5,12 +5,12 @@ import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import { listProps } from '../draw-table.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 import { entryRow } from './draw-entry.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
 
 /** The events of the swarm and the user's operations, the newest first. Only the events screen has routine events. */
-export const EVENTS: Panel<JournalEntry, 'events'> = {
+export const EVENTS: PanelDefinition<JournalEntry, 'events'> = {
   name: 'events',
   title: 'Events',
   isCounted: true,

@@ -8,7 +8,7 @@ import { keyHint } from '../../state/key-hints.ts'
 import type { DocumentOptions, View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { listProps } from '../draw-table.ts'
-import { type Panel, type PanelContext, type Screen, screenWith } from '../panel.ts'
+import { type PanelContext, type PanelDefinition, type ScreenDefinition, screenWith } from '../panel.ts'
 import { drawResource } from '../resources/draw-resource.ts'
 import { usersOfObject } from '../resources/used-by.ts'
 import { findSelectedId, listRows } from '../rows.ts'
@@ -25,7 +25,7 @@ import {
 import { findDocumentHits } from './search-document.ts'
 
 /** An object as the engine sends it. Lines that have changed since it was opened have a mark. */
-const INSPECT: Panel<DocumentLine, 'inspect'> = {
+const INSPECT: PanelDefinition<DocumentLine, 'inspect'> = {
   name: 'inspect',
   title: state => findInspectedDocument(state)?.options.format.toUpperCase() ?? 'YAML',
   keys: ['inspect'],
@@ -39,12 +39,12 @@ const INSPECT: Panel<DocumentLine, 'inspect'> = {
 export const INSPECT_SCREEN = {
   ...screenWith(INSPECT),
   needs: ({ screen }: View) => (screen.kind === 'inspect' && screen.ref !== undefined ? [screen.ref] : []),
-} as const satisfies Screen
+} as const satisfies ScreenDefinition
 
 function drawInspect(context: PanelContext): DrawnPanel {
   const { state, looks } = context
   const shown = findInspectedDocument(state)
-  if (shown === null) return { rows: [] }
+  if (shown === null) return { boxes: [] }
   const header = usersRow(state, shown)
   return drawResource(shown.ref, context, (smaller, { placeholder, age }) => {
     const props = listProps(INSPECT, smaller)

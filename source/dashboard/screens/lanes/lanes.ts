@@ -26,14 +26,14 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { formatTimeWindow, measureTimeWindowMs } from '../../state/time-window.ts'
 import { listProps } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { findShownService } from '../shown-service.ts'
 import { findSelectedCells, type LaneContext, laneRow } from './draw-lane.ts'
 import { type Lane, laneFields, lanesOf } from './lane-rows.ts'
 import { taskPane } from './task-pane.ts'
 
 /** The slots of a service over time, and below them everything about the selected task. */
-export const LANES: Panel<Lane, 'lanes'> = {
+export const LANES: PanelDefinition<Lane, 'lanes'> = {
   name: 'lanes',
   title: state => {
     const service = findShownService(state)?.service
@@ -101,15 +101,9 @@ function drawLanes(context: PanelContext): DrawnPanel {
             ...Array.from({ length: Math.max(0, height - (end - first)) }, () => []),
             ...timeAxisRows(lane, rowContext),
           ],
-    looks,
   })
   if (pane.height === 0 || lane === undefined || rowContext === null) return lanePanel
-  return {
-    rows: [
-      ...lanePanel.rows,
-      ...drawPanel({ area: pane, ...describeSelectedTask(lane, rowContext, pane), looks }).rows,
-    ],
-  }
+  return { boxes: [...lanePanel.boxes, { area: pane, ...describeSelectedTask(lane, rowContext, pane) }] }
 }
 
 const AXIS_ROWS = 2

@@ -6,7 +6,7 @@ import { isFromBeginning, MAX_LOG_LINES, type OpenLog } from '../../state/log.ts
 import { NO_RECORDED_LOGS } from '../../state/read-only-reason.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
+import { type PanelContext, type PanelDefinition, WITHOUT_ROWS } from '../panel.ts'
 import { filterLogLines, findMatchingLines, type LogLineList, type NumberedLine } from './log-lines.ts'
 import { isLogFullScreen, logOptionsOf, SINCE_TEXTS } from './log-options.ts'
 import { hasLogEnded, listLogProblems } from './log-problems.ts'
@@ -16,7 +16,7 @@ import { MAX_LOG_PROBLEMS, maxTopIndex } from './log-size.ts'
 import { formatLogSubject } from './log-sources.ts'
 
 /** A log. Logs are requested separately, so they are current even if the last reading is old. */
-export const LOGS: Panel<never, 'logs'> = {
+export const LOGS: PanelDefinition<never, 'logs'> = {
   name: 'logs',
   title: 'Logs',
   keys: ['logs'],
@@ -37,10 +37,14 @@ function drawLog({ state, area, looks }: PanelContext): DrawnPanel {
       ? [[span(state.past === null ? 'Opening the log…' : NO_RECORDED_LOGS, QUIET)]]
       : bodyRows(state, log, { width, height }, looks)
   if (!isFullScreen) {
-    return drawPanel({ area, title, note, isFocused: currentView(state).focus === 'logs', rows, looks })
+    return drawPanel({ area, title, note, isFocused: currentView(state).focus === 'logs', rows })
   }
   return {
-    rows: [justifyRows(title, note, width, looks), ...Array.from({ length: height }, (_, index) => rows[index] ?? [])],
+    boxes: [],
+    rowsBelow: [
+      justifyRows(title, note, width, looks),
+      ...Array.from({ length: height }, (_, index) => rows[index] ?? []),
+    ],
   }
 }
 

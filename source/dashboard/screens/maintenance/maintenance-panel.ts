@@ -30,7 +30,7 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { findSelectedRow, listRows } from '../rows.ts'
 import { listNodesToCheck } from './maintenance-inputs.ts'
 import { listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
@@ -43,7 +43,7 @@ import {
 } from './maintenance-text.ts'
 
 /** The nodes of a maintenance, and below them what the user has to do and the checks of the selected node. */
-export const MAINTENANCE: Panel<MaintenanceRow, 'maintenance'> = {
+export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
   name: 'maintenance',
   title: 'Maintenance',
   isCounted: true,
@@ -136,9 +136,8 @@ function drawMaintenance(context: PanelContext): DrawnPanel {
     area: lower,
     title: [span('Now', titleLook(false))],
     rows: detailRows(state, lower, looks),
-    looks,
   })
-  return { ...table, rows: [...table.rows, ...details.rows] }
+  return { ...table, boxes: [...table.boxes, ...details.boxes] }
 }
 
 /** The table is as high as its rows need, up to half of the area. */

@@ -9,13 +9,13 @@ import { nodeNames, type ShortName, shortenNames } from '../../drawing/short-nam
 import { DANGER, GOOD, glyphsOf, type Look, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import { listProps } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { SERVICES } from '../services/services.ts'
 import { type MatrixCell, matrixColumns, matrixOf, NO_NODE, TASK_SIGNS, type TaskSign } from './matrix.ts'
 import { type MatrixLayout, NO_NODE_WIDTH, SUM_WIDTH } from './matrix-layout.ts'
 
 /** A row for each service, a column for each node, a sign for each task. */
-export const MATRIX: Panel<ClusterService, 'matrix'> = {
+export const MATRIX: PanelDefinition<ClusterService, 'matrix'> = {
   name: 'matrix',
   title: 'Matrix',
   isCounted: true,

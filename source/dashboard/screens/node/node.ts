@@ -4,11 +4,11 @@ import type { State } from '../../state/state.ts'
 import type { Fact } from '../fact.ts'
 import { factsPanel } from '../facts-panel.ts'
 import { findPanelNamed, placeSideBySide, summaryBand, summaryHeight, WIDE_COLUMNS } from '../layout.ts'
-import type { Band, Panel, Screen } from '../panel.ts'
+import type { Band, PanelDefinition, ScreenDefinition } from '../panel.ts'
 import { TASKS } from '../tasks/tasks.ts'
 import { nodeFacts } from './node-facts.ts'
 
-const NODE_DETAILS: Panel<Fact, 'node-facts'> = factsPanel({
+const NODE_DETAILS: PanelDefinition<Fact, 'node-facts'> = factsPanel({
   name: 'node-facts',
   title: 'Details',
   facts: nodeFacts,
@@ -28,7 +28,7 @@ export const NODE_SCREEN = {
   keys: ['node'],
   needs: ({ screen }) => (screen.ref?.kind === 'node' ? [screen.ref] : []),
   layout: layoutNode,
-} as const satisfies Screen
+} as const satisfies ScreenDefinition
 
 function layoutNode(state: State, body: Area): readonly Band[] {
   const { focus } = currentView(state)

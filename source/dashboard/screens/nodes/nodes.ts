@@ -11,7 +11,7 @@ import {
 } from '../../../swarm/cluster/docker-format.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { cutRows } from '../../drawing/command-rows.ts'
-import type { DrawnPanel } from '../../drawing/panel.ts'
+import { addRowsBelow, type DrawnPanel } from '../../drawing/panel.ts'
 import { type Span, span } from '../../drawing/row.ts'
 import { MEASURED_ROWS } from '../../drawing/table.ts'
 import { availabilityLook, DANGER, nodeStateLook, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
@@ -20,7 +20,7 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { findSelectedRow, labelField, listRows } from '../rows.ts'
@@ -28,7 +28,7 @@ import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node
 import { drawNodeProblem, drawPartialNote, isSortedByUsage, listMeasuredNodes } from '../usage/usage-table.ts'
 
 /** The nodes as `docker node ls` lists them. */
-export const NODES: Panel<ClusterNode, 'nodes'> = {
+export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
   name: 'nodes',
   worksWithoutTasks: true,
   title: 'Nodes',
@@ -179,7 +179,7 @@ function drawNodes(context: PanelContext): DrawnPanel {
   const below = cutRows(rows, MAX_USAGE_ROWS).map(row => [span(' '), ...row])
   const extras = { note: drawPartialNote(state, NODES), showsPosition: true }
   const table = drawTable(NODES, { ...context, area: { ...area, height: area.height - below.length } }, extras)
-  return { ...table, rows: [...table.rows, ...below] }
+  return addRowsBelow(table, below)
 }
 
 const MIN_HEIGHT_WITH_USAGE = 10

@@ -15,7 +15,7 @@ import type { JournalEntry } from '../../state/observations.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
 import { findOperationScreen } from '../events/event-target.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { findSelectedRow } from '../rows.ts'
 import { progressBar } from './progress-row.ts'
 import { formatTrackedProgress, type TrackedOperation, trackedOperations } from './tracked-operations.ts'
@@ -37,7 +37,7 @@ export type OperationRow = {
 }
 
 /** Running operations first, then finished ones, the newest first. */
-export const OPERATIONS_PANEL: Panel<OperationRow, 'operations'> = {
+export const OPERATIONS_PANEL: PanelDefinition<OperationRow, 'operations'> = {
   name: 'operations',
   title: 'Operations',
   isCounted: true,

@@ -8,13 +8,13 @@ import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { drawTable } from '../draw-table.ts'
 import { drawNodeName, formatMachineState, formatTaskCount, NODES } from '../nodes/nodes.ts'
-import type { Panel, PanelContext, PanelPlace } from '../panel.ts'
+import type { PanelContext, PanelDefinition, PanelPlace } from '../panel.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { emptyText, listRows } from '../rows.ts'
 import { drawQuorumNote, quorumAdviceRows } from './quorum.ts'
 
 /** The nodes and the quorum for small terminals: several nodes in a row, or the usual table while it has the focus. */
-export const COMPACT_NODES: Panel<ClusterNode, 'nodes'> = { ...NODES, draw: drawCompactNodes }
+export const COMPACT_NODES: PanelDefinition<ClusterNode, 'nodes'> = { ...NODES, draw: drawCompactNodes }
 
 /** The height that the panel needs within `area`. */
 export function measureCompactNodes(place: PanelPlace): number {
@@ -35,7 +35,7 @@ function drawCompactNodes(context: PanelContext): DrawnPanel {
   const room = area.height - BORDER_ROWS
   const advice = room > (hasFocus(state) ? 2 : 1) ? quorumAdviceRows(state, listWidth(area), looks) : []
   if (hasFocus(state)) return drawTable(NODES, context, { note, below: advice })
-  return drawPanel({ area, title, note, rows: [...drawGrid(context, room - advice.length), ...advice], looks })
+  return drawPanel({ area, title, note, rows: [...drawGrid(context, room - advice.length), ...advice] })
 }
 
 /** The blanks around the title and the note, and a piece of the border between them. */

@@ -7,7 +7,7 @@ import { measurePanelWidth } from '../draw-table.ts'
 import { EVENTS } from '../events/events.ts'
 import { placeAlone } from '../layout.ts'
 import { NODES } from '../nodes/nodes.ts'
-import type { Band, Panel, Screen } from '../panel.ts'
+import type { Band, PanelDefinition, ScreenDefinition } from '../panel.ts'
 import { measureProblemsHeight, PROBLEMS } from '../problems/problems-panel.ts'
 import { SLOTS } from '../service/slots.ts'
 import { SERVICES } from '../services/services.ts'
@@ -21,7 +21,7 @@ export const OVERVIEW_SCREEN = {
   panels: [NODES, SERVICES, SLOTS, EVENTS],
   firstFocus: 'services',
   layout: layoutOverview,
-} as const satisfies Screen
+} as const satisfies ScreenDefinition
 
 /**
  * The arrangement depends on the size of the terminal and of the swarm. Problems and the selection only change the
@@ -132,9 +132,10 @@ const MIN_TABLE_ROWS = BORDER_ROWS + 2
 /** Six services are more important than the slots of one. */
 const ROWS_BEFORE_SLOTS = BORDER_ROWS + 7
 
-const measureTable = (state: State, panel: Panel): number => MIN_TABLE_ROWS - 1 + Math.max(1, panel.rows(state).length)
-const lowerPanel = (state: State): Panel => (currentView(state).focus === 'events' ? EVENTS : SLOTS)
+const measureTable = (state: State, panel: PanelDefinition): number =>
+  MIN_TABLE_ROWS - 1 + Math.max(1, panel.rows(state).length)
+const lowerPanel = (state: State): PanelDefinition => (currentView(state).focus === 'events' ? EVENTS : SLOTS)
 const hasLowerFocus = (state: State): boolean => currentView(state).focus === lowerPanel(state).name
 
-const stack = (width: number, ...panels: readonly (readonly [Panel, number])[]): readonly Band[] =>
+const stack = (width: number, ...panels: readonly (readonly [PanelDefinition, number])[]): readonly Band[] =>
   panels.flatMap(([panel, height]) => (height > 0 ? [[placeAlone(panel, { width, height })]] : []))

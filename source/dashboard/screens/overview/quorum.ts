@@ -8,10 +8,10 @@ import { DANGER, GOOD, glyphsOf, type Looks, PLAIN, QUIET, titleLook, WARNING } 
 import { displayNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
-import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
+import { type PanelContext, type PanelDefinition, WITHOUT_ROWS } from '../panel.ts'
 
 /** Shows whether the swarm tolerates the loss of another manager. The panel cannot have the focus. */
-export const QUORUM: Panel<never, 'quorum'> = {
+export const QUORUM: PanelDefinition<never, 'quorum'> = {
   name: 'quorum',
   worksWithoutTasks: true,
   title: 'Quorum',
@@ -26,7 +26,6 @@ function drawQuorum({ state, area, looks }: PanelContext): DrawnPanel {
     title: [span('Quorum', titleLook(false))],
     note,
     rows: quorumRows(state, area.width, looks),
-    looks,
   })
 }
 

@@ -8,13 +8,13 @@ import { glyphsOf, type Looks, QUIET } from '../../drawing/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findManagerMachines, type ManagerMachine, measureLeaderlessMs } from '../../state/lost-quorum.ts'
 import type { State } from '../../state/state.ts'
-import { type Panel, type PanelContext, type PanelPlace, WITHOUT_ROWS } from '../panel.ts'
+import { type PanelContext, type PanelDefinition, type PanelPlace, WITHOUT_ROWS } from '../panel.ts'
 import type { Cause } from './cause.ts'
 import { explainProblem } from './explain-problem.ts'
 import { problemLook, problemsOf } from './problems.ts'
 
 /** Names each broken service and node, with the age and the cause of its problem. The panel cannot have the focus. */
-export const PROBLEMS: Panel<never, 'problems'> = {
+export const PROBLEMS: PanelDefinition<never, 'problems'> = {
   name: 'problems',
   title: 'Problems',
   ...WITHOUT_ROWS,
@@ -65,11 +65,11 @@ const MACHINE_STATES: Readonly<Record<ManagerMachine['state'], string>> = {
 }
 
 function drawProblems(context: PanelContext): DrawnPanel {
-  const { state, area, looks } = context
+  const { state, area } = context
   const entries = listEntries(state)
   const title = [span(`Problems ${entries.length}`, entries[0] === undefined ? QUIET : problemLook(entries[0]))]
   const note = [span(`${keyHint(state, 'filter', key => `${key}problem  `)}:doctor`, QUIET)]
-  return drawPanel({ area, title, note, rows: drawRows(context, entries), looks })
+  return drawPanel({ area, title, note, rows: drawRows(context, entries) })
 }
 
 /** Each entry gets one row. Rows that are left wrap the causes of the first entries. The last row names the others. */

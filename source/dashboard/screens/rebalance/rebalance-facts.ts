@@ -12,12 +12,12 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { bar, commandLine, type Fact, fact, factList, heading, type PieceWeight, piece } from '../fact.ts'
 import { factsPanel } from '../facts-panel.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 import { findSelectedId, findSelectedRow } from '../rows.ts'
 import { REBALANCE } from './rebalance.ts'
 
 /** The selected service: why it is chosen or not, where its tasks go, and what an update of it does. */
-export const PLACEMENT: Panel<Fact, 'rebalance-facts'> = factsPanel({
+export const PLACEMENT: PanelDefinition<Fact, 'rebalance-facts'> = factsPanel({
   name: 'rebalance-facts',
   title: 'Placement',
   hasNodeNames: true,

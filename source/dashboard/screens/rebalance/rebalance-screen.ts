@@ -2,7 +2,7 @@ import type { Area } from '../../drawing/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { findPanelNamed, MIN_ROWS_FOR_TWO, placeAlone } from '../layout.ts'
-import type { Band, Screen } from '../panel.ts'
+import type { Band, ScreenDefinition } from '../panel.ts'
 import { REBALANCE } from './rebalance.ts'
 import { PLACEMENT } from './rebalance-facts.ts'
 
@@ -13,7 +13,7 @@ export const REBALANCE_SCREEN = {
   command: { aliases: ['rb', 'spread'], argument: null, description: 'rebalance tasks across nodes' },
   panels: PANELS,
   layout: layoutRebalance,
-} as const satisfies Screen
+} as const satisfies ScreenDefinition
 
 /** The services, and below them the placement of the selected one. With few rows, they take turns. */
 function layoutRebalance(state: State, { width, height }: Area): readonly Band[] {

@@ -13,10 +13,10 @@ import { GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 
 /** The services that a rebalance updates, in this order, then those that can be chosen, then all others. */
-export const REBALANCE: Panel<RebalanceRow, 'rebalance'> = {
+export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
   name: 'rebalance',
   title: 'Rebalance',
   isCounted: true,

@@ -1,8 +1,8 @@
 import type { ResourceRef } from '../../../swarm/api/references.ts'
-import type { DrawnPanel } from '../../drawing/panel.ts'
+import { addRowsBelow, type DrawnPanel } from '../../drawing/panel.ts'
 import { type Row, span } from '../../drawing/row.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { emptyText } from '../rows.ts'
 import { type ResourceStatus, resourceStatus } from './resource-status.ts'
 
@@ -19,12 +19,15 @@ export function drawResource(
   const status = resourceStatus(state, resource, area.width - 2, looks)
   const { problem } = status
   const drawn = draw({ ...context, area: { ...area, height: area.height - problem.length } }, status)
-  return { ...drawn, rows: [...drawn.rows, ...problem.map((row): Row => [span(' '), ...row])] }
+  return addRowsBelow(
+    drawn,
+    problem.map(row => [span(' '), ...row]),
+  )
 }
 
 /** `note`: shown while the data is fresh. */
 export function drawResourceTable<T>(
-  panel: Panel<T>,
+  panel: PanelDefinition<T>,
   resource: ResourceRef,
   context: PanelContext,
   note: Row = [],

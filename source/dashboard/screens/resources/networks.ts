@@ -8,7 +8,7 @@ import { type Span, span } from '../../drawing/row.ts'
 import { DANGER, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 import { labelField } from '../rows.ts'
 import { drawResourceTable } from './draw-resource.ts'
 import { createResourceRows } from './resource-rows.ts'
@@ -23,7 +23,7 @@ export type NetworkRow = {
 }
 
 /** The networks that the connected engine lists, by name. On the screen of a stack, only those of the stack. */
-export const NETWORKS: Panel<NetworkRow, 'networks'> = {
+export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
   name: 'networks',
   title: 'Networks',
   isCounted: true,

@@ -7,7 +7,7 @@ import { span } from '../../drawing/row.ts'
 import { QUIET, STRONG } from '../../drawing/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { Column } from '../column.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 import { labelField } from '../rows.ts'
 import { drawResourceTable } from './draw-resource.ts'
 import { createResourceRows } from './resource-rows.ts'
@@ -72,7 +72,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
   },
 ]
 
-export const SECRETS: Panel<SecretRow, 'secrets'> = {
+export const SECRETS: PanelDefinition<SecretRow, 'secrets'> = {
   name: 'secrets',
   title: 'Secrets',
   command: { aliases: ['secret', 'sec'], argument: ['secret'], description: 'secrets, or one by name' },
@@ -83,7 +83,7 @@ export const SECRETS: Panel<SecretRow, 'secrets'> = {
   ...listLikeSecrets('secrets', usersOfSecret),
 }
 
-export const CONFIGS: Panel<SecretRow, 'configs'> = {
+export const CONFIGS: PanelDefinition<SecretRow, 'configs'> = {
   name: 'configs',
   title: 'Configs',
   command: { aliases: ['config', 'cfg'], argument: ['config'], description: 'configs, or one by name' },

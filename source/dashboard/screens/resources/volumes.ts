@@ -6,7 +6,7 @@ import { span } from '../../drawing/row.ts'
 import { QUIET, STRONG } from '../../drawing/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 import { labelField } from '../rows.ts'
 import { drawResourceTable } from './draw-resource.ts'
 import { createResourceRows } from './resource-rows.ts'
@@ -16,7 +16,7 @@ import { usedByColumn } from './used-by-column.ts'
 type VolumeRow = { readonly volume: Volume; readonly usedBy: readonly string[] }
 
 /** The volumes of the current engine. Other nodes' volumes cannot be read through it, so the border names the engine. */
-export const VOLUMES: Panel<VolumeRow, 'volumes'> = {
+export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
   name: 'volumes',
   title: 'Volumes',
   isCounted: true,

@@ -6,7 +6,7 @@ import type { State } from '../../state/state.ts'
 import type { Fact } from '../fact.ts'
 import { factsPanel } from '../facts-panel.ts'
 import { layoutTwo } from '../layout.ts'
-import type { Band, Panel, Screen } from '../panel.ts'
+import type { Band, PanelDefinition, ScreenDefinition } from '../panel.ts'
 import { findShownService } from '../shown-service.ts'
 import { TASKS } from '../tasks/tasks.ts'
 import { lastChangeFacts } from './last-change.ts'
@@ -15,7 +15,7 @@ import { serviceFacts } from './service-facts.ts'
 import { findLoad } from './service-load.ts'
 import { SLOTS } from './slots.ts'
 
-const PROGRESS: Panel<Fact, 'progress'> = factsPanel({
+const PROGRESS: PanelDefinition<Fact, 'progress'> = factsPanel({
   name: 'progress',
   title: 'Progress',
   hasNodeNames: true,
@@ -23,14 +23,14 @@ const PROGRESS: Panel<Fact, 'progress'> = factsPanel({
   empty: 'No update, rollback or job running',
 })
 
-const SERVICE_DETAILS: Panel<Fact, 'service-facts'> = factsPanel({
+const SERVICE_DETAILS: PanelDefinition<Fact, 'service-facts'> = factsPanel({
   name: 'service-facts',
   title: 'Details',
   facts: serviceFacts,
   empty: 'No details yet',
 })
 
-const LAST_CHANGE: Panel<Fact, 'spec-diff'> = factsPanel({
+const LAST_CHANGE: PanelDefinition<Fact, 'spec-diff'> = factsPanel({
   name: 'spec-diff',
   title: 'Last change',
   facts: lastChangeFacts,
@@ -48,7 +48,7 @@ export const SERVICE_SCREEN = {
     ...(focus === 'spec-diff' && screen.ref?.kind === 'service' ? [screen.ref] : []),
   ],
   layout: layoutService,
-} as const satisfies Screen
+} as const satisfies ScreenDefinition
 
 function layoutService(state: State, body: Area): readonly Band[] {
   const hasLoad = findLoad(state, findShownService(state)?.service.name ?? '') !== null

@@ -33,14 +33,14 @@ import type { State } from '../../state/state.ts'
 import { formatTimeWindow, measureTimeWindowMs } from '../../state/time-window.ts'
 import { listProps } from '../draw-table.ts'
 import { MOMENT_LOOKS, mergeSpans } from '../lanes/draw-lane.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { formatSlotProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
 
 /** The slots of the shown service, each with its recent history and its state. */
-export const SLOTS: Panel<Slot, 'slots'> = {
+export const SLOTS: PanelDefinition<Slot, 'slots'> = {
   name: 'slots',
   title: 'Slots',
   longTitle: state => {

@@ -23,13 +23,13 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { labelField } from '../rows.ts'
 
 /** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
-export const SERVICES: Panel<ClusterService, 'services'> = {
+export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
   name: 'services',
   worksWithoutTasks: true,
   title: 'Services',

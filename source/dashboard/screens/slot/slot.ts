@@ -3,7 +3,7 @@ import { BORDER_ROWS } from '../../drawing/panel.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { layoutTwo, lowerBand, MIN_ROWS_FOR_TWO, placeAlone, summaryBand, summaryHeight } from '../layout.ts'
-import type { Band, Screen } from '../panel.ts'
+import type { Band, ScreenDefinition } from '../panel.ts'
 import { TASKS } from '../tasks/tasks.ts'
 import { measureFacts, WHY } from './why-panel.ts'
 
@@ -14,7 +14,7 @@ export const SLOT_SCREEN = {
   firstFocus: 'tasks',
   needs: () => [{ kind: 'networks' }],
   layout: layoutSlot,
-} as const satisfies Screen
+} as const satisfies ScreenDefinition
 
 /** The explanation is shown in full if it has the focus. In a small window, the other panels are then as small as possible. */
 function layoutSlot(state: State, body: Area): readonly Band[] {

@@ -10,13 +10,13 @@ import type { State } from '../../state/state.ts'
 import { listProps } from '../draw-table.ts'
 import { type Fact, textOfFact } from '../fact.ts'
 import { factsPanel, PIECE_LOOKS } from '../facts-panel.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { listRows } from '../rows.ts'
 import { findShownService } from '../shown-service.ts'
 import { slotFacts } from './why.ts'
 
 /** Explains the state of a slot. All facts are shown in full. */
-export const WHY: Panel<Fact, 'story'> = factsPanel({
+export const WHY: PanelDefinition<Fact, 'story'> = factsPanel({
   name: 'story',
   title: 'Why',
   longTitle: state => {
@@ -57,7 +57,6 @@ function drawWhy(context: PanelContext): DrawnPanel {
     note: end - first < rows.length ? [span(`${first + 1}-${end} of ${rows.length}`, QUIET)] : [],
     isFocused,
     rows: rows.length === 0 ? [[span(emptyText, QUIET)]] : rows.slice(first, end),
-    looks,
   })
 }
 

@@ -2,7 +2,7 @@ import type { Area } from '../../drawing/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { layoutTwo } from '../layout.ts'
-import type { Band, Screen } from '../panel.ts'
+import type { Band, ScreenDefinition } from '../panel.ts'
 import { NETWORKS } from '../resources/networks.ts'
 import { SERVICES } from '../services/services.ts'
 import { TASKS } from '../tasks/tasks.ts'
@@ -20,4 +20,4 @@ export const STACK_SCREEN = {
       beside: [NETWORKS],
       shownBeside: NETWORKS,
     }),
-} as const satisfies Screen
+} as const satisfies ScreenDefinition

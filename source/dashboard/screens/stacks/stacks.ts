@@ -15,7 +15,7 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { listRows } from '../rows.ts'
 import { servicesByStack } from '../services/services.ts'
@@ -38,7 +38,7 @@ export type StackRow = {
 }
 
 /** The stacks by name, then the services that are in no stack. */
-export const STACKS: Panel<StackRow, 'stacks'> = {
+export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
   name: 'stacks',
   title: 'Stacks',
   isCounted: true,

@@ -1,11 +1,11 @@
 import type { Fact } from '../fact.ts'
 import { drawFacts, factsPanel } from '../facts-panel.ts'
-import type { Panel } from '../panel.ts'
+import type { PanelDefinition } from '../panel.ts'
 import { drawResource } from '../resources/draw-resource.ts'
 import { swarmFacts } from './swarm-facts.ts'
 
 /** The settings of the swarm. If they cannot be read, the last known ones stay, with their age. */
-export const SWARM: Panel<Fact, 'swarm-facts'> = factsPanel({
+export const SWARM: PanelDefinition<Fact, 'swarm-facts'> = factsPanel({
   name: 'swarm-facts',
   title: 'Swarm',
   command: { aliases: ['sw'], argument: null, description: 'swarm settings: CA, raft, autolock' },

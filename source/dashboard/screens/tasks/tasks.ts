@@ -22,7 +22,7 @@ import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { Area } from '../../drawing/area.ts'
 import { cutRows } from '../../drawing/command-rows.ts'
-import type { DrawnPanel } from '../../drawing/panel.ts'
+import { addRowsBelow, type DrawnPanel } from '../../drawing/panel.ts'
 import { type Row, type Span, span, wrapText } from '../../drawing/row.ts'
 import { nodeNames } from '../../drawing/short-names.ts'
 import {
@@ -42,7 +42,7 @@ import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
 import type { CellContext, Column } from '../column.ts'
 import { drawTable } from '../draw-table.ts'
-import type { Panel, PanelContext } from '../panel.ts'
+import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { findSelectedRow } from '../rows.ts'
 import { drawTaskTrend, drawTaskUsage } from '../usage/task-usage.ts'
@@ -53,7 +53,7 @@ import { listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
 const IMAGE_RANK = 5
 
 /** Tasks as `docker service ps` and `docker node ps` list them. */
-export const TASKS: Panel<TaskRow, 'tasks'> = {
+export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
   name: 'tasks',
   title: 'Tasks',
   isCounted: true,
@@ -211,7 +211,7 @@ function drawTasks(context: PanelContext): DrawnPanel {
   const below = reasons.length > 0 ? reasons : drawUsageRows(state, selected, area, looks)
   const extras = { note: drawPartialNote(state, TASKS), showsPosition: true }
   const table = drawTable(TASKS, { ...context, area: { ...area, height: area.height - below.length } }, extras)
-  return { ...table, rows: [...table.rows, ...below] }
+  return addRowsBelow(table, below)
 }
 
 /** The trend of the selected task, and why a node reports nothing. */

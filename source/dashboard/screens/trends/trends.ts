@@ -9,7 +9,7 @@ import { DANGER, type Looks, QUIET } from '../../drawing/theme.ts'
 import type { TrendSample } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { type Panel, type PanelContext, WITHOUT_ROWS } from '../panel.ts'
+import { type PanelContext, type PanelDefinition, WITHOUT_ROWS } from '../panel.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { requestBars, requestsBlock } from './request-blocks.ts'
 import { hasReservations, nodeGauges, reservedTitle, ringRows, sharePercents } from './reserved-block.ts'
@@ -19,7 +19,7 @@ import { CHART_GAP, layoutTrends, type TrendsLayout } from './trends-layout.ts'
 import { usageBars } from './usage-bars.ts'
 
 /** Charts of running tasks, simulated requests, failures and response times, and the used and the reserved resources. */
-export const TRENDS: Panel<never, 'trends'> = {
+export const TRENDS: PanelDefinition<never, 'trends'> = {
   name: 'trends',
   title: 'Trends',
   hasCharts: true,
@@ -38,7 +38,6 @@ function drawTrends({ state, area, title, looks }: PanelContext): DrawnPanel {
     note: [span(formatWindow(windowMs, range), QUIET)],
     isFocused: currentView(state).focus === 'trends',
     rows: chartRows(state, range, area, looks),
-    looks,
   })
 }
 

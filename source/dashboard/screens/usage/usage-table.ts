@@ -8,7 +8,7 @@ import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { placeTableColumns } from '../draw-table.ts'
-import type { Panel, PanelPlace } from '../panel.ts'
+import type { PanelDefinition, PanelPlace } from '../panel.ts'
 import { findSelectedId, listRows } from '../rows.ts'
 
 /**
@@ -17,7 +17,7 @@ import { findSelectedId, listRows } from '../rows.ts'
  * would bring more and more nodes into view. `nodeIdOf`: `''` for a row without numbers.
  */
 export function listMeasuredNodes<T>(
-  panel: Panel<T>,
+  panel: PanelDefinition<T>,
   place: PanelPlace,
   nodeIdOf: (row: T) => string,
 ): readonly string[] {
@@ -43,7 +43,7 @@ export function listMeasuredNodes<T>(
 export const listAllNodes = ({ swarm: { reading } }: State): readonly string[] =>
   reading?.cluster.nodes.flatMap(({ node }) => (node.state === 'down' ? [] : node.id)) ?? []
 
-export function isSortedByUsage<T>(state: State, { name, columns = [] }: Panel<T>): boolean {
+export function isSortedByUsage<T>(state: State, { name, columns = [] }: PanelDefinition<T>): boolean {
   const sort = currentView(state).sorts[name]
   return columns.some(column => column.isUsage && column.name === sort?.column)
 }
@@ -67,7 +67,7 @@ export function drawNodeProblem(state: State, selectedNodeId: string, width: num
 }
 
 /** Warns that an order by CPU or memory covers only a part of a large swarm. */
-export function drawPartialNote<T>(state: State, panel: Panel<T>): Row {
+export function drawPartialNote<T>(state: State, panel: PanelDefinition<T>): Row {
   const isPartial = state.swarm.nodeRequests.needs.usage.length >= MAX_READ_NODES && isSortedByUsage(state, panel)
   return isPartial ? [span(`only ${MAX_READ_NODES} nodes are measured`, WARNING)] : []
 }

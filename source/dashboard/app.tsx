@@ -1,0 +1,105 @@
+import { Box } from 'ink'
+import { type ReactNode, useMemo } from 'react'
+import { QuestionCard } from './actions/question-card.tsx'
+import { LooksContext, StateContext, useDashboardState, useLooks, WidthContext } from './components/contexts.ts'
+import { Line } from './components/line.tsx'
+import { NoDataCard } from './connection/no-data-card.tsx'
+import type { Area } from './drawing/area.ts'
+import { nodeDomain } from './drawing/short-names.ts'
+import { STRONG, type TerminalLooks } from './drawing/theme.ts'
+import { isFormPrompt } from './forms/form.ts'
+import { FormCard } from './forms/form-card.tsx'
+import { Banner } from './frame/banner.tsx'
+import { EventStrip } from './frame/event-strip.tsx'
+import { Header } from './frame/header.tsx'
+import { Help } from './frame/help.tsx'
+import { KeyBar } from './frame/key-bar.tsx'
+import { PromptLine } from './frame/prompt.tsx'
+import { Screen } from './frame/screen.tsx'
+import { PastBar } from './history/past-bar.tsx'
+import { layoutDashboard } from './layout-dashboard.ts'
+import { visibleRecoveryCard } from './recovery/recovery.ts'
+import { RecoveryCard } from './recovery/recovery-card.tsx'
+import { currentView } from './state/screen.ts'
+import type { State } from './state/state.ts'
+import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
+
+type DashboardProps = { readonly state: State; readonly terminal: TerminalLooks }
+
+/**
+ * The frame for a state, without a clock or effects. It is exactly as large as the terminal, so nothing wraps or
+ * scrolls.
+ */
+export function Dashboard({ state, terminal }: DashboardProps): ReactNode {
+  const { size } = state.ui
+  return (
+    <DashboardProvider state={state} terminal={terminal}>
+      <Box flexDirection="column" width={size.columns} height={size.rows} overflowY="hidden">
+        {isTerminalTooSmall(size) ? <TooSmall size={size} /> : <Frame />}
+      </Box>
+    </DashboardProvider>
+  )
+}
+
+/** The looks stay the same object, because a new one renders every line again. */
+export function DashboardProvider(props: DashboardProps & { readonly children: ReactNode }): ReactNode {
+  const { state, terminal, children } = props
+  const { theme } = state.ui.preferences
+  const cluster = state.swarm.reading?.cluster
+  const domain = cluster === undefined ? '' : nodeDomain(cluster)
+  const looks = useMemo(() => ({ ...terminal, theme, nodeDomain: domain }), [terminal, theme, domain])
+  return (
+    <StateContext value={state}>
+      <LooksContext value={looks}>
+        <WidthContext value={state.ui.size.columns}>{children}</WidthContext>
+      </LooksContext>
+    </StateContext>
+  )
+}
+
+function Frame(): ReactNode {
+  const state = useDashboardState()
+  const { banner, isFullScreen, body, stripRows } = layoutDashboard(state, useLooks())
+  const { prompt, isHelpOpen } = state.ui.navigation
+  return (
+    <>
+      {!isFullScreen && <Header />}
+      {banner !== null && <Banner message={banner} />}
+      <Box flexDirection="column" flexShrink={0} height={body.height} overflowY="hidden">
+        {isHelpOpen && state.swarm.operations.question === null ? <Help body={body} /> : <Body body={body} />}
+      </Box>
+      {!isFullScreen && <EventStrip height={stripRows} />}
+      {state.past !== null && <PastBar past={state.past} />}
+      {prompt === null ? <KeyBar /> : <PromptLine prompt={prompt} />}
+    </>
+  )
+}
+
+/** The screen, and over it the cards. The last card receives the keys. */
+function Body({ body }: { readonly body: Area }): ReactNode {
+  const state = useDashboardState()
+  const { prompt } = state.ui.navigation
+  const { question } = state.swarm.operations
+  const hasScreen = state.swarm.reading !== null || currentView(state).screen.kind === 'contexts'
+  if (!hasScreen && question === null && !isFormPrompt(prompt)) return <NoDataCard body={body} />
+  const recovery = visibleRecoveryCard(state)
+  return (
+    <>
+      {hasScreen && <Screen body={body} />}
+      {recovery !== null && <RecoveryCard body={body} content={recovery} />}
+      {isFormPrompt(prompt) && <FormCard body={body} prompt={prompt} />}
+      {question !== null && <QuestionCard body={body} openQuestion={question} />}
+    </>
+  )
+}
+
+function TooSmall({ size }: { readonly size: TerminalSize }): ReactNode {
+  return (
+    <Box flexDirection="column" flexShrink={0}>
+      <Line look={STRONG}>The terminal is too small</Line>
+      <Line>{`it has ${size.columns}x${size.rows},`}</Line>
+      <Line>{`swarmtop needs ${MIN_TERMINAL_SIZE.columns}x${MIN_TERMINAL_SIZE.rows}`}</Line>
+      <Line>q quits</Line>
+    </Box>
+  )
+}

@@ -1,0 +1,30 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { type Row, rowWidth, type Span, span } from '../drawing/row.ts'
+import { useLooks, useWidth } from './contexts.ts'
+import { Line } from './line.tsx'
+
+type BarProps = {
+  readonly left: Row
+  readonly right: Row
+  /** Omitted: the width of the terminal or of the panel. */
+  readonly width?: number
+  /** One character that is repeated between both ends. */
+  readonly filling?: Span
+}
+
+/** A line with text at both ends. The left one is cut if they do not fit. */
+export function Bar({ left, right, width, filling }: BarProps): ReactNode {
+  const looks = useLooks()
+  const available = useWidth()
+  const columns = width ?? available
+  const room = columns - rowWidth(right, looks)
+  const gap = room - rowWidth(left, looks)
+  return (
+    <Box width={columns} justifyContent="space-between">
+      {room > 0 && <Line width={room}>{left}</Line>}
+      {filling !== undefined && gap > 0 && <Line>{[span(filling.text.repeat(gap), filling.look)]}</Line>}
+      <Line width={columns}>{right}</Line>
+    </Box>
+  )
+}

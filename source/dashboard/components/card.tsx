@@ -1,0 +1,32 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import type { Area } from '../drawing/area.ts'
+import { cardWidth } from '../drawing/card-text.ts'
+import { span } from '../drawing/row.ts'
+import { titleLook } from '../drawing/theme.ts'
+import { Panel } from './panel.tsx'
+
+type CardProps = {
+  /** The size of the parent, whose middle the card covers. */
+  readonly body: Area
+  readonly title: string
+  readonly children: ReactNode
+}
+
+/** A panel that lies over the screen, as high as its children. A later card covers an earlier one. */
+export function Card({ body, title, children }: CardProps): ReactNode {
+  const width = cardWidth(body)
+  const left = Math.floor((body.width - width) / 2)
+  return (
+    <Box position="absolute" left={left} height={body.height} alignItems="center">
+      <Box top={ROUND_UPWARDS}>
+        <Panel width={width} maxHeight={body.height} title={[span(title, titleLook(true))]} isFocused isOpaque>
+          {children}
+        </Panel>
+      </Box>
+    </Box>
+  )
+}
+
+/** If the free rows are an odd number, Ink would leave the extra row above the card. A card looks centred with it below. */
+const ROUND_UPWARDS = -0.25

@@ -1,0 +1,35 @@
+import chalk from 'chalk'
+import type { BoxProps, TextProps } from 'ink'
+import { memoize } from '../../basics/memoize.ts'
+import type { BoxStyle } from '../drawing/glyphs.ts'
+import { type Look, type Looks, styleOf } from '../drawing/theme.ts'
+
+// chalk would reduce Ink's colours to those that it detects for standard output. The theme has already chosen them for
+// the terminal of this frame, which can also be a cast or a picture. package.json has Ink's version of chalk, so
+// that both use one copy.
+chalk.level = 2
+
+/** The props that give a `<Text>` this look. */
+export function toTextProps(look: Look, looks: Looks): TextProps {
+  const { colour, bold = false, dim = false, inverse = false } = styleOf(look, looks)
+  return { ...(colour !== undefined && { color: nameColour(colour) }), bold, dimColor: dim, inverse }
+}
+
+/** The props that give a `<Box>` a border of these characters with this look. */
+export function toBorderProps(border: BoxStyle, look: Look, looks: Looks): BoxProps {
+  const { colour, bold = false, dim = false } = styleOf(look, looks)
+  const borderStyle = bold ? embolden(border) : border
+  return { borderStyle, ...(colour !== undefined && { borderColor: nameColour(colour) }), borderDimColor: dim }
+}
+
+/** Ink has no prop for a bold border. */
+const embolden = memoize(
+  (border: BoxStyle) =>
+    Object.fromEntries(Object.entries(border).map(([part, glyph]) => [part, chalk.bold(glyph)])) as BoxStyle,
+)
+
+/** The first 16 colours have short codes, which terminals without the others understand. */
+const nameColour = (index: number): string => FIRST_COLOURS[index] ?? `ansi256(${index})`
+
+const NORMAL_COLOURS = ['black', 'red', 'green', 'yellow', 'blue', 'magenta', 'cyan', 'white']
+const FIRST_COLOURS = [...NORMAL_COLOURS, ...NORMAL_COLOURS.map(name => `${name}Bright`)]

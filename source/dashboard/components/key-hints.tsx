@@ -1,0 +1,28 @@
+import type { ReactNode } from 'react'
+import { joinRows, type Row, span } from '../drawing/row.ts'
+import { KEY, type Look, PLAIN } from '../drawing/theme.ts'
+import { Line } from './line.tsx'
+
+/** `isDefault`: Enter does the same. */
+export type KeyHint = readonly [key: string, label: string, isDefault?: boolean]
+
+type Spacing = {
+  /** The blanks between two hints. */
+  readonly gap?: number
+  readonly labelLook?: Look
+}
+
+/** Keys with their labels, in one line: `Enter run  Esc close`. */
+export function KeyHints({ hints, ...spacing }: Spacing & { readonly hints: readonly KeyHint[] }): ReactNode {
+  return <Line>{keyHintsRow(hints, spacing)}</Line>
+}
+
+/** For lines that have other text too, or that must be measured. */
+export function keyHintsRow(hints: readonly KeyHint[], { gap = 2, labelLook = PLAIN }: Spacing = {}): Row {
+  const rows = hints.map(([key, label, isDefault]) =>
+    isDefault ? [span(`Enter/${key} ${label}`, DEFAULT_KEY)] : [span(key, KEY), span(` ${label}`, labelLook)],
+  )
+  return joinRows(rows, span(' '.repeat(gap)))
+}
+
+const DEFAULT_KEY: Look = { ...KEY, inverse: true }

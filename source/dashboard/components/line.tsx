@@ -1,0 +1,67 @@
+import { Text } from 'ink'
+import { memo, type ReactNode } from 'react'
+import { paintRow } from '../drawing/paint.ts'
+import { cutRow, isSameRow, type Row, span } from '../drawing/row.ts'
+import type { Look } from '../drawing/theme.ts'
+import { useLooks, useWidth } from './contexts.ts'
+import { toTextProps } from './ink-style.ts'
+
+type LineProps = {
+  /** Any text, also from the cluster. */
+  readonly children: string | Row
+  /** The look of a string. */
+  readonly look?: Look | undefined
+  /** Omitted: the width of the terminal or of the panel. */
+  readonly width?: number
+  /** Fills the width, and becomes one `<Text>` with prepared colours. A table has hundreds of spans. */
+  readonly isTableRow?: boolean
+}
+
+/**
+ * One line of text. This is the only component that creates a `<Text>`: `cutRow` makes control characters visible, so
+ * that text from the cluster cannot control the terminal. It also cuts the line, because Ink's `…` is not ASCII.
+ */
+export const Line = memo(function Line({ children, look, width, isTableRow = false }: LineProps): ReactNode {
+  const looks = useLooks()
+  const available = useWidth()
+  const row = toRow(children, look)
+  if (isTableRow) return <Text wrap="truncate">{paintRow(row, width ?? available, looks)}</Text>
+  const spans = cutRow(row, width ?? available, looks)
+  // Ink gives a text without characters no height.
+  if (spans.length === 0) return <Text> </Text>
+  return (
+    <Text wrap="truncate">
+      {spans.map((piece, index) => (
+        <Text key={index} {...toTextProps(piece.look, looks)}>
+          {piece.text}
+        </Text>
+      ))}
+    </Text>
+  )
+}, isSameLine)
+
+const toRow = (text: string | Row, look?: Look): Row => (typeof text === 'string' ? [span(text, look)] : text)
+
+/** Rows are new objects in each frame, though few of them change. */
+function isSameLine(one: LineProps, other: LineProps): boolean {
+  return (
+    one.width === other.width &&
+    one.isTableRow === other.isTableRow &&
+    isSameRow(toRow(one.children, one.look), toRow(other.children, other.look))
+  )
+}
+
+/** One line for each row, in a column. */
+export function Lines({
+  rows,
+  isTable = false,
+}: {
+  readonly rows: readonly Row[]
+  readonly isTable?: boolean
+}): ReactNode {
+  return rows.map((row, index) => (
+    <Line key={index} isTableRow={isTable}>
+      {row}
+    </Line>
+  ))
+}

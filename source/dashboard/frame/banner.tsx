@@ -1,0 +1,17 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { useLooks, useWidth } from '../components/contexts.ts'
+import { Line } from '../components/line.tsx'
+import type { Row } from '../drawing/row.ts'
+import { glyphsOf, WARNING } from '../drawing/theme.ts'
+
+/** A problem of the connection or of the engine, below the header. */
+export function Banner({ message }: { readonly message: Row }): ReactNode {
+  const sign = ` ${glyphsOf(useLooks()).warning} `
+  return (
+    <Box>
+      <Line look={WARNING}>{sign}</Line>
+      <Line width={useWidth() - sign.length}>{message}</Line>
+    </Box>
+  )
+}

@@ -1,0 +1,152 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { memoize } from '../../basics/memoize.ts'
+import { useDashboardState, useLooks, useWidth, WidthContext } from '../components/contexts.ts'
+import { Line, Lines } from '../components/line.tsx'
+import { crumbsRow, layoutCrumbs } from '../crumbs-row.ts'
+import type { Area } from '../drawing/area.ts'
+import { fitRow, joinRows, type Row, rowWidth, span, takeFitting } from '../drawing/row.ts'
+import { removeNodeDomain } from '../drawing/short-names.ts'
+import { glyphsOf, KEY, type Looks, QUIET, STRONG } from '../drawing/theme.ts'
+import { entryRow } from '../screens/events/draw-entry.ts'
+import { LINE_LOOKS, maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
+import { progressRow } from '../screens/operations/progress-row.ts'
+import { trackedOperations } from '../screens/operations/tracked-operations.ts'
+import { isRoutine } from '../state/journal.ts'
+import type { JournalEntry } from '../state/observations.ts'
+import { currentView } from '../state/screen.ts'
+import type { State } from '../state/state.ts'
+import { noticeRow } from './key-bar.tsx'
+import { candidatesRow } from './prompt.tsx'
+
+/**
+ * Breadcrumbs, running operations and the latest events. A strip of one row joins several of them; a higher strip has
+ * one in each row. While a prompt is open, the last row shows its completions. A notice is shown there if a prompt
+ * or its command takes the key bar.
+ */
+export function EventStrip({ height }: { readonly height: number }): ReactNode {
+  const state = useDashboardState()
+  const looks = useLooks()
+  const width = useWidth() - 2
+  const { notice, prompt } = state.ui.navigation
+  const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
+  const lastRow = hasNotice ? noticeRow(notice, looks) : candidatesRow(state, width, looks)
+  const crumbs = crumbsRow(layoutCrumbs(state, width, looks), looks)
+  const start = crumbs.length === 0 ? [] : [...crumbs, GAP]
+  const firstWidth = width - rowWidth(start, looks)
+  const [first = [], ...others] =
+    height === 1 ? [singleRow(state, firstWidth, looks)] : separateRows(state, { width, height }, firstWidth, looks)
+  return (
+    <Box flexDirection="column" height={height} paddingLeft={1} justifyContent="space-between">
+      {/* Only a text that is too long uses the last column. */}
+      <WidthContext value={width + 1}>
+        <Box flexDirection="column">
+          <Lines rows={[[...start, ...first], ...others].slice(0, lastRow === null ? height : height - 1)} />
+        </Box>
+        {lastRow !== null && <Line>{lastRow}</Line>}
+      </WidthContext>
+    </Box>
+  )
+}
+
+const GAP = span('   ')
+
+/** `firstWidth`: the columns beside the breadcrumbs. */
+function separateRows(state: State, { width, height }: Area, firstWidth: number, looks: Looks): readonly Row[] {
+  const others = [...reminderRows(state), ...operationRows(state, height, looks)]
+  const events = stripEntries(state)
+    .slice(0, height)
+    .map((entry, index) => entryRow(entry, ' ', others.length + index === 0 ? firstWidth : width, state, looks))
+  return orPlaceholder([...others, ...events], state)
+}
+
+/**
+ * A new result comes before the operations that are still running. The number of hidden operations always keeps its
+ * room at the end.
+ */
+function singleRow(state: State, width: number, looks: Looks): Row {
+  const between = span(` ${glyphsOf(looks).separator} `, QUIET)
+  const entries = stripEntries(state).map(entry => entryRow(entry, ' ', width, state, looks))
+  const results = findNewResult(state) === null ? 0 : 1
+  const before = [...reminderRows(state), ...entries.slice(0, results)]
+  const [latest, ...others] = trackedOperations(state).map(operation =>
+    removeNodeDomain(progressRow(operation, state.now, looks), width, looks),
+  )
+  if (latest === undefined) {
+    return takeFitting(orPlaceholder([...before, ...entries.slice(results)], state), between, width, looks)
+  }
+  const roomBeside = (hidden: number) => width - rowWidth(countRow(hidden), looks)
+  const all = [...before, latest]
+  const isShown = before.length === 0 || rowWidth(joinRows(all, between), looks) <= roomBeside(others.length)
+  const hidden = others.length + (isShown ? 0 : 1)
+  const room = roomBeside(hidden)
+  const shown = takeFitting(isShown ? [...all, ...entries.slice(results)] : before, between, room, looks)
+  if (room < MIN_MESSAGE_WIDTH) return shown
+  return [...fitRow(shown, Math.min(room, rowWidth(shown, looks)), looks), ...countRow(hidden)]
+}
+
+/** Fits the start of a message. */
+const MIN_MESSAGE_WIDTH = 30
+
+const orPlaceholder = (rows: readonly Row[], state: State): readonly Row[] =>
+  rows.length === 0 && state.swarm.reading !== null && !isEventListShown(state) ? [[span(NO_EVENTS, QUIET)]] : rows
+
+function reminderRows(state: State): readonly Row[] {
+  const reminder = maintenanceReminder(state)
+  return reminder === null ? [] : [[span(reminder.text, LINE_LOOKS[reminder.weight])]]
+}
+
+/**
+ * The latest entries first. The result of the latest operation, or the event that the user searched for, comes before
+ * them. The result stays there until the next key.
+ */
+function stripEntries(state: State): readonly JournalEntry[] {
+  const { past } = state
+  const { journal } = state.swarm
+  const latest = isEventListShown(state) ? [] : listLatestEntries(journal)
+  const first =
+    past === null ? findNewResult(state) : (journal.find(({ number }) => number === past.foundEntry) ?? null)
+  return first === null ? latest : [first, ...latest.filter(entry => entry !== first)]
+}
+
+/** The strip does not repeat the list above it. */
+const isEventListShown = (state: State): boolean => currentView(state).focus === 'events'
+
+/** The result of the latest operation, until the next key. */
+const findNewResult = ({ swarm: { journal }, past, ui: { navigation } }: State): JournalEntry | null =>
+  past === null ? (journal.findLast(entry => entry.number > navigation.lastSeenEntry && isResult(entry)) ?? null) : null
+
+const isResult = (entry: JournalEntry): boolean =>
+  (entry.kind === 'operation' || entry.kind === 'sequence') && !UNFINISHED.has(entry.result.kind)
+
+const UNFINISHED: ReadonlySet<string> = new Set(['asked', 'left'])
+
+/** Routine entries are shown only on the time line of the cluster. */
+const listLatestEntries = memoize((journal: readonly JournalEntry[]) =>
+  journal
+    .filter(entry => !isRoutine(entry))
+    .slice(-MAX_ENTRIES)
+    .toReversed(),
+)
+
+const NO_EVENTS = 'No events yet'
+
+/** More than fit into any strip. */
+const MAX_ENTRIES = 12
+
+/**
+ * Running operations. If they do not all fit, the last row has the number of the others. One row stays free for events.
+ */
+function operationRows(state: State, rows: number, looks: Looks): readonly Row[] {
+  const tracked = trackedOperations(state)
+  const shown = tracked.slice(0, Math.max(1, rows - 2))
+  const more = tracked.length - shown.length
+  const shownRows = shown.map(operation =>
+    removeNodeDomain(progressRow(operation, state.now, looks), state.ui.size.columns - 2, looks),
+  )
+  return more === 0 ? shownRows : [...shownRows, countRow(more).slice(1)]
+}
+
+/** ` and 2 more in :operations`. */
+const countRow = (more: number): Row =>
+  more === 0 ? [] : [span(' '), span(`and ${more} more in `, STRONG), span(':operations', KEY)]

@@ -1,0 +1,52 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { useDashboardState, useLooks, useWidth } from '../components/contexts.ts'
+import { Line } from '../components/line.tsx'
+import { Panel } from '../components/panel.tsx'
+import type { Area } from '../drawing/area.ts'
+import { BORDER_ROWS } from '../drawing/panel.ts'
+import { rowWidth, span } from '../drawing/row.ts'
+import { KEY, QUIET, STRONG, titleLook } from '../drawing/theme.ts'
+import { type HelpLine, helpSearch, listHelpLines } from '../help-lines.ts'
+import { signLook } from '../history/past-bar.tsx'
+
+/** Every key and command, and what it does. */
+export function Help({ body }: { readonly body: Area }): ReactNode {
+  const state = useDashboardState()
+  const looks = useLooks()
+  const search = helpSearch(state)
+  const lines = listHelpLines(state)
+  const height = body.height - BORDER_ROWS
+  const first = Math.min(state.ui.navigation.helpOffset, Math.max(0, lines.length - height))
+  const visible = lines.slice(first, first + height)
+  const keysWidth = Math.max(...lines.map(line => ('keys' in line ? rowWidth([span(line.keys)], looks) : 0)))
+  const title = [
+    span('Help', titleLook(true)),
+    search === '' ? span('  Esc closes', QUIET) : span(` </${search}>`, KEY),
+  ]
+  const position = `${first + 1}-${first + visible.length} of ${lines.length}`
+  return (
+    <Panel {...body} title={title} note={visible.length < lines.length ? [span(position, QUIET)] : []} isFocused>
+      {lines.length === 0 && <Line>{`No key or command matches "${search}". Esc clears the search.`}</Line>}
+      {visible.map((line, index) => (
+        <Entry key={index} line={line} keysWidth={keysWidth} />
+      ))}
+    </Panel>
+  )
+}
+
+function Entry({ line, keysWidth }: { readonly line: HelpLine; readonly keysWidth: number }): ReactNode {
+  const looks = useLooks()
+  const textWidth = useWidth() - keysWidth - 2 * GAP
+  if ('title' in line) return <Line look={STRONG}>{line.title}</Line>
+  return (
+    <Box paddingLeft={GAP} columnGap={GAP}>
+      <Box width={keysWidth} flexShrink={0}>
+        <Line>{['sign' in line ? signLook(line.sign, looks) : span(line.keys, KEY)]}</Line>
+      </Box>
+      <Line width={textWidth}>{line.text}</Line>
+    </Box>
+  )
+}
+
+const GAP = 2

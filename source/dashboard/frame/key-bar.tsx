@@ -1,0 +1,72 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys } from '../bar-keys.ts'
+import { Bar } from '../components/bar.tsx'
+import { useDashboardState, useLooks, useWidth, WidthContext } from '../components/contexts.ts'
+import { keyHintsRow } from '../components/key-hints.tsx'
+import { Line } from '../components/line.tsx'
+import { commandInRow } from '../drawing/command-rows.ts'
+import { type Row, rowWidth, span, takeFitting } from '../drawing/row.ts'
+import { glyphsOf, type Looks, QUIET, weightLook } from '../drawing/theme.ts'
+import { helpSearch, maxHelpOffset } from '../help-lines.ts'
+import { visibleRecoveryCard } from '../recovery/recovery.ts'
+import type { Notice } from '../state/state.ts'
+
+/** The last line of the screen while no prompt is open: the notice, else the keys that are useful here. */
+export function KeyBar(): ReactNode {
+  const { notice } = useDashboardState().ui.navigation
+  return <LastLine>{notice === null ? <UsefulKeys /> : <NoticeWithKeys notice={notice} />}</LastLine>
+}
+
+/** Leaves a margin at the left. Only a text that is too long uses the last column. */
+export function LastLine({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <Box height={1} paddingLeft={1}>
+      <WidthContext value={useWidth() - 1}>{children}</WidthContext>
+    </Box>
+  )
+}
+
+/** A notice that is too long hides the fixed keys, and so does a question. A command stands alone, to be copied. */
+function NoticeWithKeys({ notice }: { readonly notice: Notice }): ReactNode {
+  const state = useDashboardState()
+  const looks = useLooks()
+  const width = useWidth() - 1
+  if (notice.command !== undefined) {
+    const command = commandInRow(notice.command, width - 2, looks)
+    if (command === null) return <Line look={QUIET}>make the window wider to see the command</Line>
+    return <Line>{`$ ${command}`}</Line>
+  }
+  const text = noticeRow(notice, looks)
+  const keys = [GAP, ...keyHintsRow(listFixedKeys(state))]
+  const isAlone = state.swarm.operations.question !== null || rowWidth([...text, ...keys], looks) > width
+  return isAlone ? <Line>{text}</Line> : <Bar left={text} right={keys} width={width} />
+}
+
+export function noticeRow(notice: Notice, looks: Looks): Row {
+  const sign = notice.weight === 'info' ? '' : `${glyphsOf(looks).warning} `
+  return [span(sign + notice.text, weightLook(notice.weight))]
+}
+
+/** The keys of the top layer: the help, the recovery card or the screen. A question has its keys in its card. */
+function UsefulKeys(): ReactNode {
+  const state = useDashboardState()
+  if (state.swarm.operations.question !== null) return null
+  if (state.ui.navigation.isHelpOpen) {
+    const scroll: readonly BarKey[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
+    return <Keys keys={scroll} back={[['Esc', helpSearch(state) === '' ? 'close' : 'clear']]} />
+  }
+  if (visibleRecoveryCard(state) === null) return <Keys keys={listBarKeys(state)} back={listBackKey(state)} />
+  return <Keys keys={state.past === null ? [['Ctrl+C', 'quit']] : listPastKeys(state)} back={[['Esc', 'close']]} />
+}
+
+/** As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and are never left out. */
+function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back: readonly BarKey[] }): ReactNode {
+  const looks = useLooks()
+  const width = useWidth() - 1
+  const right = [GAP, ...keyHintsRow([...back, ...listFixedKeys(useDashboardState())])]
+  const hints = keys.map(key => keyHintsRow([key]))
+  return <Bar left={takeFitting(hints, GAP, width - rowWidth(right, looks), looks)} right={right} width={width} />
+}
+
+const GAP = span('  ')

@@ -1,0 +1,165 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { valueHint, valuePromptLabel } from '../actions/value-text.ts'
+import { findCommands, splitCommandLine } from '../commands.ts'
+import { filterHint } from '../complete-prompt.ts'
+import { useDashboardState, useLooks, useWidth } from '../components/contexts.ts'
+import { KeyHints } from '../components/key-hints.tsx'
+import { Line } from '../components/line.tsx'
+import { cutStart, joinRows, type Row, rowWidth, span, textWidth } from '../drawing/row.ts'
+import { glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG } from '../drawing/theme.ts'
+import { visibleText } from '../drawing/visible-text.ts'
+import { isFormPrompt } from '../forms/form.ts'
+import { listFormKeys } from '../forms/form-keys.ts'
+import { caretOf, ghostText, listCompletions } from '../prompt.ts'
+import type { Prompt, State } from '../state/state.ts'
+import { LastLine } from './key-bar.tsx'
+
+/** Takes the place of the key bar. The fields of a form are in its card, so this line has the keys. */
+export function PromptLine({ prompt }: { readonly prompt: Prompt }): ReactNode {
+  const state = useDashboardState()
+  return (
+    <LastLine>
+      {isFormPrompt(prompt) ? <KeyHints hints={listFormKeys(state, prompt)} /> : <TypedText prompt={prompt} />}
+    </LastLine>
+  )
+}
+
+/**
+ * The text that is being typed, with its caret and a hint. A long text is cut at its start, so that the caret stays
+ * visible.
+ */
+function TypedText({ prompt }: { readonly prompt: Prompt }): ReactNode {
+  const state = useDashboardState()
+  const looks = useLooks()
+  const width = useWidth() - 1
+  const { text } = prompt
+  const caret = caretOf(prompt)
+  const sign = cutStart(promptLabel(prompt, looks), Math.floor(width / 2), looks)
+  const room = Math.max(1, width - textWidth(sign) - 1)
+  const before = cutStart(visibleText(text.slice(0, caret), looks.isAscii), room, looks)
+  const chosen = Math.min(before.length, caret - (prompt.selectionStart ?? caret))
+  // Without colours, the ghost text would look like typed text.
+  const ghost = looks.depth > 1 ? ghostText(state, prompt) : ''
+  const line = [
+    span(sign, KEY),
+    span(before.slice(0, before.length - chosen), STRONG),
+    span(before.slice(before.length - chosen), SELECTED),
+    span(glyphsOf(looks).caret, KEY),
+    span(text.slice(caret), STRONG),
+    span(ghost, QUIET),
+  ]
+  const left = width - rowWidth(line, looks)
+  return (
+    <Box columnGap={HINT_GAP}>
+      <Line>{line}</Line>
+      {left >= MIN_HINT_WIDTH && (
+        <Line look={QUIET} width={left - HINT_GAP}>
+          {promptHint(state, prompt)}
+        </Line>
+      )}
+    </Box>
+  )
+}
+
+const HINT_GAP = 3
+/** Shorter hints are not useful. */
+const MIN_HINT_WIDTH = 16
+
+/** Typed text replaces the selection. */
+const SELECTED: Look = { ...STRONG, inverse: true }
+const ERROR: Look = { role: 'warning' }
+
+type PlainPrompt = Exclude<Prompt['kind'], 'value'>
+
+const LABELS: Readonly<Record<PlainPrompt, string>> = {
+  filter: '/',
+  search: '/',
+  find: 'find event: ',
+  command: ':',
+  save: 'save to ',
+  form: '',
+}
+
+/** May contain names from the cluster. */
+function promptLabel({ kind, valueRequest }: Prompt, { isAscii }: Looks): string {
+  if (kind !== 'value') return LABELS[kind]
+  return valueRequest === undefined ? '' : visibleText(valuePromptLabel(valueRequest), isAscii)
+}
+
+function promptHint(state: State, { kind, text, valueRequest }: Prompt): string {
+  if (kind === 'value') {
+    return valueRequest === undefined || state.swarm.reading === null
+      ? ''
+      : valueHint(valueRequest, state.swarm.reading.cluster)
+  }
+  if (kind === 'command') return commandHint(text)
+  if (state.ui.navigation.isHelpOpen) return 'a key, a command or a word: restart   Enter keep  Esc clear'
+  if (kind === 'filter') return filterHint(state) || HINTS.filter
+  return HINTS[kind]
+}
+
+const HINTS = {
+  command: 'Tab complete  ↑↓ history  Enter run  Esc cancel',
+  filter: 'text !text key:value key:one,other "a b"   Enter keep  Esc clear',
+  search: 'Enter keep, then n and N jump to hits   Esc clear',
+  find: 'Enter find, then n and N   Esc cancel',
+  save: 'Enter save  Esc cancel',
+  form: '',
+} as const satisfies Record<PlainPrompt, string>
+
+/** The description of the typed command, as soon as the text matches only one. */
+function commandHint(text: string): string {
+  const { word } = splitCommandLine(text)
+  const [command, other] = word === '' ? [] : findCommands(word)
+  if (command === undefined) return word === '' ? HINTS.command : 'no such command'
+  return other === undefined ? command.description : HINTS.command
+}
+
+/**
+ * The row below a prompt: the error if the entered value is invalid, else the completions that fit and the number of
+ * the others. Null if there is nothing to show.
+ */
+export function candidatesRow(state: State, width: number, looks: Looks): Row | null {
+  const { prompt } = state.ui.navigation
+  if (prompt === null || prompt.kind === 'form') return null
+  if (prompt.error !== undefined) return [span(prompt.error, ERROR)]
+  const { texts, chosen } = listCompletions(state, prompt)
+  if (texts.length === 0) return null
+  const all = countFitting(texts, 0, width, looks) === texts.length
+  const room = all ? width : width - ` and ${texts.length} more`.length - GAP.text.length
+  const { first, count } = findPage(texts, Math.max(0, chosen), room, looks)
+  const rows = texts.slice(first, first + count).map((text, index) => candidateRow(text, first + index === chosen))
+  const hidden = texts.length - count
+  return [...joinRows(rows, GAP), ...(hidden > 0 ? [GAP, span(`and ${hidden} more`, QUIET)] : [])]
+}
+
+const GAP = span('  ')
+
+/** The inserted candidate is in brackets, like the focused panel among tabs. */
+const candidateRow = (text: string, isChosen: boolean): Row =>
+  isChosen ? [span(`[${text}]`, KEY)] : [span(text, PLAIN)]
+
+type Page = { readonly first: number; readonly count: number }
+
+/** Shows the candidates in pages, so that they stay in place while Tab cycles through a page. */
+function findPage(texts: readonly string[], chosen: number, room: number, looks: Looks): Page {
+  let first = 0
+  for (;;) {
+    const count = countFitting(texts, first, room, looks)
+    if (chosen < first + count || first + count >= texts.length) return { first, count }
+    first += count
+  }
+}
+
+/** The number of candidates that fit, one of them in brackets. At least one, which is cut if necessary. */
+function countFitting(texts: readonly string[], first: number, room: number, looks: Looks): number {
+  let left = room - 2
+  let count = 0
+  for (const text of texts.slice(first, first + room)) {
+    left -= textWidth(visibleText(text, looks.isAscii)) + (count > 0 ? GAP.text.length : 0)
+    if (left < 0) break
+    count += 1
+  }
+  return Math.max(1, count)
+}

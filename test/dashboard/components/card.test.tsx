@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Box } from 'ink'
+import stringWidth from 'string-width'
+import { Card } from '../../../source/dashboard/components/card.tsx'
+import { Lines } from '../../../source/dashboard/components/line.tsx'
+import { span } from '../../../source/dashboard/drawing/row.ts'
+import { renderLines } from '../../helpers/render-component.tsx'
+
+/** A card with `count` lines over a screen that is full of one character. */
+function cover({ width = 20, height = 5, count = 1, filling = '.', depth = 1 }) {
+  const rowsOf = (length: number, text: string) => Array.from({ length }, () => [span(text)])
+  const screen = (
+    <Box flexDirection="column" height={height}>
+      <Lines rows={rowsOf(height, filling.repeat(width / stringWidth(filling)))} />
+      <Card body={{ width, height }} title="Drain?">
+        <Lines rows={rowsOf(count, 'text')} />
+      </Card>
+    </Box>
+  )
+  return renderLines(screen, { columns: width, depth })
+}
+
+test('a card hides the middle of the screen', () => {
+  assert.deepEqual(cover({}), [
+    '....................',
+    '┏━ Drain? ━━━━━━━━━┓',
+    '┃ text             ┃',
+    '┗━━━━━━━━━━━━━━━━━━┛',
+    '....................',
+  ])
+})
+
+test('a card keeps the background colour of the terminal', () => {
+  assert.doesNotMatch(cover({ depth: 256 }).join(''), /\u001b\[(4\d|10\d)/)
+})
+
+test('an odd free row is below the card, and a card that is too high is cut', () => {
+  for (let height = 3; height < 9; height += 1) {
+    for (let count = 0; count < 9; count += 1) {
+      const cardHeight = Math.min(height, count + 2)
+      const above = Math.floor((height - cardHeight) / 2)
+      const edge = `${'.'.repeat(above)}┏${'┃'.repeat(cardHeight - 2)}┗`.padEnd(height, '.')
+      assert.equal(
+        cover({ height, count })
+          .map(line => line[0])
+          .join(''),
+        edge,
+      )
+    }
+  }
+})
+
+test('an odd free column is right of the card', () => {
+  assert.match(cover({ width: 95 })[2] ?? '', /^\.┃ text +┃\.\.$/)
+})
+
+test('the edges of a card turn halves of wide characters into blanks', () => {
+  assert.match(cover({ width: 98, filling: '日' })[2] ?? '', /^日 ┃ text +┃ 日$/)
+})

@@ -1,0 +1,126 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import fc from 'fast-check'
+import { render } from 'ink-testing-library'
+import stringWidth from 'string-width'
+import { LooksContext } from '../../../source/dashboard/components/contexts.ts'
+import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
+import { span } from '../../../source/dashboard/drawing/row.ts'
+import { DANGER, QUIET } from '../../../source/dashboard/drawing/theme.ts'
+import { THEMES } from '../../../source/dashboard/drawing/themes.ts'
+import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
+import { hostileText } from '../../helpers/hostile-text.ts'
+import { renderLines } from '../../helpers/render-component.tsx'
+
+for (const isTableRow of [false, true]) {
+  const kind = isTableRow ? 'a row of a table' : 'a line'
+
+  test(`${kind} shows control characters instead of sending them`, () => {
+    const line = <Line isTableRow={isTableRow}>{'a\u001b]0;x\u0007\nb\u202e'}</Line>
+    assert.deepEqual(renderLines(line), ['a␛]0;x␇␊b\\u202e'])
+  })
+
+  test(`${kind} has one row, its width at most, and no escape sequence of its text`, () => {
+    const check = (texts: string[]) => {
+      const [line = '', ...more] = renderLines(<Line isTableRow={isTableRow}>{texts.map(text => span(text))}</Line>)
+      assert.deepEqual(more, [])
+      assert.doesNotMatch(line, /\p{Cc}/u)
+      assert.ok(stringWidth(line) <= 70)
+    }
+    fc.assert(fc.property(fc.array(hostileText, { maxLength: 3 }), check), { seed: 1, numRuns: 40 })
+  })
+
+  test(`${kind} is cut with a sign that the terminal has`, () => {
+    const line = (
+      <Line isTableRow={isTableRow} width={5}>
+        registry
+      </Line>
+    )
+    assert.deepEqual(renderLines(line), ['regi…'])
+    assert.deepEqual(renderLines(line, { isAscii: true }), ['regi~'])
+    assert.deepEqual(renderLines(<Line isTableRow={isTableRow}>registry</Line>, { columns: 4 }), ['reg…'])
+  })
+
+  test(`${kind} has the colours of the theme for the terminal of the frame`, () => {
+    const line = <Line isTableRow={isTableRow}>{[span('a', DANGER), span('b', QUIET)]}</Line>
+    const stylesAt = depth => readCells(renderLines(line, { depth })[0] ?? '').map(({ style }) => style)
+    assert.deepEqual(stylesAt(256), ['1;38;5;208', '38;5;246'])
+    assert.deepEqual(stylesAt(16), ['1;91', '2'])
+    assert.deepEqual(stylesAt(1), ['', ''])
+  })
+}
+
+test('lines and rows of tables look the same in every role of every theme', () => {
+  for (const [theme, roles] of Object.entries(THEMES)) {
+    const row = Object.keys(roles).flatMap(role => [span('a', { role }), span('b', { role, inverse: true })])
+    for (const depth of [16, 256]) {
+      const both = (
+        <LooksContext value={{ theme, depth, isAscii: false }}>
+          <Line>{row}</Line>
+          <Line isTableRow>{[...row, span(' ')]}</Line>
+        </LooksContext>
+      )
+      const [line, tableRow] = renderLines(both).map(readCells)
+      assert.deepEqual(line, tableRow, `${theme}, ${depth} colours`)
+    }
+  }
+})
+
+test('an empty row keeps its place', () => {
+  assert.deepEqual(renderLines(<Lines rows={[[span('a')], [], [span('')], [span('b')]]} />), ['a', '', '', 'b'])
+})
+
+test('a line is drawn again after any change of its props', () => {
+  const steps = [
+    [<Line key="a">abc</Line>, 'abc'],
+    [<Line key="a">abd</Line>, 'abd'],
+    [
+      <Line key="a" width={2}>
+        abd
+      </Line>,
+      'a…',
+    ],
+    [<Line key="a">abd</Line>, 'abd'],
+    [<Line key="a">{[span('abd'), span('e')]}</Line>, 'abde'],
+    [<Line key="a">abd</Line>, 'abd'],
+    [
+      <Line key="a" look={{ role: 'quiet' }}>
+        abd
+      </Line>,
+      '\u001b[2mabd\u001b[22m',
+    ],
+    [<Line key="a">abd</Line>, 'abd'],
+    [
+      <Line key="a" look={{ bold: true }}>
+        abd
+      </Line>,
+      '\u001b[1mabd\u001b[22m',
+    ],
+    [<Line key="a">abd</Line>, 'abd'],
+    [
+      <Line key="a" look={{ inverse: true }}>
+        abd
+      </Line>,
+      '\u001b[7mabd\u001b[27m',
+    ],
+    [
+      <Line key="a" isTableRow>
+        abd
+      </Line>,
+      'abd',
+    ],
+    [
+      <Line key="a" isTableRow look={{ ownColours: '31' }}>
+        abd
+      </Line>,
+      '\u001b[31mabd\u001b[39m',
+    ],
+  ] as const
+  const looks = { theme: 'safe', depth: 16, isAscii: false } as const
+  const { rerender, lastFrame, unmount } = render(<LooksContext value={looks} />)
+  for (const [line, shown] of steps) {
+    rerender(<LooksContext value={looks}>{line}</LooksContext>)
+    assert.equal(lastFrame(), shown)
+  }
+  unmount()
+})

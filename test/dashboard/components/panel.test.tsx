@@ -1,0 +1,63 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Line } from '../../../source/dashboard/components/line.tsx'
+import { Panel } from '../../../source/dashboard/components/panel.tsx'
+import { span } from '../../../source/dashboard/drawing/row.ts'
+import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
+import { renderLines } from '../../helpers/render-component.tsx'
+
+const panel = (props, ...texts: string[]) => (
+  <Panel width={20} title={[span('Nodes')]} {...props}>
+    {texts.map(text => (
+      <Line key={text}>{text}</Line>
+    ))}
+  </Panel>
+)
+
+test('a panel has its title and its note in the border, and cuts its lines', () => {
+  assert.deepEqual(renderLines(panel({ height: 5, note: [span('1-2')] }, 'm1', 'a-worker-with-a-long-name')), [
+    '┌─ Nodes ──── 1-2 ─┐',
+    '│ m1               │',
+    '│ a-worker-with-a… │',
+    '│                  │',
+    '└──────────────────┘',
+  ])
+})
+
+test('the note gives way to the title, and a long title is cut', () => {
+  const topOf = props => renderLines(panel(props))[0]
+  assert.equal(topOf({ note: [span('123456')] }), '┌─ Nodes ─ 123456 ─┐')
+  assert.equal(topOf({ note: [span('1234567')] }), '┌─ Nodes ──────────┐')
+  assert.equal(topOf({ title: [span('Slots of a-long-name')] }), '┌─ Slots of a-lon…─┐')
+})
+
+test('the focus is visible without colours, also in ASCII', () => {
+  assert.deepEqual(renderLines(panel({ isFocused: true })), ['┏━ Nodes ━━━━━━━━━━┓', '┗━━━━━━━━━━━━━━━━━━┛'])
+  assert.equal(renderLines(panel({ isFocused: true }), { isAscii: true })[0], '+= Nodes ==========+')
+  assert.equal(renderLines(panel({}), { isAscii: true })[0], '+- Nodes ----------+')
+})
+
+test('the border has the colour of keys in focus, and is quiet otherwise', () => {
+  const stylesOf = (props, depth) => [
+    ...new Set(readCells(renderLines(panel(props), { depth })[1] ?? '').map(({ style }) => style)),
+  ]
+  assert.deepEqual(stylesOf({ isFocused: true }, 256), ['1;38;5;80'])
+  assert.deepEqual(stylesOf({}, 256), ['38;5;246'])
+  assert.deepEqual(stylesOf({}, 16), ['2'])
+})
+
+test('a panel never takes more rows than it is given', () => {
+  const below = <Line>below</Line>
+  const linesAt = props =>
+    renderLines(
+      <>
+        {panel(props, 'a', 'b', 'c')}
+        {below}
+      </>,
+    ).map(line => line.slice(0, 3))
+  assert.deepEqual(linesAt({ maxHeight: 9 }), ['┌─ ', '│ a', '│ b', '│ c', '└──', 'bel'])
+  assert.deepEqual(linesAt({ maxHeight: 4 }), ['┌─ ', '│ a', '│ b', '└──', 'bel'])
+  assert.deepEqual(linesAt({ height: 2 }), ['┌─ ', '└──', 'bel'])
+  assert.deepEqual(linesAt({ height: 1 }), ['┌─ ', 'bel'])
+  assert.deepEqual(linesAt({ height: 0 }), ['bel'])
+})

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { Screen } from '../../../source/dashboard/frame/screen.tsx'
+import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
+import { appWith } from '../../helpers/app.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { troubledReading } from '../../helpers/readings.ts'
+import { renderLines } from '../../helpers/render-component.tsx'
+
+test('the panels of a screen fill the body, side by side and one below the other', () => {
+  const { state } = appWith(wellReading)
+  const linesAt = (width: number) => renderLines(<Screen body={{ width, height: 30 }} />, { state, columns: width })
+  const titles = linesAt(160)
+    .filter(line => /^[┌┏]/.test(line))
+    .map(line => line.match(/(?<=[┌┏]. )\w+/g))
+  assert.deepEqual(titles, [['Quorum'], ['Nodes', 'Services'], ['Slots']])
+  assert.deepEqual(
+    linesAt(100).map(({ length }) => length),
+    Array(30).fill(100),
+  )
+})
+
+test('stale data has one style, whatever its severity is', () => {
+  const app = appWith(troubledReading)
+  const listStyles = () => {
+    const lines = renderLines(<Screen body={{ width: 100, height: 30 }} />, {
+      state: app.state,
+      columns: 100,
+      depth: 256,
+    })
+    const cells = lines.flatMap(readCells).filter(({ character }) => character !== ' ')
+    return [...new Set(cells.map(({ style }) => style))]
+  }
+  assert.ok(listStyles().length > 3)
+  app.pass(1000).fail({ kind: 'unreachable', address: 'm1', detail: '' })
+  assert.deepEqual(listStyles(), ['38;5;246'])
+})

@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import chalk from 'chalk'
+import fc from 'fast-check'
+import * as patched from 'ink'
+import * as original from 'original-ink'
+import { createElement } from 'react'
+
+// Without a terminal, both would write no colours.
+chalk.level = 2
+
+const WORDS = [
+  'a',
+  'node',
+  ' ',
+  '  ',
+  '\n',
+  '─│',
+  '日本語',
+  '👩‍👩‍👧',
+  'e\u0301',
+  '\u200b',
+  '\t',
+  '1 2',
+  '\u001b[31m',
+  '\u001b[1;44m',
+  '\u001b[m',
+  '\u001b[2J',
+  '\u001b]8;;https://example.com\u0007',
+]
+
+const anyText = fc.array(fc.constantFrom(...WORDS), { minLength: 1, maxLength: 6 }).map(words => words.join(''))
+const between = (min: number, max: number) => fc.integer({ min, max })
+const someOf = props => fc.record(props, { requiredKeys: [], noNullPrototype: true })
+
+const textProps = someOf({
+  color: fc.constantFrom('red', 'ansi256(208)'),
+  backgroundColor: fc.constant('blue'),
+  bold: fc.boolean(),
+  wrap: fc.constantFrom('wrap', 'truncate', 'truncate-middle'),
+})
+
+const boxProps = someOf({
+  flexDirection: fc.constantFrom('row', 'column'),
+  width: between(4, 16),
+  height: between(2, 5),
+  position: fc.constantFrom('relative', 'absolute'),
+  left: between(-3, 8),
+  top: between(-1, 2),
+  paddingLeft: between(0, 2),
+  borderStyle: fc.constantFrom('single', 'bold'),
+  borderColor: fc.constant('cyan'),
+  backgroundColor: fc.constantFrom('green', 'default'),
+  overflowX: fc.constantFrom('hidden', 'visible'),
+  overflowY: fc.constantFrom('hidden', 'visible'),
+  contentOffsetX: between(0, 2),
+  contentOffsetY: between(0, 1),
+})
+
+/** `frame` makes the same function give another result for the same text. */
+let frame = 0
+const TRANSFORMS = [
+  (line: string, index: number) => `${index}:${line}`,
+  (line: string) => `${line}${frame}`,
+  (line: string) => line.replaceAll('a', '日'),
+  () => '',
+]
+
+const text = fc.record({ type: fc.constant('Text'), props: textProps, children: fc.tuple(anyText) })
+const transformed = fc.record({
+  type: fc.constant('Transform'),
+  props: fc.record({ transform: fc.constantFrom(...TRANSFORMS) }),
+  children: fc.array(text, { minLength: 1, maxLength: 2 }),
+})
+const boxOf = child =>
+  fc.record({ type: fc.constant('Box'), props: boxProps, children: fc.array(child, { minLength: 1, maxLength: 3 }) })
+const leaf = fc.oneof(text, transformed)
+const anyTree = boxOf(fc.oneof(leaf, boxOf(fc.oneof(leaf, boxOf(leaf)))))
+
+const toElement = (ink, node) =>
+  typeof node === 'string'
+    ? node
+    : createElement(ink[node.type], node.props, ...node.children.map(child => toElement(ink, child)))
+
+const draw = (ink, trees, columns: number): string =>
+  ink.renderToString(
+    toElement(ink, { type: 'Box', props: { minHeight: 6, flexDirection: 'column' }, children: trees }),
+    { columns },
+  )
+
+test('the patched Ink draws random trees of boxes as the original does, whatever it has drawn before', () => {
+  const check = (one, other, props, columns: number) => {
+    // Each frame repeats a part of the one before, so that the caches are used.
+    const frames = [
+      [[one], columns],
+      [[one], columns],
+      [[one], columns + 3],
+      [[{ ...one, props }], columns + 3],
+      [[one, other], columns + 3],
+      [[other, one], columns + 3],
+    ] as const
+    for (const [trees, width] of frames) {
+      frame += 1
+      assert.equal(draw(patched, trees, width), draw(original, trees, width))
+    }
+  }
+  fc.assert(fc.property(anyTree, anyTree, boxProps, between(8, 30), check), { seed: 1, numRuns: 80 })
+})
+
+test('rows whose texts differ only in their boundaries or columns are not confused', () => {
+  const at = (left: number, text: string) => ({
+    type: 'Box',
+    props: { position: 'absolute', left },
+    children: [{ type: 'Text', props: {}, children: [text] }],
+  })
+  const rows = [[at(0, 'a'), at(4, 'b')], [at(0, 'a 4 b')], [at(0, 'a 4 1 b')], [at(0, 'a'), at(5, 'b')], [at(9, 'b')]]
+  for (const trees of rows) assert.equal(draw(patched, trees, 12), draw(original, trees, 12))
+})
