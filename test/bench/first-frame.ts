@@ -9,7 +9,7 @@ import { promised } from './promises.ts'
 import { LIMIT_MS, SHOWS_ALL, SHOWS_SERVICES, startDashboard, startWatchLoop, type Watched } from './watched.ts'
 
 const MIN_STARTS = 3
-const MAX_STARTS = 15
+const MAX_STARTS = 31
 const LONGEST_MS = 20_000
 
 type Times = { readonly first: number; readonly all: number; readonly bare: number; readonly loop: number }

@@ -10,6 +10,10 @@ const MAX_TASKS_SIDE_BY_SIDE = 10_000
 
 /** A dashboard without input on a swarm in which nothing changes, and the `watch` loop beside it or after it. */
 export async function benchRest(report: Report, watched: Watched): Promise<void> {
+  // The first run after a build writes the compile cache, and keeps more memory than all later runs.
+  const firstRun = await openDashboard(watched)
+  await pause(1_000)
+  await firstRun.close()
   const dashboard = await openDashboard(watched)
   const measureLoop = async () => {
     const loop = startWatchLoop(watched)

@@ -25,10 +25,10 @@ const DELAY_MS = { answer: 0, news: 40, time: 250 } as const satisfies Partial<R
 
 /**
  * Time alone changes ages, charts and the round trip. While the screen shows seconds, it changes within `TICKING_MS`,
- * and each second gets a frame. A screen that has been still for longer gets one only with every fifth tick.
+ * and each second gets a frame. A screen that has been still for longer gets one only with every tenth tick.
  */
 const TICKING_MS = 2_500
-const STILL_MS = 4_500
+const STILL_MS = 9_500
 
 /** Draws the program's state at once, and again when the frame may look different, within the limits. */
 export function drawOnChange(options: {

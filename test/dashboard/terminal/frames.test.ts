@@ -74,21 +74,21 @@ function runOnQuietSwarm({
   return { program, swarm, pass, drawnAt, shown }
 }
 
-test('readings that change nothing cause no frame: a still screen is drawn every five seconds', () => {
+test('readings that change nothing cause no frame: a still screen is drawn every ten seconds', () => {
   const { program, pass, drawnAt, shown } = runOnQuietSwarm()
   program.dispatch({ kind: 'key-pressed', key: '2' })
   pass(10_000)
   pass(20_000)
-  assert.deepEqual(drawnAt, [12_250, 17_250, 22_250, 27_250])
+  assert.deepEqual(drawnAt, [12_250, 22_250])
   assert.deepEqual(shown, [])
 })
 
-test('the round trip is renewed every five seconds, and causes no other frames', () => {
+test('the round trip is renewed with the frames of a still screen, and causes no others', () => {
   let count = 0
   const { program, pass, drawnAt, shown } = runOnQuietSwarm({ roundTripMs: () => 10 + 2 * count++ })
   program.dispatch({ kind: 'key-pressed', key: '2' })
   pass(20_000)
-  pass(20_000)
+  pass(40_000)
   assert.ok(drawnAt.length <= 4, `frames at ${drawnAt}`)
   assert.ok(new Set(shown.map(frame => /\d+ ms/.exec(frame)?.[0])).size >= 3)
 })
