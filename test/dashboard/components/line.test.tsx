@@ -66,6 +66,17 @@ test('lines and rows of tables look the same in every role of every theme', () =
   }
 })
 
+test('a faded line of a log loses its own colours', () => {
+  const line = (
+    <LooksContext value={{ theme: 'safe', depth: 16, isAscii: false, isFaded: true }}>
+      <Line isTableRow width={5} look={{ ownColours: '31' }}>
+        error
+      </Line>
+    </LooksContext>
+  )
+  assert.deepEqual(renderLines(line), ['\u001b[2merror\u001b[22m'])
+})
+
 test('an empty row keeps its place', () => {
   assert.deepEqual(renderLines(<Lines rows={[[span('a')], [], [span('')], [span('b')]]} />), ['a', '', '', 'b'])
 })
