@@ -28,5 +28,5 @@ export function Card({ body, title, children }: CardProps): ReactNode {
   )
 }
 
-/** If the free rows are an odd number, Ink would leave the extra row above the card. A card looks centred with it below. */
+/** A centred card can fall between two rows. Ink would choose the lower one, and this offset selects the upper one. */
 const ROUND_UPWARDS = -0.25

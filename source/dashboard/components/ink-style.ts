@@ -5,8 +5,8 @@ import type { BoxStyle } from '../drawing/glyphs.ts'
 import { type Look, type Looks, styleOf } from '../drawing/theme.ts'
 
 // chalk would reduce Ink's colours to those that it detects for standard output. The theme has already chosen them for
-// the terminal of this frame, which can also be a cast or a picture. package.json has Ink's version of chalk, so
-// that both use one copy.
+// the terminal of this frame, which can also be a cast or a picture.
+// This works only if Ink uses the same copy of chalk, so package.json must have Ink's version.
 chalk.level = 2
 
 /** The props that give a `<Text>` this look. */

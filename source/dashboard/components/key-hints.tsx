@@ -17,7 +17,7 @@ export function KeyHints({ hints, ...spacing }: Spacing & { readonly hints: read
   return <Line>{keyHintsRow(hints, spacing)}</Line>
 }
 
-/** For lines that have other text too, or that must be measured. */
+/** The same text as a row, which callers can measure or join with other text. */
 export function keyHintsRow(hints: readonly KeyHint[], { gap = 2, labelLook = PLAIN }: Spacing = {}): Row {
   const rows = hints.map(([key, label, isDefault]) =>
     isDefault ? [span(`Enter/${key} ${label}`, DEFAULT_KEY)] : [span(key, KEY), span(` ${label}`, labelLook)],

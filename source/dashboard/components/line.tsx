@@ -1,7 +1,7 @@
 import { Text } from 'ink'
 import { memo, type ReactNode } from 'react'
 import { paintRow } from '../drawing/paint.ts'
-import { cutRow, isSameRow, type Row, span } from '../drawing/row.ts'
+import { isSameRow, type Row, span, truncateRow } from '../drawing/row.ts'
 import type { Look } from '../drawing/theme.ts'
 import { useLooks, useWidth } from './contexts.ts'
 import { toTextProps } from './ink-style.ts'
@@ -18,16 +18,16 @@ type LineProps = {
 }
 
 /**
- * One line of text. This is the only component that creates a `<Text>`: `cutRow` makes control characters visible, so
- * that text from the cluster cannot control the terminal. It also cuts the line, because Ink's `…` is not ASCII.
+ * One line of text, and the only component that creates a `<Text>`. It makes control characters visible, so that text
+ * from the cluster cannot control the terminal. It cuts the line itself, because Ink's `…` is not ASCII.
  */
 export const Line = memo(function Line({ children, look, width, isTableRow = false }: LineProps): ReactNode {
   const looks = useLooks()
   const available = useWidth()
   const row = toRow(children, look)
   if (isTableRow) return <Text wrap="truncate">{paintRow(row, width ?? available, looks)}</Text>
-  const spans = cutRow(row, width ?? available, looks)
-  // Ink gives a text without characters no height.
+  const spans = truncateRow(row, width ?? available, looks)
+  // An empty text has no height in Ink.
   if (spans.length === 0) return <Text> </Text>
   return (
     <Text wrap="truncate">

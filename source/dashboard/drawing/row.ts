@@ -17,7 +17,7 @@ export function fitRow(row: Row, width: number, looks: Looks): Row {
 }
 
 /** The row in at most `width` cells, cut with `…`. */
-export const cutRow = (row: Row, width: number, looks: Looks): Row => takeSpans(row, width, looks).spans
+export const truncateRow = (row: Row, width: number, looks: Looks): Row => takeSpans(row, width, looks).spans
 
 /** The spans that fit, made visible. `left`: the cells that stay free. */
 function takeSpans(row: Row, width: number, looks: Looks): { readonly spans: Row; readonly left: number } {

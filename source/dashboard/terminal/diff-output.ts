@@ -4,7 +4,7 @@ import { pinColumns } from './pin-columns.ts'
 /**
  * Wraps the terminal's stream, so that a frame from Ink becomes the cells that differ from the frame before. Ink itself
  * writes whole lines, and the whole log when one line is added to it. Only `write` behaves differently.
- * `onFrame` receives the lines of each frame. Ink writes none that looks like the one before.
+ * `onFrame` receives the lines of each frame. Ink skips a frame that equals the one before.
  */
 export function diffOutput(
   stream: NodeJS.WriteStream,

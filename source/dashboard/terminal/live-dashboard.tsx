@@ -31,7 +31,7 @@ export async function showDashboard(options: ShowOptions): Promise<void> {
   const { program, looks, limits, externalPrograms, onDrawn, onStarted, whenEnded } = options
   const frames = drawOnChange({ program, clock: SYSTEM_CLOCK, limits, output: process.stdout, onDrawn })
   const output = delayResize(diffOutput(process.stdout, frames.onShown), externalPrograms.isOpen)
-  // Ink enables raw mode only after its first frame. The echo of keys that were typed ahead must not stay anywhere.
+  // Ink enables raw mode only after its first frame. Until then, the terminal would echo keys.
   process.stdin.setRawMode(true)
   process.stdout.write(CLEAR_LINE)
   const { promise: whenFailed, reject: onError } = Promise.withResolvers<never>()
@@ -76,6 +76,7 @@ function restoreOnError<T>(paint: () => T): T {
 
 /** Turns off the marks around pasted text, leaves the alternate screen, and shows the cursor. */
 const RESTORE_TERMINAL = '\u001b[?2004l\u001b[?1049l\u001b[?25h'
+/** Erases the echo of keys that were typed before the start. */
 const CLEAR_LINE = '\r\u001b[K'
 
 function dispatchMouseAction(program: Program, looks: TerminalLooks, { column, row, ...action }: MouseAction): void {
