@@ -12,7 +12,7 @@ import { SCENARIO_NAMES } from './source/simulator/scenarios/names.ts'
 /** dockerode loads these at the start, for ssh, BuildKit and build contexts. swarmtop runs the system's ssh. */
 const UNUSED_MODULES = ['ssh2', '@grpc/grpc-js', '@grpc/proto-loader', 'protobufjs', 'tar-fs']
 
-const FAST_SEGMENTER = join(import.meta.dirname, 'source/dashboard/drawing/fast-segmenter.ts')
+const FAST_SEGMENTER = join(import.meta.dirname, 'source/dashboard/components/text/fast-segmenter.ts')
 
 /** The widgets that the charts use. */
 const WIDGETS = ['Node', 'Screen', 'Element', 'Box', 'Text']

@@ -14,8 +14,21 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   engine: ['operations', 'files', 'swarm', 'basics'],
   planning: ['engine', 'operations', 'simulator', 'swarm', 'basics'],
   dashboard: ['planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
+  report: ['dashboard/state', 'dashboard/features/history/replay', 'recording', 'operations', 'swarm', 'basics'],
   demo: ['dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
-  cli: ['demo', 'dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
+  cli: [
+    'demo',
+    'report',
+    'dashboard',
+    'planning',
+    'engine',
+    'recording',
+    'operations',
+    'simulator',
+    'files',
+    'swarm',
+    'basics',
+  ],
   'cli.ts': ['cli'],
 }
 
@@ -54,33 +67,27 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'simulator',
     'server',
   ],
-  dashboard: [
-    'state',
-    'drawing',
-    'components',
-    'screens',
+  dashboard: ['state', 'components', 'screens', 'features', 'input', 'frame', 'update', 'app', 'runtime', 'terminal'],
+  'dashboard/features': [
     'navigation',
     'connection',
     'history',
     'logs',
     'inspect',
-    'actions',
+    'operations',
     'nodes',
     'maintenance',
     'rebalance',
     'deploy',
     'forms',
     'recovery',
-    '.',
-    'frame',
-    'app',
-    'runtime',
-    'terminal',
+    'readings',
+    'time',
   ],
 }
 
 /** Parts of the dashboard that open files and connections. The other parts import only these folders. */
-const CONNECTED = /^dashboard\/(history\/(recorder|replay|report)|runtime|terminal)\//
+const CONNECTED = /^dashboard\/(features\/history\/(recorder|replay)|runtime|terminal)\//
 const FOR_PURE_PARTS = ['dashboard', 'recording', 'operations', 'swarm', 'basics']
 
 /** The only folders that use a package or a Node module. */
@@ -88,7 +95,7 @@ const BELONGS_TO: Readonly<Record<string, string>> = {
   dockerode: 'engine',
   'node:http': 'engine simulator/server planning/sandbox',
   'node:fs':
-    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox dashboard/history dashboard/runtime dashboard/terminal demo cli',
+    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox dashboard/features/history dashboard/runtime dashboard/terminal report demo cli',
   'node:child_process': 'engine cli dashboard/terminal',
   yaml: 'files',
   '@xterm/headless': 'demo',
@@ -109,16 +116,17 @@ function mayImport(from: string, to: string): boolean {
   const target = folderOf(to)
   if (folder === 'dashboard' && !CONNECTED.test(from) && !FOR_PURE_PARTS.includes(target)) return false
   if (folder !== target) return MAY_IMPORT[folder]?.some(place => isIn(place, to)) === true
-  const parts = PARTS[folder]
-  return parts === undefined || parts.indexOf(partOf(to)) <= parts.indexOf(partOf(from))
+  return Object.entries(PARTS)
+    .filter(([place]) => isIn(place, from) && isIn(place, to))
+    .every(([place, parts]) => parts.indexOf(partOf(place, to)) <= parts.indexOf(partOf(place, from)))
 }
 
 const isIn = (place: string, file: string): boolean => file.startsWith(`${place}/`)
 
-/** `state` for `simulator/state/world.ts`, `raft` for `simulator/raft.ts`; `.` for a `.ts` file directly in `dashboard/`. */
-function partOf(file: string): string {
-  const [folder, part = '', ...rest] = file.split('/')
-  return folder === 'dashboard' && rest.length === 0 && part.endsWith('.ts') ? '.' : part.replace(/\.tsx?$/, '')
+/** In `simulator`: `state` for `simulator/state/world.ts`, and `raft` for `simulator/raft.ts`. */
+function partOf(place: string, file: string): string {
+  const [part = ''] = file.slice(place.length + 1).split('/')
+  return part.replace(/\.tsx?$/, '')
 }
 
 test('each folder imports only from folders above it in the table', () => {
@@ -134,8 +142,10 @@ test('each folder imports only from folders above it in the table', () => {
 test('every folder has its rule, every part its place', () => {
   const files = importsOfSource().map(({ from }) => from)
   const missing = files.filter(file => {
-    const folder = folderOf(file)
-    return MAY_IMPORT[folder] === undefined || PARTS[folder]?.includes(partOf(file)) === false
+    const hasNoPlace = Object.entries(PARTS).some(
+      ([place, parts]) => isIn(place, file) && !parts.includes(partOf(place, file)),
+    )
+    return hasNoPlace || MAY_IMPORT[folderOf(file)] === undefined
   })
   assert.deepEqual([...new Set(missing)], [])
 })
@@ -184,7 +194,7 @@ test('nothing heavy is loaded before a command needs it', () => {
 
 /** Modules that are loaded only when they are needed. */
 const HEAVY =
-  /^(ink|react|yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|demo|dashboard\/history\/(recorder|replay|report))\/|^dashboard\/drawing\/charts\/blessed/
+  /^(ink|react|yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/components\/chart\/blessed/
 
 /** The names of the scenarios alone, for the help. */
 const LIGHT: ReadonlySet<string> = new Set(['simulator/scenarios/names.ts'])

@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options, SourceOptions } from '../dashboard/runtime/options.ts'
 

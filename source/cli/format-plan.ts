@@ -1,5 +1,5 @@
 import { styleText } from 'node:util'
-import { visibleText } from '../dashboard/drawing/visible-text.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { type CommandPlan, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
 import {
   explainCommandPlan,

@@ -1,10 +1,10 @@
 import { wrapCommand } from '../basics/shell-command.ts'
 import { capitalise, formatCount } from '../basics/text.ts'
-import { toPrintableCommand } from '../dashboard/drawing/command-rows.ts'
-import { textWidth, wrapText } from '../dashboard/drawing/row.ts'
-import { nodeDomain, shortenNames } from '../dashboard/drawing/short-names.ts'
-import type { Looks } from '../dashboard/drawing/theme.ts'
-import { visibleText } from '../dashboard/drawing/visible-text.ts'
+import { toPrintableCommand } from '../dashboard/components/text/command-rows.ts'
+import { textWidth, wrapText } from '../dashboard/components/text/row.ts'
+import { nodeDomain, shortenNames } from '../dashboard/components/text/short-names.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import type { Looks } from '../dashboard/components/theme/theme.ts'
 import type { Cluster, ClusterNode, ClusterService, SwarmProblem } from '../swarm/cluster/cluster.ts'
 import {
   formatImage,

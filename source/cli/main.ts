@@ -1,7 +1,7 @@
 import packageJson from '../../package.json' with { type: 'json' }
 import { assertNever } from '../basics/assert-never.ts'
-import { visibleText } from '../dashboard/drawing/visible-text.ts'
-import type { OpenedRecorder } from '../dashboard/history/recorder/flight-recorder.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import type { OpenedRecorder } from '../dashboard/features/history/recorder/flight-recorder.ts'
 import { connect } from '../dashboard/runtime/connect.ts'
 import { describeSource, findSource, type Source } from '../dashboard/runtime/find-source.ts'
 import type { GivenOptions, Options, SourceOptions } from '../dashboard/runtime/options.ts'
@@ -253,7 +253,7 @@ async function openRecorder({
   record,
 }: Options): Promise<OpenedRecorder | { readonly ok: true; readonly recorder: null }> {
   if (record === null) return { ok: true, recorder: null }
-  const { openFlightRecorder } = await import('../dashboard/history/recorder/flight-recorder.ts')
+  const { openFlightRecorder } = await import('../dashboard/features/history/recorder/flight-recorder.ts')
   return openFlightRecorder({ ...record, tool: packageJson.version })
 }
 

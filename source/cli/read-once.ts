@@ -1,4 +1,4 @@
-import { explainFailure } from '../dashboard/connection/explain-failure.ts'
+import { explainFailure } from '../dashboard/features/connection/explain-failure.ts'
 import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'

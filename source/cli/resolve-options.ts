@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import type { Preferences } from '../dashboard/state/state.ts'
 import { isUtf8Locale } from '../dashboard/terminal/capabilities.ts'

@@ -1,5 +1,5 @@
 import { assertNever } from '../basics/assert-never.ts'
-import { visibleText } from '../dashboard/drawing/visible-text.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { loadScenario } from '../dashboard/runtime/load-scenario.ts'
 import { type Cast, formatCast } from '../demo/cast/cast.ts'
 import { type PlayedTape, playTape, type TypedCommand } from '../demo/play-tape.ts'

@@ -1,12 +1,12 @@
-import { visibleText } from '../dashboard/drawing/visible-text.ts'
-import type { RequestedSpan } from '../dashboard/history/report/parse-span.ts'
-import { createReport, type ReadLines, type ReportResult } from '../dashboard/history/report/report.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { isHeapFull } from '../dashboard/runtime/limit-memory.ts'
 import { showReadingProgress } from '../dashboard/runtime/reading-progress.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'
 import { openBufferedPipe } from '../files/buffered-pipe.ts'
 import { readRecording } from '../recording/read-recording.ts'
 import type { LineHandler } from '../recording/segment-reader.ts'
+import type { RequestedSpan } from '../report/parse-span.ts'
+import { createReport, type ReadLines, type ReportResult } from '../report/report.ts'
 
 /** `notices`: one sentence for each missing part of the recording. */
 export type RunReport = ReportResult & { readonly notices: readonly string[] }

@@ -1,6 +1,6 @@
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
-import { explainFailure } from '../dashboard/connection/explain-failure.ts'
-import { visibleJson, visibleText } from '../dashboard/drawing/visible-text.ts'
+import { visibleJson, visibleText } from '../dashboard/components/text/visible-text.ts'
+import { explainFailure } from '../dashboard/features/connection/explain-failure.ts'
 import { connect } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises'
 import packageJson from '../../package.json' with { type: 'json' }
 import { LIMITS } from '../basics/limits.ts'
-import { readingFactsOf } from '../dashboard/history/recorder/observe-step.ts'
+import { readingFactsOf } from '../dashboard/features/history/recorder/observe-step.ts'
 import type { EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'

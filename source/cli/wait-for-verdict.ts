@@ -1,5 +1,5 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../basics/clock.ts'
-import { withPolling } from '../dashboard/connection/polling.ts'
+import { withPolling } from '../dashboard/features/connection/polling.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
 import { haveAllHostsFailed } from '../dashboard/state/hosts.ts'
 import {

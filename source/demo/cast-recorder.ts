@@ -1,5 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises'
-import type { TerminalLooks } from '../dashboard/drawing/theme.ts'
+import type { TerminalLooks } from '../dashboard/components/theme/theme.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { pinColumns } from '../dashboard/terminal/pin-columns.ts'
 import { explainFileError, explainWriteError } from '../files/file-error.ts'

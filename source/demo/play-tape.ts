@@ -1,6 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
-import type { TerminalLooks } from '../dashboard/drawing/theme.ts'
+import type { TerminalLooks } from '../dashboard/components/theme/theme.ts'
 import type { GivenOptions } from '../dashboard/runtime/options.ts'
 import type { State } from '../dashboard/state/state.ts'
 import type { Cast, CastEvent } from './cast/cast.ts'

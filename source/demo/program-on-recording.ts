@@ -1,5 +1,5 @@
-import { beginReplay } from '../dashboard/history/seek.ts'
-import { KEY_ACTIONS } from '../dashboard/key-actions.ts'
+import { beginReplay } from '../dashboard/features/history/seek.ts'
+import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { NO_ENGINES, type Replay } from '../dashboard/runtime/open-replay.ts'
 import { createPerform } from '../dashboard/runtime/perform.ts'
 import { createInitialState, DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'

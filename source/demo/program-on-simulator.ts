@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events'
-import { createSessionRecorder } from '../dashboard/history/recorder/session-recorder.ts'
-import { KEY_ACTIONS } from '../dashboard/key-actions.ts'
+import { createSessionRecorder } from '../dashboard/features/history/recorder/session-recorder.ts'
+import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { openEngines } from '../dashboard/runtime/engines.ts'
 import { createPerform } from '../dashboard/runtime/perform.ts'
 import type { PlanWorker } from '../dashboard/runtime/planner.ts'

@@ -1,4 +1,4 @@
-import { findCommands, splitCommandLine } from '../dashboard/commands.ts'
+import { findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
 import type { Prompt } from '../dashboard/state/state.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 

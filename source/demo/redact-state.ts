@@ -1,5 +1,5 @@
 import { memoize, memoizeLast } from '../basics/memoize.ts'
-import { RecordedSwarm } from '../dashboard/history/replay/recorded-swarm.ts'
+import { RecordedSwarm } from '../dashboard/features/history/replay/recorded-swarm.ts'
 import { withNavigation, withSwarm, withUi } from '../dashboard/state/change-state.ts'
 import type { LogChunk } from '../dashboard/state/log.ts'
 import type { Resource } from '../dashboard/state/observations.ts'

@@ -2,7 +2,10 @@ import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileS
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
-import { type FlightRecorder, openFlightRecorder } from '../../source/dashboard/history/recorder/flight-recorder.ts'
+import {
+  type FlightRecorder,
+  openFlightRecorder,
+} from '../../source/dashboard/features/history/recorder/flight-recorder.ts'
 import { readRecording } from '../../source/recording/read-recording.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
 import { RecordedApp } from '../helpers/recorded-app.ts'

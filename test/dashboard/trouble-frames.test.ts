@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { openWhy } from '../../source/dashboard/navigation/open-why.ts'
+import { openWhy } from '../../source/dashboard/features/navigation/open-why.ts'
 import {
   apiManager,
   apiNode,

@@ -1,4 +1,4 @@
-import { beginReplay } from '../../source/dashboard/history/seek.ts'
+import { beginReplay } from '../../source/dashboard/features/history/seek.ts'
 import { isRoutine } from '../../source/dashboard/state/journal.ts'
 import { describeEntry } from '../../source/dashboard/state/journal-text.ts'
 import { liveStateOf } from '../../source/dashboard/state/live-state.ts'

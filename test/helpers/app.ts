@@ -1,5 +1,5 @@
-import { questionRemarks } from '../../source/dashboard/actions/question-remarks.ts'
-import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
+import { questionRemarks } from '../../source/dashboard/features/operations/question-remarks.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import type { Observe } from '../../source/dashboard/runtime/program.ts'
 import { firstView } from '../../source/dashboard/screens/registry.ts'
 import type { Effect } from '../../source/dashboard/state/effect.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { guardOperations } from '../../source/operations/guard-operation.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { findRemedies } from '../../source/operations/remedies/find-remedies.ts'

@@ -1,4 +1,4 @@
-import type { Charts } from '../../source/dashboard/drawing/charts/load-charts.ts'
+import type { Charts } from '../../source/dashboard/components/chart/load-charts.ts'
 
 /** Draws each kind of chart once, in about this size. */
 export function drawEveryChart(charts: Charts, width: number, height: number): void {

@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { FIRST_SCREENS, panelNames } from '../../source/dashboard/screens/registry.ts'
 import { withUi } from '../../source/dashboard/state/change-state.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'

@@ -1,6 +1,6 @@
 import { renderToString } from 'ink'
 import { Dashboard } from '../../source/dashboard/app.tsx'
-import type { TerminalLooks } from '../../source/dashboard/drawing/theme.ts'
+import type { TerminalLooks } from '../../source/dashboard/components/theme/theme.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 
 /** Renders the dashboard as text, without colours and trailing spaces. */

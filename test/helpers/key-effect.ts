@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { pressKey } from '../../source/dashboard/key-press.ts'
+import { pressKey } from '../../source/dashboard/input/key-press.ts'
 import { withNavigation } from '../../source/dashboard/state/change-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 

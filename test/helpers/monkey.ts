@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { isTerminalTooSmall } from '../../source/dashboard/state/terminal-size.ts'
 import { draw, drawBelow, drawWithin, seedRandom } from '../../source/simulator/state/random.ts'
 

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import { render } from 'ink-testing-library'
 import type { ReactNode } from 'react'
 import { DashboardProvider } from '../../source/dashboard/app.tsx'
-import type { TerminalLooks } from '../../source/dashboard/drawing/theme.ts'
+import type { TerminalLooks } from '../../source/dashboard/components/theme/theme.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { stateOf } from './state-builders.ts'
 

@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { View } from '../../source/dashboard/state/screen.ts'
 import type { Settings, State, SwarmState, UiState } from '../../source/dashboard/state/state.ts'

@@ -16,7 +16,7 @@ const SIZES = [
 test('the charts listen to nothing, and leave nothing behind', async () => {
   const before = whatIsHeard()
   const globals = Object.getOwnPropertyNames(globalThis)
-  const charts = await import('../../source/dashboard/drawing/charts/blessed-charts.ts')
+  const charts = await import('../../source/dashboard/components/chart/blessed-charts.ts')
   assert.deepEqual(whatIsHeard(), before, 'after loading')
   for (const [width, height] of SIZES) {
     for (let times = 0; times < 20; times += 1) drawEveryChart(charts, width, height)
@@ -27,7 +27,7 @@ test('the charts listen to nothing, and leave nothing behind', async () => {
 
 test('a program that has drawn charts has written nothing, and ends by itself', async () => {
   const script = `
-    const charts = await import('./source/dashboard/drawing/charts/blessed-charts.ts')
+    const charts = await import('./source/dashboard/components/chart/blessed-charts.ts')
     const { drawEveryChart } = await import('./test/helpers/draw-charts.ts')
     drawEveryChart(charts, 60, 10)`
   const { stdout, stderr } = await promisify(execFile)(
@@ -39,7 +39,7 @@ test('a program that has drawn charts has written nothing, and ends by itself', 
 })
 
 test('a thousand drawings more take no memory', async () => {
-  const charts = await import('../../source/dashboard/drawing/charts/blessed-charts.ts')
+  const charts = await import('../../source/dashboard/components/chart/blessed-charts.ts')
   const draw = (times: number) => {
     for (let count = 0; count < times; count += 1) drawEveryChart(charts, 24, 4)
     return heapInUse()

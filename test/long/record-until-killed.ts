@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { openFlightRecorder } from '../../source/dashboard/history/recorder/flight-recorder.ts'
+import { openFlightRecorder } from '../../source/dashboard/features/history/recorder/flight-recorder.ts'
 import { apiService, apiTask, NOW } from '../helpers/api-builders.ts'
 import { RecordedApp } from '../helpers/recorded-app.ts'
 

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import packageJson from '../../package.json' with { type: 'json' }
-import { openFlightRecorder } from '../../source/dashboard/history/recorder/flight-recorder.ts'
+import { openFlightRecorder } from '../../source/dashboard/features/history/recorder/flight-recorder.ts'
 import { loadScenario } from '../../source/dashboard/runtime/load-scenario.ts'
 import { startProgramOnSimulator } from '../../source/demo/program-on-simulator.ts'
 import { DEFAULT_TAPE_SETTINGS } from '../../source/demo/tape/tape.ts'

@@ -10,8 +10,8 @@ function testsIn(paths: readonly string[], isFast: boolean): Tests {
 }
 
 test('a path in source/ stands for its tests', () => {
-  const { fast } = testsIn(['source/dashboard/drawing/row.ts', 'source/swarm/doctor/'], false)
-  assert.deepEqual(fast, ['test/dashboard/drawing/row.test.ts', 'test/swarm/doctor/diagnose.test.ts'])
+  const { fast } = testsIn(['source/dashboard/components/text/row.ts', 'source/swarm/doctor/'], false)
+  assert.deepEqual(fast, ['test/dashboard/components/text/row.test.ts', 'test/swarm/doctor/diagnose.test.ts'])
 })
 
 test('fast tests are all but those of the built program and of real engines', () => {

@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 
 /** Every key, by the name that the help and the pages have for it; `y` and `n` answer a question. */

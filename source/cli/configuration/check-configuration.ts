@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../../dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../dashboard/input/key-actions.ts'
 import { CONFIGURABLE_TABLES } from '../../dashboard/screens/registry.ts'
 import { explainInvalidRuleUrl } from '../../engine/nodes/node-rules.ts'
 import { formatSuggestion, formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'

@@ -1,4 +1,4 @@
-import { KEY_ACTIONS } from '../../dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../dashboard/input/key-actions.ts'
 import { parseYaml, type YamlProblem } from '../../files/yaml.ts'
 import { explainSchemaIssue, formatProblems, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { checkConfiguration } from './check-configuration.ts'

@@ -1,4 +1,4 @@
-import { explainFailure } from '../../dashboard/connection/explain-failure.ts'
+import { explainFailure } from '../../dashboard/features/connection/explain-failure.ts'
 import { haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import { isLeaderUncertain, MAX_ELECTION_MS, MAX_STEP_DOWN_MS } from '../../dashboard/state/lost-quorum.ts'
 import type { Reading } from '../../dashboard/state/observations.ts'

@@ -1,8 +1,8 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { type Row, rowWidth, type Span, span } from '../drawing/row.ts'
 import { useLooks, useWidth } from './contexts.ts'
 import { Line } from './line.tsx'
+import { type Row, rowWidth, type Span, span } from './text/row.ts'
 
 type BarProps = {
   readonly left: Row

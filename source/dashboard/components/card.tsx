@@ -1,10 +1,10 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import type { Area } from '../drawing/area.ts'
-import { cardWidth } from '../drawing/card-text.ts'
-import { span } from '../drawing/row.ts'
-import { titleLook } from '../drawing/theme.ts'
+import type { Area } from './area.ts'
+import { cardWidth } from './card-text.ts'
 import { Panel } from './panel.tsx'
+import { span } from './text/row.ts'
+import { titleLook } from './theme/theme.ts'
 
 type CardProps = {
   /** The size of the parent, whose middle the card covers. */

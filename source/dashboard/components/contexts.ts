@@ -1,6 +1,6 @@
 import { createContext, use } from 'react'
-import type { Looks } from '../drawing/theme.ts'
 import type { State } from '../state/state.ts'
+import type { Looks } from './theme/theme.ts'
 
 /** The theme, and the colours and characters of the terminal. */
 export const LooksContext = createContext<Looks>({ theme: 'safe', depth: 1, isAscii: false })

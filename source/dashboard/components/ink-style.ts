@@ -1,8 +1,8 @@
 import chalk from 'chalk'
 import type { BoxProps, TextProps } from 'ink'
 import { memoize } from '../../basics/memoize.ts'
-import type { BoxStyle } from '../drawing/glyphs.ts'
-import { type Look, type Looks, styleOf } from '../drawing/theme.ts'
+import type { BoxStyle } from './theme/glyphs.ts'
+import { type Look, type Looks, styleOf } from './theme/theme.ts'
 
 // chalk would reduce Ink's colours to those that it detects for standard output. The theme has already chosen them for
 // the terminal of this frame, which can also be a cast or a picture.

@@ -1,10 +1,10 @@
 import { Text } from 'ink'
 import { memo, type ReactNode } from 'react'
-import { paintRow } from '../drawing/paint.ts'
-import { isSameRow, type Row, span, truncateRow } from '../drawing/row.ts'
-import type { Look } from '../drawing/theme.ts'
 import { useLooks, useWidth } from './contexts.ts'
 import { toTextProps } from './ink-style.ts'
+import { paintRow } from './text/paint.ts'
+import { isSameRow, type Row, span, truncateRow } from './text/row.ts'
+import type { Look } from './theme/theme.ts'
 
 type LineProps = {
   /** Any text, also from the cluster. */

@@ -1,12 +1,12 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { BORDER_COLUMNS, BORDER_ROWS } from '../drawing/panel.ts'
-import { addMargins, type Row, rowWidth } from '../drawing/row.ts'
-import { removeNodeDomain } from '../drawing/short-names.ts'
-import { borderLook, glyphsOf } from '../drawing/theme.ts'
 import { useLooks, WidthContext } from './contexts.ts'
+import { BORDER_COLUMNS, BORDER_ROWS } from './drawn-panel.ts'
 import { toBorderProps } from './ink-style.ts'
 import { Line } from './line.tsx'
+import { addMargins, type Row, rowWidth } from './text/row.ts'
+import { removeNodeDomain } from './text/short-names.ts'
+import { borderLook, glyphsOf } from './theme/theme.ts'
 
 type PanelProps = {
   /** Sizes include the border. */

@@ -1,9 +1,9 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { commandRows, cutRows } from '../drawing/command-rows.ts'
-import { countRows, type Passage, type Prose, wrapProse } from '../drawing/passage.ts'
 import { useLooks, useWidth } from './contexts.ts'
 import { Line, Lines } from './line.tsx'
+import { commandRows, cutRows } from './text/command-rows.ts'
+import { countRows, type Passage, type Prose, wrapProse } from './text/passage.ts'
 
 /** Wrapped text. Ink's own wrapping would begin lines with the blank between two words. */
 export function Paragraph({ children, ...style }: Omit<Prose, 'text'> & { readonly children: string }): ReactNode {

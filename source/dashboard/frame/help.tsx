@@ -1,14 +1,14 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import type { Area } from '../components/area.ts'
 import { useDashboardState, useLooks, useWidth } from '../components/contexts.ts'
+import { BORDER_ROWS } from '../components/drawn-panel.ts'
 import { Line } from '../components/line.tsx'
 import { Panel } from '../components/panel.tsx'
-import type { Area } from '../drawing/area.ts'
-import { BORDER_ROWS } from '../drawing/panel.ts'
-import { rowWidth, span } from '../drawing/row.ts'
-import { KEY, QUIET, STRONG, titleLook } from '../drawing/theme.ts'
-import { type HelpLine, helpSearch, listHelpLines } from '../help-lines.ts'
-import { signLook } from '../history/past-bar.tsx'
+import { rowWidth, span } from '../components/text/row.ts'
+import { KEY, QUIET, STRONG, titleLook } from '../components/theme/theme.ts'
+import { signLook } from '../features/history/past-bar.tsx'
+import { type HelpLine, helpSearch, listHelpLines } from '../input/help-lines.ts'
 
 /** Every key and command, and what it does. */
 export function Help({ body }: { readonly body: Area }): ReactNode {

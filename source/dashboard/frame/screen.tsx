@@ -1,13 +1,13 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
+import type { Area } from '../components/area.ts'
 import { LooksContext, useDashboardState, useLooks, WidthContext } from '../components/contexts.ts'
+import { BORDER_ROWS } from '../components/drawn-panel.ts'
 import { Lines } from '../components/line.tsx'
 import { Panel } from '../components/panel.tsx'
-import type { Area } from '../drawing/area.ts'
-import { cutRows } from '../drawing/command-rows.ts'
-import { BORDER_ROWS } from '../drawing/panel.ts'
-import { drawPlaced, placePanels } from '../place-panels.ts'
+import { cutRows } from '../components/text/command-rows.ts'
 import type { PlacedPanel } from '../screens/panel.ts'
+import { drawPlaced, placePanels } from '../screens/place-panels.ts'
 import { lacksTasks } from '../state/live-state.ts'
 
 /** The panels of the current screen. Without a live connection, the data is stale and loses its colours. */

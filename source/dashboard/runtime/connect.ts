@@ -1,7 +1,7 @@
 import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
-import type { FlightRecorder } from '../history/recorder/flight-recorder.ts'
+import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { firstView } from '../screens/registry.ts'
 import { notify } from '../state/change-state.ts'
 import { createInitialState } from '../state/initial-state.ts'

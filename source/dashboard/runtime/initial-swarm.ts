@@ -6,7 +6,7 @@ import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ApiTask, ApiTaskSpec } from '../../swarm/api/task.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
-import type { LastMoment } from '../history/replay/read-last-moment.ts'
+import type { LastMoment } from '../features/history/replay/read-last-moment.ts'
 
 /** Converts the last moment of a recording into the initial state of a simulation. */
 export function toInitialSwarm({ reading, otherResources, link }: LastMoment): InitialSwarm {

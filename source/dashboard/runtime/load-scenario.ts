@@ -113,7 +113,7 @@ async function startFromScenario(scenario: Scenario): Promise<SimulationStart> {
 
 async function startFromRecording(file: string, pipe: BufferedPipe | null): Promise<LoadedSimulationStart> {
   const [{ readLastMoment }, { simulateRecordedSwarm }, { toInitialSwarm }] = await Promise.all([
-    import('../history/replay/read-last-moment.ts'),
+    import('../features/history/replay/read-last-moment.ts'),
     import('../../planning/simulate-recorded-swarm.ts'),
     import('./initial-swarm.ts'),
   ])

@@ -1,9 +1,9 @@
 import type { Clock } from '../../basics/clock.ts'
+import { nextDueAt } from '../features/time/timers.ts'
 import type { Effect } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
 import { liveStateOf, realNow } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
-import { nextDueAt } from '../timers.ts'
 import { update } from '../update.ts'
 
 type WithoutNow<T> = T extends unknown ? Omit<T, 'now'> : never

@@ -1,4 +1,4 @@
-import type { SessionRecorder } from '../history/recorder/session-recorder.ts'
+import type { SessionRecorder } from '../features/history/recorder/session-recorder.ts'
 import type { SeekableTimeline } from './perform-seek.ts'
 import type { Observe } from './program.ts'
 
@@ -24,7 +24,7 @@ export function createSessionHistory(bounds = BOUNDS): SessionHistory {
     },
     start: async () => {
       // If swarmtop was updated while it runs, the old module files are gone. Then there is no history.
-      const module = await import('../history/recorder/session-recorder.ts').catch(() => null)
+      const module = await import('../features/history/recorder/session-recorder.ts').catch(() => null)
       recorder = module === null ? null : module.createSessionRecorder(bounds)
       for (const step of earlierEvents ?? []) recorder?.observe(...step)
       earlierEvents = null

@@ -1,6 +1,6 @@
-import type { Span } from '../drawing/row.ts'
-import type { DrawnColumn } from '../drawing/table.ts'
-import type { Looks } from '../drawing/theme.ts'
+import type { DrawnColumn } from '../components/table/table.ts'
+import type { Span } from '../components/text/row.ts'
+import type { Looks } from '../components/theme/theme.ts'
 import type { State } from '../state/state.ts'
 
 /**

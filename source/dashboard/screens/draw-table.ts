@@ -1,5 +1,5 @@
-import { drawList, type ListProps, listWidth } from '../drawing/list.ts'
-import type { DrawnPanel } from '../drawing/panel.ts'
+import type { DrawnPanel } from '../components/drawn-panel.ts'
+import { drawList, type ListProps, listWidth } from '../components/table/list.ts'
 import {
   type DrawnColumn,
   headerRow,
@@ -7,8 +7,8 @@ import {
   measureTable,
   type PlacedColumn,
   placeColumns,
-} from '../drawing/table.ts'
-import { glyphsOf, type Looks } from '../drawing/theme.ts'
+} from '../components/table/table.ts'
+import { glyphsOf, type Looks } from '../components/theme/theme.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { type Column, toDrawnColumns } from './column.ts'

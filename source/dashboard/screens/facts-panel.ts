@@ -1,12 +1,23 @@
 import { memoize } from '../../basics/memoize.ts'
-import type { Area } from '../drawing/area.ts'
-import { commandRows, commandStart, cutRows, toPrintableCommand } from '../drawing/command-rows.ts'
-import { drawList, listWidth } from '../drawing/list.ts'
-import { addRowsBelow, type DrawnPanel } from '../drawing/panel.ts'
-import { fitRow, type Row, rowWidth, span, textWidth, wrapText } from '../drawing/row.ts'
-import { removeNodeDomain, shortenNames } from '../drawing/short-names.ts'
-import { DANGER, GOOD, glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../drawing/theme.ts'
-import { visibleText } from '../drawing/visible-text.ts'
+import type { Area } from '../components/area.ts'
+import { addRowsBelow, type DrawnPanel } from '../components/drawn-panel.ts'
+import { drawList, listWidth } from '../components/table/list.ts'
+import { commandRows, commandStart, cutRows, toPrintableCommand } from '../components/text/command-rows.ts'
+import { fitRow, type Row, rowWidth, span, textWidth, wrapText } from '../components/text/row.ts'
+import { removeNodeDomain, shortenNames } from '../components/text/short-names.ts'
+import { visibleText } from '../components/text/visible-text.ts'
+import {
+  DANGER,
+  GOOD,
+  glyphsOf,
+  KEY,
+  type Look,
+  type Looks,
+  PLAIN,
+  QUIET,
+  STRONG,
+  WARNING,
+} from '../components/theme/theme.ts'
 import type { State } from '../state/state.ts'
 import { listProps } from './draw-table.ts'
 import { type Fact, type Piece, type PieceWeight, textOfFact } from './fact.ts'

@@ -1,4 +1,4 @@
-import type { Area } from '../drawing/area.ts'
+import type { Area } from '../components/area.ts'
 import type { Band, PanelDefinition, PlacedPanel } from './panel.ts'
 import { SUMMARY } from './summary.ts'
 

@@ -1,5 +1,5 @@
-import { joinRows, type Row, rowWidth, span } from '../drawing/row.ts'
-import { type Looks, QUIET, titleLook, WARNING } from '../drawing/theme.ts'
+import { joinRows, type Row, rowWidth, span } from '../components/text/row.ts'
+import { type Looks, QUIET, titleLook, WARNING } from '../components/theme/theme.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import type { PanelDefinition, PlacedPanel } from './panel.ts'

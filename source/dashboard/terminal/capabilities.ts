@@ -1,5 +1,5 @@
-import type { TerminalLooks } from '../drawing/theme.ts'
-import type { Depth } from '../drawing/themes.ts'
+import type { TerminalLooks } from '../components/theme/theme.ts'
+import type { Depth } from '../components/theme/themes.ts'
 import type { Options } from '../runtime/options.ts'
 
 type ColourfulStream = { readonly getColorDepth?: (environment?: object) => number }

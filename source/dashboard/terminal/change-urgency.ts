@@ -1,5 +1,5 @@
-import { isArmed } from '../actions/ask-question.ts'
-import { isPlanAwaited } from '../actions/plan-question.ts'
+import { isArmed } from '../features/operations/ask-question.ts'
+import { isPlanAwaited } from '../features/operations/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
 import { problemsOf } from '../screens/problems/problems.ts'
 import type { AppEvent } from '../state/event.ts'

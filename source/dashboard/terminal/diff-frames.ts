@@ -1,4 +1,4 @@
-import { NARROW } from '../drawing/fast-segmenter.ts'
+import { NARROW } from '../components/text/fast-segmenter.ts'
 import { PLAIN_STYLE, readCells, type StyledCell } from './styled-cells.ts'
 
 /**

@@ -1,6 +1,6 @@
 import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
-import { loadCharts, loadedCharts } from '../drawing/charts/load-charts.ts'
+import { loadCharts, loadedCharts } from '../components/chart/load-charts.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
 import { findScreen } from '../screens/registry.ts'

@@ -1,5 +1,5 @@
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
-import { visibleText } from '../drawing/visible-text.ts'
+import { visibleText } from '../components/text/visible-text.ts'
 
 export const EXIT_CRASHED = 70
 

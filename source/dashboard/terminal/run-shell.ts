@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { constants } from 'node:os'
 import type { Exec } from '../../engine/nodes/exec.ts'
 import { stopProcess, TOOL_OPTIONS } from '../../engine/stop-process.ts'
-import { visibleText } from '../drawing/visible-text.ts'
+import { visibleText } from '../components/text/visible-text.ts'
 import { findEndPrompt, type Shell } from '../runtime/terminal-port.ts'
 
 /**

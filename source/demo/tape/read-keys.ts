@@ -1,4 +1,4 @@
-import { OWN_ALT_KEYS } from '../../dashboard/navigation/line-edit.ts'
+import { OWN_ALT_KEYS } from '../../dashboard/features/navigation/line-edit.ts'
 import { findEntry, findWord, formatWordSuggestion, type LineReader, TapeError } from './line-reader.ts'
 
 /** The names of keys in a tape, and the same keys in the key table. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { parseConfiguration } from '../../../source/cli/configuration/parse-configuration.ts'
-import { KEY_ACTIONS } from '../../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { formatKey } from '../../../source/dashboard/state/key-groups.ts'
 
 function parse(text: string) {

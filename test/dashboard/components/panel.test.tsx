@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Line } from '../../../source/dashboard/components/line.tsx'
 import { Panel } from '../../../source/dashboard/components/panel.tsx'
-import { span } from '../../../source/dashboard/drawing/row.ts'
+import { span } from '../../../source/dashboard/components/text/row.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
 import { renderLines } from '../../helpers/render-component.tsx'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Command, Paragraph, Passages, ScrolledPassages } from '../../../source/dashboard/components/passages.tsx'
-import { BLANK_LINE, countRows } from '../../../source/dashboard/drawing/passage.ts'
+import { BLANK_LINE, countRows } from '../../../source/dashboard/components/text/passage.ts'
 import { renderLines } from '../../helpers/render-component.tsx'
 
 const COMMAND = 'docker node promote worker-in-zone-a worker-in-zone-b'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { span } from '../../../source/dashboard/drawing/row.ts'
+import { span } from '../../../source/dashboard/components/text/row.ts'
 import { Banner } from '../../../source/dashboard/frame/banner.tsx'
 import { renderLines } from '../../helpers/render-component.tsx'
 

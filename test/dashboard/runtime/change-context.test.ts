@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
-import { KEY_ACTIONS } from '../../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
 import { findEngines } from '../../../source/dashboard/runtime/find-source.ts'
 import { createPerform } from '../../../source/dashboard/runtime/perform.ts'

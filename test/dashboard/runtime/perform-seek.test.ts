@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { createTimeline } from '../../../source/dashboard/history/replay/timeline.ts'
+import { createTimeline } from '../../../source/dashboard/features/history/replay/timeline.ts'
 import { createSeek } from '../../../source/dashboard/runtime/perform-seek.ts'
 import type { Event } from '../../../source/dashboard/runtime/program.ts'
 import type { SeekTarget } from '../../../source/dashboard/state/observations.ts'

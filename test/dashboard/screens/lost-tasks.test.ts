@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { drawTimeLine, type TimeLineMoment, timeScale } from '../../../source/dashboard/drawing/time-line.ts'
+import { drawTimeLine, type TimeLineMoment, timeScale } from '../../../source/dashboard/components/slots/time-line.ts'
 import { findObservedTasks } from '../../../source/dashboard/state/slot-tasks.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { layoutDashboard } from '../../../source/dashboard/layout-dashboard.ts'
-import { drawPlaced, placePanels } from '../../../source/dashboard/place-panels.ts'
+import { layoutDashboard } from '../../../source/dashboard/frame/layout-dashboard.ts'
+import { drawPlaced, placePanels } from '../../../source/dashboard/screens/place-panels.ts'
 import { findPanel } from '../../../source/dashboard/screens/registry.ts'
 import { listRows } from '../../../source/dashboard/screens/rows.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
@@ -43,7 +43,7 @@ function withHealthyServices(reading: Partial<ApiReading>): Partial<ApiReading> 
   }
 }
 
-/** The cases without data have a card instead: `test/dashboard/connection`. */
+/** The cases without data have a card instead: `test/dashboard/features/connection`. */
 type CaseWithData = Exclude<keyof typeof MOCK_CASES, 'expired-certificate' | 'pending-join' | `hanging-${string}`>
 
 const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { bannerRow } from '../../../source/dashboard/connection-text.ts'
+import { bannerRow } from '../../../source/dashboard/frame/connection-text.ts'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { findReadingSource, listUsableHosts } from '../../../source/dashboard/state/hosts.ts'
 import type { ConnectionSettings } from '../../../source/dashboard/state/state.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { sendOperation } from '../../../source/dashboard/actions/send-operation.ts'
+import { sendOperation } from '../../../source/dashboard/features/operations/send-operation.ts'
 import { appendEntries } from '../../../source/dashboard/state/journal.ts'
 import { describeEntry } from '../../../source/dashboard/state/journal-text.ts'
 import type { JournalEntry } from '../../../source/dashboard/state/observations.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { KEY_ACTIONS } from '../../../source/dashboard/key-actions.ts'
+import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { type Event, startProgram } from '../../../source/dashboard/runtime/program.ts'
 import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'

@@ -1,6 +1,6 @@
 import type { ListedContext } from '../../../swarm/connection/docker-context.ts'
-import { span } from '../../drawing/row.ts'
-import { DANGER, GOOD, PLAIN, QUIET, STRONG } from '../../drawing/theme.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import type { State } from '../../state/state.ts'
 import { drawTable } from '../draw-table.ts'
 import type { PanelDefinition } from '../panel.ts'

@@ -7,12 +7,22 @@ import { CHECKED_TOPICS } from '../../../swarm/doctor/diagnose.ts'
 import { explainFinding, explainSubject } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { Subject } from '../../../swarm/doctor/subject.ts'
-import type { Area } from '../../drawing/area.ts'
-import { commandRows, cutRows, toPrintableCommand } from '../../drawing/command-rows.ts'
-import { listWidth } from '../../drawing/list.ts'
-import { BORDER_ROWS, type DrawnPanel } from '../../drawing/panel.ts'
-import { type Row, rowWidth, type Span, span, wrapRow } from '../../drawing/row.ts'
-import { DANGER, glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS, type DrawnPanel } from '../../components/drawn-panel.ts'
+import { listWidth } from '../../components/table/list.ts'
+import { commandRows, cutRows, toPrintableCommand } from '../../components/text/command-rows.ts'
+import { type Row, rowWidth, type Span, span, wrapRow } from '../../components/text/row.ts'
+import {
+  DANGER,
+  glyphsOf,
+  KEY,
+  type Look,
+  type Looks,
+  PLAIN,
+  QUIET,
+  STRONG,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findAllHealth } from '../../state/node-reports.ts'

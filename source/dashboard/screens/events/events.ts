@@ -1,5 +1,5 @@
 import { memoize } from '../../../basics/memoize.ts'
-import { drawList, listWidth } from '../../drawing/list.ts'
+import { drawList, listWidth } from '../../components/table/list.ts'
 import { isRoutine } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'

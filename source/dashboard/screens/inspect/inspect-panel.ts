@@ -1,9 +1,19 @@
 import { formatCount } from '../../../basics/text.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
-import { drawList, listWidth } from '../../drawing/list.ts'
-import type { DrawnPanel } from '../../drawing/panel.ts'
-import { dropStart, joinRows, type Row, span } from '../../drawing/row.ts'
-import { FIELD, glyphsOf, HIT, type Look, type Looks, PLAIN, QUIET, titleLook, WARNING } from '../../drawing/theme.ts'
+import type { DrawnPanel } from '../../components/drawn-panel.ts'
+import { drawList, listWidth } from '../../components/table/list.ts'
+import { dropStart, joinRows, type Row, span } from '../../components/text/row.ts'
+import {
+  FIELD,
+  glyphsOf,
+  HIT,
+  type Look,
+  type Looks,
+  PLAIN,
+  QUIET,
+  titleLook,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { DocumentOptions, View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'

@@ -1,8 +1,22 @@
 import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
-import { type Row, type Span, span, textWidth } from '../../drawing/row.ts'
-import { DANGER, glyphsOf, KEY, type Look, type Looks, QUIET, taskStateLook, WARNING } from '../../drawing/theme.ts'
-import { drawTimeLine, type TimeLineCell, type TimeLineMoment, type TimeScale } from '../../drawing/time-line.ts'
-import { visibleText } from '../../drawing/visible-text.ts'
+import {
+  drawTimeLine,
+  type TimeLineCell,
+  type TimeLineMoment,
+  type TimeScale,
+} from '../../components/slots/time-line.ts'
+import { type Row, type Span, span, textWidth } from '../../components/text/row.ts'
+import { visibleText } from '../../components/text/visible-text.ts'
+import {
+  DANGER,
+  glyphsOf,
+  KEY,
+  type Look,
+  type Looks,
+  QUIET,
+  taskStateLook,
+  WARNING,
+} from '../../components/theme/theme.ts'
 
 export type LaneContext = {
   /** All observed tasks of the slot, newest first. */

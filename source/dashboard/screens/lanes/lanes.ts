@@ -1,11 +1,14 @@
 import { findMostRelevantTask, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import type { Area } from '../../drawing/area.ts'
-import { visibleWindow } from '../../drawing/list.ts'
-import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel } from '../../drawing/panel.ts'
-import { fitRow, type Row, span, textWidth } from '../../drawing/row.ts'
-import { nodeNames, removeNodeDomain, shortenNames } from '../../drawing/short-names.ts'
-import { MEASURED_ROWS } from '../../drawing/table.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel } from '../../components/drawn-panel.ts'
+import { axisRows } from '../../components/slots/time-axis.ts'
+import { type TimeScale, wideScale } from '../../components/slots/time-line.ts'
+import { visibleWindow } from '../../components/table/list.ts'
+import { MEASURED_ROWS } from '../../components/table/table.ts'
+import { fitRow, type Row, span, textWidth } from '../../components/text/row.ts'
+import { nodeNames, removeNodeDomain, shortenNames } from '../../components/text/short-names.ts'
+import { visibleText } from '../../components/text/visible-text.ts'
 import {
   DANGER,
   glyphsOf,
@@ -16,10 +19,7 @@ import {
   STRONG,
   selectedLook,
   titleLook,
-} from '../../drawing/theme.ts'
-import { axisRows } from '../../drawing/time-axis.ts'
-import { type TimeScale, wideScale } from '../../drawing/time-line.ts'
-import { visibleText } from '../../drawing/visible-text.ts'
+} from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { currentView, screenOf } from '../../state/screen.ts'

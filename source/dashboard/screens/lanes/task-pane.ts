@@ -12,8 +12,17 @@ import {
 import { hasFailedOrWasLost, measureRuntime, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import { joinRows, type Row, span, wrapText } from '../../drawing/row.ts'
-import { DANGER, glyphsOf, type Looks, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../drawing/theme.ts'
+import { joinRows, type Row, span, wrapText } from '../../components/text/row.ts'
+import {
+  DANGER,
+  glyphsOf,
+  type Looks,
+  PLAIN,
+  QUIET,
+  STRONG,
+  taskStateLook,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'

@@ -1,6 +1,6 @@
-import { type Row, type Span, span } from '../../drawing/row.ts'
-import { type Look, PLAIN } from '../../drawing/theme.ts'
-import type { Depth } from '../../drawing/themes.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
+import { type Look, PLAIN } from '../../components/theme/theme.ts'
+import type { Depth } from '../../components/theme/themes.ts'
 
 /**
  * Applies the SGR sequences of a log line: 16, 256 and 24-bit colours, bold, dim and inverse. Each colour becomes the

@@ -1,6 +1,6 @@
-import { fitRow, type Row, rowWidth, type Span, splitGraphemes, textWidth } from '../../drawing/row.ts'
-import type { Looks } from '../../drawing/theme.ts'
-import { PRINTABLE, visibleText } from '../../drawing/visible-text.ts'
+import { fitRow, type Row, rowWidth, type Span, splitGraphemes, textWidth } from '../../components/text/row.ts'
+import { PRINTABLE, visibleText } from '../../components/text/visible-text.ts'
+import type { Looks } from '../../components/theme/theme.ts'
 
 /** Splits a row into rows of `width` cells. Breaks at any character. The last of `maxRows` rows is cut. */
 export function wrapLogRow(row: Row, width: number, maxRows: number, looks: Looks): readonly Row[] {

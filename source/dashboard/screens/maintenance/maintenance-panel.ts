@@ -6,11 +6,11 @@ import {
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
 import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
-import type { Area } from '../../drawing/area.ts'
-import { paragraph } from '../../drawing/card-text.ts'
-import { commandRows } from '../../drawing/command-rows.ts'
-import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel } from '../../drawing/panel.ts'
-import { type Row, type Span, span } from '../../drawing/row.ts'
+import type { Area } from '../../components/area.ts'
+import { paragraph } from '../../components/card-text.ts'
+import { BORDER_COLUMNS, BORDER_ROWS, type DrawnPanel, drawPanel } from '../../components/drawn-panel.ts'
+import { commandRows } from '../../components/text/command-rows.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
 import {
   availabilityLook,
   DANGER,
@@ -25,7 +25,7 @@ import {
   STRONG,
   titleLook,
   WARNING,
-} from '../../drawing/theme.ts'
+} from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../column.ts'

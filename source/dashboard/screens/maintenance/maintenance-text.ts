@@ -12,7 +12,7 @@ import {
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
-import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
+import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'

@@ -1,12 +1,22 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
-import type { Area } from '../../drawing/area.ts'
-import { drawList, listWidth } from '../../drawing/list.ts'
-import { BORDER_ROWS, type DrawnPanel } from '../../drawing/panel.ts'
-import { fitRow, type Row, rowWidth, type Span, span, splitGraphemes, textWidth } from '../../drawing/row.ts'
-import { nodeNames, type ShortName, shortenNames } from '../../drawing/short-names.ts'
-import { DANGER, GOOD, glyphsOf, type Look, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS, type DrawnPanel } from '../../components/drawn-panel.ts'
+import { drawList, listWidth } from '../../components/table/list.ts'
+import { fitRow, type Row, rowWidth, type Span, span, splitGraphemes, textWidth } from '../../components/text/row.ts'
+import { nodeNames, type ShortName, shortenNames } from '../../components/text/short-names.ts'
+import {
+  DANGER,
+  GOOD,
+  glyphsOf,
+  type Look,
+  type Looks,
+  PLAIN,
+  QUIET,
+  STRONG,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import { listProps } from '../draw-table.ts'
 import type { PanelContext, PanelDefinition } from '../panel.ts'

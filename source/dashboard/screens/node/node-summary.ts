@@ -8,8 +8,8 @@ import {
   formatPlatform,
   formatRunningTasks,
 } from '../../../swarm/cluster/docker-format.ts'
-import { joinRows, type Row, span } from '../../drawing/row.ts'
-import { availabilityLook, glyphsOf, type Looks, nodeStateLook, QUIET, STRONG } from '../../drawing/theme.ts'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import { availabilityLook, glyphsOf, type Looks, nodeStateLook, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { displayNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import { measureNodeStateAgeMs } from './node-state-age.ts'

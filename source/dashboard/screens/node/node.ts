@@ -1,4 +1,4 @@
-import type { Area } from '../../drawing/area.ts'
+import type { Area } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { Fact } from '../fact.ts'

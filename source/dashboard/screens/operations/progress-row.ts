@@ -1,6 +1,6 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { type Row, span } from '../../drawing/row.ts'
-import { glyphsOf, type Looks, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { glyphsOf, type Looks, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { formatTrackedProgress, type TrackedOperation } from './tracked-operations.ts'
 
 /** `drain w1 [####......] 3/5 moving its tasks 12 s`, for a sequence `drain w1 and w2 1/2 [#.........] drain w2: …`. */

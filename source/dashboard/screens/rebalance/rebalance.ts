@@ -7,9 +7,9 @@ import {
   type RebalanceRow,
   UNCHANGED_SUGGESTIONS,
 } from '../../../operations/rebalance/plan-rebalance.ts'
-import type { DrawnPanel } from '../../drawing/panel.ts'
-import { span } from '../../drawing/row.ts'
-import { GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../drawing/theme.ts'
+import type { DrawnPanel } from '../../components/drawn-panel.ts'
+import { span } from '../../components/text/row.ts'
+import { GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { drawTable } from '../draw-table.ts'

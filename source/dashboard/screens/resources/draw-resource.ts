@@ -1,6 +1,6 @@
 import type { ResourceRef } from '../../../swarm/api/references.ts'
-import { addRowsBelow, type DrawnPanel } from '../../drawing/panel.ts'
-import { type Row, span } from '../../drawing/row.ts'
+import { addRowsBelow, type DrawnPanel } from '../../components/drawn-panel.ts'
+import { type Row, span } from '../../components/text/row.ts'
 import { drawTable } from '../draw-table.ts'
 import type { PanelContext, PanelDefinition } from '../panel.ts'
 import { emptyText } from '../rows.ts'

@@ -1,8 +1,8 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import { type EngineProblem, explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
-import { type Row, span, wrapText } from '../../drawing/row.ts'
-import { DANGER, glyphsOf, type Looks, QUIET, WARNING } from '../../drawing/theme.ts'
+import { type Row, span, wrapText } from '../../components/text/row.ts'
+import { DANGER, glyphsOf, type Looks, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 

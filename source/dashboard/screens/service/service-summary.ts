@@ -17,8 +17,18 @@ import {
   type UpdateDescription,
 } from '../../../swarm/cluster/updates.ts'
 import { type ServiceUpdate, STACK_LABEL, stackOf } from '../../../swarm/snapshot/service.ts'
-import { joinRows, type Row, span } from '../../drawing/row.ts'
-import { DANGER, glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../drawing/theme.ts'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import {
+  DANGER,
+  glyphsOf,
+  KEY,
+  type Looks,
+  PLAIN,
+  QUIET,
+  STRONG,
+  updateLook,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'

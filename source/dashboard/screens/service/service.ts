@@ -1,6 +1,6 @@
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
-import type { Area } from '../../drawing/area.ts'
+import type { Area } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { Fact } from '../fact.ts'

@@ -17,15 +17,23 @@ import {
 } from '../../../swarm/cluster/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import type { Area } from '../../drawing/area.ts'
-import { drawList, listWidth } from '../../drawing/list.ts'
-import { BORDER_ROWS, type DrawnPanel } from '../../drawing/panel.ts'
-import { fitRow, type Row, rowWidth, span, textWidth } from '../../drawing/row.ts'
-import { nodeNames, removeNodeDomain, shortenNames } from '../../drawing/short-names.ts'
-import { MEASURED_ROWS } from '../../drawing/table.ts'
-import { downReasonLook, glyphsOf, type Looks, PLAIN, QUIET, taskStateLook, WARNING } from '../../drawing/theme.ts'
-import { drawTimeLine, type TimeLineCell, type TimeScale, timeScale } from '../../drawing/time-line.ts'
-import { visibleText } from '../../drawing/visible-text.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS, type DrawnPanel } from '../../components/drawn-panel.ts'
+import { drawTimeLine, type TimeLineCell, type TimeScale, timeScale } from '../../components/slots/time-line.ts'
+import { drawList, listWidth } from '../../components/table/list.ts'
+import { MEASURED_ROWS } from '../../components/table/table.ts'
+import { fitRow, type Row, rowWidth, span, textWidth } from '../../components/text/row.ts'
+import { nodeNames, removeNodeDomain, shortenNames } from '../../components/text/short-names.ts'
+import { visibleText } from '../../components/text/visible-text.ts'
+import {
+  downReasonLook,
+  glyphsOf,
+  type Looks,
+  PLAIN,
+  QUIET,
+  taskStateLook,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'

@@ -1,5 +1,5 @@
-import type { Area } from '../../drawing/area.ts'
-import { BORDER_ROWS } from '../../drawing/panel.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/drawn-panel.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { layoutTwo, lowerBand, MIN_ROWS_FOR_TWO, placeAlone, summaryBand, summaryHeight } from '../layout.ts'

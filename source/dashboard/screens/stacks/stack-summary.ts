@@ -2,8 +2,18 @@ import { formatCount } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
-import { joinRows, type Row, span } from '../../drawing/row.ts'
-import { DANGER, GOOD, glyphsOf, type Looks, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../drawing/theme.ts'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import {
+  DANGER,
+  GOOD,
+  glyphsOf,
+  type Looks,
+  PLAIN,
+  QUIET,
+  STRONG,
+  updateLook,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import type { StackRow } from './stacks.ts'
 
 /** The sizes, the problems and the images of a stack, one row each. */

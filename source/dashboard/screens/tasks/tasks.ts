@@ -20,11 +20,11 @@ import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import type { Area } from '../../drawing/area.ts'
-import { cutRows } from '../../drawing/command-rows.ts'
-import { addRowsBelow, type DrawnPanel } from '../../drawing/panel.ts'
-import { type Row, type Span, span, wrapText } from '../../drawing/row.ts'
-import { nodeNames } from '../../drawing/short-names.ts'
+import type { Area } from '../../components/area.ts'
+import { addRowsBelow, type DrawnPanel } from '../../components/drawn-panel.ts'
+import { cutRows } from '../../components/text/command-rows.ts'
+import { type Row, type Span, span, wrapText } from '../../components/text/row.ts'
+import { nodeNames } from '../../components/text/short-names.ts'
 import {
   DANGER,
   downReasonLook,
@@ -34,7 +34,7 @@ import {
   QUIET,
   taskStateLook,
   WARNING,
-} from '../../drawing/theme.ts'
+} from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { findTaskUsage } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'

@@ -1,9 +1,9 @@
-import type { Area } from '../../drawing/area.ts'
-import type { DrawingCell, Pen } from '../../drawing/charts/drawing-rows.ts'
-import { drawingRows } from '../../drawing/charts/drawing-rows.ts'
-import type { Charts } from '../../drawing/charts/load-charts.ts'
-import { type Row, span } from '../../drawing/row.ts'
-import { type Look, type Looks, QUIET } from '../../drawing/theme.ts'
+import type { Area } from '../../components/area.ts'
+import type { DrawingCell, Pen } from '../../components/chart/drawing-rows.ts'
+import { drawingRows } from '../../components/chart/drawing-rows.ts'
+import type { Charts } from '../../components/chart/load-charts.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { type Look, type Looks, QUIET } from '../../components/theme/theme.ts'
 import type { TimeRange } from './trend-points.ts'
 
 type LineChartOptions = {

@@ -2,11 +2,11 @@ import { formatCores } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { Resources } from '../../../swarm/snapshot/node.ts'
-import type { Area } from '../../drawing/area.ts'
-import { drawingRows } from '../../drawing/charts/drawing-rows.ts'
-import type { Charts } from '../../drawing/charts/load-charts.ts'
-import { fitRow, type Row, rowWidth, span } from '../../drawing/row.ts'
-import { shortenNames } from '../../drawing/short-names.ts'
+import type { Area } from '../../components/area.ts'
+import { drawingRows } from '../../components/chart/drawing-rows.ts'
+import type { Charts } from '../../components/chart/load-charts.ts'
+import { fitRow, type Row, rowWidth, span } from '../../components/text/row.ts'
+import { shortenNames } from '../../components/text/short-names.ts'
 import {
   DANGER,
   glyphsOf,
@@ -18,7 +18,7 @@ import {
   SERIES,
   STRONG,
   WARNING,
-} from '../../drawing/theme.ts'
+} from '../../components/theme/theme.ts'
 
 const [CPU_LOOK, MEMORY_LOOK = PLAIN] = SERIES
 

@@ -1,8 +1,8 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
-import type { Area } from '../../drawing/area.ts'
-import { asciiOf } from '../../drawing/charts/drawing-rows.ts'
-import type { Charts } from '../../drawing/charts/load-charts.ts'
-import { justifyRows, type Row, rowWidth, type Span, span } from '../../drawing/row.ts'
+import type { Area } from '../../components/area.ts'
+import { asciiOf } from '../../components/chart/drawing-rows.ts'
+import type { Charts } from '../../components/chart/load-charts.ts'
+import { justifyRows, type Row, rowWidth, type Span, span } from '../../components/text/row.ts'
 import {
   DANGER,
   GOOD,
@@ -14,7 +14,7 @@ import {
   SERIES,
   STRONG,
   WARNING,
-} from '../../drawing/theme.ts'
+} from '../../components/theme/theme.ts'
 import type { TrendSample } from '../../state/observations.ts'
 import { axisTop, countChartPoints, lineChartRows } from './line-chart.ts'
 import { type TimeRange, type TrendPoint, trendPoints } from './trend-points.ts'

@@ -1,4 +1,4 @@
-import type { Area } from '../../drawing/area.ts'
+import type { Area } from '../../components/area.ts'
 
 /** The sizes of the charts, each without its title. */
 export type TrendsLayout = {

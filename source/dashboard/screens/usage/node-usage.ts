@@ -1,8 +1,8 @@
 import { formatPercent } from '../../../basics/amounts.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { measureUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
-import { type Row, type Span, span } from '../../drawing/row.ts'
-import { PLAIN, QUIET, WARNING } from '../../drawing/theme.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
+import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findNodeUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { activeKeyGroups } from '../../../../source/dashboard/navigation/active-keys.ts'
+import { activeKeyGroups } from '../../../../source/dashboard/features/navigation/active-keys.ts'
 import { diagnosisOf } from '../../../../source/dashboard/screens/doctor/diagnosis.ts'
 import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'

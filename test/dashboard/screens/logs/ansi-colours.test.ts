@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Depth } from '../../../../source/dashboard/drawing/themes.ts'
+import type { Depth } from '../../../../source/dashboard/components/theme/themes.ts'
 import { parseAnsiColours } from '../../../../source/dashboard/screens/logs/ansi-colours.ts'
 
 /** Formats each coloured part as `<31>text</>`. */

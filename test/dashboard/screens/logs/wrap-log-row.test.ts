@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { type Row, rowWidth, span } from '../../../../source/dashboard/drawing/row.ts'
-import type { Looks } from '../../../../source/dashboard/drawing/theme.ts'
+import { type Row, rowWidth, span } from '../../../../source/dashboard/components/text/row.ts'
+import type { Looks } from '../../../../source/dashboard/components/theme/theme.ts'
 import { wrapLogRow } from '../../../../source/dashboard/screens/logs/wrap-log-row.ts'
 
 const LOOKS: Looks = { theme: 'safe', depth: 1, isAscii: false }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { loadCharts } from '../../../../source/dashboard/drawing/charts/load-charts.ts'
+import { loadCharts } from '../../../../source/dashboard/components/chart/load-charts.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 before(loadCharts)

@@ -1,5 +1,5 @@
 import { before, test } from 'node:test'
-import { loadCharts } from '../../../../source/dashboard/drawing/charts/load-charts.ts'
+import { loadCharts } from '../../../../source/dashboard/components/chart/load-charts.ts'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'

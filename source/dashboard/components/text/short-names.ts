@@ -1,0 +1,136 @@
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { glyphsOf, type Looks } from '../theme/theme.ts'
+import { type CutLooks, cutMiddle, cutStart, cutText, type Row, rowWidth, splitGraphemes, textWidth } from './row.ts'
+import { PRINTABLE, visibleText } from './visible-text.ts'
+
+/** Returns a name as it is drawn. */
+export type ShortName = (name: string) => string
+
+/**
+ * Shortens names to `width` cells so that no two of `names` look alike. A name that fits is kept. Others lose the
+ * domain that all nodes share, then their middle. Names that are equal after that keep the part that differs.
+ */
+export function shortenNames(names: readonly string[], width: number, looks: Looks): ShortName {
+  const { isAscii, hasConsoleFont = false, nodeDomain = '' } = looks
+  const short = names.length > MAX_COMPARED ? null : shortenTogether(names, width, isAscii, hasConsoleFont, nodeDomain)
+  return name => short?.get(name) ?? cutMiddle(dropDomainIfTooLong(name, width, isAscii, nodeDomain), width, looks)
+}
+
+/** Comparing more names delays a frame. Only lists of tasks are longer, and the numbers of tasks are at the end. */
+const MAX_COMPARED = 2_000
+/** Comparing texts outside ASCII takes fifty times as long. */
+const MAX_NON_ASCII = 200
+
+/**
+ * Short names are compared with the names of all nodes, so that a node has the same short name everywhere on a screen.
+ */
+export const nodeNames = ({ nodes }: Cluster): readonly string[] => listNames(nodes)
+
+const listNames = memoize((nodes: Cluster['nodes']): readonly string[] => nodes.map(({ name }) => name))
+
+/**
+ * The common end of all hostnames with a domain, such as `.eu-central-1.compute.internal`. Empty if there is none, or
+ * if two nodes would have the same name without it.
+ */
+export const nodeDomain = ({ snapshot }: Cluster): string => findDomain(snapshot.nodes)
+
+const findDomain = memoize((nodes: Cluster['snapshot']['nodes']): string => {
+  const hostnames = new Set(nodes.map(({ hostname }) => hostname))
+  const [first = '', ...others] = [...hostnames].filter(name => name.includes('.'))
+  const labels = first.split('.')
+  for (let kept = 1; kept < labels.length; kept++) {
+    const domain = `.${labels.slice(kept).join('.')}`
+    if (!others.every(name => name.endsWith(domain) && name.length > domain.length)) continue
+    const short = new Set([...hostnames].map(name => dropDomain(name, domain)))
+    return /[a-z]/i.test(domain) && short.size === hostnames.size ? domain : ''
+  }
+  return ''
+})
+
+/**
+ * Removes the node domain from a sentence that does not fit. Not for commands, because pasted names must be complete.
+ */
+export const removeNodeDomain = (row: Row, width: number, looks: Looks): Row =>
+  (looks.nodeDomain ?? '') === '' || rowWidth(row, looks) <= width
+    ? row
+    : row.map(piece => ({ ...piece, text: dropDomain(piece.text, looks.nodeDomain ?? '') }))
+
+const shortenTogether = memoizeLast(
+  (names: readonly string[], width: number, isAscii: boolean, hasConsoleFont: boolean, domain: string) => {
+    const looks: CutLooks = { isAscii, hasConsoleFont }
+    const texts = new Map([...new Set(names)].map(name => [name, dropDomainIfTooLong(name, width, isAscii, domain)]))
+    const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE.test(text)).length
+    const short = new Map<string, string>()
+    if (nonAsciiCount > MAX_NON_ASCII) return short
+    for (const [name, text] of texts) short.set(name, cutMiddle(text, width, looks))
+    for (let pass = 0; pass < MAX_PASSES; pass++) {
+      for (const alike of findEqual(short)) {
+        const parts = splitWhereEqual(alike.map(name => texts.get(name) ?? name))
+        for (const [index, part] of parts.entries()) short.set(alike[index] ?? '', cutAround(part, width, looks))
+      }
+    }
+    for (const [index, name] of findEqual(short).flat().toSorted().entries()) {
+      const number = `#${index + 1}`
+      short.set(name, cutText(`${texts.get(name)} `, width - number.length, looks) + number)
+    }
+    return short
+  },
+)
+
+function dropDomainIfTooLong(name: string, width: number, isAscii: boolean, domain: string): string {
+  const whole = visibleText(name, isAscii)
+  return textWidth(whole) <= width ? whole : dropDomain(whole, domain)
+}
+
+/** Names that share their first difference may differ in a second one. */
+const MAX_PASSES = 3
+
+const findEqual = (short: ReadonlyMap<string, string>): readonly (readonly string[])[] =>
+  short.size === new Set(short.values()).size
+    ? []
+    : [...Map.groupBy(short.keys(), name => short.get(name)).values()].filter(names => names.length > 1)
+
+type Parts = { readonly before: string; readonly different: string; readonly after: string }
+
+/** Separates the common start and end of the texts from the part that differs. */
+function splitWhereEqual(texts: readonly string[]): readonly Parts[] {
+  const all = texts.map(text =>
+    PRINTABLE.test(text) ? text.split('') : Array.from(splitGraphemes(text), ({ segment }) => segment),
+  )
+  const start = countEqual(all, (text, index) => text[index])
+  const end = countEqual(
+    all.map(text => text.slice(start)),
+    (text, index) => text.at(-1 - index),
+  )
+  return all.map(text => ({
+    before: text.slice(0, start).join(''),
+    different: text.slice(start, text.length - end).join(''),
+    after: text.slice(text.length - end).join(''),
+  }))
+}
+
+function countEqual(
+  texts: readonly (readonly string[])[],
+  graphemeAt: (text: readonly string[], index: number) => string | undefined,
+): number {
+  const [first = []] = texts
+  const shortest = Math.min(...texts.map(text => text.length))
+  const index = first.findIndex((_, at) => texts.some(text => graphemeAt(text, at) !== graphemeAt(first, at)))
+  return index < 0 ? shortest : Math.min(index, shortest)
+}
+
+/** The part that differs, with as much text before it as fits. */
+function cutAround({ before, different, after }: Parts, width: number, looks: CutLooks): string {
+  const { cut } = glyphsOf(looks)
+  const end = after === '' ? '' : cut
+  const room = width - end.length
+  const start = before + different
+  if (textWidth(start) <= room)
+    return start + (after === '' ? '' : cutText(`${after} `, width - textWidth(start), looks))
+  return (
+    (textWidth(different) < room ? cutStart(start, room, looks) : cut + cutMiddle(different, room - 1, looks)) + end
+  )
+}
+
+const dropDomain = (text: string, domain: string): string => (domain === '' ? text : text.replaceAll(domain, ''))

@@ -1,0 +1,206 @@
+import type { TaskState } from '../../../swarm/rules/task-states.ts'
+
+/** The characters that frames are drawn with. Each is one cell wide. */
+export type Glyphs = {
+  /** Separates the parts of the header. */
+  readonly rule: string
+  readonly border: BoxStyle
+  /** The border of the panel in focus, which is visible without colours too. */
+  readonly focusedBorder: BoxStyle
+  readonly dot: string
+  readonly circle: string
+  readonly warning: string
+  /** Mark the selected row, in the panel in focus and in other panels. */
+  readonly pointer: string
+  readonly faintPointer: string
+  readonly separator: string
+  /** Separates breadcrumbs. */
+  readonly step: string
+  readonly cut: string
+  readonly back: string
+  readonly barStart: string
+  readonly barEnd: string
+  readonly running: string
+  readonly starting: string
+  readonly waiting: string
+  readonly failed: string
+  /** A cell of a time line with more than nine failed tasks. */
+  readonly manyFailed: string
+  /**
+   * Cells of a time line. `over`: the last task is gone. `unknown`: before the first known task, or the node was down.
+   */
+  readonly over: string
+  readonly unknown: string
+  /** The border between two tasks in a time line. */
+  readonly edge: string
+  readonly tick: string
+  readonly caretUp: string
+  /** A completed task of a job, and a task that is shutting down. */
+  readonly done: string
+  readonly leaving: string
+  readonly caret: string
+  readonly times: string
+  /** Mark the column that the rows are sorted by. */
+  readonly ascending: string
+  readonly descending: string
+  /** Stands before a marked row. */
+  readonly mark: string
+  /** Lines of charts, the second one dotted, and the empty part of bars. */
+  readonly line: string
+  readonly dotted: string
+  readonly rest: string
+  /** The states of a task. From New to Running, the blocks get taller. */
+  readonly states: Readonly<Record<TaskState, string>>
+}
+
+export type BoxStyle = Readonly<
+  Record<'top' | 'bottom' | 'left' | 'right' | 'topLeft' | 'topRight' | 'bottomLeft' | 'bottomRight', string>
+>
+
+export const UNICODE_GLYPHS: Glyphs = {
+  rule: '─',
+  border: boxStyle('─', '│', '┌┐└┘'),
+  focusedBorder: boxStyle('━', '┃', '┏┓┗┛'),
+  dot: '●',
+  circle: '○',
+  warning: '▲',
+  pointer: '›',
+  faintPointer: '·',
+  separator: '·',
+  step: '›',
+  cut: '…',
+  back: '←',
+  barStart: '▕',
+  barEnd: '▏',
+  running: '█',
+  starting: '▒',
+  waiting: '·',
+  failed: 'x',
+  manyFailed: '!',
+  over: '░',
+  unknown: '┄',
+  edge: '▏',
+  tick: '┴',
+  caretUp: '▲',
+  done: '√',
+  leaving: '↓',
+  caret: '▏',
+  times: '×',
+  ascending: '↑',
+  descending: '↓',
+  mark: '+',
+  line: '─',
+  dotted: '·',
+  rest: '░',
+  states: {
+    new: '·',
+    allocated: '▁',
+    pending: '▂',
+    assigned: '▃',
+    accepted: '▄',
+    preparing: '▅',
+    ready: '▆',
+    starting: '▇',
+    running: '█',
+    complete: '√',
+    shutdown: '■',
+    failed: 'x',
+    rejected: '!',
+    remove: '↓',
+    orphaned: '?',
+  },
+}
+
+/** For terminals without eighth blocks. */
+const NUMBERED_STATES = {
+  new: '0',
+  allocated: '1',
+  pending: '2',
+  assigned: '3',
+  accepted: '4',
+  preparing: '5',
+  ready: '6',
+  starting: '7',
+} as const
+
+/**
+ * For the Linux console. Its built-in font has only code page 437, without thick lines, dots and thin bars.
+ * Source: torvalds/linux drivers/tty/vt/cp437.uni
+ */
+export const CONSOLE_GLYPHS: Glyphs = {
+  ...UNICODE_GLYPHS,
+  focusedBorder: boxStyle('═', '║', '╔╗╚╝'),
+  dot: '•',
+  pointer: '>',
+  cut: '~',
+  barStart: '│',
+  barEnd: '│',
+  caret: '_',
+  times: 'x',
+  step: '>',
+  unknown: '-',
+  edge: '|',
+  states: { ...UNICODE_GLYPHS.states, ...NUMBERED_STATES },
+}
+
+export const ASCII_GLYPHS: Glyphs = {
+  rule: '-',
+  border: boxStyle('-', '|', '++++'),
+  focusedBorder: boxStyle('=', '|', '++++'),
+  dot: '*',
+  circle: 'o',
+  warning: '!',
+  pointer: '>',
+  faintPointer: '-',
+  separator: '-',
+  step: '>',
+  cut: '~',
+  back: '<',
+  barStart: '[',
+  barEnd: ']',
+  running: '#',
+  starting: '+',
+  waiting: '.',
+  failed: 'x',
+  manyFailed: '!',
+  over: ':',
+  unknown: '-',
+  edge: '|',
+  tick: '+',
+  caretUp: '^',
+  done: 'o',
+  leaving: 'v',
+  caret: '_',
+  times: 'x',
+  ascending: '^',
+  descending: 'v',
+  mark: '+',
+  line: '-',
+  dotted: '.',
+  rest: '.',
+  states: {
+    ...NUMBERED_STATES,
+    running: '#',
+    complete: 'o',
+    shutdown: '=',
+    failed: 'x',
+    rejected: '!',
+    remove: 'v',
+    orphaned: '?',
+  },
+}
+
+/** `corners`: top left, top right, bottom left, bottom right. */
+function boxStyle(horizontal: string, vertical: string, corners: string): BoxStyle {
+  const [topLeft = '', topRight = '', bottomLeft = '', bottomRight = ''] = corners
+  return {
+    top: horizontal,
+    bottom: horizontal,
+    left: vertical,
+    right: vertical,
+    topLeft,
+    topRight,
+    bottomLeft,
+    bottomRight,
+  }
+}

@@ -1,0 +1,176 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import type { Slot } from '../../../swarm/cluster/cluster.ts'
+import type { UpdateDescription } from '../../../swarm/cluster/updates.ts'
+import type { TaskState } from '../../../swarm/rules/task-states.ts'
+import type { NodeAvailability, NodeState } from '../../../swarm/snapshot/node.ts'
+import type { UpdateState } from '../../../swarm/snapshot/service.ts'
+import type { ThemeName } from '../../state/state.ts'
+import { ASCII_GLYPHS, CONSOLE_GLYPHS, type Glyphs, UNICODE_GLYPHS } from './glyphs.ts'
+import { type Depth, type Role, type Style, THEMES } from './themes.ts'
+
+/** The properties of the terminal and the theme. */
+export type Looks = {
+  readonly theme: ThemeName
+  readonly depth: Depth
+  readonly isAscii: boolean
+  /** The Linux console, whose font has few characters outside code page 437. */
+  readonly hasConsoleFont?: boolean
+  /** The domain that all nodes share. It is the first part of a node's name to be cut. */
+  readonly nodeDomain?: string
+  /** All text is quiet, whatever its look is. */
+  readonly isFaded?: boolean
+}
+
+/** The looks that do not depend on the user's preferences. */
+export type TerminalLooks = Pick<Looks, 'depth' | 'isAscii' | 'hasConsoleFont'>
+
+/** The role of a text and its emphasis. Looks never carry information that the text does not have. */
+export type Look = {
+  /** Plain if left out. */
+  readonly role?: Role
+  /** The colours of a log line, as SGR parameters: `31`, `1;38;5;208;44`. */
+  readonly ownColours?: string
+  readonly bold?: boolean
+  readonly inverse?: boolean
+}
+
+export const isSameLook = (one: Look, other: Look): boolean =>
+  one.role === other.role &&
+  one.ownColours === other.ownColours &&
+  one.bold === other.bold &&
+  one.inverse === other.inverse
+
+export const PLAIN: Look = {}
+export const QUIET: Look = { role: 'quiet' }
+export const STRONG: Look = { role: 'strong' }
+export const GOOD: Look = { role: 'good' }
+export const WARNING: Look = { role: 'warning' }
+export const DANGER: Look = { role: 'danger' }
+export const KEY: Look = { role: 'key' }
+/** For facts that the user must not overlook: a simulation, read-only mode. */
+export const BADGE: Look = { role: 'badge' }
+
+/** A search result. */
+export const HIT: Look = { role: 'warning', bold: true, inverse: true }
+/** The name of a field beside its value. */
+export const FIELD: Look = { role: 'series-1' }
+
+/** Distinguish tasks in logs and lines in charts. They repeat after the last one. */
+export const SERIES: readonly [Look, ...Look[]] = [
+  { role: 'series-1' },
+  { role: 'series-2' },
+  { role: 'series-3' },
+  { role: 'series-4' },
+  { role: 'series-5' },
+  { role: 'series-6' },
+]
+
+export function glyphsOf({ isAscii, hasConsoleFont = false }: Pick<Looks, 'isAscii' | 'hasConsoleFont'>): Glyphs {
+  if (isAscii) return ASCII_GLYPHS
+  return hasConsoleFont ? CONSOLE_GLYPHS : UNICODE_GLYPHS
+}
+
+/** Whether the terminal lacks the fine characters of charts: Braille and eighth blocks. */
+export const isCoarse = ({ isAscii, hasConsoleFont = false }: Looks): boolean => isAscii || hasConsoleFont
+
+/** The style of a look on this terminal. */
+export function styleOf(look: Look, { theme, depth, isFaded }: Looks): Style {
+  if (depth === 1) return {}
+  const { role = 'plain', bold, inverse } = isFaded ? QUIET : look
+  const style = THEMES[theme][role][depth]
+  if (bold === undefined && inverse === undefined) return style
+  return { ...style, ...(bold && { bold }), ...(inverse && { inverse }) }
+}
+
+export type TextWeight = 'good' | 'info' | 'warning' | 'danger'
+
+export function weightLook(weight: TextWeight): Look {
+  switch (weight) {
+    case 'good':
+      return GOOD
+    case 'info':
+      return PLAIN
+    case 'warning':
+      return WARNING
+    case 'danger':
+      return DANGER
+    default:
+      return assertNever(weight)
+  }
+}
+
+export function nodeStateLook(state: NodeState): Look {
+  switch (state) {
+    case 'ready':
+      return PLAIN
+    case 'down':
+      return DANGER
+    case 'unknown':
+    case 'disconnected':
+      return WARNING
+    default:
+      return assertNever(state)
+  }
+}
+
+export const availabilityLook = (availability: NodeAvailability): Look => (availability === 'active' ? PLAIN : WARNING)
+
+export function taskStateLook(state: TaskState): Look {
+  switch (state) {
+    case 'running':
+      return GOOD
+    case 'failed':
+    case 'rejected':
+    case 'orphaned':
+      return DANGER
+    case 'complete':
+    case 'shutdown':
+    case 'remove':
+      return QUIET
+    case 'new':
+    case 'allocated':
+    case 'pending':
+    case 'assigned':
+    case 'accepted':
+    case 'preparing':
+    case 'ready':
+    case 'starting':
+      return WARNING
+    default:
+      return assertNever(state)
+  }
+}
+
+/** `problem`: a problem that Docker does not report, because it calls the update `updating` or `completed`. */
+export function updateLook(state: UpdateState, problem: UpdateDescription['problem'] = null): Look {
+  if (problem !== null) return problem === 'stalled' ? DANGER : WARNING
+  switch (state) {
+    case 'completed':
+      return QUIET
+    case 'updating':
+      return GOOD
+    case 'paused':
+    case 'rollback_paused':
+      return DANGER
+    case 'rollback_started':
+    case 'rollback_completed':
+      return WARNING
+    default:
+      return assertNever(state)
+  }
+}
+
+/** For a slot that is not running. */
+export const downReasonLook = (why: NonNullable<Slot['downReason']>): Look =>
+  why.kind === 'failing' || why.kind === 'on-down-node' ? DANGER : WARNING
+
+export const borderLook = (isFocused: boolean): Look => (isFocused ? KEY : QUIET)
+export const titleLook = (isFocused: boolean): Look => (isFocused ? KEY : STRONG)
+/** The selected row is inverse in the panel in focus, where only warnings keep their colour. */
+export function selectedLook(look: Look, isFocused: boolean): Look {
+  const { role, bold = false } = look
+  if (!isFocused) return { ...look, bold: true }
+  return role === 'warning' || role === 'danger'
+    ? { role, inverse: true, bold: true }
+    : { inverse: true, bold: bold || role === 'strong' }
+}

@@ -1,0 +1,92 @@
+import type { ThemeName } from '../../state/state.ts'
+
+/** The number of colours of a terminal. 1: only its default text and background colours. */
+export type Depth = 1 | 16 | 256
+
+/** The purpose of a text. The six series distinguish items of one kind and have no other meaning. */
+export type Role = 'plain' | 'quiet' | 'strong' | 'good' | 'warning' | 'danger' | 'key' | 'badge' | Series
+
+export type Series = 'series-1' | 'series-2' | 'series-3' | 'series-4' | 'series-5' | 'series-6'
+
+/** How a terminal shows a role. `colour`: an index in its palette. Users choose the first 16 colours themselves. */
+export type Style = {
+  readonly colour?: number
+  readonly bold?: boolean
+  readonly dim?: boolean
+  readonly inverse?: boolean
+}
+
+export type Theme = Readonly<Record<Role, { readonly 16: Style; readonly 256: Style }>>
+
+/**
+ * The only place that defines colours. `dark`, `safe` and `high-contrast` are for dark backgrounds, `light` is for
+ * light ones. `safe` and `light` use hues that people with red-green colour blindness can distinguish, after Okabe and
+ * Ito (https://jfly.uni-koeln.de/color/). The first 16 colours differ between terminals; the other 240 are fixed.
+ */
+export const THEMES: Readonly<Record<ThemeName, Theme>> = {
+  safe: {
+    ...commonStyles({ quiet: 246 }),
+    good: colour(14, 75),
+    warning: colour(11, 229),
+    danger: colour(9, 208, { bold: true }),
+    key: colour(6, 80, { bold: true }),
+    badge: colour(5, 175, { bold: true, inverse: true }),
+    ...series([6, 75], [3, 214], [2, 79], [5, 175], [14, 229], [13, 147]),
+  },
+  dark: {
+    ...commonStyles({ quiet: 246 }),
+    good: colour(2, 78),
+    warning: colour(3, 221),
+    danger: colour(1, 203, { bold: true }),
+    key: colour(6, 80, { bold: true }),
+    badge: colour(5, 176, { bold: true, inverse: true }),
+    ...series([6, 80], [3, 221], [2, 78], [5, 176], [14, 111], [13, 216]),
+  },
+  light: {
+    ...commonStyles({ quiet: 241 }),
+    good: colour(4, 26),
+    warning: colour(5, 94),
+    danger: colour(1, 125, { bold: true }),
+    key: colour(6, 24, { bold: true }),
+    badge: colour(5, 90, { bold: true, inverse: true }),
+    ...series([4, 26], [5, 90], [6, 23], [2, 22], [1, 125], [3, 94]),
+  },
+  'high-contrast': {
+    ...commonStyles({ quiet: 253 }),
+    // Dim text has no guaranteed contrast with 16 colours.
+    quiet: { 16: {}, 256: { colour: 253 } },
+    good: colour(14, 87, { bold: true }),
+    warning: colour(11, 229, { bold: true }),
+    danger: colour(9, 209, { bold: true, inverse: true }),
+    key: colour(15, 159, { bold: true }),
+    badge: colour(13, 219, { bold: true, inverse: true }),
+    ...series([14, 87], [11, 229], [10, 120], [13, 219], [15, 231], [7, 216]),
+  },
+}
+
+/** Plain text has the terminal's default colour, which users can read best. */
+function commonStyles({ quiet }: { readonly quiet: number }) {
+  return {
+    plain: { 16: {}, 256: {} },
+    strong: { 16: { bold: true }, 256: { bold: true } },
+    quiet: { 16: { dim: true }, 256: { colour: quiet } },
+  }
+}
+
+/** `few`: for 16 colours. `many`: for 256 colours. */
+function colour(few: number, many: number, rest: Omit<Style, 'colour'> = {}) {
+  return { 16: { colour: few, ...rest }, 256: { colour: many, ...rest } }
+}
+
+type Pair = readonly [few: number, many: number]
+
+function series(one: Pair, two: Pair, three: Pair, four: Pair, five: Pair, six: Pair) {
+  return {
+    'series-1': colour(...one),
+    'series-2': colour(...two),
+    'series-3': colour(...three),
+    'series-4': colour(...four),
+    'series-5': colour(...five),
+    'series-6': colour(...six),
+  }
+}

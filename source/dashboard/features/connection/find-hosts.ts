@@ -1,0 +1,31 @@
+import { withSwarm } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { isDiscoveredHost } from '../../state/hosts.ts'
+import type { ConnectionSettings, State } from '../../state/state.ts'
+
+/** Searches for hosts that lead to the swarm's managers whenever the list of managers changes. */
+export function findHostsIfManagersChanged(state: State): Step {
+  const { settings } = state
+  const { reading, simulation, polling } = state.swarm
+  if (reading === null) return stay(state)
+  const { host, cluster } = reading
+  const { quorum, nodeById, snapshot } = cluster
+  const isSimulated = simulation?.status != null
+  // The host in use already leads to this manager.
+  const isKnown = (nodeId: string) =>
+    !isSimulated && !isDiscoveredHost(settings, host) && nodeId === snapshot.self.nodeId
+  const managers = quorum.members
+    .filter(({ nodeId }) => !isKnown(nodeId))
+    .toSorted((a, b) => Number(b.isReachable) - Number(a.isReachable))
+    .map(({ nodeId, address }) => ({ hostname: nodeById.get(nodeId)?.node.hostname ?? '', address }))
+  const knownManagers = JSON.stringify([host, isSimulated, managers])
+  if (knownManagers === polling.knownManagers) return stay(state)
+  return {
+    state: withSwarm(state, { polling: { ...polling, knownManagers } }),
+    effects: [{ kind: 'find-hosts', host, isSimulated, managers }],
+  }
+}
+
+export function onHostsFound(state: State, connection: ConnectionSettings): State {
+  return { ...state, settings: { ...state.settings, ...connection } }
+}

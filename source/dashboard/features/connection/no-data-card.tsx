@@ -1,0 +1,133 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { assertNever } from '../../../basics/assert-never.ts'
+import { formatShortDuration } from '../../../basics/durations.ts'
+import { formatShellCommand } from '../../../basics/shell-command.ts'
+import { capitaliseFirstLetter } from '../../../basics/text.ts'
+import type { ConnectionStatus } from '../../../recording/entry.ts'
+import { formatLocked, UNLOCK_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import type { Area } from '../../components/area.ts'
+import { Card } from '../../components/card.tsx'
+import { useDashboardState } from '../../components/contexts.ts'
+import { BORDER_ROWS } from '../../components/drawn-panel.ts'
+import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
+import { Paragraph, Passages } from '../../components/passages.tsx'
+import type { Passage } from '../../components/text/passage.ts'
+import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { keyHint } from '../../state/key-hints.ts'
+import { listLockedManagers } from '../../state/lost-quorum.ts'
+import type { State } from '../../state/state.ts'
+import { describeFailure, formatRetry, hostName } from './explain-failure.ts'
+
+/**
+ * Shown before the first reading: the host that is being connected or, after a failure, the reason and the next
+ * attempt.
+ */
+export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
+  const state = useDashboardState()
+  const title = state.settings.source.name
+  if (state.past !== null) {
+    return (
+      <Card body={body} title={title}>
+        <Paragraph>{explainNoMoment(state)}</Paragraph>
+      </Card>
+    )
+  }
+  return (
+    <Card body={body} title={title}>
+      <Passages passages={linkParagraphs(state.swarm.polling.link, state)} maxRows={body.height - BORDER_ROWS} />
+      <Box marginTop={1}>
+        <KeyHints hints={listKeys(state)} gap={3} labelLook={QUIET} />
+      </Box>
+    </Card>
+  )
+}
+
+function listKeys(state: State): readonly KeyHint[] {
+  const hint = (action: string, label: string): KeyHint => [keyHint(state, action, key => key), label]
+  const init = canInit(state) ? [hint('init', 'create a swarm')] : []
+  return [...init, hint('read-now', 'retry now'), hint('leave', 'quit')].filter(([key]) => key !== '')
+}
+
+const canInit = ({ settings, swarm: { polling } }: State): boolean =>
+  !settings.isReadOnly && polling.link.kind === 'failed' && polling.link.problem.kind === 'not-a-swarm'
+
+const explainNoMoment = (state: State): string =>
+  state.past?.moment == null
+    ? 'Loading the recording…'
+    : `No data yet at this time${keyHint(state, 'step', key => `: ${key} steps forward`)}`
+
+function linkParagraphs(link: ConnectionStatus, state: State): readonly Passage[] {
+  const host = hostName(state, state.swarm.polling.host)
+  switch (link.kind) {
+    case 'live':
+    case 'connecting':
+      return [{ text: `Connecting to ${host}` }, ...explainWait(state)]
+    case 'late':
+      return [{ text: `${host} hasn't answered for ${formatShortDuration(state.now - link.since)}` }]
+    case 'no-leader':
+      return [...lockedParagraphs(state), ...noLeaderParagraphs(link, host), ...machineCommands(state)]
+    case 'failed': {
+      const { text, remedy } = describeFailure(state, link.problem)
+      return [
+        { text, look: DANGER },
+        ...(remedy === undefined ? [] : [{ text: remedy.text }]),
+        ...(remedy?.command === undefined ? [] : [{ command: remedy.command }]),
+        { text: capitaliseFirstLetter(formatRetry(link, state)), look: QUIET },
+      ]
+    }
+    default:
+      return assertNever(link)
+  }
+}
+
+const SLOW_CONNECTION_MS = 2_000
+
+function explainWait({ now, swarm: { polling } }: State): readonly Passage[] {
+  const { inFlight, link } = polling
+  const isResponding = inFlight?.ping === 'answered' || inFlight?.hasData === true
+  if (!isResponding || link.kind === 'live' || now - link.since < SLOW_CONNECTION_MS) return []
+  const text = 'The engine responds, but has not sent all nodes, services and tasks. Its manager may be overloaded.'
+  return [{ text, look: WARNING }]
+}
+
+function noLeaderParagraphs(
+  { phase, problem }: ConnectionStatus & { readonly kind: 'no-leader' },
+  host: string,
+): readonly Passage[] {
+  if (phase === 'election') {
+    return [
+      { text: `${host} answers. Its swarm is electing a leader.`, look: WARNING },
+      { text: 'This usually takes 10 to 20 s, and up to 90 s after a network fault.' },
+    ]
+  }
+  const managers = problem?.managers ?? []
+  const which = managers.length === 0 ? 'its managers' : `these managers: ${managers.join(', ')}`
+  return [
+    { text: `${host} answers, but its swarm has lost its quorum`, look: DANGER },
+    { text: `Start or reconnect more than half of ${which}. The swarm then recovers automatically.` },
+    // Without a leader, no engine reports whether autolock is on.
+    { text: `With autolock, a restarted manager also needs ${UNLOCK_COMMAND}.` },
+  ]
+}
+
+function lockedParagraphs(state: State): readonly Passage[] {
+  const locked = listLockedManagers(state)
+  return locked.length === 0
+    ? []
+    : [{ text: `${formatLocked(locked)}. Run there:`, look: DANGER }, { command: UNLOCK_COMMAND }]
+}
+
+/** A simulation may start without a quorum. The dashboard then lists no nodes, so machines are started by command. */
+function machineCommands({ settings: { source, hosts }, swarm: { polling } }: State): readonly Passage[] {
+  const [, folder] = /^unix:\/\/(.*)\/[^/]*$/.exec(hosts[polling.host] ?? '') ?? []
+  if (source.kind !== 'simulator' || folder === undefined) return []
+  const command = (...args: readonly string[]) =>
+    formatShellCommand(['swarmtop', 'machine', ...args, '--listen', folder])
+  return [
+    { text: 'To list its machines, run this in another terminal:' },
+    { command: command('list') },
+    { text: 'To start a machine:' },
+    { command: command('start', 'NAME') },
+  ]
+}

@@ -1,0 +1,316 @@
+import type { ConnectionStatus } from '../../../recording/entry.ts'
+import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
+import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import { addToJournal } from '../../state/add-to-journal.ts'
+import { withSwarm } from '../../state/change-state.ts'
+import { isReadFromSimulation } from '../../state/clock.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
+import { chooseNextHost, isDiscoveredHost, listUsableHosts } from '../../state/hosts.ts'
+import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_MS } from '../../state/lost-quorum.ts'
+import type { Polling, ReadingInFlight } from '../../state/polling.ts'
+import type { State } from '../../state/state.ts'
+import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
+import { followUpAt, isPingSlow, MAX_SILENCE_MS, notLiveSince, slowReadingMs } from './reading-timeouts.ts'
+import { servicesToRead } from './tasks-to-read.ts'
+
+/** Without a leader, the swarm is read at least this often, even if the interval is longer: elections end soon. */
+const MAX_LEADERLESS_INTERVAL_MS = 5000
+/** How often another host is probed while one serves, or while the swarm has no leader. */
+export const PROBE_INTERVAL_MS = 10_000
+const MAX_BACKOFF_MS = 10_000
+const REOPEN_WATCH_AFTER_MS = 5000
+/** The time from a swarm event to the reading: events come in bursts. */
+const CHANGE_DEBOUNCE_MS = 100
+const MIN_READING_GAP_MS = 250
+
+/** When the next reading, follow-up or watch is due, milliseconds since 1970. */
+export function readingDueAt(state: State): number {
+  const { inFlight, nextReadingAt, isWatching, link, nextWatchAt } = state.swarm.polling
+  const watch = !isWatching && link.kind === 'live' ? nextWatchAt : Number.POSITIVE_INFINITY
+  return Math.min(inFlight === null ? nextReadingAt : followUpAt(state, inFlight), watch)
+}
+
+/**
+ * Reads everything at once, when the user asks for it. A hanging reading is restarted. One that makes progress
+ * continues, and another reading follows if it does not include all tasks.
+ */
+export function readNow(before: State): Step {
+  const state = withPolling(before, { needsAllTasks: true })
+  const { inFlight, lastStartedAt, link } = state.swarm.polling
+  if (inFlight === null) {
+    const soonest = Math.max(state.now, lastStartedAt + MIN_READING_GAP_MS)
+    return readIfDue(withPolling(state, { nextReadingAt: soonest }))
+  }
+  const minWaitMs = link.kind === 'live' ? Math.max(1000, slowReadingMs(state)) : 1000
+  if (state.now - inFlight.lastDataAt >= minWaitMs) return andThen(abandonReading(state), startReading)
+  return stay(inFlight.hasAllTasks ? state : withPolling(state, { needsAnotherReading: true }))
+}
+
+/** More data has arrived: the connection is slow or the swarm is large, but nothing hangs. */
+export function onReadingProgress(state: State, requestId: number): Step {
+  const { inFlight, link } = state.swarm.polling
+  if (inFlight?.requestId !== requestId) return stay(state)
+  return stay(
+    withPolling(state, {
+      inFlight: { ...inFlight, lastDataAt: state.now, hasData: true, ping: 'not-yet' },
+      link: link.kind === 'late' ? { kind: 'live' } : link,
+    }),
+  )
+}
+
+/** The swarm has no leader, or the host cannot serve. */
+export function onReadingFailed(state: State, requestId: number, problem: EngineProblem): Step {
+  if (state.swarm.polling.inFlight?.requestId !== requestId) return stay(state)
+  const idle = withPolling(noteLock(state, state.swarm.polling.host, problem), { inFlight: null })
+  if (problem.kind !== 'no-leader') return failOver(idle, problem)
+  const delayMs = Math.max(1000, Math.min(state.settings.intervalMs, MAX_LEADERLESS_INTERVAL_MS))
+  return stay(withPolling(markLeaderless(idle, problem), { nextReadingAt: state.now + delayMs }))
+}
+
+/**
+ * The engine answers the ping but not the reading: the swarm has no leader, or the engine has just come back. If the
+ * silence lasts too long, the engine itself hangs, because it would report a missing leader.
+ */
+export function onPingAnswered(state: State, requestId: number): Step {
+  const { inFlight, link } = state.swarm.polling
+  if (inFlight?.requestId !== requestId || inFlight.ping !== 'asked') return stay(state)
+  // After a slow ping, too, the engine may have just come back.
+  const wasGone = link.kind === 'failed' || (!inFlight.hasData && inFlight.lastDataAt > inFlight.startedAt)
+  if (wasGone && !inFlight.followsPing) {
+    return andThen(abandonReading(state), rest => startReading(rest, { followsPing: true }))
+  }
+  if (!inFlight.hasData && isPingSlow(state, inFlight)) {
+    return stay(withPolling(state, { inFlight: { ...inFlight, lastDataAt: state.now, ping: 'not-yet' } }))
+  }
+  const answered = withPolling(state, { inFlight: { ...inFlight, ping: 'answered', pingAt: state.now } })
+  if (inFlight.hasData) return stay(answered)
+  const leaderless = markLeaderless(answered)
+  if (!isEngineHanging(leaderless)) return stay(leaderless)
+  // After a failure, this may be the first reading from another host, which gets its full time.
+  if (link.kind === 'failed') return stay(withPolling(answered, { leaderless: leaderless.swarm.polling.leaderless }))
+  return andThen(abandonReading(leaderless), rest => failOver(rest, HANGING_ENGINE))
+}
+
+export function onPingFailed(state: State, requestId: number, problem: EngineProblem): Step {
+  const { inFlight } = state.swarm.polling
+  if (inFlight?.requestId !== requestId || inFlight.ping !== 'asked') return stay(state)
+  const noted = noteLock(state, state.swarm.polling.host, problem)
+  return andThen(abandonReading(noted), abandoned => failOver(abandoned, problem))
+}
+
+/** Stores whether this problem of a host says that its engine is locked. */
+export function noteLock(state: State, host: number, problem: EngineProblem): State {
+  const { [host]: known, ...others } = state.swarm.polling.lockedHosts
+  if (problem.kind !== 'locked') return known === undefined ? state : withPolling(state, { lockedHosts: others })
+  const name = problem.node || (known ?? state.settings.hosts[host] ?? '')
+  return withPolling(state, { lockedHosts: { ...others, [host]: name } })
+}
+
+/** Reads the swarm soon. Polling continues all the same, because tasks and leaders change without an event. */
+export function onSwarmEvent(state: State): Step {
+  const { inFlight, nextReadingAt, lastStartedAt } = state.swarm.polling
+  if (inFlight !== null) return stay(withPolling(state, { needsAnotherReading: true }))
+  const soon = Math.max(state.now + CHANGE_DEBOUNCE_MS, lastStartedAt + MIN_READING_GAP_MS)
+  return stay(withPolling(state, { nextReadingAt: Math.min(nextReadingAt, soon) }))
+}
+
+/** The event stream ended. It is opened again while readings succeed. */
+export function onWatchEnded(state: State): Step {
+  return stay(withPolling(state, { isWatching: false, nextWatchAt: state.now + REOPEN_WATCH_AFTER_MS }))
+}
+
+/** Updates the connection status and schedules the next reading after a successful one. */
+export function finishReading(state: State): State {
+  const { settings } = state
+  const { polling } = state.swarm
+  const usual = polling.lastStartedAt + settings.intervalMs
+  const soonest = state.now + MIN_READING_GAP_MS
+  const nodeId = state.swarm.reading?.cluster.snapshot.self.nodeId ?? ''
+  return withPolling(state, {
+    ...(polling.nodeIdsByHost[polling.host] !== nodeId && {
+      nodeIdsByHost: { ...polling.nodeIdsByHost, [polling.host]: nodeId },
+    }),
+    inFlight: null,
+    ...(polling.inFlight?.hasAllTasks === false ? {} : { allTasksReadAt: polling.lastStartedAt, needsAllTasks: false }),
+    needsAnotherReading: false,
+    nextReadingAt: polling.needsAnotherReading
+      ? soonest
+      : Math.max(usual, Math.min(soonest, state.now + settings.intervalMs)),
+    link: polling.link.kind === 'live' ? polling.link : { kind: 'live' },
+    leaderless: null,
+    consecutiveFailures: 0,
+    maybeSlowHosts: [],
+    ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
+    failedHost: polling.host === 0 ? null : polling.failedHost,
+    probe: polling.host === 0 ? null : polling.probe,
+  })
+}
+
+/** Switches to the next host. It is asked at once, or after a growing pause if all hosts have failed. */
+export function failOver(state: State, problem: EngineProblem): Step {
+  const { settings } = state
+  const { polling } = state.swarm
+  const { host: nextHost, consecutiveFailures, rounds } = chooseNextHost(state)
+  const retryAt = state.now + (rounds > 0 ? backoffMs(rounds) : 0)
+  const failed = withPolling(withoutEarlyReading(state), {
+    inFlight: null,
+    consecutiveFailures,
+    host: nextHost,
+    nextReadingAt: retryAt,
+    link: { kind: 'failed', problem: problemToReport(state, problem), since: notLiveSince(state), retryAt },
+    failedHost: listUsableHosts(settings).length > 1 ? { host: polling.host, problem } : null,
+    probe: null,
+    nextProbeAt: state.now + PROBE_INTERVAL_MS,
+  })
+  const host = settings.hosts[polling.host] ?? ''
+  const isExpected = problem.kind === 'not-a-swarm' && state.swarm.operations.pendingMembership?.action === 'leave'
+  const logged =
+    isAnswering(polling.link) && !isExpected
+      ? addToJournal(failed, [{ kind: 'no-answer', host, problem, isSimulated: isReadFromSimulation(state) }])
+      : failed
+  return andThen(stopWatching(logged), readIfDue)
+}
+
+/** Follows a late reading with a ping, a new reading or another host. */
+export function followUpIfLate(state: State): Step {
+  const { inFlight } = state.swarm.polling
+  if (inFlight === null || state.now < followUpAt(state, inFlight)) return stay(state)
+  if (inFlight.ping === 'asked') {
+    return andThen(abandonReading(markMaybeSlow(state, inFlight)), rest => failOver(rest, createNoAnswerProblem(state)))
+  }
+  if (inFlight.ping === 'not-yet') return sendPing(state, inFlight)
+  const isHanging = !inFlight.hasData && isEngineHanging(state)
+  return andThen(abandonReading(state), rest => (isHanging ? failOver(rest, HANGING_ENGINE) : startReading(rest)))
+}
+
+/** Marks a host that had little time to answer. It may only be slow, and gets more time on its second try. */
+function markMaybeSlow(state: State, { startedAt }: ReadingInFlight): State {
+  const { host, maybeSlowHosts } = state.swarm.polling
+  if (state.now - startedAt >= MAX_SILENCE_MS || maybeSlowHosts.includes(host)) return state
+  return withPolling(state, { maybeSlowHosts: [...maybeSlowHosts, host] })
+}
+
+function sendPing(state: State, inFlight: ReadingInFlight): Step {
+  const { host, link } = state.swarm.polling
+  const pinged = withPolling(state, {
+    inFlight: { ...inFlight, ping: 'asked', pingAt: state.now },
+    link: link.kind === 'live' ? { kind: 'late', since: inFlight.startedAt } : link,
+  })
+  return { state: pinged, effects: [{ kind: 'ping', requestId: inFlight.requestId, host }] }
+}
+
+export function readIfDue(state: State): Step {
+  const { inFlight, nextReadingAt } = state.swarm.polling
+  return inFlight === null && state.now >= nextReadingAt ? startReading(state) : stay(state)
+}
+
+function startReading(state: State, { followsPing } = { followsPing: false }): Step {
+  const requestId = state.swarm.polling.lastRequestId + 1
+  const { host } = state.swarm.polling
+  const tasksOfServices = servicesToRead(state)
+  const hasAllTasks = tasksOfServices === null
+  const started = withPolling(state, {
+    lastRequestId: requestId,
+    lastStartedAt: state.now,
+    inFlight: {
+      requestId,
+      hasAllTasks,
+      startedAt: state.now,
+      lastDataAt: state.now,
+      hasData: false,
+      followsPing,
+      ping: 'not-yet',
+      pingAt: state.now,
+    },
+  })
+  const clusterOptions = clusterOptionsOf(withoutEarlyReading(state))
+  return {
+    state: started,
+    effects: [
+      {
+        kind: 'read',
+        requestId,
+        host,
+        tasksOfServices,
+        clusterOptions,
+        ...(wantsEarlyReading(state) && { wantsEarlyReading: true }),
+      },
+    ],
+  }
+}
+
+/** How the next reading is turned into a cluster. */
+export const clusterOptionsOf = ({ ui: { preferences }, swarm: { reading } }: State): ClusterOptions => ({
+  zoneLabel: preferences.zoneLabel,
+  previous: reading?.cluster ?? null,
+})
+
+/** Drops the reading in flight, if there is one. */
+export function abandonReading(state: State): Step {
+  const { inFlight } = state.swarm.polling
+  if (inFlight === null) return stay(state)
+  return {
+    state: withPolling(state, { inFlight: null }),
+    effects: [{ kind: 'abandon', requestId: inFlight.requestId }],
+  }
+}
+
+/** Opens the swarm's event stream while readings succeed. */
+export function watchIfDue(state: State): Step {
+  const { link, isWatching, nextWatchAt, host } = state.swarm.polling
+  if (link.kind !== 'live' || isWatching || state.now < nextWatchAt) return stay(state)
+  return { state: withPolling(state, { isWatching: true }), effects: [{ kind: 'watch', host }] }
+}
+
+/** Closes the event stream, so that the stream of another host can be opened. */
+export function stopWatching(state: State): Step {
+  if (!state.swarm.polling.isWatching) return stay(state)
+  const stopped = withPolling(state, { isWatching: false, nextWatchAt: state.now })
+  return { state: stopped, effects: [{ kind: 'unwatch' }] }
+}
+
+/** `problem`: omitted if no engine reported the missing leader, and only the silence of an engine shows it. */
+function markLeaderless(state: State, problem?: EngineProblem & { readonly kind: 'no-leader' }): State {
+  const previous = state.swarm.polling.leaderless
+  const leaderless = addLeaderlessSign(state, problem !== undefined)
+  const phase = judgeLeaderlessPhase(withPolling(state, { leaderless }))
+  const marked = withPolling(withoutEarlyReading(state), {
+    leaderless: { ...leaderless, phase },
+    link: { kind: 'no-leader', phase, since: notLiveSince(state), ...(problem === undefined ? {} : { problem }) },
+  })
+  if (phase === 'no-quorum') return previous?.phase === phase ? marked : addToJournal(marked, [{ kind: 'quorum-lost' }])
+  return previous === null ? addToJournal(marked, [{ kind: 'leader-lost' }]) : marked
+}
+
+const HANGING_ENGINE: EngineProblem = { kind: 'hanging', node: '', paths: ['/info'], forMs: MAX_ELECTION_MS }
+
+/** The failure of a named host matters more than that of a discovered host that was tried instead. */
+function problemToReport(
+  {
+    settings,
+    swarm: {
+      polling: { host, link },
+    },
+  }: State,
+  problem: EngineProblem,
+): EngineProblem {
+  return isDiscoveredHost(settings, host) && link.kind === 'failed' ? link.problem : problem
+}
+
+function isAnswering(link: ConnectionStatus): boolean {
+  return link.kind === 'live' || link.kind === 'late' || link.kind === 'no-leader'
+}
+
+function backoffMs(round: number): number {
+  return Math.min(MAX_BACKOFF_MS, 1000 * 2 ** (round - 1))
+}
+
+function createNoAnswerProblem({ now, swarm: { polling }, settings }: State): EngineProblem {
+  const address = settings.hosts[polling.host] ?? ''
+  const seconds = Math.round((now - (polling.inFlight?.lastDataAt ?? now)) / 1000)
+  return { kind: 'unreachable', address, detail: `waited ${seconds} s` }
+}
+
+export function withPolling(state: State, change: Partial<Polling>): State {
+  return withSwarm(state, { polling: { ...state.swarm.polling, ...change } })
+}

@@ -1,0 +1,86 @@
+import { formatList } from '../../../basics/name-lists.ts'
+import { findCommandServices } from '../../../operations/commands/follow-services.ts'
+import { type Consequence, warning } from '../../../operations/consequences/consequence.ts'
+import type { RollBack } from '../../../operations/roll-back.ts'
+import { createSequence } from '../../../operations/sequence.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
+import type { Action } from '../../state/action.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { FailedCommand } from '../../state/operations.ts'
+import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { askForSequence } from '../operations/ask-question.ts'
+import { withOperations } from '../operations/send-operation.ts'
+
+export const REVERT_DEPLOY: Action = {
+  name: 'revert-deploy',
+  keys: ['Z'],
+  group: 'everywhere',
+  description: 'after a failed deploy: roll back the services that it changed',
+  barLabel: 'roll back deploy',
+  isUseful: canChangeSwarm,
+  isUrgent: () => true,
+  yieldsKeys: true,
+  run: askForRollbacks,
+  whyNot: state => explainNoChangeNow(state) ?? explainNothingToRevert(state),
+  command: { name: 'revert', description: 'roll back the services of a failed deploy' },
+}
+
+/**
+ * Drops a failed deploy that has nothing left to roll back. A later, good deploy starts from the same specs, and would
+ * look like the failed one. Runs after every reading.
+ */
+export function dropRevertedDeploy(state: State): Step {
+  const { operations, reading } = state.swarm
+  const { failedCommand } = operations
+  if (failedCommand === null || reading === null || state.now - failedCommand.failedAt < CATCH_UP_MS) return stay(state)
+  const isReverted = listRollbacks(failedCommand, reading.cluster).length === 0
+  return stay(isReverted ? withOperations(state, { failedCommand: null }) : state)
+}
+
+/** The first readings after a failure may have begun before the last change of the command. */
+const CATCH_UP_MS = 10_000
+
+function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {
+  const { failedCommand } = operations
+  if (failedCommand === null || reading === null) return 'There is no failed deploy to roll back'
+  return listRollbacks(failedCommand, reading.cluster).length > 0
+    ? null
+    : `Nothing to roll back: no service has the settings of the failed ${failedCommand.operation.name}`
+}
+
+/**
+ * Swarm can only return to the previous spec. That must be the one from before the deploy: Swarm may have rolled the
+ * service back already, or someone may have changed it again. Services with too few tasks come first.
+ */
+function listRollbacks({ operation, clusterBefore }: FailedCommand, cluster: Cluster): readonly RollBack[] {
+  return findCommandServices(operation, clusterBefore, cluster)
+    .filter(({ service: { id, specs } }) => {
+      const old = clusterBefore.serviceById.get(id)?.service.specs.present
+      return old !== undefined && isSameSpec(specs.previous, old) && !isSameSpec(specs.present, old)
+    })
+    .toSorted((one, other) => Number(other.isBelowTarget) - Number(one.isBelowTarget))
+    .map(({ service }) => ({ kind: 'roll-back', serviceId: service.id, name: service.name }))
+}
+
+function askForRollbacks(state: State): Step {
+  const { failedCommand } = state.swarm.operations
+  const cluster = state.swarm.reading?.cluster
+  if (failedCommand === null || cluster === undefined) return stay(state)
+  const [first, ...others] = listRollbacks(failedCommand, cluster)
+  if (first === undefined) return stay(state)
+  return askForSequence(state, createSequence([first, ...others]), explainWhatStays(failedCommand, cluster))
+}
+
+function explainWhatStays({ operation, clusterBefore }: FailedCommand, cluster: Cluster): readonly Consequence[] {
+  const findOnlyIn = (one: Cluster, other: Cluster) =>
+    one.services
+      .filter(({ service }) => operation.services.includes(service.name) && !other.serviceById.has(service.id))
+      .map(({ service }) => service.name)
+  const [created, removed] = [findOnlyIn(cluster, clusterBefore), findOnlyIn(clusterBefore, cluster)]
+  return [
+    ...(created.length === 0 ? [] : [warning(`Created by the deploy, and not removed: ${formatList(created)}`)]),
+    ...(removed.length === 0 ? [] : [warning(`Removed by the deploy, and not restored: ${formatList(removed)}`)]),
+  ]
+}

@@ -1,0 +1,89 @@
+import { withNavigation } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { FormValues, OpenForm } from '../../state/form.ts'
+import { formatKey } from '../../state/key-groups.ts'
+import type { State } from '../../state/state.ts'
+import { type FormDefinition, type FormField, type FormPrompt, readValues, showForm } from './form.ts'
+import { INIT_FORM } from './init-form.ts'
+import { JOIN_FORM } from './join-form.ts'
+import { SERVICE_FORM } from './service-form.ts'
+
+const FORMS: Readonly<Record<OpenForm['kind'], FormDefinition>> = {
+  service: SERVICE_FORM,
+  init: INIT_FORM,
+  join: JOIN_FORM,
+}
+
+/** The open form with its present fields and values. */
+export type FilledForm = {
+  readonly definition: FormDefinition
+  readonly fields: readonly FormField[]
+  readonly focused: FormField | undefined
+  readonly values: FormValues
+  readonly isCopyOnly: boolean
+}
+
+export function fillForm(state: State, prompt: FormPrompt): FilledForm {
+  const definition = FORMS[prompt.form.kind]
+  const fields = definition.listFields(state)
+  return {
+    definition,
+    fields,
+    focused: fields.find(({ name }) => name === prompt.form.focus) ?? fields[0],
+    values: readValues(prompt, fields),
+    isCopyOnly: definition.isCopyOnly?.(state) === true,
+  }
+}
+
+/** Handles a key in a form. `null` if the key edits the text of the field. */
+export function pressFormKey(state: State, prompt: FormPrompt, key: string): Step | null {
+  const filled = fillForm(state, prompt)
+  const { fields, focused, values, isCopyOnly } = filled
+  const form = { ...prompt.form, values }
+  if (key === 'esc' || (isCopyOnly && key === 'q'))
+    return stay(withNavigation(state, { prompt: null, serviceDraft: null }))
+  if (key === COPY_KEY || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
+  if (key === 'enter') return submit(state, form, filled)
+  const focusStep = FOCUS_STEPS.get(key)
+  if (focusStep !== undefined && fields.length > 1) {
+    return stay(showForm(state, { ...form, focus: findNeighbour(fields, focused, focusStep)?.name ?? form.focus }))
+  }
+  if (focused?.choices === undefined) return focusStep === undefined ? null : stay(state)
+  const choice = findNeighbour(focused.choices, values[focused.name], focusStep ?? CHOICE_STEPS.get(key) ?? 0)
+  return stay(showForm(state, { ...form, focus: focused.name, values: { ...values, [focused.name]: choice ?? '' } }))
+}
+
+/** Letters are text in a form. */
+export const COPY_KEY = 'ctrl+y'
+
+const FOCUS_STEPS = new Map(Object.entries({ tab: 1, down: 1, 'shift+tab': -1, up: -1 }))
+const CHOICE_STEPS = new Map(Object.entries({ right: 1, l: 1, space: 1, left: -1, h: -1 }))
+
+const findNeighbour = <T>(items: readonly T[], item: T | undefined, step: number): T | undefined =>
+  items.at((items.indexOf(item as T) + step) % items.length)
+
+function submit(state: State, form: OpenForm, { definition, values }: FilledForm): Step {
+  const result = definition.submit(withNavigation(state, { prompt: null }), values)
+  if (!('error' in result)) return result
+  return stay(showForm(state, { ...form, focus: result.field ?? form.focus }, result.error))
+}
+
+/** The form stays open: not every terminal has a clipboard, so the user may have to select the command. */
+function copyCommand(state: State, form: OpenForm, { definition, values }: FilledForm): Step {
+  const preview = definition.preview(state, values)
+  if (typeof preview === 'string') return stay(showForm(state, form, 'There is no command to copy yet'))
+  const prompt = { kind: 'form', text: values[form.focus] ?? '', form: { ...form, isCopied: true } } as const
+  return { state: withNavigation(state, { prompt }), effects: [{ kind: 'copy', text: preview.command }] }
+}
+
+/** The keys for the last line of the screen. */
+export function listFormKeys(state: State, prompt: FormPrompt): readonly (readonly [key: string, label: string])[] {
+  const { definition, fields, focused, isCopyOnly } = fillForm(state, prompt)
+  return [
+    ['Enter', isCopyOnly ? 'copy' : (definition.submitLabel ?? 'continue')],
+    ...((focused?.choices?.length ?? 0) > 1 ? [['← →', 'choose'] as const] : []),
+    ...(fields.length > 1 ? [['Tab', 'next field'] as const] : []),
+    ...(isCopyOnly ? [] : [[formatKey(COPY_KEY), 'copy'] as const]),
+    ['Esc', isCopyOnly ? 'close' : 'cancel'],
+  ]
+}

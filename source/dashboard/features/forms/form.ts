@@ -1,0 +1,54 @@
+import { withNavigation } from '../../state/change-state.ts'
+import type { Step } from '../../state/effect.ts'
+import type { FormValues, OpenForm } from '../../state/form.ts'
+import type { Prompt, State } from '../../state/state.ts'
+
+/** Defines a form: its fields, the docker command for their values, and what Enter does. */
+export type FormDefinition = {
+  readonly title: string
+  /** The label of Enter. Omitted if a question follows. */
+  readonly submitLabel?: string
+  readonly listFields: (state: State) => readonly FormField[]
+  /** The command that does the same, or a sentence that says why there is none yet. */
+  readonly preview: (state: State, values: FormValues) => { readonly command: string } | string
+  /** A sentence below the command. */
+  readonly explain?: (state: State) => string
+  /** A risk of these values, for a form without a question; `''` if there is none. */
+  readonly warn?: (state: State, values: FormValues) => string
+  /** Whether Enter copies the command instead of calling `submit`. */
+  readonly isCopyOnly?: (state: State) => boolean
+  /** `state` has the form closed. After an error, the form stays open. */
+  readonly submit: (state: State, values: FormValues) => Step | FormError
+}
+
+/** `hint`: shown beside a text field. `choices`: the values of a field that takes no text; the first is the default. */
+export type FormField = {
+  readonly name: string
+  readonly label: string
+  readonly hint?: string
+  readonly choices?: readonly string[]
+}
+
+/** `field`: gets the focus. Omitted if the error is not about one field. */
+export type FormError = { readonly error: string; readonly field?: string }
+
+export type FormPrompt = Prompt & { readonly form: OpenForm }
+
+export const isFormPrompt = (prompt: Prompt | null): prompt is FormPrompt => prompt?.form !== undefined
+
+/** Opens a form, or moves its focus. */
+export function showForm(state: State, { kind, focus, values }: OpenForm, error?: string): State {
+  const form = { kind, focus, values }
+  return withNavigation(state, {
+    prompt: { kind: 'form', text: values[focus] ?? '', form, ...(error !== undefined && { error }) },
+  })
+}
+
+/** The values of all fields. A choice that is no longer offered becomes the first one. */
+export function readValues({ form, text }: FormPrompt, fields: readonly FormField[]): FormValues {
+  const values = fields.map(({ name, choices }) => {
+    const value = name === form.focus ? text : (form.values[name] ?? '')
+    return [name, choices === undefined || choices.includes(value) ? value : (choices[0] ?? '')]
+  })
+  return Object.fromEntries(values)
+}

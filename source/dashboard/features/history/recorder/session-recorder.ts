@@ -1,0 +1,68 @@
+import type { AppEvent } from '../../../state/event.ts'
+import type { State } from '../../../state/state.ts'
+import { type DerivedState, initialDerivedState } from '../replay/replay-state.ts'
+import { createTimeline, type Timeline, type TimelineLimits } from '../replay/timeline.ts'
+import { createLineBuilder } from './line-builder.ts'
+import { observeStep } from './observe-step.ts'
+
+/** Records the live dashboard in memory, so that the user can look back without a recording. */
+export type SessionRecorder = {
+  readonly timeline: Timeline
+  /** Records one event of the program and its effect on the live state. Returns at once and never throws. */
+  readonly observe: (event: AppEvent, before: State, after: State) => void
+  /** Resolves when everything observed so far is in the timeline. */
+  readonly whenDone: () => Promise<void>
+}
+
+/** The timeline shares the derived state with the program's own state, so that it takes no extra memory. */
+export function createSessionRecorder(limits: TimelineLimits): SessionRecorder {
+  const waiting: { readonly at: number; readonly derived: DerivedState }[] = []
+  let derived = initialDerivedState(0)
+  let hasFailed = false
+  const timeline = createTimeline({ limits, derivedState: () => derived })
+  const lineBuilder = createLineBuilder({
+    tool: '',
+    onLines: ({ lines }) => {
+      for (const line of lines) {
+        derived = takeDerivedBefore(line.at) ?? derived
+        timeline.append(line)
+      }
+    },
+    onError: () => {
+      hasFailed = true
+    },
+  })
+
+  /**
+   * Returns the derived state before the event at this time, and drops the waiting events up to it; `null` if there is
+   * none.
+   */
+  function takeDerivedBefore(at: number): DerivedState | null {
+    const index = waiting.findIndex(event => event.at === at)
+    return index < 0 ? null : (waiting.splice(0, index + 1).at(-1)?.derived ?? null)
+  }
+
+  return {
+    timeline,
+    observe: (event, before, after) => {
+      if (hasFailed) return
+      const observation = observeStep(event, before, after)
+      if (observation !== null) {
+        waiting.push({ at: observation.at, derived: derivedStateOf(before) })
+        lineBuilder.add(observation)
+      } else if (waiting.length === 0) timeline.extendTo(event.now)
+    },
+    whenDone: lineBuilder.whenDone,
+  }
+}
+
+const derivedStateOf = ({
+  swarm: { statusTimes, journal, taskHistory, trends, nodeReports, polling },
+}: State): DerivedState => ({
+  statusTimes,
+  journal,
+  taskHistory,
+  trends,
+  nodeReports,
+  link: polling.link,
+})

@@ -1,0 +1,134 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import { createSwarmBaseline } from '../../../operations/maintenance/find-changes.ts'
+import { isMaintenanceOver, type Maintenance } from '../../../operations/maintenance/maintenance.ts'
+import { decideNextAction, holdAfterFailure, type NextAction } from '../../../operations/maintenance/next-action.ts'
+import type { Operation } from '../../../operations/operation.ts'
+import { maintenanceInputOf } from '../../screens/maintenance/maintenance-inputs.ts'
+import { withSwarm } from '../../state/change-state.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
+import type { MaintenanceRun } from '../../state/maintenance.ts'
+import type { Reading } from '../../state/observations.ts'
+import type { State } from '../../state/state.ts'
+import { findObstacle, findReasonToWait, sendOperation } from '../operations/send-operation.ts'
+import { loadMaintenanceIfDue, maintenanceFileOf } from './maintenance-file.ts'
+import { addMaintenanceToJournal } from './maintenance-journal.ts'
+import { setMaintenanceRun } from './maintenance-run.ts'
+import { planNodeIfDue } from './plan-maintenance.ts'
+
+/** Continues a running maintenance as far as possible. Each change is saved before the next step starts. */
+export function advanceMaintenance(state: State): Step {
+  return andThen(andThen(loadMaintenanceIfDue(state), planNodeIfDue), continueRun)
+}
+
+function continueRun(state: State): Step {
+  const { run } = state.swarm.maintenance
+  const { reading } = state.swarm
+  if (run === null || reading === null || run.phase !== 'going' || run.saving !== null) return stay(state)
+  if (run.maintenance.clusterId !== reading.cluster.snapshot.clusterId) return stay(state)
+  if (run.operation?.result != null) return onOperationDone(state, run, reading)
+  if (run.maintenance !== run.saved) return saveMaintenance(state, run)
+  if (isMaintenanceOver(run.maintenance)) return finishMaintenance(state, run)
+  return run.operation === null ? takeNextAction(state, run, reading) : stay(state)
+}
+
+/** An operation that is no longer tracked counts as done: the next reading shows its effect. */
+function onOperationDone(state: State, run: MaintenanceRun, { cluster }: Reading): Step {
+  const { operation } = run
+  const next = { ...run, operation: null }
+  if (operation?.result?.kind !== 'failed') return continueRun(setMaintenanceRun(state, next))
+  return changeMaintenance(
+    state,
+    next,
+    holdAfterFailure(run.maintenance, operation.operation, operation.result.detail, cluster),
+  )
+}
+
+function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): Step {
+  const next = decideNextAction(run.maintenance, maintenanceInputOf(state, reading))
+  switch (next.kind) {
+    case 'changed':
+      return changeMaintenance(state, run, next.maintenance)
+    case 'do':
+      return startOperation(state, run, next)
+    case 'waits':
+      return stay(setWaitReason(state, run, next.text))
+    default:
+      return assertNever(next)
+  }
+}
+
+function startOperation(state: State, run: MaintenanceRun, { operation }: NextAction & { readonly kind: 'do' }): Step {
+  const waitReason = findReasonToWait(state, operation)
+  if (waitReason !== null) return stay(setWaitReason(state, run, waitReason))
+  const obstacle = findObstacle(state, operation)
+  if (obstacle !== null)
+    return changeMaintenance(state, run, holdAfterRefusal(run.maintenance, operation, obstacle, state))
+  const id = state.swarm.operations.lastId + 1
+  const sent = setMaintenanceRun(state, { ...run, operation: { id, operation, result: null }, waitReason: '' })
+  return sendOperation(sent, operation)
+}
+
+function holdAfterRefusal(
+  maintenance: Maintenance,
+  operation: Operation,
+  reason: string,
+  { swarm: { reading } }: State,
+): Maintenance {
+  return reading === null
+    ? maintenance
+    : holdAfterFailure(maintenance, operation, { kind: 'text', text: reason }, reading.cluster)
+}
+
+function setWaitReason(state: State, run: MaintenanceRun, text: string): State {
+  return run.waitReason === text ? state : setMaintenanceRun(state, { ...run, waitReason: text })
+}
+
+/** Applies a change. The next step starts after the change is saved. */
+function changeMaintenance(state: State, run: MaintenanceRun, maintenance: Maintenance): Step {
+  const changed = setMaintenanceRun(state, { ...run, maintenance, waitReason: '', changedAt: state.now })
+  return continueRun(addMaintenanceToJournal(changed, run.maintenance, maintenance))
+}
+
+function saveMaintenance(state: State, run: MaintenanceRun): Step {
+  const { maintenance, failedSave } = run
+  const file = maintenanceFileOf(state, maintenance.clusterId)
+  if (file === null) return continueRun(setMaintenanceRun(state, { ...run, saved: maintenance }))
+  if (failedSave?.maintenance === maintenance) return stay(state)
+  const requestId = state.swarm.maintenance.lastRequestId + 1
+  const saving = setMaintenanceRun(state, { ...run, saving: { requestId, maintenance }, failedSave: null })
+  return {
+    state: withSwarm(saving, { maintenance: { ...saving.swarm.maintenance, lastRequestId: requestId } }),
+    effects: [
+      {
+        kind: 'save-maintenance',
+        requestId,
+        file,
+        maintenance:
+          state.swarm.reading === null
+            ? maintenance
+            : { ...maintenance, standing: createSwarmBaseline(state.swarm.reading.cluster) },
+        isTakeover: run.saved === null,
+      },
+    ],
+  }
+}
+
+/** `error`: why the maintenance could not be saved. It then waits until the user tries again. */
+export function onMaintenanceSaved(state: State, requestId: number, error: string | null): State {
+  const { run } = state.swarm.maintenance
+  if (run?.saving?.requestId !== requestId) return state
+  const { maintenance } = run.saving
+  return setMaintenanceRun(
+    state,
+    error === null
+      ? { ...run, saving: null, saved: maintenance, failedSave: null }
+      : { ...run, saving: null, failedSave: { maintenance, error }, changedAt: state.now },
+  )
+}
+
+/** Nothing is left to continue, so the file is removed. */
+function finishMaintenance(state: State, run: MaintenanceRun): Step {
+  const finished = setMaintenanceRun(state, { ...run, phase: 'over', changedAt: state.now })
+  const file = maintenanceFileOf(state, run.maintenance.clusterId)
+  return { state: finished, effects: file === null ? [] : [{ kind: 'remove-maintenance', file }] }
+}

@@ -1,0 +1,76 @@
+import { notify, withSwarm } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { MaintenanceRun, StoredMaintenance } from '../../state/maintenance.ts'
+import type { State } from '../../state/state.ts'
+import { goTo } from '../navigation/views.ts'
+import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
+
+/**
+ * The path of a cluster's maintenance file. `null` for our own simulation, which ends with the program, and for an
+ * invalid cluster ID, which must not become part of a path.
+ */
+export function maintenanceFileOf({ settings }: State, clusterId: string): string | null {
+  const { stateFolder, source } = settings
+  if (stateFolder === undefined || source.kind === 'simulator' || !/^[A-Za-z0-9_-]{1,64}$/.test(clusterId)) return null
+  return `${stateFolder}/maintenance-${clusterId}.json`
+}
+
+/** How often the progress of another session is read. */
+const POLL_INTERVAL_MS = 5_000
+
+/** Loads the file once the cluster is known, and repeatedly while another session runs the maintenance. */
+export function loadMaintenanceIfDue(state: State): Step {
+  const clusterId = state.swarm.reading?.cluster.snapshot.clusterId ?? ''
+  const { maintenance } = state.swarm
+  const isFollowed = maintenance.run?.phase === 'elsewhere' && state.now >= maintenance.requestedAt + POLL_INTERVAL_MS
+  if (clusterId === '' || (maintenance.requestedClusterId === clusterId && !isFollowed)) return stay(state)
+  const file = maintenanceFileOf(state, clusterId)
+  return {
+    state: withSwarm(state, { maintenance: { ...maintenance, requestedClusterId: clusterId, requestedAt: state.now } }),
+    effects: file === null ? [] : [{ kind: 'load-maintenance', clusterId, file }],
+  }
+}
+
+/**
+ * Shows an unfinished maintenance at once, so that the user can continue it. `fileError`: a sentence about an invalid
+ * file.
+ */
+export function onMaintenanceLoaded(
+  state: State,
+  clusterId: string,
+  found: StoredMaintenance | null,
+  fileError: string | null,
+): State {
+  const { maintenance: previous } = state.swarm
+  if (previous.requestedClusterId !== clusterId) return state
+  if (fileError !== null)
+    return notify(withSwarm(state, { maintenance: { ...previous, fileError } }), 'warning', fileError)
+  if (previous.run?.phase === 'elsewhere') return followOtherSession(state, previous.run, found)
+  const isBusy = previous.run !== null && previous.run.phase !== 'proposed'
+  if (found === null || found.maintenance.clusterId !== clusterId || isBusy) return state
+  const { maintenance, otherSession } = found
+  const phase = otherSession === '' ? 'found' : 'elsewhere'
+  const run = { ...createMaintenanceRun(maintenance, phase, state.now), otherSession }
+  const text =
+    otherSession === ''
+      ? 'Found an unfinished maintenance. Check it, then continue or abort.'
+      : `${otherSession} is running this maintenance`
+  return notify(goTo(setMaintenanceRun(state, run), { kind: 'maintenance' }), 'warning', text)
+}
+
+/**
+ * Shows the progress of the other session. If that session has ended, the user can continue its maintenance. Without a
+ * file, the maintenance has finished.
+ */
+function followOtherSession(state: State, run: MaintenanceRun, found: StoredMaintenance | null): State {
+  if (found === null)
+    return notify(setMaintenanceRun(state, null), 'info', 'The maintenance of the other session has finished')
+  const { maintenance, otherSession } = found
+  if (otherSession !== '') return setMaintenanceRun(state, { ...run, maintenance, otherSession })
+  const interrupted = { ...createMaintenanceRun(maintenance, 'found', state.now), otherSession }
+  return notify(
+    setMaintenanceRun(state, interrupted),
+    'warning',
+    `${run.otherSession} is gone. Check its maintenance, then continue or abort.`,
+  )
+}

@@ -1,0 +1,168 @@
+import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
+import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import { explainDockerCounts } from '../../../swarm/cluster/docker-format.ts'
+import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
+import { findMissingData } from '../../../swarm/cluster/local-data.ts'
+import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
+import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import { selectedId, selectedRow } from '../../screens/registry.ts'
+import { findSelectedTask } from '../../screens/selection.ts'
+import { findWaysToFinish } from '../../screens/service/finish-update.ts'
+import { servicesByStack } from '../../screens/services/services.ts'
+import { findShownNodeId, findShownService, findShownSubject } from '../../screens/shown-service.ts'
+import { explainNoService } from '../../screens/tasks/tasks.ts'
+import type { NamedRef } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { currentView, type ScreenRef, screenOf, serviceIdOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { slotKeyOf } from '../../state/task-history.ts'
+import { push } from './views.ts'
+
+/**
+ * Explains why the selected slot is not running, or the worst slot of the selected object. Shows a notice if there is
+ * no problem.
+ */
+export function openWhy(state: State): State {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return notify(state, 'info', 'No data yet')
+  const { focus, screen } = currentView(state)
+  const task = findSelectedTask(state)
+  if (task !== null) {
+    const missing = explainNoService(state, task)
+    return missing === null ? explainTask(state, task, cluster) : notify(state, 'info', missing)
+  }
+  const slotRow =
+    focus === 'slots' ? selectedRow(state, 'slots') : focus === 'lanes' ? selectedRow(state, 'lanes') : null
+  const service = findShownService(state)
+  if (slotRow !== null && service !== null) return openSlot(state, service.service.id, slotRow.key)
+
+  const isOfNode = focus === 'nodes' || screen.kind === 'node' || findShownSubject(state)?.kind === 'node'
+  const nodeId = isOfNode ? findShownNodeId(state) : null
+  if (nodeId !== null) {
+    const node = cluster.nodeById.get(nodeId)
+    const name = node?.name ?? nodeId
+    const healthyText =
+      node?.node.state === 'down'
+        ? `${name} is down, and its services have enough tasks elsewhere`
+        : `Everything on ${name} is running`
+    return openWorstSlot(state, cluster.services, healthyText, slot => isSlotOfNode(slot, nodeId))
+  }
+  const stack =
+    focus === 'stacks'
+      ? selectedId(state, 'stacks')
+      : screen.ref?.kind === 'stack' && focus !== 'services'
+        ? screen.ref.id
+        : null
+  if (stack !== null) {
+    return openWorstSlot(state, servicesByStack(cluster).get(stack) ?? [], `No problems in the services of ${stack}`)
+  }
+  const isOfService = focus === 'services' || focus === 'matrix' || focus === 'doctor' || serviceIdOf(screen) !== null
+  return service !== null && isOfService
+    ? openWorstSlot(state, [service], formatNoProblems(service, cluster))
+    : openWorstSlot(state, cluster.services, 'No problems in any service')
+}
+
+/** If the task is running and another slot of its service is not, explains the other slot. */
+function explainTask(state: State, task: Task, cluster: Cluster): State {
+  const service = cluster.serviceById.get(task.serviceId)
+  const key = slotKeyOf(task, cluster)
+  const slot = service?.slots.find(other => other.key === key)
+  const worst = service === undefined || service.slots.length === 1 ? null : findWorstSlot(service)
+  if (slot?.downReason === null && slot.liveTask?.id === task.id && worst !== null) {
+    const status = slot.isRunning ? 'is running' : 'has finished'
+    return notify(openSlot(state, task.serviceId, worst.key), 'info', `${slot.name} ${status}, ${worst.name} is not`)
+  }
+  return openSlot(state, task.serviceId, key, task.id)
+}
+
+function isSlotOfNode({ downReason, liveTask, tasks }: Slot, nodeId: string): boolean {
+  if (liveTask?.nodeId === nodeId || (downReason !== null && 'nodeId' in downReason && downReason.nodeId === nodeId))
+    return true
+  return tasks.some(task => task.nodeId === nodeId && !isTerminal(task.state))
+}
+
+/** Includes the REPLICAS of `docker service ls`, because users also press `w` if they look wrong, such as 2/1. */
+function formatNoProblems(service: ClusterService, cluster: Cluster): string {
+  const replicas = explainDockerCounts(service, cluster)
+  return `No problems in ${service.service.name}${replicas && `. ${replicas}`}`
+}
+
+function openWorstSlot(
+  state: State,
+  services: readonly ClusterService[],
+  healthyText: string,
+  isIncluded: (slot: Slot) => boolean = ANY_SLOT,
+): State {
+  const candidates = services.flatMap(service => {
+    const slot = findWorstSlot({ ...service, slots: service.slots.filter(isIncluded) })
+    return slot === null ? [] : [{ serviceId: service.service.id, slot }]
+  })
+  const [worst] = candidates.toSorted((a, b) => rateSlotUrgency(b.slot) - rateSlotUrgency(a.slot))
+  if (worst !== undefined) return openSlot(state, worst.serviceId, worst.slot.key)
+  const stopped = isIncluded === ANY_SLOT ? openStoppedUpdate(state, services) : null
+  if (stopped !== null) return stopped
+  for (const { service, slots } of services) {
+    const slot = findHiddenProblem(slots.filter(isIncluded), state)
+    if (slot !== null) return openSlot(state, service.id, slot.key)
+  }
+  const [only, ...others] = services
+  if (only !== undefined && others.length === 0 && isIncluded === ANY_SLOT && isRolledBack(only)) {
+    return openProgress(state, only)
+  }
+  return notify(state, 'info', healthyText)
+}
+
+const ANY_SLOT = (): boolean => true
+
+/** The slot of a service that `w` explains; null if none needs an explanation. */
+const findSlotToExplain = (service: ClusterService, state: State): Slot | null =>
+  findWorstSlot(service) ?? findHiddenProblem(service.slots, state)
+
+/** A problem in a slot that counts as running or does not have to run. */
+const findHiddenProblem = (slots: readonly Slot[], state: State): Slot | null =>
+  slots.find(slot => findReplacementBlocker(slot) !== null) ??
+  slots.find(slot => isAbsent(slot, state) || isWithoutData(slot, state)) ??
+  null
+
+const isWithoutData = (slot: Slot, { swarm: { reading } }: State): boolean =>
+  reading !== null && findMissingData(slot, reading.cluster) !== null
+
+/** Whether the only task is on a node that does not report. This happens in global services. */
+function isAbsent({ liveTask, tasks }: Slot, { swarm: { reading } }: State): boolean {
+  return (
+    liveTask === null && reading !== null && tasks.some(task => findAbsentNodeState(task, reading.cluster) !== null)
+  )
+}
+
+/** All tasks of a service can be running although its update is paused or has stalled. */
+function openStoppedUpdate(state: State, services: readonly ClusterService[]): State | null {
+  const cluster = state.swarm.reading?.cluster
+  const stopped = services.find(entry => cluster !== undefined && findWaysToFinish(entry, cluster).length > 0)
+  return stopped === undefined ? null : openProgress(state, stopped)
+}
+
+const openProgress = (state: State, { service }: ClusterService): State =>
+  push(state, screenOf({ kind: 'service', id: service.id }), { focus: 'progress' })
+
+/** Whether Swarm rolled back the last update and the failed task still exists. */
+const isRolledBack = (entry: ClusterService): boolean =>
+  entry.service.update?.state === 'rollback_completed' && findTaskThatStoppedUpdate(entry) !== null
+
+/** `taskId`: the task to select on the new screen. */
+function openSlot(state: State, serviceId: string, slot: string, taskId?: string): State {
+  const selection = taskId === undefined ? {} : { selection: { tasks: taskId } }
+  return push(state, screenOf({ kind: 'slot', serviceId, slot }), { focus: 'story', ...selection })
+}
+
+/** Explains a task, or the slot of a service that needs an explanation most. */
+export const openWhyOf = (state: State, named: NamedRef): State =>
+  push(state, slotScreen(state, named), { focus: 'story' })
+
+function slotScreen(state: State, { id, slot }: NamedRef): ScreenRef {
+  if (slot !== undefined) return screenOf(slot)
+  const service = state.swarm.reading?.cluster.serviceById.get(id)
+  const worst = service && (findSlotToExplain(service, state) ?? service.slots[0])
+  return screenOf(worst === undefined ? { kind: 'service', id } : { kind: 'slot', serviceId: id, slot: worst.key })
+}

@@ -1,0 +1,92 @@
+import { isTable } from '../../screens/panel.ts'
+import { focusedPanel, rowIds, selectedId, sortableColumns } from '../../screens/registry.ts'
+import type { PromptCommand } from '../../state/action.ts'
+import { notify, withView } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { keyHint } from '../../state/key-hints.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { moveSelection } from './views.ts'
+
+/**
+ * Sorts the panel in focus by its next column. After the last column comes the default order. The first column
+ * is reversed if the rows are in its order already, so that the key has a visible effect.
+ */
+export function sortByNext(state: State): State {
+  const { focus, sorts } = currentView(state)
+  const names = sortableColumns(focusedPanel(state))
+  if (names.length === 0) return notify(state, 'info', 'Nothing to sort here')
+  const column = names[names.indexOf(sorts[focus]?.column ?? '') + 1]
+  const isDescending = isUsageColumn(state, column)
+  const sorted = sortBy(state, column ?? null, isDescending)
+  const isUnchanged = sorts[focus] === undefined && rowIds(sorted, focus).join() === rowIds(state, focus).join()
+  return isUnchanged ? sortBy(state, column ?? null, !isDescending) : sorted
+}
+
+const isUsageColumn = (state: State, column: string | undefined): boolean =>
+  focusedPanel(state).columns?.some(({ name, isUsage }) => name === column && isUsage) ?? false
+
+/** Sorts the panel in focus by a column. `null`: restores the default order. */
+function sortBy(state: State, column: string | null, isDescending: boolean): State {
+  const { focus, sorts } = currentView(state)
+  const sort = column === null ? undefined : { column, isDescending }
+  return notifySort(withView(state, { sorts: { ...sorts, [focus]: sort } }))
+}
+
+/** Tables mark their sort column. For other panels, a notice names it. */
+function notifySort(state: State): State {
+  const { focus, sorts } = currentView(state)
+  if (isTable(focusedPanel(state))) return state
+  const sort = sorts[focus]
+  if (sort === undefined) return notify(state, 'info', 'Back to the default sort')
+  return notify(state, 'info', `Sorted by ${sort.column}${sort.isDescending ? ', reversed' : ''}`)
+}
+
+export function flipSort(state: State): State {
+  const { focus, sorts } = currentView(state)
+  const sort = sorts[focus]
+  if (sort === undefined)
+    return notify(state, 'info', `Sort by a column first${keyHint(state, 'sort', key => ` (${key})`)}`)
+  return sortBy(state, sort.column, !sort.isDescending)
+}
+
+/** Marks the selected row, or takes its mark away, and goes to the next one. */
+export function markSelected(state: State): State {
+  const { focus, marks } = currentView(state)
+  const id = selectedId(state, focus)
+  if (id === null) return state
+  const marked = marks[focus] ?? []
+  const changed = marked.includes(id) ? marked.filter(other => other !== id) : [...marked, id]
+  return moveSelection(withView(state, { marks: { ...marks, [focus]: changed } }), 'row', 1)
+}
+
+export const SORT_COMMAND: PromptCommand = {
+  name: 'sort',
+  aliases: ['order'],
+  argument: 'column',
+  description: 'sort by a column; add desc to reverse',
+  run: state => stay(sortBy(state, null, false)),
+  runWith: sortByArgument,
+}
+
+/** `argument`: `name` or `name desc`. The name may be shortened. */
+function sortByArgument(state: State, argument: string): Step {
+  const [prefix = '', direction = '', ...rest] = argument.trim().toLowerCase().split(/\s+/)
+  const columns = sortableColumns(focusedPanel(state))
+  const prefixed = columns.filter(name => name.startsWith(prefix))
+  // `c` is short for `current`, although `cpu` begins with it too.
+  const withoutUsage = prefixed.filter(name => !isUsageColumn(state, name))
+  const matching = withoutUsage.length > 0 ? withoutUsage : prefixed
+  const column = columns.includes(prefix) ? prefix : matching[0]
+  const isAmbiguous = column !== prefix && matching.length > 1
+  if (columns.length === 0) return warn(state, 'Nothing to sort here')
+  if (column === undefined || isAmbiguous) {
+    return warn(state, `There is no column "${prefix}" here: use ${columns.join(', ')}`)
+  }
+  if (rest.length > 0 || !['', 'asc', 'desc'].includes(direction)) {
+    return warn(state, `Only asc or desc can follow the column: :sort ${column} desc`)
+  }
+  return stay(sortBy(state, column, direction === '' ? isUsageColumn(state, column) : direction === 'desc'))
+}
+
+const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -1,0 +1,187 @@
+import { openView, panelNames, rowIds, selectedId } from '../../screens/registry.ts'
+import { withNavigation, withView } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { NO_FILTER } from '../../state/filter.ts'
+import { currentView, OVERVIEW, type ScreenRef, screenKey, type View } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+
+/** Moves the selection of the panel in focus, and stops at either end. */
+export function moveSelection(state: State, by: 'row' | 'page' | 'end', direction: 1 | -1): State {
+  const { focus, selection } = currentView(state)
+  const ids = rowIds(state, focus)
+  if (ids.length === 0) return state
+  const index = ids.indexOf(selectedId(state, focus) ?? '')
+  const distance = { row: 1, page: pageRows(state), end: ids.length }[by]
+  const nextIndex = Math.min(ids.length - 1, Math.max(0, index + direction * distance))
+  const id = ids[nextIndex]
+  return id === undefined ? state : withView(state, { selection: { ...selection, [focus]: id } })
+}
+
+/** Moves the selection of any panel by a number of rows, and stops at either end. */
+export function moveSelectionByRows(state: State, panel: string, by: number): State {
+  const ids = rowIds(state, panel)
+  const index = ids.indexOf(selectedId(state, panel) ?? '')
+  const id = ids[Math.min(ids.length - 1, Math.max(0, index + by))]
+  const { selection } = currentView(state)
+  return id === undefined ? state : withView(state, { selection: { ...selection, [panel]: id } })
+}
+
+/** Gives a panel the focus and selects a row. `id`: null keeps the selected row. */
+export function selectRow(state: State, panel: View['focus'], id: string | null): State {
+  const view = currentView(state)
+  if (!panelNames(view.screen).includes(panel)) return state
+  const focused = panel === view.focus ? state : withView(storeSelections(state), { focus: panel, filter: NO_FILTER })
+  const { selection } = currentView(focused)
+  return id === null ? focused : withView(focused, { selection: { ...selection, [panel]: id } })
+}
+
+/**
+ * Gives the focus to the next panel of the screen. After the last one comes the first. Clears the filter, which belongs
+ * to the panel that loses the focus.
+ */
+export function moveFocus(state: State, direction: 1 | -1): State {
+  const view = currentView(state)
+  const panels = panelNames(view.screen)
+  if (panels.length < 2) return state
+  const index = panels.indexOf(view.focus)
+  const focus = panels[(index + direction + panels.length) % panels.length] ?? view.focus
+  return withView(storeSelections(state), { focus, filter: NO_FILTER })
+}
+
+/**
+ * Clears the log search, the marks or the filter. If there are none, returns to the previous screen. Does nothing on
+ * the first screen.
+ */
+export function goBack(state: State): State {
+  const { focus, marks, filter, logOptions } = currentView(state)
+  if (logOptions !== undefined && logOptions.search !== '')
+    return withView(state, { logOptions: { ...logOptions, search: '', showsOnlyHits: false } })
+  if ((marks[focus] ?? []).length > 0) return withView(state, { marks: { ...marks, [focus]: [] } })
+  if (filter.text !== '') return withView(storeFocusedSelection(state), { filter: NO_FILTER })
+  const { stack } = state.ui.navigation
+  return stack.length > 1 ? withStack(state, stack.slice(0, -1)) : state
+}
+
+/** Stores the selected row of the panel in focus, so that it stays selected when the filter is cleared. */
+function storeFocusedSelection(state: State): State {
+  const { focus, selection } = currentView(state)
+  const id = selectedId(state, focus)
+  return id === null ? state : withView(state, { selection: { ...selection, [focus]: id } })
+}
+
+/** Whether there is nothing to clear and no previous screen. */
+export function isHome(state: State): boolean {
+  const { focus, filter, marks } = currentView(state)
+  return state.ui.navigation.stack.length < 2 && filter.text === '' && (marks[focus] ?? []).length === 0
+}
+
+/** Returns to an earlier screen. `depth`: its index in the stack. */
+export function goToDepth(state: State, depth: number): State {
+  const { stack } = state.ui.navigation
+  return depth < stack.length - 1 ? withStack(state, stack.slice(0, depth + 1)) : state
+}
+
+/** Returns to the previous screen. `null` on the first one. */
+export function leaveScreen(state: State): Step | null {
+  const { stack } = state.ui.navigation
+  return stack.length < 2 ? null : stay(withStack(state, stack.slice(0, -1)))
+}
+
+/** Goes to a screen by name. Esc then leads to the overview. */
+export function goTo(state: State, screen: ScreenRef): State {
+  if (isSameScreen(currentView(state).screen, screen)) return state
+  const overview = state.ui.navigation.stack[0] ?? OVERVIEW
+  return withStack(state, screen.kind === 'overview' ? [overview] : [overview, restoreView(state, screen)])
+}
+
+/** Goes to the screen of an object. Esc then leads to the list that contains the object, where it is selected. */
+export function goToListedObject(
+  state: State,
+  list: { readonly screen: ScreenRef; readonly panel: string; readonly id: string },
+  screen: ScreenRef,
+  select: Partial<View>,
+): State {
+  if (isSameScreen(currentView(state).screen, screen)) return withView(state, select)
+  const overview = state.ui.navigation.stack[0] ?? OVERVIEW
+  const below = restoreView(state, list.screen)
+  const selected = { ...below, selection: { ...below.selection, [list.panel]: list.id } }
+  return withStack(state, [overview, selected, { ...restoreView(state, screen), ...select }])
+}
+
+/** Opens a screen above the current one. Esc returns. */
+export function push(state: State, screen: ScreenRef, select: Partial<View> = {}): State {
+  if (isSameScreen(currentView(state).screen, screen)) return withView(state, select)
+  const kept = storeFocusedSelection(storeSelections(state))
+  const view = { ...restoreView(kept, screen), ...select }
+  return withStack(kept, [...kept.ui.navigation.stack, view])
+}
+
+/** Undoes the last change of the screen. A second call undoes the first. */
+export function goToPreviousScreen(state: State): State {
+  const { previousStack } = state.ui.navigation
+  return previousStack === null ? state : withStack(state, previousStack)
+}
+
+/** Changes the stack of views. Saves the current view for when its screen is opened again. */
+function withStack(state: State, stack: readonly View[]): State {
+  const left = currentView(state)
+  const key = screenKey(left.screen)
+  const others = Object.entries(state.ui.navigation.savedViews).filter(([other]) => other !== key)
+  const savedViews = Object.fromEntries([...others.slice(1 - MAX_SAVED_VIEWS), [key, left]])
+  return withNavigation(state, { stack, previousStack: state.ui.navigation.stack, savedViews })
+}
+
+const MAX_SAVED_VIEWS = 100
+
+/**
+ * Stores the selected row of every panel, so that the selection does not move when rows are inserted before it. If a
+ * row of `before` is gone, selects its neighbour. The newest event stays selected until the user selects another one.
+ */
+export function storeSelections(state: State, before: State = state): State {
+  const { screen, selection } = currentView(state)
+  const moved = panelNames(screen).flatMap(panel => {
+    const id = findSelectionToStore(rowIds(state, panel), rowIds(before, panel), selection[panel], panel === 'events')
+    return id === selection[panel] ? [] : [[panel, id]]
+  })
+  return moved.length === 0 ? state : withView(state, { selection: { ...selection, ...Object.fromEntries(moved) } })
+}
+
+function findSelectionToStore(
+  ids: readonly string[],
+  idsBefore: readonly string[],
+  chosen: string | undefined,
+  isGrowing: boolean,
+): string | undefined {
+  if (chosen === undefined) return isGrowing ? undefined : ids[0]
+  if (ids.includes(chosen)) return chosen
+  const indexBefore = idsBefore.indexOf(chosen)
+  return ids.length === 0 || indexBefore < 0 ? chosen : ids[Math.min(indexBefore, ids.length - 1)]
+}
+
+/**
+ * Whether the selected object of the panel in focus is gone, so that keys apply to another one. Rows that a filter
+ * already hid do not count.
+ */
+export function hasLostSelection(state: State, before: State): boolean {
+  const { focus, selection } = currentView(before)
+  const chosen = selection[focus]
+  const isActedOn = focus === 'nodes' || focus === 'services' || focus === 'matrix' || focus === 'doctor'
+  if (!isActedOn || chosen === undefined || !rowIds(before, focus).includes(chosen)) return false
+  return !rowIds(state, focus).includes(chosen)
+}
+
+/** Whether a step has led to another screen. */
+export const hasOtherScreen = (before: State, after: State): boolean =>
+  !isSameScreen(currentView(before).screen, currentView(after).screen)
+
+/** The saved view of the screen, or a new one. */
+function restoreView({ ui: { navigation } }: State, screen: ScreenRef): View {
+  return navigation.savedViews[screenKey(screen)] ?? openView(screen)
+}
+
+const isSameScreen = (one: ScreenRef, other: ScreenRef): boolean => screenKey(one) === screenKey(other)
+
+/** Half of the screen, so that the last rows of a page stay visible in a panel of any height. */
+function pageRows(state: State): number {
+  return Math.max(1, Math.floor(state.ui.size.rows / 2))
+}

@@ -1,0 +1,155 @@
+import type { Operation } from '../../../operations/operation.ts'
+import type { NodeReport } from '../../../recording/line.ts'
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import {
+  hasNodeRefusedLogin,
+  isSshFailure,
+  type NodeProblem,
+  type NodeResult,
+  needsManualRetry,
+} from '../../../swarm/nodes/node-problem.ts'
+import { listNeededImages } from '../../../swarm/nodes/unused-images.ts'
+import { withSwarm } from '../../state/change-state.ts'
+import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
+import { createNodeTarget } from '../../state/hosts.ts'
+import { addNodeReport } from '../../state/node-reports.ts'
+import type { NodeAttempt, NodeNeeds, NodeTopic, RequestsToNode } from '../../state/node-requests.ts'
+import type { Reading } from '../../state/observations.ts'
+import type { State } from '../../state/state.ts'
+import { withPolling } from '../connection/polling.ts'
+import { hasContainer } from './node-calls.ts'
+
+const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 120_000 }
+const MAX_LIMITED_REQUESTS = 4
+/** A connection that has answered within this time is still open. */
+const OPEN_FOR_MS = 150_000
+
+/** Sends the requests that are due for these needs. Nothing is sent to nodes that no screen needs. */
+export function readNodesIfDue(before: State, needs: NodeNeeds): Step {
+  const { nodeRequests, reading, polling } = before.swarm
+  const isSame = TOPICS.every(topic => needs[topic].join() === nodeRequests.needs[topic].join())
+  const state = isSame ? before : withSwarm(before, { nodeRequests: { ...nodeRequests, needs } })
+  if (reading === null || polling.link.kind !== 'live' || reading.host !== polling.host) return stay(state)
+  // A node that refuses again stops all further logins, so it comes last.
+  const hasRefused = (nodeId: string): boolean => {
+    const problem = nodeRequests.byNode.get(nodeId)?.usage?.problem
+    return problem != null && hasNodeRefusedLogin(problem)
+  }
+  return TOPICS.flatMap(topic => needs[topic].map(nodeId => ({ topic, nodeId })))
+    .toSorted((one, other) => Number(hasRefused(one.nodeId)) - Number(hasRefused(other.nodeId)))
+    .reduce((step, { topic, nodeId }) => andThen(step, next => readIfDue(next, reading, nodeId, topic)), stay(state))
+}
+
+const TOPICS: readonly NodeTopic[] = ['health', 'usage']
+
+function readIfDue(state: State, reading: Reading, nodeId: string, topic: NodeTopic): Step {
+  const { now } = state
+  const { byNode } = state.swarm.nodeRequests
+  const entry = reading.cluster.nodeById.get(nodeId)
+  const requests = byNode.get(nodeId) ?? { pending: null }
+  if (entry === undefined || entry.node.state === 'down' || requests.pending !== null) return stay(state)
+  if (isWaiting(requests[topic], now)) return stay(state)
+  const isOpen = TOPICS.some(one => requests[one]?.problem === null && now - requests[one].answeredAt < OPEN_FOR_MS)
+  const isLimited = topic === 'health' || !isOpen
+  const limitedCount = [...byNode.values()].filter(({ pending }) => pending?.isLimited).length
+  if (isLimited && limitedCount >= MAX_LIMITED_REQUESTS) return stay(state)
+  const requestId = state.swarm.polling.lastRequestId + 1
+  const pending = { requestId, topic, sentAt: now, isLimited }
+  return {
+    state: withRequests(withPolling(state, { lastRequestId: requestId }), nodeId, { ...requests, pending }),
+    effects: [createEffect(state, reading, entry, pending)],
+  }
+}
+
+/** An answer from the future means that the clock was set back. */
+const isWaiting = (attempt: NodeAttempt | undefined, now: number): boolean =>
+  attempt !== undefined &&
+  now < attempt.dueAt &&
+  (attempt.answeredAt <= now || attempt.dueAt === Number.POSITIVE_INFINITY)
+
+function createEffect(
+  state: State,
+  { cluster }: Reading,
+  entry: ClusterNode,
+  { requestId, topic }: NonNullable<RequestsToNode['pending']>,
+): Effect {
+  const request = { requestId, target: createNodeTarget(state, entry) }
+  if (topic === 'health') return { kind: 'read-health', ...request, neededImages: listNeededImages(cluster.snapshot) }
+  const tasks = entry.tasks.filter(hasContainer).map(({ id, containerId }) => ({ taskId: id, containerId }))
+  return { kind: 'read-usage', ...request, tasks, capacity: entry.node.capacity }
+}
+
+/** Stores the answer, and lets the next node have its turn. Late answers are dropped. */
+export function onNodeAnswered(state: State, requestId: number, nodeId: string, result: NodeResult<NodeReport>): Step {
+  const { nodeRequests, nodeReports } = state.swarm
+  const requests = nodeRequests.byNode.get(nodeId)
+  if (requests?.pending?.requestId !== requestId) return stay(state)
+  const { topic, sentAt } = requests.pending
+  const idle = withRequests(state, nodeId, { ...requests, pending: null })
+  if (!result.ok) return readNodesIfDue(storeProblem(idle, nodeId, topic, result.problem), nodeRequests.needs)
+  const dueAt = Math.min(sentAt, state.now) + INTERVALS_MS[topic]
+  const attempt = { answeredAt: state.now, dueAt, problem: null, failureCount: 0 }
+  const reported = withSwarm(state, { nodeReports: addNodeReport(nodeReports, state.now, result.value) })
+  return readNodesIfDue(
+    withRequests(reported, nodeId, { ...requests, pending: null, [topic]: attempt }),
+    nodeRequests.needs,
+  )
+}
+
+/**
+ * For logins that fail without a refusal, and for answers without an end, which close their connection. Firewalls limit
+ * new connections, so the pauses grow quickly.
+ */
+const LOGIN_PAUSES_MS = [60_000, 180_000, 540_000]
+const LONGEST_LOGIN_PAUSE_MS = 900_000
+
+/** A failed login counts for both topics. */
+function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: NodeProblem): State {
+  const requests = state.swarm.nodeRequests.byNode.get(nodeId) ?? { pending: null }
+  const fail = (pauseMs: number, failureCount: number): NodeAttempt => ({
+    answeredAt: state.now,
+    dueAt: state.now + pauseMs,
+    problem,
+    failureCount,
+  })
+  if (needsManualRetry(problem)) {
+    const attempt = fail(Number.POSITIVE_INFINITY, 0)
+    return withRequests(state, nodeId, { ...requests, usage: attempt, health: attempt })
+  }
+  const failureCount = requests[topic]?.failureCount ?? 0
+  const paused = fail(LOGIN_PAUSES_MS[failureCount] ?? LONGEST_LOGIN_PAUSE_MS, failureCount + 1)
+  if (problem.kind === 'other-node' || isSshFailure(problem))
+    return withRequests(state, nodeId, { ...requests, usage: paused, health: paused })
+  const isEndless = problem.kind === 'engine' && problem.problem.kind === 'over-limit'
+  return withRequests(state, nodeId, { ...requests, [topic]: isEndless ? paused : fail(INTERVALS_MS[topic], 0) })
+}
+
+/** Reads the needed nodes at once, even those that have failed, when the user asks for it. */
+export function readNodesNow(state: State): Step {
+  const { needs, byNode } = state.swarm.nodeRequests
+  const stopped = [...byNode].flatMap(([id, { usage }]) => (usage?.dueAt === Number.POSITIVE_INFINITY ? id : []))
+  return readNodesIfDue(expireNodeRequests(state, [...needs.usage, ...needs.health, ...stopped]), needs)
+}
+
+/** Without this, the doctor and a recording would keep the disk and images from before. */
+export function readAfterPrune(state: State, operation: Operation): Step {
+  const { reading } = state.swarm
+  if (operation.kind !== 'prune' || reading === null) return stay(state)
+  return readIfDue(expireNodeRequests(state, [operation.nodeId]), reading, operation.nodeId, 'health')
+}
+
+function expireNodeRequests(state: State, nodeIds: readonly string[]): State {
+  return nodeIds.reduce((next, nodeId) => {
+    const requests = next.swarm.nodeRequests.byNode.get(nodeId)
+    if (requests === undefined) return next
+    const expired = TOPICS.flatMap(topic => (requests[topic] ? [[topic, { ...requests[topic], dueAt: 0 }]] : []))
+    return withRequests(next, nodeId, { ...requests, ...Object.fromEntries(expired) })
+  }, state)
+}
+
+function withRequests(state: State, nodeId: string, requests: RequestsToNode): State {
+  const { nodeRequests } = state.swarm
+  return withSwarm(state, {
+    nodeRequests: { ...nodeRequests, byNode: new Map(nodeRequests.byNode).set(nodeId, requests) },
+  })
+}

@@ -1,0 +1,171 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import { splitShellCommand } from '../../../basics/shell-command.ts'
+import { suggestWord } from '../../../basics/text.ts'
+import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
+import { findSelectedTask } from '../../screens/selection.ts'
+import { findShownService } from '../../screens/shown-service.ts'
+import type { Action, NamedRef } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { createNodeTarget } from '../../state/hosts.ts'
+import { KILLED, type NodeCall, type ShellEnd, type ShellRequest } from '../../state/node-requests.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-name.ts'
+import { NO_DATA_YET } from '../operations/send-operation.ts'
+import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from './node-calls.ts'
+
+const USAGE = ':exec api.3 -- COMMAND'
+const INTERACTIVE = { script: '' }
+
+export const SHELL_KEYS: readonly Action[] = [
+  {
+    name: 'shell',
+    keys: ['x'],
+    yieldsKeys: true,
+    group: 'task',
+    alsoIn: 'service',
+    description: 'open a shell in it; on a service, in one of its tasks',
+    barLabel: 'shell',
+    effect: 'opens a shell in a task',
+    run: state => openShell(state, findTargetTask(state), INTERACTIVE),
+    isUseful: state => openShell(state, findTargetTask(state), INTERACTIVE).effects.length > 0,
+    command: {
+      name: 'exec',
+      aliases: ['shell'],
+      argument: ['task', 'service'],
+      description: 'a shell or a command in a task: exec api.3 -- ps',
+      runWith: runExecCommand,
+    },
+  },
+  {
+    name: 'copy-shell',
+    keys: ['C'],
+    yieldsKeys: true,
+    group: 'task',
+    alsoIn: 'service',
+    description: 'copy the command that opens a shell in it',
+    effect: 'copies the command for a shell in a task',
+    run: copyShellCommand,
+  },
+]
+
+/** The selected task, or a running task of the selected service. */
+function findTargetTask(state: State): Task | null {
+  const cluster = state.swarm.reading?.cluster
+  const service = activeKeyGroups(state).includes('service') ? findShownService(state) : null
+  const tasks = service?.slots.flatMap(slot => slot.tasks) ?? []
+  return findSelectedTask(state) ?? (cluster === undefined ? null : chooseRunningTask(tasks, cluster))
+}
+
+const chooseRunningTask = (tasks: readonly Task[], { nodeById }: Cluster): Task | null =>
+  tasks.find(task => hasContainer(task) && nodeById.get(task.nodeId)?.node.state !== 'down') ?? tasks[0] ?? null
+
+const explainNoAccess = (state: State): string | null =>
+  explainNoChangeNow(state) ??
+  (state.settings.isReadOnly ? 'A shell can change anything, and swarmtop was started with --read-only' : null)
+
+function openShell(state: State, task: Task | null, command: ShellRequest['command']): Step {
+  const place = explainNoAccess(state) ?? findPlace(state, task)
+  if (typeof place === 'string') return warn(state, place)
+  const { entry, ...request } = place
+  const call = { task: request.task, text: `Connecting to ${request.task} on ${entry.name}…` }
+  return startNodeCall(state, entry, call, sent => ({
+    kind: 'open-shell',
+    ...sent,
+    shell: { ...request, command },
+    size: state.ui.size,
+  }))
+}
+
+/** Works in read-only mode too, because nothing is sent. */
+function copyShellCommand(state: State): Step {
+  const place = explainNoChangeNow(state) ?? findPlace(state, findTargetTask(state))
+  if (typeof place === 'string') return warn(state, place)
+  const { entry, containerId } = place
+  return { state, effects: [{ kind: 'copy-shell-command', target: createNodeTarget(state, entry), containerId }] }
+}
+
+export const onShellCommandCopied = (state: State, command: string, runsOn: string): State =>
+  notify(state, 'info', `Copied the command for a shell${runsOn === '' ? '' : `; run it on ${runsOn}`}`, command)
+
+/** Returns a sentence if the task has no running container. */
+function findPlace(
+  { swarm: { reading } }: State,
+  task: Task | null,
+): (Omit<ShellRequest, 'command'> & { readonly entry: ClusterNode }) | string {
+  if (reading === null) return NO_DATA_YET
+  if (task === null) return `No task is selected here: select one, or use ${USAGE}`
+  const { cluster } = reading
+  const name = formatTaskName(task, cluster)
+  const entry = cluster.nodeById.get(task.nodeId)
+  if (task.state !== 'running') return `This task of ${name} is not running (${task.state}): choose one that runs`
+  if (entry === undefined || !hasContainer(task)) return `The swarm lists no container for ${name}: choose another task`
+  const service = cluster.serviceById.get(task.serviceId)?.service.name ?? ''
+  return { entry, task: name, service, containerId: task.containerId }
+}
+
+/** `argument`: a task or a service, and optionally `--` and a command. */
+function runExecCommand(state: State, argument: string): Step {
+  const cluster = state.swarm.reading?.cluster
+  const [, name = '', text = ''] = /^(\S*)\s*(?:--(?:\s+|$))?(.*)$/s.exec(argument.trim()) ?? []
+  if (cluster === undefined) return warn(state, NO_DATA_YET)
+  if (name.startsWith('-')) return warn(state, `:exec takes a task and then the command: ${USAGE}`)
+  if (/['"]/.test(removeQuoted(text))) return warn(state, 'The command has a quote that is not closed')
+  const found = findByKinds(state, ['service', 'task'], name)
+  const [named] = found
+  if (named === undefined) {
+    const names = listNamed(state, 'task').map(task => task.name)
+    return warn(state, `There is no task "${name}": ${suggestWord(name, names, `use ${USAGE}`)}`)
+  }
+  const problem = explainAmbiguity(found, name)
+  const task = chooseTask(named, name, cluster)
+  if (problem !== null || task === null) return warn(state, problem ?? `${named.name} has no task: scale it up first`)
+  return openShell(state, task, parseCommand(text))
+}
+
+const removeQuoted = (text: string): string => text.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs, '')
+
+/** An ID means that very task. Otherwise a running task comes first. */
+function chooseTask({ id, slot }: NamedRef, typed: string, cluster: Cluster): Task | null {
+  const slots = cluster.serviceById.get(slot?.serviceId ?? id)?.slots ?? []
+  const tasks = slots.flatMap(({ key, tasks }) => (slot === undefined || key === slot.slot ? tasks : []))
+  if (slot !== undefined && id.startsWith(typed)) return tasks.find(task => task.id === id) ?? null
+  return chooseRunningTask(tasks, cluster)
+}
+
+/** Plain words and single quotes need no shell, so they work in every image. */
+function parseCommand(text: string): ShellRequest['command'] {
+  if (text === '' || /[|&;<>$`"\\*?~(){}]|^\w+=/.test(text.replace(/'[^']*'/g, ''))) return { script: text }
+  return { words: splitShellCommand(text).map(({ value }) => value) }
+}
+
+export function onShellEnded(before: State, requestId: number, end: ShellEnd): State {
+  const call = before.ui.nodeCall
+  if (call?.requestId !== requestId) return before
+  const state = endNodeCall(before)
+  if (end.kind === 'unreachable') return showNodeProblem(state, call.name, end.problem)
+  const text = explainEnd(call, end)
+  return text === null ? state : notify(state, 'warning', text)
+}
+
+/** Other exit codes of a shell are those of its last command, which the user has seen. */
+function explainEnd({ task, name }: NodeCall, end: Exclude<ShellEnd, { readonly kind: 'unreachable' }>): string | null {
+  switch (end.kind) {
+    case 'exited':
+      if (end.exitCode === null) return `The connection to ${name} ended before the process in ${task} did`
+      return end.exitCode === KILLED ? `The process in ${task} was killed: the task may have stopped` : null
+    case 'no-shell':
+      return `${task} has no bash, ash or sh: run a program with :exec ${task} -- PROGRAM`
+    case 'stopped':
+      return `The container of ${task} on ${name} has stopped: choose a running task`
+    case 'failed':
+      return `Can't run it in ${task}: ${end.text}`
+    default:
+      return assertNever(end)
+  }
+}
+
+const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

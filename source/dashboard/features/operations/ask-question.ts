@@ -1,0 +1,297 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
+import type { Operation } from '../../../operations/operation.ts'
+import { listOperations } from '../../../operations/plan/explain-plan.ts'
+import { findNewRisks, findNewRisksInLaterPlan, findNewRisksInPlan } from '../../../operations/plan/find-new-risks.ts'
+import type { Plan } from '../../../operations/plan/plan.ts'
+import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
+import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
+import type { Sequence } from '../../../operations/sequence.ts'
+import { notify, notifyNotDone, withView } from '../../state/change-state.ts'
+import { andThen, type Step, stay } from '../../state/effect.ts'
+import type { ChangeRequest, OpenQuestion, OperationsState } from '../../state/operations.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { readNow } from '../connection/polling.ts'
+import { sendFault } from '../connection/simulation.ts'
+import { hasOlderTasks } from '../connection/tasks-to-read.ts'
+import { explainWithPlan, isPlanAwaited, isWaitingForPlan, planTimeoutAt, requestPlan } from './plan-question.ts'
+import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
+import { sendMembership } from './send-membership.ts'
+import { sendNewCluster } from './send-new-cluster.ts'
+import { sendCommand, sendOperation, withOperations } from './send-operation.ts'
+import { startSequence } from './sequences.ts'
+
+/**
+ * Opens the question about these operations, or shows why none of them is possible. Impossible ones are left out, and
+ * the question lists them.
+ */
+export function askForOperations(state: State, operations: readonly Operation[]): Step {
+  return requestChange(state, { kind: 'operations', operations })
+}
+
+/**
+ * Asks about a sequence, which runs as a whole or not at all. `extraConsequences`: consequences that its operations do
+ * not show. If one of them is a danger, Enter alone does not confirm.
+ */
+export function askForSequence(state: State, sequence: Sequence, extraConsequences: readonly Consequence[] = []): Step {
+  return requestChange(state, { kind: 'sequence', sequence, extraConsequences })
+}
+
+/** Asks to drain a node by updating its services, as far as that is possible. */
+export function askForGracefulDrain(state: State, nodeId: string, name: string): Step {
+  return requestChange(state, { kind: 'graceful-drain', nodeId, name })
+}
+
+/** Asks about a fault in a machine of a simulation. A harmless fault is injected at once. */
+export function askForFault(state: State, fault: Fault): Step {
+  return requestChange(state, { kind: 'fault', fault })
+}
+
+/** Asks to force a new cluster from one manager of a simulation. */
+export function askForNewCluster(state: State, newCluster: NewCluster): Step {
+  return requestChange(state, { kind: 'new-cluster', newCluster })
+}
+
+/** Reviews a request. Opens a question, runs the change without one, or shows why it is impossible. */
+export function requestChange(state: State, request: ChangeRequest): Step {
+  const review = reviewRequest(state, request)
+  switch (review.kind) {
+    case 'refused':
+      return stay(notify(state, 'warning', review.reason))
+    case 'no-question':
+      return execute(state, review.action)
+    case 'question':
+      return andThen(requestPlan(showQuestion(state, request, review.question)), readAllTasks)
+    default:
+      return assertNever(review)
+  }
+}
+
+/** Replaces the open question. The details stay open if the user was reading them. */
+export function replaceQuestion(state: State, request: ChangeRequest): Step {
+  const hasDetails = state.swarm.operations.question?.hasDetails ?? false
+  return andThen(requestChange(decline(state), request), asked => {
+    const { question } = asked.swarm.operations
+    return stay(question === null ? asked : withQuestion(asked, { ...question, hasDetails }))
+  })
+}
+
+/** The question may concern tasks that were not read for a while. */
+const readAllTasks = (state: State): Step => (hasOlderTasks(state) ? readNow(state) : stay(state))
+
+/**
+ * The other way to drain the same node: graceful instead of plain, or plain instead of graceful. Null if the request is
+ * not the drain of one node.
+ */
+export function findOtherDrain(
+  request: ChangeRequest,
+): (ChangeRequest & { readonly kind: 'operations' | 'graceful-drain' }) | null {
+  if (request.kind === 'graceful-drain') {
+    const { nodeId, name } = request
+    return { kind: 'operations', operations: [{ kind: 'drain', nodeId, name }] }
+  }
+  if (request.kind !== 'operations') return null
+  const [operation, ...others] = request.operations
+  return operation?.kind === 'drain' && others.length === 0
+    ? { kind: 'graceful-drain', nodeId: operation.nodeId, name: operation.name }
+    : null
+}
+
+/** Whether the question accepts answers. Earlier keys were typed before it was on the screen. */
+export function isArmed({ swarm: { operations }, now }: State): boolean {
+  return operations.question === null || now >= operations.question.openedAt + MIN_ANSWER_DELAY_MS
+}
+
+export const isTypedInto = ({ rejectedKey }: OpenQuestion): boolean =>
+  rejectedKey?.kind === 'typed' || rejectedKey?.kind === 'repeat'
+
+/**
+ * Less time than anyone needs to read and answer. Over a slow connection, keys that were typed ahead arrive together.
+ */
+const MIN_ANSWER_DELAY_MS = 200
+
+/**
+ * When the question starts to accept answers or stops waiting for its plan, in milliseconds since 1970. Infinity if
+ * neither is pending.
+ */
+export function questionDueAt(state: State): number {
+  const { question } = state.swarm.operations
+  const armed = question === null || isArmed(state) ? Number.POSITIVE_INFINITY : question.openedAt + MIN_ANSWER_DELAY_MS
+  const heldUntil = question?.isConfirmed === true ? waitForSwarmUntil(state, question) : null
+  return Math.min(armed, planTimeoutAt(state), heldUntil ?? Number.POSITIVE_INFINITY)
+}
+
+/**
+ * A yes survives a short gap in the readings, such as the change to another manager. The next reading reviews the
+ * question again. Returns the end of that wait, in milliseconds since 1970; null if the yes does not wait. A command
+ * never waits, because its plan may be outdated afterwards.
+ */
+function waitForSwarmUntil({ swarm: { polling }, now }: State, { request }: OpenQuestion): number | null {
+  if (polling.link.kind === 'live' || !WAITING_REQUESTS.includes(request.kind)) return null
+  const until = polling.link.since + MAX_GAP_MS
+  return now < until ? until : null
+}
+
+const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = ['operations', 'sequence', 'graceful-drain']
+const MAX_GAP_MS = 10_000
+
+/**
+ * Reviews the open question after each reading. The user has to read it again if the operation became more dangerous,
+ * or if someone else changed a target. Other changes only update the text. If the request is no longer possible, the
+ * question closes.
+ * `running`: our operations before this reading, which may have completed them.
+ */
+export function refreshQuestion(state: State, running: OperationsState['running']): Step {
+  const openQuestion = state.swarm.operations.question
+  if (openQuestion === null || state.swarm.reading === null) return stay(state)
+  const review = reviewRequest(state, openQuestion.request)
+  if (review.kind === 'refused') return stay(refuse(state, review.reason))
+  if (review.kind === 'no-question') {
+    return stay(
+      notifyNotDone(decline(state), 'info', 'The swarm changed and the question was closed. Nothing was done.'),
+    )
+  }
+  const baseQuestion = review.question
+  const isSameAction = JSON.stringify(baseQuestion.action) === JSON.stringify(openQuestion.baseQuestion.action)
+  const operations = listOperations(baseQuestion.action)
+  const specFingerprints = fingerprintSpecs(operations, state.swarm.reading.cluster)
+  const changedNames = findOutsideChanges(operations, openQuestion.specFingerprints, specFingerprints, running)
+  // The plan for the old spec would contradict the new question.
+  const planRequest = isSameAction && changedNames === '' ? openQuestion.planRequest : null
+  const updated = { ...openQuestion, baseQuestion, planRequest, specFingerprints }
+  const newRisks = [
+    ...(changedNames === '' ? [] : [`someone else changed ${changedNames}`]),
+    ...findNewRisks(openQuestion.question, explainWithPlan(baseQuestion, planRequest)).map(({ text }) => text),
+  ]
+  return andThen(stay(updateQuestion(state, updated, newRisks, true)), requestPlan)
+}
+
+/**
+ * Adds the plan to the question. An earlier yes is executed if the plan shows no new risks; otherwise the question is
+ * asked again.
+ */
+export function onPlanReceived(state: State, requestId: number, plan: Plan): Step {
+  const openQuestion = state.swarm.operations.question
+  if (!isWaitingForPlan(openQuestion, requestId) || state.swarm.reading === null) return stay(state)
+  const planRequest = { ...openQuestion.planRequest, requestId: null, result: { kind: 'plan', plan } as const }
+  const before = openQuestion.planRequest.result
+  const newRisks =
+    before?.kind === 'plan'
+      ? findNewRisksInLaterPlan(openQuestion.question, before.plan, plan)
+      : findNewRisksInPlan(openQuestion.question, plan, state.swarm.reading.cluster)
+  const isRead = before !== null || !isPlanAwaited(state)
+  const texts = newRisks.map(({ text }) => text)
+  return confirmIfDue(updateQuestion(state, { ...openQuestion, planRequest }, texts, isRead))
+}
+
+/** Leaves the question without a plan. An earlier yes is executed. */
+export function onPlanFailed(state: State, requestId: number, text: string): Step {
+  const openQuestion = state.swarm.operations.question
+  if (!isWaitingForPlan(openQuestion, requestId)) return stay(state)
+  const { planRequest } = openQuestion
+  const result = planRequest.result ?? { kind: 'failed', text }
+  return confirmIfDue(
+    withQuestion(state, { ...openQuestion, planRequest: { ...planRequest, requestId: null, result } }),
+  )
+}
+
+/** Executes a yes that waited for the plan or the swarm, as soon as the wait is over. */
+export function confirmIfDue(state: State): Step {
+  const openQuestion = state.swarm.operations.question
+  return openQuestion?.isConfirmed === true && !mustWait(state, openQuestion)
+    ? confirm(state, openQuestion)
+    : stay(state)
+}
+
+const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
+  isPlanAwaited(state) || waitForSwarmUntil(state, openQuestion) !== null
+
+/** Updates the question. New risks withdraw a yes that was given or selected before. */
+function updateQuestion(state: State, updated: OpenQuestion, newRisks: readonly string[], isRead: boolean): State {
+  const question = addPlanResult(updated)
+  const { confirmation } = question
+  const before = updated.question.confirmation
+  const isSameName = confirmation.kind === 'type' && before.kind === 'type' && before.name === confirmation.name
+  const isStricter = confirmation.kind !== before.kind
+  const next = { ...updated, question, typedName: isSameName ? updated.typedName : '' }
+  if (newRisks.length === 0 && !isStricter) return withQuestion(state, next)
+  const texts = newRisks.length === 0 ? ['running tasks may be stopped or moved'] : newRisks
+  const { isConfirmed, rejectedKey } = updated
+  const isHighlighted = isRead || isConfirmed
+  return withQuestion(state, {
+    ...next,
+    selectedAnswer: isHighlighted || isStricter ? 'no' : updated.selectedAnswer,
+    isConfirmed: false,
+    rejectedKey: isConfirmed && !isTypedInto(updated) ? { kind: 'overtaken', key: 'y' } : rejectedKey,
+    newRisks: { at: state.now, texts, isHighlighted },
+  })
+}
+
+/** The question with its plan. The confirmation never gets easier. */
+function addPlanResult({ baseQuestion, planRequest, question }: OpenQuestion): Question {
+  const planned = explainWithPlan(baseQuestion, planRequest)
+  return { ...planned, confirmation: stricterConfirmation(question.confirmation, planned.confirmation) }
+}
+
+function showQuestion(state: State, request: ChangeRequest, baseQuestion: Question): State {
+  const { reading } = state.swarm
+  return withQuestion(state, {
+    request,
+    baseQuestion,
+    specFingerprints: reading === null ? {} : fingerprintSpecs(listOperations(baseQuestion.action), reading.cluster),
+    question: baseQuestion,
+    planRequest: null,
+    selectedAnswer: baseQuestion.confirmation.kind === 'enter' ? 'yes' : 'no',
+    isConfirmed: false,
+    rejectedKey: null,
+    newRisks: null,
+    typedName: '',
+    hasDetails: false,
+    scrollOffset: 0,
+    openedAt: state.now,
+  })
+}
+
+/** Executes the request, or lets it wait. Guards run again first, because the swarm may have changed. */
+export function confirm(state: State, openQuestion: OpenQuestion): Step {
+  if (mustWait(state, openQuestion))
+    return stay(withQuestion(state, { ...openQuestion, isConfirmed: true, rejectedKey: null }))
+  const { request, question } = openQuestion
+  const review = reviewRequest(state, request)
+  if (review.kind === 'refused') return stay(refuse(state, review.reason))
+  if (request.kind === 'command') return sendCommand(decline(state), request)
+  return execute(request.kind === 'operations' ? clearMarks(decline(state)) : decline(state), question.action)
+}
+
+function execute(state: State, action: RequestedAction): Step {
+  switch (action.kind) {
+    case 'fault':
+      return sendFault(state, action)
+    case 'new-cluster':
+      return sendNewCluster(state, action)
+    case 'membership':
+      return sendMembership(state, action)
+    case 'sequence':
+      return startSequence(state, action)
+    default:
+      return sendOperation(state, action)
+  }
+}
+
+const refuse = (state: State, reason: string): State => notifyNotDone(decline(state), 'warning', `Not done. ${reason}`)
+
+/** Closes the question without doing anything. */
+export function decline(state: State): State {
+  return withQuestion(state, null)
+}
+
+export function withQuestion(state: State, question: OpenQuestion | null): State {
+  return withOperations(state, { question })
+}
+
+/** Clears the marks of the panel in focus, because the operation on the marked items has started. */
+function clearMarks(state: State): State {
+  const { focus, marks } = currentView(state)
+  return (marks[focus] ?? []).length === 0 ? state : withView(state, { marks: { ...marks, [focus]: [] } })
+}

@@ -1,0 +1,62 @@
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { Action } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { State } from '../../state/state.ts'
+import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { requestChange } from './ask-question.ts'
+import { explainNoChange, findLinkProblem, isConnectedToWorker } from './review-membership.ts'
+import { NO_DATA_YET } from './send-operation.ts'
+import { targetNodes } from './targets.ts'
+
+export const LEAVE_SWARM: Action = {
+  name: 'leave-swarm',
+  keys: ['E'],
+  yieldsKeys: true,
+  group: 'node',
+  description: 'leave the swarm',
+  effect: 'lets a node leave the swarm',
+  run: leaveSelected,
+  whyNot: explainNoChange,
+  command: {
+    name: 'leave',
+    argument: ['node'],
+    description: 'let a node leave the swarm',
+    runOn: (state, { id }) => askToLeave(state, state.swarm.reading?.cluster.nodeById.get(id)),
+  },
+}
+
+/** Without a selected node, the connected engine leaves, as with `docker swarm leave`. */
+function leaveSelected(state: State): Step {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined || isConnectedToWorker(state)) return leaveAsWorker(state)
+  if (!activeKeyGroups(state).includes('node'))
+    return askToLeave(state, cluster.nodeById.get(cluster.snapshot.self.nodeId))
+  const [nodeId = '', other] = targetNodes(state)
+  return other === undefined
+    ? askToLeave(state, cluster.nodeById.get(nodeId))
+    : warn(state, 'Nodes leave one at a time. Clear the marks first.')
+}
+
+function askToLeave(state: State, entry: ClusterNode | undefined): Step {
+  const { reading } = state.swarm
+  if (entry === undefined || reading === null) return warn(state, 'Nothing is selected here')
+  const { name, node, isSelf } = entry
+  const target = { name, host: reading.host, nodeId: isSelf ? null : node.id }
+  const isForced = node.role === 'manager' || node.manager !== null
+  return requestChange(state, {
+    kind: 'membership',
+    change: { kind: 'membership', action: 'leave', ...target, isForced },
+  })
+}
+
+/** A worker gives no reading, but it can leave. */
+function leaveAsWorker(state: State): Step {
+  const problem = findLinkProblem(state)
+  if (problem?.kind === 'not-a-swarm') return warn(state, 'This engine is in no swarm')
+  if (problem?.kind !== 'worker' || state.settings.hosts.length > 1) return warn(state, NO_DATA_YET)
+  const target = { name: problem.node, host: 0, nodeId: null, isForced: false }
+  return requestChange(state, { kind: 'membership', change: { kind: 'membership', action: 'leave', ...target } })
+}
+
+const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -1,0 +1,80 @@
+import type { ApiMachine, MachineAction } from '../../../swarm/api/simulation.ts'
+import { findShownNodeId } from '../../screens/shown-service.ts'
+import type { Action } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { askForFault } from './ask-question.ts'
+
+const isOn = (state: State): boolean => (findMachine(state)?.power ?? 'off') !== 'off'
+const isOff = (state: State): boolean => findMachine(state)?.power === 'off'
+const isCut = (state: State): boolean => findMachine(state)?.isCut === true
+
+/** Faults in the machines of a simulation. */
+export const MACHINE_KEYS: readonly Action[] = [
+  machineKey('kill', 'K', () => 'kill', {
+    description: 'kill its machine',
+    effect: 'kills the machine of a node',
+    isUseful: isOn,
+  }),
+  machineKey('start', 'S', () => 'start', {
+    description: 'start its machine',
+    effect: 'starts the machine of a node',
+    isUseful: isOff,
+    isUrgent: isOff,
+  }),
+  machineKey('cut', 'X', cutOrHeal, {
+    description: 'cut or heal its network',
+    effect: 'cuts the network of a node',
+    isUseful: state => isOn(state) || isCut(state),
+    isUrgent: isCut,
+    formatBarLabel: state => (isCut(state) ? 'heal' : 'cut'),
+  }),
+  {
+    ...machineKey('shut-down', 'P', () => 'stop', {
+      description: 'shut its machine down cleanly',
+      effect: 'shuts down the machine of a node',
+      isUseful: isOn,
+    }),
+    barLabel: 'shut down',
+    yieldsKeys: true,
+  },
+]
+
+function machineKey(
+  name: string,
+  key: string,
+  chooseAction: (state: State, machine: string) => MachineAction,
+  more: Pick<Action, 'description' | 'effect' | 'isUseful' | 'isUrgent' | 'formatBarLabel'>,
+): Action {
+  return {
+    name,
+    keys: [key],
+    group: 'machine',
+    barLabel: name,
+    ...more,
+    run: state => injectFault(state, chooseAction),
+    whyNot: explainNoChangeNow,
+  }
+}
+
+/** Asks about a fault in the machine of the selected node. The machine has the node's hostname. */
+function injectFault(state: State, chooseAction: (state: State, machine: string) => MachineAction): Step {
+  const nodeId = findShownNodeId(state) ?? ''
+  const machine = state.swarm.reading?.cluster.nodeById.get(nodeId)?.node.hostname
+  if (machine === undefined) return stay(notify(state, 'warning', 'Nothing is selected here'))
+  return askForFault(state, { kind: 'fault', action: chooseAction(state, machine), nodeId, machine })
+}
+
+/** The machine of the selected node, if the user may change it. */
+function findMachine(state: State): ApiMachine | undefined {
+  if (state.settings.isReadOnly) return undefined
+  const { reading, simulation } = state.swarm
+  const hostname = reading?.cluster.nodeById.get(findShownNodeId(state) ?? '')?.node.hostname
+  return simulation?.status?.machines.find(({ name }) => name === hostname)
+}
+
+function cutOrHeal({ swarm: { simulation } }: State, machine: string): MachineAction {
+  return simulation?.status?.machines.find(({ name }) => name === machine)?.isCut === true ? 'heal' : 'cut'
+}

@@ -1,0 +1,329 @@
+import type { OnNode } from '../../../operations/changes/node-operation.ts'
+import type { OnService } from '../../../operations/changes/service-operation.ts'
+import type { Operation } from '../../../operations/operation.ts'
+import { findSelectedTask } from '../../screens/selection.ts'
+import { findWaysToFinish } from '../../screens/service/finish-update.ts'
+import { findShownNodeId } from '../../screens/shown-service.ts'
+import { explainNoService } from '../../screens/tasks/tasks.ts'
+import type { Action, CommandObjectKind, PromptCommand } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { KeyGroup } from '../../state/key-groups.ts'
+import { findKeyName, keyHint } from '../../state/key-hints.ts'
+import type { ValueOperationKind } from '../../state/operations.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { toggleMasks } from '../inspect/inspect-keys.ts'
+import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { askForGracefulDrain, askForOperations } from './ask-question.ts'
+import { askForValueOfTargets } from './ask-value.ts'
+import { findObstacle } from './send-operation.ts'
+import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
+import { historyCommand, valueCommand } from './value-commands.ts'
+
+/** An operation that needs nothing but its targets: the marked, selected or shown objects. */
+type OperationKey = Omit<Action, 'group' | 'run' | 'whyNot' | 'command'> & {
+  /** Omitted: the name of the key. */
+  readonly command?: Omit<PromptCommand, 'name'> & { readonly name?: string }
+}
+
+export const NODE_STATE_KEYS: readonly Action[] = [
+  nodeKey(target => ({ kind: 'drain', ...target }), {
+    name: 'drain',
+    keys: ['d'],
+    description: 'drain: move its tasks to other nodes',
+    barLabel: 'drain',
+    effect: 'drains a node',
+    command: { description: 'drain a node' },
+  }),
+  nodeKey(target => ({ kind: 'activate', ...target }), {
+    name: 'activate',
+    keys: ['a'],
+    description: 'activate: accept new tasks again',
+    barLabel: 'activate',
+    effect: 'activates a node',
+    command: { aliases: ['uncordon'], description: 'activate a node' },
+  }),
+  nodeKey(target => ({ kind: 'pause', ...target }), {
+    name: 'pause',
+    keys: ['b'],
+    description: 'pause: no new tasks, running tasks stay',
+    barLabel: 'pause',
+    effect: 'pauses a node',
+    command: { aliases: ['cordon'], description: 'pause a node' },
+  }),
+  nodeKey(target => ({ kind: 'promote', ...target }), {
+    name: 'promote',
+    keys: ['p'],
+    description: 'promote to manager',
+    barLabel: 'promote',
+    effect: 'promotes a node',
+    command: { aliases: ['pr'], description: 'promote a node to a manager' },
+  }),
+  nodeKey(target => ({ kind: 'demote', ...target }), {
+    name: 'demote',
+    keys: ['m'],
+    description: 'demote to worker',
+    barLabel: 'demote',
+    effect: 'demotes a manager',
+    command: { description: 'demote a node to a worker' },
+  }),
+]
+
+export const NODE_EDIT_KEYS: readonly Action[] = [
+  {
+    name: 'label-node',
+    keys: ['L'],
+    group: 'node',
+    description: 'change labels: zone=a sets one, zone- removes it',
+    effect: 'changes the labels of a node',
+    ...valueKey('label-node'),
+  },
+  nodeKey(removeNode, {
+    name: 'remove-node',
+    keys: ['ctrl+d'],
+    description: 'remove from the swarm',
+    effect: 'removes a node',
+    barLabel: 'remove',
+    isUrgent: isOnDownNode,
+  }),
+]
+
+const SERVICE_CHANGE_KEYS: readonly Action[] = [
+  serviceKey(target => ({ kind: 'force-update', ...target }), {
+    name: 'force-update',
+    keys: ['f', 'r'],
+    description: 'force update: replace all tasks',
+    barLabel: 'restart',
+    barKeys: formatRestartKey,
+    effect: 'force-updates a service',
+    command: { name: 'force', aliases: ['force-update', 'restart'], description: 'force update a service' },
+  }),
+  {
+    name: 'scale',
+    keys: ['s'],
+    group: 'service',
+    description: 'scale: set the number of replicas',
+    barLabel: 'scale',
+    effect: 'scales a service',
+    ...valueKey('scale'),
+    command: valueCommand({ service: 'scale' }, { name: 'scale', description: 'scale a service: scale api 5' }),
+  },
+  {
+    name: 'change-image',
+    keys: ['e'],
+    group: 'service',
+    description: 'change the image tag',
+    barLabel: 'image',
+    effect: 'changes the image of a service',
+    ...valueKey('change-image'),
+    command: valueCommand(
+      { service: 'change-image' },
+      { name: 'image', aliases: ['img'], description: 'change an image: image api :1.9' },
+    ),
+  },
+  serviceKey(target => ({ kind: 'roll-back', ...target }), {
+    name: 'roll-back',
+    keys: ['u'],
+    description: 'roll back to the previous version',
+    barLabel: 'roll back',
+    effect: 'rolls back a service',
+    isUrgent: hasStoppedUpdate,
+    command: { name: 'rollback', aliases: ['roll-back', 'undo'], description: 'roll back a service' },
+  }),
+  serviceKey(target => ({ kind: 'resume-update', ...target }), {
+    name: 'resume-update',
+    keys: ['U'],
+    description: 'resume a paused update',
+    barLabel: 'resume',
+    effect: 'resumes a paused update',
+    isUrgent: () => true,
+    command: { name: 'resume', aliases: ['continue'], description: 'resume a paused update' },
+  }),
+  {
+    name: 'label-service',
+    keys: ['L'],
+    group: 'service',
+    description: 'change labels: tier=web sets one, tier- removes it',
+    ...valueKey('label-service'),
+  },
+]
+
+const REMOVE_SERVICE: Action = {
+  ...serviceKey(target => ({ kind: 'remove-service', ...target }), {
+    name: 'remove-service',
+    keys: ['ctrl+d'],
+    description: 'remove the service',
+  }),
+  whyNot: state => explainNoChangeNow(state) ?? explainTaskRemoval(state),
+}
+
+export const SERVICE_KEYS: readonly Action[] = [...SERVICE_CHANGE_KEYS, REMOVE_SERVICE].map(extendToTasks)
+
+export const STACK_KEYS: readonly Action[] = [
+  operationKey('stack', 'stack', targetStacks, removeStack, {
+    name: 'remove-stack',
+    keys: ['ctrl+d'],
+    description: 'remove the stack: services, secrets, configs and networks',
+    barLabel: 'remove',
+  }),
+]
+
+export const SWARM_KEYS: readonly Action[] = [
+  {
+    name: 'reveal-tokens',
+    keys: ['v'],
+    group: 'swarm',
+    description: 'show the join tokens',
+    barLabel: 'tokens',
+    run: state => stay(toggleMasks(state)),
+    isUseful: state => state.swarm.reading !== null,
+  },
+  {
+    name: 'history-limit',
+    keys: ['H'],
+    group: 'swarm',
+    description: 'history limit: tasks to keep per slot',
+    barLabel: 'history limit',
+    ...valueKey('set-history-limit'),
+    command: historyCommand,
+  },
+]
+
+/** Commands for operations that have no key of their own. */
+export const OPERATION_COMMANDS: readonly PromptCommand[] = [
+  {
+    name: 'drain-gracefully',
+    aliases: ['graceful'],
+    argument: ['node'],
+    description: 'drain a node by updating its services',
+    run: state => drainGracefully(state, findShownNodeId(state)),
+    runOn: (state, { id }) => drainGracefully(state, id),
+    whyNot: explainNoChangeNow,
+  },
+  valueCommand(
+    { node: 'label-node', service: 'label-service' },
+    { name: 'label', aliases: ['labels'], description: 'change labels: label w1 zone=a disk-' },
+  ),
+  {
+    name: 'remove',
+    aliases: ['rm', 'delete'],
+    argument: ['node', 'service', 'stack'],
+    description: 'remove a node, service or stack',
+    run: removeTargets,
+    runOn: (state, { kind, id }) => askForOperations(state, [removalOf(state, kind, id)]),
+    whyNot: explainNoChangeNow,
+  },
+]
+
+function nodeKey(create: (target: OnNode, state: State) => Operation, key: OperationKey): Action {
+  return operationKey('node', 'node', targetNodes, (state, id) => create(nodeTarget(state, id), state), key)
+}
+
+function serviceKey(create: (target: OnService) => Operation, key: OperationKey): Action {
+  return operationKey('service', 'service', targetServices, (state, id) => create(serviceTarget(state, id)), key)
+}
+
+/** On a task, a service key acts on the service of the task. */
+function extendToTasks(action: Action): Action {
+  const run = (state: State): Step => {
+    const task = targetServices(state).length === 0 ? findSelectedTask(state) : null
+    const reason = task === null ? null : explainNoService(state, task)
+    return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
+  }
+  return { ...action, alsoIn: 'task', run }
+}
+
+/** In k9s, the same key deletes one pod, which is then replaced. Its users must not be asked to remove a service. */
+function explainTaskRemoval(state: State): string | null {
+  if (activeKeyGroups(state).includes('service')) return null
+  const restart = keyHint(state, 'force-update', () => ` ${formatRestartKey(state)} restarts its service.`)
+  return `Swarm can't remove one task.${restart}${keyHint(state, 'to-service', key => ` ${key} goes to the service.`)}`
+}
+
+/** The key that fits the label `restart`, if the action has it. */
+function formatRestartKey({ settings: { bindings } }: State): string {
+  const hasDefault = bindings.some(({ name, keys }) => name === 'force-update' && keys.includes('r'))
+  return hasDefault ? 'r' : findKeyName(bindings, 'force-update')
+}
+
+function hasStoppedUpdate(state: State): boolean {
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.serviceById.get(targetServices(state)[0] ?? '')
+  return cluster !== undefined && entry !== undefined && findWaysToFinish(entry, cluster).includes('roll-back')
+}
+
+/** An operation that asks for a value first. It is possible if its prompt would open. */
+function valueKey(kind: ValueOperationKind): Pick<Action, 'run' | 'whyNot' | 'isUseful'> {
+  return {
+    run: state => stay(askForValueOfTargets(state, kind)),
+    whyNot: explainNoChangeNow,
+    isUseful: state => askForValueOfTargets(state, kind).ui.navigation.prompt !== null,
+  }
+}
+
+function operationKey(
+  group: KeyGroup,
+  kind: CommandObjectKind,
+  findTargets: (state: State) => readonly string[],
+  create: (state: State, id: string) => Operation,
+  { command, ...key }: OperationKey,
+): Action {
+  return {
+    ...key,
+    group,
+    run: state => askForAll(state, findTargets(state), id => create(state, id)),
+    whyNot: explainNoChangeNow,
+    isUseful: state => findTargets(state).some(id => findObstacle(state, create(state, id)) === null),
+    ...(command !== undefined && {
+      command: {
+        name: key.name,
+        argument: [kind],
+        runOn: (state, { id }) => askForOperations(state, [create(state, id)]),
+        ...command,
+      },
+    }),
+  }
+}
+
+/** Asks about one operation on each of these objects. */
+function askForAll(state: State, ids: readonly string[], create: (id: string) => Operation): Step {
+  return ids.length === 0
+    ? stay(notify(state, 'warning', 'Nothing is selected here'))
+    : askForOperations(state, ids.map(create))
+}
+
+function isOnDownNode(state: State): boolean {
+  const [id = ''] = targetNodes(state)
+  return state.swarm.reading?.cluster.nodeById.get(id)?.node.state === 'down'
+}
+
+/** Removing a Ready node needs `--force`; the question says so. */
+function removeNode(target: OnNode, { swarm: { reading } }: State): Operation {
+  const isForced = reading?.cluster.nodeById.get(target.nodeId)?.node.state === 'ready'
+  return { kind: 'remove-node', ...target, isForced }
+}
+
+function removeStack(_: State, stack: string): Operation {
+  return { kind: 'remove-stack', stack, name: stack }
+}
+
+/** Asks to remove the marked, selected or shown nodes, services or stacks. */
+function removeTargets(state: State): Step {
+  const groups = activeKeyGroups(state)
+  if (groups.includes('node')) return askForAll(state, targetNodes(state), id => removalOf(state, 'node', id))
+  if (groups.includes('service')) return askForAll(state, targetServices(state), id => removalOf(state, 'service', id))
+  return askForAll(state, groups.includes('stack') ? targetStacks(state) : [], id => removeStack(state, id))
+}
+
+function removalOf(state: State, kind: CommandObjectKind, id: string): Operation {
+  if (kind === 'node') return removeNode(nodeTarget(state, id), state)
+  return kind === 'stack' ? removeStack(state, id) : { kind: 'remove-service', ...serviceTarget(state, id) }
+}
+
+function drainGracefully(state: State, nodeId: string | null): Step {
+  if (nodeId === null) {
+    return stay(notify(state, 'warning', 'Select a node, or name one: :drain-gracefully w1'))
+  }
+  return askForGracefulDrain(state, nodeId, nodeTarget(state, nodeId).name)
+}

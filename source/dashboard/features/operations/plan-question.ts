@@ -1,0 +1,83 @@
+import { memoize } from '../../../basics/memoize.ts'
+import { addPlanToQuestion, listOperations } from '../../../operations/plan/explain-plan.ts'
+import type { Question } from '../../../operations/questions/question.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { isLive } from '../../../swarm/rules/task-states.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { OpenQuestion, QuestionPlanRequest } from '../../state/operations.ts'
+import type { State } from '../../state/state.ts'
+import { withOperations } from './send-operation.ts'
+
+/** After this time the user can answer without a plan. */
+const MAX_PLAN_WAIT_MS = 2000
+/** Prevents constant planning in a busy swarm. */
+const MIN_REPLAN_INTERVAL_MS = 2000
+
+/**
+ * Requests a simulation of the operations in the question, unless one is running or the swarm is unchanged since the
+ * last one. The previous result stays until the next one arrives.
+ */
+export function requestPlan(state: State): Step {
+  const openQuestion = state.swarm.operations.question
+  if (openQuestion === null || state.swarm.reading === null) return stay(state)
+  const operations = listOperations(openQuestion.baseQuestion.action)
+  const { planRequest } = openQuestion
+  if (operations.length === 0 || (planRequest !== null && !isOutdated(planRequest, state))) return stay(state)
+  const requestId = state.swarm.operations.lastId + 1
+  const next: QuestionPlanRequest = {
+    requestId,
+    firstRequestedAt: planRequest?.firstRequestedAt ?? state.now,
+    requestedAt: state.now,
+    swarmFingerprint: fingerprintSwarm(state.swarm.reading.cluster),
+    result: planRequest?.result ?? null,
+  }
+  return {
+    state: withOperations(state, { lastId: requestId, question: { ...openQuestion, planRequest: next } }),
+    effects: [{ kind: 'request-plan', requestId, host: state.swarm.reading.host, operations }],
+  }
+}
+
+function isOutdated(
+  { requestId, requestedAt, swarmFingerprint }: QuestionPlanRequest,
+  { swarm: { reading }, now }: State,
+): boolean {
+  if (requestId !== null || now - requestedAt < MIN_REPLAN_INTERVAL_MS) return false
+  return reading !== null && fingerprintSwarm(reading.cluster) !== swarmFingerprint
+}
+
+/** Whether an answer has to wait for the plan. */
+export function isPlanAwaited({ swarm: { operations }, now }: State): boolean {
+  const planRequest = operations.question?.planRequest ?? null
+  return planRequest !== null && planRequest.result === null && now < planRequest.firstRequestedAt + MAX_PLAN_WAIT_MS
+}
+
+/** When the question stops waiting for its plan, in milliseconds since 1970. Infinity if it does not wait. */
+export function planTimeoutAt(state: State): number {
+  const planRequest = state.swarm.operations.question?.planRequest ?? null
+  return planRequest === null || !isPlanAwaited(state)
+    ? Number.POSITIVE_INFINITY
+    : planRequest.firstRequestedAt + MAX_PLAN_WAIT_MS
+}
+
+export function explainWithPlan(base: Question, planRequest: QuestionPlanRequest | null): Question {
+  return planRequest?.result?.kind === 'plan' ? addPlanToQuestion(base, planRequest.result.plan) : base
+}
+
+/** Whether the question on the screen requested this plan. Plans for earlier questions are dropped. */
+export function isWaitingForPlan(
+  openQuestion: OpenQuestion | null,
+  requestId: number,
+): openQuestion is OpenQuestion & { readonly planRequest: QuestionPlanRequest } {
+  return openQuestion?.planRequest?.requestId === requestId
+}
+
+/** The parts of the swarm that a plan depends on, as a text. Swarms with equal texts have equal plans. */
+const fingerprintSwarm = memoize(({ nodes, services, snapshot }: Cluster): string =>
+  JSON.stringify([
+    nodes.map(({ node }) => [node.id, node.version, node.state, node.manager?.reachability]),
+    services.map(({ service }) => [service.id, service.version]),
+    snapshot.tasks.flatMap(({ id, nodeId, state, desired }) =>
+      isLive(desired) ? [`${id} ${nodeId} ${state === 'running'}`] : [],
+    ),
+  ]),
+)

@@ -1,0 +1,107 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { formatVerb } from '../../../operations/questions/summary.ts'
+import { useDashboardState, useLooks, useWidth, WidthContext } from '../../components/contexts.ts'
+import { type KeyHint, KeyHints, keyHintsRow } from '../../components/key-hints.tsx'
+import { Line } from '../../components/line.tsx'
+import { cutStart, rowWidth, span } from '../../components/text/row.ts'
+import { visibleText } from '../../components/text/visible-text.ts'
+import { glyphsOf, KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
+import type { OpenQuestion } from '../../state/operations.ts'
+import type { EditLine } from '../navigation/line-edit.ts'
+import { canConfirmWithEnter, typedLineOf } from './answer-question.ts'
+import { findOtherDrain, isArmed, isTypedInto } from './ask-question.ts'
+import { fitsNameInRow } from './scroll-question.ts'
+
+type Props = { readonly openQuestion: OpenQuestion }
+
+/** The last rows of a question: the name to type, if there is one, and one row of keys. */
+export function Answers({ openQuestion }: Props): ReactNode {
+  const state = useDashboardState()
+  const { question, isConfirmed, hasDetails } = openQuestion
+  const { confirmation, obstacle } = question
+  const details: KeyHint = ['?', hasDetails ? 'summary' : 'details']
+  if (isConfirmed) {
+    const awaited = state.swarm.polling.link.kind === 'live' ? 'the effects are known' : 'the swarm responds'
+    return (
+      <Indented>
+        <Line>
+          {[span(`Yes, once ${awaited}`, STRONG), span(' '.repeat(GAP)), ...keyHintsRow([['Esc', 'takes it back']])]}
+        </Line>
+      </Indented>
+    )
+  }
+  if (obstacle !== undefined) {
+    return (
+      <Indented>
+        <Line>{obstacle}</Line>
+        <KeyHints hints={[['Esc', 'close'], details]} gap={GAP} />
+      </Indented>
+    )
+  }
+  return (
+    <Indented>
+      {confirmation.kind === 'type' && <TypedName name={confirmation.name} typed={typedLineOf(openQuestion)} />}
+      {isArmed(state) ? (
+        <KeyHints hints={[...listAnswerKeys(openQuestion), details]} gap={GAP} />
+      ) : (
+        <Line look={QUIET}>read first</Line>
+      )}
+    </Indented>
+  )
+}
+
+/** The height of `<Answers>`. */
+export function countAnswerRows(
+  { question: { confirmation, obstacle }, isConfirmed }: OpenQuestion,
+  width: number,
+): number {
+  if (isConfirmed) return 1
+  if (obstacle !== undefined) return 2
+  if (confirmation.kind !== 'type') return 1
+  return fitsNameInRow(confirmation.name, width - INDENT) ? 2 : 3
+}
+
+const INDENT = 2
+const GAP = 3
+
+function Indented({ children }: { readonly children: ReactNode }): ReactNode {
+  return (
+    <Box flexDirection="column" paddingLeft={INDENT}>
+      <WidthContext value={useWidth() - INDENT}>{children}</WidthContext>
+    </Box>
+  )
+}
+
+/** Enter stands beside the answer that it gives. */
+function listAnswerKeys(openQuestion: OpenQuestion): readonly KeyHint[] {
+  const { request, question, selectedAnswer } = openQuestion
+  const verb = formatVerb(question.action)
+  if (question.confirmation.kind === 'type') return [['Enter', verb], CANCEL]
+  if (isTypedInto(openQuestion)) return [['y twice', verb], CANCEL]
+  const other = findOtherDrain(request)
+  return [
+    ['y', verb, selectedAnswer === 'yes' && canConfirmWithEnter(openQuestion)],
+    ['Esc', 'cancel', selectedAnswer === 'no'],
+    ...(other === null ? [] : [['g', other.kind === 'graceful-drain' ? 'graceful' : 'plain'] as const]),
+  ]
+}
+
+const CANCEL: KeyHint = ['Esc', 'cancel']
+
+/** The required name and the typed one, in one row if both fit. A long typed name loses its start. */
+function TypedName({ name, typed: { text, caret } }: { readonly name: string; readonly typed: EditLine }): ReactNode {
+  const [width, looks] = [useWidth(), useLooks()]
+  const request = [span('Type "'), span(name, STRONG), span('" to confirm: ')]
+  const isOneRow = fitsNameInRow(name, width)
+  const room = isOneRow ? width - rowWidth(request, looks) : width
+  const before = cutStart(visibleText(text.slice(0, caret), looks.isAscii), room - 1, looks)
+  return (
+    <Box flexDirection={isOneRow ? 'row' : 'column'}>
+      <Line>{request}</Line>
+      <Line look={KEY} width={room}>
+        {before + glyphsOf(looks).caret + text.slice(caret)}
+      </Line>
+    </Box>
+  )
+}

@@ -1,0 +1,143 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { formatCount } from '../../../basics/text.ts'
+import { type Consequence, warning } from '../../../operations/consequences/consequence.ts'
+import type { Question } from '../../../operations/questions/question.ts'
+import { summariseQuestion } from '../../../operations/questions/summary.ts'
+import type { Area } from '../../components/area.ts'
+import { Card } from '../../components/card.tsx'
+import { cardTextWidth } from '../../components/card-text.ts'
+import { useDashboardState, useLooks, useWidth } from '../../components/contexts.ts'
+import { BORDER_ROWS } from '../../components/drawn-panel.ts'
+import { Line } from '../../components/line.tsx'
+import { Passages, ScrolledPassages } from '../../components/passages.tsx'
+import { BLANK_LINE, countRows, type Passage } from '../../components/text/passage.ts'
+import { span } from '../../components/text/row.ts'
+import { glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
+import { formatKey } from '../../state/key-groups.ts'
+import type { OpenQuestion } from '../../state/operations.ts'
+import { isPlanAwaited } from './plan-question.ts'
+import { Answers, countAnswerRows } from './question-answers.tsx'
+import { questionRemarks } from './question-remarks.ts'
+import { countRiskRows, fitEffects, fitRisks } from './question-summary.ts'
+import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
+
+type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
+
+/** Shows the effect of an operation, its risks and its docker command before it runs, or all its consequences. */
+export function QuestionCard({ body, openQuestion }: Props): ReactNode {
+  const state = useDashboardState()
+  const looks = useLooks()
+  const { question, hasDetails, scrollOffset } = openQuestion
+  const { switches = [] } = question
+  const width = cardTextWidth(body)
+  const planning = explainPlanning(openQuestion, isPlanAwaited(state), looks)
+  const remarks = questionRemarks(openQuestion).flatMap(remark => toPassages(remark, looks))
+  const lowerRows =
+    Math.min(1, switches.length) + countRows(remarks, width, looks) + countAnswerRows(openQuestion, width)
+  const height = body.height - BORDER_ROWS - lowerRows
+  return (
+    <Card body={body} title={question.title}>
+      {hasDetails ? (
+        <Details question={question} planning={planning} height={height} scrollOffset={scrollOffset} />
+      ) : (
+        <Summary question={question} planning={planning} height={height} />
+      )}
+      {switches.length > 0 && <Switches switches={switches} />}
+      <Passages passages={remarks} />
+      <Answers openQuestion={openQuestion} />
+    </Card>
+  )
+}
+
+/** `height`: the most rows that the text can have. */
+type TextProps = { readonly question: Question; readonly planning: readonly Passage[]; readonly height: number }
+
+/** If there are too few rows, the risks keep theirs longest. */
+function Summary({ question, planning, height }: TextProps): ReactNode {
+  const [width, looks] = [useWidth(), useLooks()]
+  const count = (...passages: readonly Passage[]) => countRows(passages, width, looks)
+  const { effects, risks } = summariseQuestion(question)
+  const effect = fitEffects(effects, width, looks)
+  const riskRows = Math.max(2, Math.min(countRiskRows(risks, width, looks), height - count(...effect, ...planning) - 2))
+  const text = [...effect, ...fitRisks(risks, width, riskRows, looks), ...planning]
+  const [first = '', ...others] = question.commands
+  const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, count({ command: first }) + 1)
+  const commands = listCommands(question.commands, Math.min(maxCommandRows, height - count(...text) - 1), width)
+  return (
+    <Box flexDirection="column" maxHeight={Math.max(0, height)} overflowY="hidden">
+      <Passages passages={[...text, ...commands, BLANK_LINE]} />
+    </Box>
+  )
+}
+
+const MAX_COMMAND_ROWS = 3
+
+/** Only the consequences are cut if there are too few rows. They scroll then. */
+function Details({
+  question,
+  planning,
+  height,
+  scrollOffset,
+}: TextProps & { readonly scrollOffset: number }): ReactNode {
+  const [width, looks] = [useWidth(), useLooks()]
+  const commands = listCommands(question.commands, height - BLANK_ROWS - 1, width)
+  const room = Math.max(1, height - BLANK_ROWS - countRows(commands, width, looks))
+  const consequences = [...question.consequences.flatMap(consequence => toPassages(consequence, looks)), ...planning]
+  const total = countRows(consequences, width, looks)
+  const visible = total <= room ? total : Math.max(1, room - 1)
+  const first = Math.min(scrollOffset, total - visible)
+  const position = `  lines ${first + 1}-${first + visible} of ${total}: arrows, PgUp and PgDn scroll`
+  return (
+    <Box flexDirection="column" marginY={1} rowGap={1}>
+      <Box flexDirection="column">
+        <ScrolledPassages passages={consequences} firstRow={first} height={visible} />
+        {total > room && room > 1 && <Line look={STRONG}>{position}</Line>}
+      </Box>
+      <Box flexDirection="column">
+        <Passages passages={commands} />
+      </Box>
+    </Box>
+  )
+}
+
+const BLANK_ROWS = 3
+
+/** `[x] --prune Ctrl+P`. */
+function Switches({ switches }: { readonly switches: NonNullable<Question['switches']> }): ReactNode {
+  const spans = switches.flatMap(({ name, key, isOn }) => [
+    span(`  [${isOn ? 'x' : ' '}] ${name} `, isOn ? STRONG : PLAIN),
+    span(formatKey(key), KEY),
+  ])
+  return <Line>{spans}</Line>
+}
+
+/** The commands of many targets are alike, so the first ones are enough. */
+function listCommands(commands: readonly string[], room: number, width: number): readonly Passage[] {
+  const shown = fitCommands(commands, width, room)
+  const left = commands.length - shown.length
+  const others = left === 1 ? 'the command' : `all ${commands.length} commands`
+  const more =
+    shown.length === 0 ? `make the window taller to see ${others}` : `and ${formatCount(left, 'more command')}`
+  return [...shown.map(command => ({ command })), ...(left === 0 ? [] : [{ text: more, look: QUIET, sign: INDENT }])]
+}
+
+const INDENT = '  '
+
+/** Says that there is no plan yet, or none at all. Without this note, a missing plan would look like a harmless one. */
+function explainPlanning({ planRequest }: OpenQuestion, isAwaited: boolean, looks: Looks): readonly Passage[] {
+  if (planRequest === null || planRequest.result?.kind === 'plan') return []
+  if (planRequest.result?.kind === 'failed') return toPassages(warning(NO_PLAN_PREFIX + planRequest.result.text), looks)
+  return [{ text: isAwaited ? PLANNING : PLANNING_TAKES_LONG, look: QUIET, sign: INDENT }]
+}
+
+const PLANNING = 'Still working out the effects…'
+const PLANNING_TAKES_LONG = 'Working out the effects takes long. You can answer without them.'
+
+function toPassages({ weight, text, label, remedy }: Consequence, looks: Looks): readonly Passage[] {
+  const look = weightLook(weight)
+  if (label !== undefined) return [{ text, look, sign: label, signLook: weight === 'danger' ? look : STRONG }]
+  const consequence = { text, look, sign: weight === 'info' ? INDENT : `${glyphsOf(looks).warning} ` }
+  if (remedy === undefined) return [consequence]
+  return [consequence, { text: remedy.text, sign: INDENT }, { command: remedy.command }]
+}

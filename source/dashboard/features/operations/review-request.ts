@@ -1,0 +1,199 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import { formatList } from '../../../basics/name-lists.ts'
+import { askAboutCommand } from '../../../operations/commands/ask-command.ts'
+import { toOperation } from '../../../operations/commands/user-command.ts'
+import { type Consequence, compareBySeverity, warning } from '../../../operations/consequences/consequence.ts'
+import { READ_ONLY } from '../../../operations/guard-operation.ts'
+import { isAlreadyDone, type Operation, type OperationOf, targetKeyOf } from '../../../operations/operation.ts'
+import { listOperations } from '../../../operations/plan/explain-plan.ts'
+import { explainOldApiVersion } from '../../../operations/questions/api-version-consequences.ts'
+import { askQuestion } from '../../../operations/questions/ask-question.ts'
+import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
+import { askGracefulDrain } from '../../../operations/questions/graceful-drain.ts'
+import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
+import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questions/quorum-questions.ts'
+import { createSequence, type Sequence } from '../../../operations/sequence.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
+import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints } from '../../state/operations.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
+import { reviewMembership } from './review-membership.ts'
+import { findObstacle } from './send-operation.ts'
+
+/**
+ * The question about a request in the present swarm, or why the request is impossible. `no-question`: it runs without
+ * one.
+ */
+export type Review =
+  | { readonly kind: 'question'; readonly question: Question }
+  | { readonly kind: 'refused'; readonly reason: string }
+  | { readonly kind: 'no-question'; readonly action: RequestedAction }
+
+/**
+ * Reviews a request when the user makes it, with each reading while the question is open, and when the user confirms.
+ */
+export function reviewRequest(state: State, request: ChangeRequest): Review {
+  const review = reviewByKind(state, request)
+  const { apiVersion: requestedVersion = null } = state.settings
+  if (review.kind !== 'question' || requestedVersion === null || state.swarm.reading === null) return review
+  const { question } = review
+  const engine = state.swarm.reading.cluster.snapshot.apiVersion
+  const versionConsequences = explainOldApiVersion(listOperations(question.action), { asked: requestedVersion, engine })
+  if (versionConsequences.length === 0) return review
+  const consequences = [...versionConsequences, ...question.consequences].toSorted(compareBySeverity)
+  const isDangerous = versionConsequences.some(({ weight }) => weight === 'danger')
+  const confirmation = isDangerous
+    ? stricterConfirmation({ kind: 'default-no' }, question.confirmation)
+    : question.confirmation
+  return { kind: 'question', question: { ...question, consequences, confirmation } }
+}
+
+function reviewByKind(state: State, request: ChangeRequest): Review {
+  const past = explainNoChangeNow(state)
+  if (past !== null) return refused(past)
+  switch (request.kind) {
+    case 'operations':
+      return reviewOperations(state, request.operations)
+    case 'sequence':
+      return reviewSequence(state, request.sequence, request.extraConsequences)
+    case 'graceful-drain':
+      return reviewGracefulDrain(state, { kind: 'drain', nodeId: request.nodeId, name: request.name })
+    case 'fault':
+      return reviewFault(state, request.fault)
+    case 'new-cluster':
+      return reviewNewCluster(state, request.newCluster)
+    case 'membership': {
+      const question = reviewMembership(state, request.change)
+      return typeof question === 'string' ? refused(question) : { kind: 'question', question }
+    }
+    case 'command':
+      return reviewCommand(state, request)
+    default:
+      return assertNever(request)
+  }
+}
+
+type Candidate = { readonly operation: Operation; readonly reason: string | null }
+
+function reviewOperations(state: State, operations: readonly Operation[]): Review {
+  const { reading } = state.swarm
+  const candidates: readonly Candidate[] = operations.map(operation => ({
+    operation,
+    reason: findSkipReason(state, operation),
+  }))
+  const [first, ...others] = candidates.flatMap(({ operation, reason }) => (reason === null ? [operation] : []))
+  const reasons = [...new Set(candidates.flatMap(({ reason }) => reason ?? []))]
+  if (first === undefined || reading === null) return refused(listReasons(reasons))
+  const action = others.length === 0 ? first : createSequence([first, ...others])
+  const extraConsequences = reasons.length === 0 ? [] : [warning(`skipped: ${listReasons(reasons)}`)]
+  return { kind: 'question', question: askQuestion(action, reading.cluster, extraConsequences) }
+}
+
+/** Skips steps that are already done. */
+function reviewSequence(state: State, sequence: Sequence, extraConsequences: readonly Consequence[]): Review {
+  const { reading } = state.swarm
+  if (reading === null) return refused(findSkipReason(state, sequence.operations[0]) ?? '')
+  const remaining = sequence.operations.filter(operation => !isAlreadyDone(operation, reading.cluster))
+  const reason = remaining.map(operation => findSkipReason(state, operation)).find(reason => reason !== null)
+  if (reason !== undefined && reason !== null) return refused(reason)
+  return { kind: 'question', question: askQuestion(sequence, reading.cluster, extraConsequences) }
+}
+
+/** A graceful drain is impossible whenever a plain one is. */
+function reviewGracefulDrain(state: State, drain: OperationOf<'drain'>): Review {
+  const reason = findSkipReason(state, drain)
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.nodeById.get(drain.nodeId)
+  if (reason !== null || cluster === undefined || entry === undefined) return refused(reason ?? '')
+  return { kind: 'question', question: askGracefulDrain(entry, cluster) }
+}
+
+/**
+ * A fault needs no reading, so it can be injected while the swarm does not respond. It may even be what makes the swarm
+ * respond again.
+ */
+function reviewFault({ settings, swarm: { simulation, reading } }: State, fault: Fault): Review {
+  if (settings.isReadOnly) return refused(READ_ONLY)
+  if (simulation === null || simulation.status === null) return refused(SIMULATION_NOT_RESPONDING)
+  const { machines } = simulation.status
+  const directory = socketFolderOf(simulation)
+  const question = reading === null ? null : askBeforeFault(fault, { cluster: reading.cluster, machines, directory })
+  return question === null ? { kind: 'no-question', action: fault } : { kind: 'question', question }
+}
+
+/** Refuses to split a swarm that has a quorum. The machine that becomes the only manager must be up. */
+function reviewNewCluster(state: State, newCluster: NewCluster): Review {
+  const { settings } = state
+  const { simulation, reading } = state.swarm
+  if (settings.isReadOnly) return refused(READ_ONLY)
+  if (simulation === null || simulation.status === null || reading === null) return refused(SIMULATION_NOT_RESPONDING)
+  if (!isQuorumLost(state)) return refused('No new cluster is needed: the swarm has a quorum')
+  const { present, absent } = findManagerMachines(state)
+  if (!present.some(({ machine }) => machine === newCluster.machine)) {
+    return refused(`${newCluster.machine} isn't up, so it can't become the only manager`)
+  }
+  const startable = absent.map(({ name }) => name)
+  return { kind: 'question', question: askBeforeNewCluster(newCluster, reading.cluster, startable) }
+}
+
+/** Read-only mode refuses the plan too, because everything in a script but docker really runs. */
+function reviewCommand(state: State, { command, result, isSlow }: CommandRequest): Review {
+  const reason = findObstacle(state, toOperation(command, null))
+  return reason === null ? { kind: 'question', question: askAboutCommand(command, result, isSlow) } : refused(reason)
+}
+
+const refused = (reason: string): Review => ({ kind: 'refused', reason })
+
+/** Why an operation is left out. A renamed node is left out too, so that the question always names the right one. */
+function findSkipReason(state: State, operation: Operation): string | null {
+  const reason = findObstacle(state, operation)
+  return reason ?? (state.swarm.reading === null ? null : explainNewName(operation, state.swarm.reading.cluster))
+}
+
+function explainNewName(operation: Operation, { nodeById }: Cluster): string | null {
+  if (!('nodeId' in operation)) return null
+  const name = nodeById.get(operation.nodeId)?.name ?? operation.name
+  return name === operation.name ? null : `Node ${operation.name} is now called ${name}: use the new name`
+}
+
+/** The first reasons. `reasons` has no duplicates, so a reason that all operations share appears once. */
+function listReasons(reasons: readonly string[]): string {
+  const shown = reasons.slice(0, MAX_REASONS)
+  const more = reasons.length - shown.length
+  return [...shown, ...(more === 0 ? [] : [`and ${more} more`])].join('; ')
+}
+
+const MAX_REASONS = 5
+
+/** Stores the specs of the targets as texts, to detect later whether someone else changed them. */
+export function fingerprintSpecs(operations: readonly Operation[], cluster: Cluster): SpecFingerprints {
+  return Object.fromEntries(operations.map(operation => [targetKeyOf(operation), fingerprintSpec(operation, cluster)]))
+}
+
+function fingerprintSpec(operation: Operation, { nodeById, serviceById }: Cluster): string {
+  if ('nodeId' in operation) {
+    const node = nodeById.get(operation.nodeId)?.node
+    return JSON.stringify([node?.availability, node?.role, node?.labels])
+  }
+  return 'serviceId' in operation ? JSON.stringify(serviceById.get(operation.serviceId)?.service.specs.present) : ''
+}
+
+/**
+ * The names of targets that someone else changed, as `api and db`; `''` if there are none. Changes by our own `running`
+ * operations do not count.
+ */
+export function findOutsideChanges(
+  operations: readonly Operation[],
+  before: SpecFingerprints,
+  now: SpecFingerprints,
+  running: OperationsState['running'],
+): string {
+  const ours = new Set(running.map(({ operation }) => targetKeyOf(operation)))
+  const changed = operations.filter(operation => {
+    const target = targetKeyOf(operation)
+    return !ours.has(target) && before[target] !== undefined && before[target] !== now[target]
+  })
+  return formatList([...new Set(changed.map(({ name }) => name))])
+}

@@ -1,0 +1,204 @@
+import type { Outcome } from '../../../operations/changes/calls.ts'
+import { toOperation } from '../../../operations/commands/user-command.ts'
+import { guardOperation } from '../../../operations/guard-operation.ts'
+import {
+  definitionOf,
+  followOperation,
+  formatDockerCommand,
+  formatOperation,
+  isCommandOperation,
+  type Operation,
+  targetKeyOf,
+} from '../../../operations/operation.ts'
+import type { OperationResult } from '../../../recording/entry.ts'
+import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import { addToJournal } from '../../state/add-to-journal.ts'
+import { withSwarm } from '../../state/change-state.ts'
+import { andThen, type Effect, type Step, stay } from '../../state/effect.ts'
+import { createNodeTarget } from '../../state/hosts.ts'
+import type { MaintenanceState } from '../../state/maintenance.ts'
+import type { CommandRequest, OperationsState, RunningOperation } from '../../state/operations.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { readNow } from '../connection/polling.ts'
+
+/**
+ * Sends an operation to the engine and tracks its progress. `sequenceId`: the sequence that the operation belongs to.
+ * The sequence receives the result.
+ */
+export function sendOperation(state: State, operation: Operation, sequenceId: number | null = null): Step {
+  if (operation.kind !== 'prune')
+    return startTracking(state, operation, sequenceId, sent => ({ kind: 'operate', ...sent }))
+  const entry = state.swarm.reading?.cluster.nodeById.get(operation.nodeId)
+  if (entry === undefined) return stay(state)
+  const target = createNodeTarget(state, entry)
+  return startTracking(state, operation, sequenceId, ({ requestId }) => ({
+    kind: 'delete-images',
+    requestId,
+    target,
+    operation,
+  }))
+}
+
+/** Runs a planned command on the real swarm, and tracks the operation that stands for it. */
+export function sendCommand(state: State, { command, result }: CommandRequest): Step {
+  if (result?.kind !== 'plan') return stay(state)
+  const { plan, filesDigest } = result
+  const operation = toOperation(command, plan)
+  return startTracking(state, operation, null, sent => ({ kind: 'run-command', ...sent, command, filesDigest }))
+}
+
+function startTracking(
+  state: State,
+  operation: Operation,
+  sequenceId: number | null,
+  createEffect: (sent: Omit<Effect & { readonly kind: 'operate' }, 'kind'>) => Effect,
+): Step {
+  if (state.swarm.reading === null) return stay(state)
+  // The guards and the question used this host's reading. The next reading may already be asked of another host.
+  const { host } = state.swarm.reading
+  const id = state.swarm.operations.lastId + 1
+  const stored = definitionOf(operation).removeSecrets?.(operation) ?? operation
+  const running: RunningOperation = {
+    id,
+    operation: stored,
+    command: formatDockerCommand(stored, state.swarm.reading.cluster),
+    startedAt: state.now,
+    clusterBefore: state.swarm.reading.cluster,
+    phase: 'sent',
+    version: 0,
+    forceUpdate: null,
+    progress: { kind: 'running', text: 'sent', done: 0, total: 0 },
+    sequenceId,
+  }
+  const superseded = state.swarm.operations.running.filter(other => isSameTarget(other.operation, operation))
+  const current = superseded.reduce((rest, other) => finish(rest, other, { kind: 'left' }), state)
+  const sent = withOperations(current, { lastId: id, running: [...current.swarm.operations.running, running] })
+  return andThen(stay(addOperationEntry(sent, running, { kind: 'asked' })), next => ({
+    state: next,
+    effects: [createEffect({ requestId: id, host, operation })],
+  }))
+}
+
+/** The engine has answered. A refused operation ends here; an accepted one is tracked until it converges. */
+export function onOperationAnswered(state: State, requestId: number, outcome: Outcome): Step {
+  const running = state.swarm.operations.running.find(candidate => candidate.id === requestId)
+  if (running === undefined) return stay(state)
+  if (outcome.kind === 'refused') return stay(finish(state, running, { kind: 'failed', detail: outcome.detail }))
+  const watched: RunningOperation = {
+    ...running,
+    phase: 'watched',
+    version: outcome.version,
+    forceUpdate: outcome.forceUpdate,
+  }
+  return readNow(replaceRunning(state, watched))
+}
+
+/** The engine did not answer. It may have executed the operation anyway, so the swarm is read again. */
+export function onOperationFailed(state: State, requestId: number, problem: EngineProblem): Step {
+  const running = state.swarm.operations.running.find(candidate => candidate.id === requestId)
+  if (running === undefined) return stay(state)
+  return readNow(finish(state, running, { kind: 'failed', detail: { kind: 'no-answer', problem } }))
+}
+
+/** Stops tracking an accepted operation, which continues in the swarm. */
+export function stopTrackingOperation(state: State, requestId: number): State {
+  const tracked = state.swarm.operations.running.find(
+    running => running.id === requestId && running.phase === 'watched',
+  )
+  return tracked === undefined ? state : finish(state, tracked, { kind: 'left' })
+}
+
+/** Updates the progress of all operations after a reading. */
+export function followOperations(state: State): State {
+  return state.swarm.operations.running.filter(running => running.phase === 'watched').reduce(followRunning, state)
+}
+
+function followRunning(state: State, running: RunningOperation): State {
+  if (state.swarm.reading === null) return state
+  const progress = followOperation(running.operation, {
+    before: running.clusterBefore,
+    after: state.swarm.reading.cluster,
+    version: running.version,
+    forceUpdate: running.forceUpdate,
+    elapsedMs: state.now - running.startedAt,
+    previous: running.progress,
+  })
+  if (progress.kind === 'running') return replaceRunning(state, { ...running, progress })
+  const { detail } = progress
+  if (progress.kind === 'failed') return finish(state, running, { kind: 'failed', detail })
+  return finish(state, running, { kind: 'converged', detail, afterMs: state.now - running.startedAt })
+}
+
+export const NO_DATA_YET = 'No data from the swarm yet'
+
+/**
+ * Why the operation is impossible now, or `null`. Checked at the key and again when the user confirms, because the
+ * swarm may have changed.
+ */
+export function findObstacle(state: State, operation: Operation): string | null {
+  const reason = findReasonToWait(state, operation)
+  if (reason !== null || state.swarm.reading === null) return reason
+  return guardOperation(operation, state.swarm.reading.cluster, { isReadOnly: state.settings.isReadOnly })
+}
+
+/**
+ * Why the operation has to wait, or `null`: the user views history, there is no data yet, the swarm does not respond,
+ * or an earlier operation on the same target has no answer.
+ */
+export function findReasonToWait(state: State, operation: Operation): string | null {
+  const past = explainNoChangeNow(state)
+  if (past !== null) return past
+  if (state.swarm.reading === null) return NO_DATA_YET
+  if (state.swarm.polling.link.kind !== 'live' || state.now - state.swarm.reading.receivedAt > staleAfterMs(state)) {
+    return "The swarm isn't responding, so you can't change it now"
+  }
+  const sent = state.swarm.operations.running.find(
+    ({ phase, operation: other }) => phase === 'sent' && isSameTarget(other, operation),
+  )
+  return sent === undefined ? null : `${formatOperation(sent.operation)} is still waiting for an answer`
+}
+
+/** The age at which a reading is stale. Several later readings are missing by then. */
+function staleAfterMs(state: State): number {
+  return state.settings.intervalMs + 10_000
+}
+
+function isSameTarget(one: Operation, other: Operation): boolean {
+  return targetKeyOf(one) === targetKeyOf(other)
+}
+
+function finish(state: State, running: RunningOperation, result: OperationResult): State {
+  const rest = state.swarm.operations.running.filter(other => other.id !== running.id)
+  const sequences = state.swarm.operations.sequences.map(sequence =>
+    sequence.operationId === running.id ? { ...sequence, operationResult: result } : sequence,
+  )
+  const updated = withSwarm(state, { maintenance: storeOperationResult(state.swarm.maintenance, running.id, result) })
+  const { operation, clusterBefore } = running
+  const failure = result.kind === 'failed' &&
+    isCommandOperation(operation) && { failedCommand: { operation, clusterBefore, failedAt: state.now } }
+  return addOperationEntry(withOperations(updated, { running: rest, sequences, ...failure }), running, result)
+}
+
+function addOperationEntry(state: State, running: RunningOperation, result: OperationResult): State {
+  const { operation, command } = running
+  return addToJournal(state, [{ kind: 'operation', operation, command, result }])
+}
+
+function replaceRunning(state: State, running: RunningOperation): State {
+  return withOperations(state, {
+    running: state.swarm.operations.running.map(other => (other.id === running.id ? running : other)),
+  })
+}
+
+/** The state with changes to the operations. */
+export function withOperations(state: State, change: Partial<OperationsState>): State {
+  return withSwarm(state, { operations: { ...state.swarm.operations, ...change } })
+}
+
+/** Stores the result of an operation if the maintenance started it. */
+function storeOperationResult(state: MaintenanceState, id: number, result: OperationResult): MaintenanceState {
+  const { run } = state
+  if (run?.operation?.id !== id) return state
+  return { ...state, run: { ...run, operation: { ...run.operation, result } } }
+}

@@ -1,0 +1,154 @@
+import type { CommandObjectKind, NamedRef, PromptCommand } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { SWARM_TARGET, type ValueOperationKind, type ValueRequest } from '../../state/operations.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { activeKeyGroups } from '../navigation/active-keys.ts'
+import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-name.ts'
+import { push } from '../navigation/views.ts'
+import { askForValue, askForValueOfTargets, createValueRequest, enterValue } from './ask-value.ts'
+import { parseValue } from './parse-value.ts'
+import { NO_DATA_YET } from './send-operation.ts'
+
+/** The operation that a command performs on each kind of object. */
+type OperationByKind = { readonly node?: ValueOperationKind; readonly service?: ValueOperationKind }
+
+/**
+ * A command for an operation with a value. Its argument is a name and a value (`api 5`), a name only (`api`: asks for the
+ * value), or a value only (`5`: for the marked or selected items). Without an argument, it asks for the value, as the key
+ * does.
+ */
+export function valueCommand(
+  operations: OperationByKind,
+  texts: Pick<PromptCommand, 'name' | 'aliases' | 'description'>,
+): PromptCommand {
+  const kinds = (['node', 'service'] as const).filter(kind => operations[kind] !== undefined)
+  return {
+    ...texts,
+    argument: kinds,
+    run: state => askForTargets(state, findOperationForFocus(state, operations)),
+    runWith: (state, argument) => changeNamed(state, operations, kinds, argument),
+    valueRequest: (state, argument) => parseRequest(state, operations, kinds, argument),
+    whyNot: explainNoChangeNow,
+  }
+}
+
+/** `history 5` sets the limit of the swarm. `history api` opens the history of a service, as `time api` does. */
+export const historyCommand: PromptCommand = {
+  name: 'history',
+  aliases: ['history-limit'],
+  argument: 'text',
+  description: 'tasks to keep per slot: history 5; or history SERVICE',
+  runWith: (state, argument) => {
+    const services = findNamedServices(state, argument)
+    const [service] = services
+    if (service === undefined) {
+      return submitValue(state, { kind: 'set-history-limit', targets: [SWARM_TARGET] }, argument)
+    }
+    const problem = explainAmbiguity(services, argument)
+    if (problem !== null) return stay(notify(state, 'warning', problem))
+    return stay(push(state, { kind: 'lanes', ref: { kind: 'service', id: service.id } }))
+  },
+  whyNot: (state, argument) => (findNamedServices(state, argument).length > 0 ? null : explainNoChangeNow(state)),
+}
+
+/** A number is a limit, even if a service has this name. */
+function findNamedServices(state: State, argument: string): readonly NamedRef[] {
+  const name = argument.trim()
+  return /\D/.test(name) ? findByKinds(state, ['service'], name) : []
+}
+
+function askForTargets(state: State, kind: ValueOperationKind | null): Step {
+  return stay(kind === null ? notify(state, 'warning', 'Nothing is selected here') : askForValueOfTargets(state, kind))
+}
+
+function changeNamed(
+  state: State,
+  operations: OperationByKind,
+  kinds: readonly CommandObjectKind[],
+  argument: string,
+): Step {
+  const { named, value } = splitName(state, kinds, argument.trim())
+  const [one, other] = named
+  if (other !== undefined) {
+    const names = named.map(({ name }) => name).join(', ')
+    return stay(notify(state, 'warning', `"${argument.trim().split(/\s/, 1)[0]}" matches ${names}: type more`))
+  }
+  const request = one === undefined ? null : createRequest(operations, one)
+  if (request === null) return changeSelected(state, operations, kinds, argument)
+  return value === '' ? stay(askForValue(state, request)) : submitValue(state, request, value)
+}
+
+/**
+ * The request of a command line that is still being typed. Null until the line contains one name and a blank behind it.
+ */
+function parseRequest(
+  state: State,
+  operations: OperationByKind,
+  kinds: readonly CommandObjectKind[],
+  text: string,
+): ValueRequest | null {
+  const { named, value } = splitName(state, kinds, text)
+  const [one, other] = named
+  if (one === undefined || other !== undefined || (value === '' && !text.endsWith(' '))) return null
+  return createRequest(operations, one)
+}
+
+function createRequest(operations: OperationByKind, { kind: named, id, name }: NamedRef): ValueRequest | null {
+  const kind = named === 'node' || named === 'service' ? operations[named] : undefined
+  return kind === undefined ? null : { kind, targets: [{ id, name }] }
+}
+
+/**
+ * Names can contain blanks. Takes the longest exact name at the start of the text, else everything that the first word
+ * is a prefix of.
+ */
+function splitName(
+  state: State,
+  kinds: readonly CommandObjectKind[],
+  text: string,
+): { readonly named: readonly NamedRef[]; readonly value: string } {
+  const exact = kinds
+    .flatMap(kind => listNamed(state, kind))
+    .filter(({ name }) => name !== '' && (text === name || text.startsWith(`${name} `)))
+    .toSorted((one, other) => other.name.length - one.name.length)
+  const [longest] = exact
+  if (longest !== undefined) {
+    return {
+      named: exact.filter(({ name, kind }) => name === longest.name && kind === longest.kind),
+      value: text.slice(longest.name.length).trim(),
+    }
+  }
+  const [first = ''] = text.split(/\s/, 1)
+  return { named: findByKinds(state, kinds, first), value: text.slice(first.length).trim() }
+}
+
+function changeSelected(
+  state: State,
+  operations: OperationByKind,
+  kinds: readonly CommandObjectKind[],
+  argument: string,
+): Step {
+  const kind = findOperationForFocus(state, operations)
+  const cluster = state.swarm.reading?.cluster
+  const request = kind === null ? null : createValueRequest(state, kind)
+  if (request !== null && cluster !== undefined && request.targets.length > 0) {
+    if (parseValue(request, argument, cluster).ok) return submitValue(state, request, argument)
+  }
+  if (cluster === undefined) return stay(notify(state, 'warning', NO_DATA_YET))
+  const [first = ''] = argument.trim().split(/\s/, 1)
+  return stay(notify(state, 'warning', `There is no ${kinds.join(' or ')} "${first}"`))
+}
+
+/** Same as typing the value in the prompt: an invalid value stays there to be corrected. */
+function submitValue(state: State, request: ValueRequest, value: string): Step {
+  if (state.swarm.reading === null) return stay(notify(state, 'warning', NO_DATA_YET))
+  return enterValue(state, { kind: 'value', text: value, valueRequest: request })
+}
+
+function findOperationForFocus(state: State, { node, service }: OperationByKind): ValueOperationKind | null {
+  const groups = activeKeyGroups(state)
+  if (node !== undefined && groups.includes('node')) return node
+  return groups.includes('service') || groups.includes('task') ? (service ?? null) : null
+}

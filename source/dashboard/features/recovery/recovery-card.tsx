@@ -1,0 +1,112 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { formatShortDuration } from '../../../basics/durations.ts'
+import type { Area } from '../../components/area.ts'
+import { Card } from '../../components/card.tsx'
+import { cardTextWidth } from '../../components/card-text.ts'
+import { useDashboardState, useLooks } from '../../components/contexts.ts'
+import { BORDER_ROWS } from '../../components/drawn-panel.ts'
+import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
+import { Line } from '../../components/line.tsx'
+import { Paragraph, Passages } from '../../components/passages.tsx'
+import { countRows } from '../../components/text/passage.ts'
+import { span } from '../../components/text/row.ts'
+import { GOOD, glyphsOf, KEY, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
+import { DETAILS, type Detail, explainRecovery } from './explain-recovery.ts'
+import { type RecoveryCardContent as Content, type RecoveryChoice, selectedCardLine } from './recovery.ts'
+
+type Props<Kind = Content['kind']> = { readonly body: Area; readonly content: Content & { readonly kind: Kind } }
+
+/** The way back from a lost quorum, or the steps that remain after a new cluster was forced. */
+export function RecoveryCard({ body, content }: Props): ReactNode {
+  return content.kind === 'lost' ? (
+    <LostQuorum body={body} content={content} />
+  ) : (
+    <RemainingSteps body={body} content={content} />
+  )
+}
+
+function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
+  const state = useDashboardState()
+  const looks = useLooks()
+  const { forcingOn } = state.swarm.recovery
+  const choices = forcingOn === null ? content.choices : []
+  const height = body.height - BORDER_ROWS
+  const fits = (detail: Detail) => {
+    const textRows = countRows(explainRecovery(state, content, detail), cardTextWidth(body), looks)
+    const lowerRows = forcingOn === null ? countChoiceRows(choices, detail) : 1
+    return textRows + lowerRows + KEY_ROWS <= height
+  }
+  const detail = DETAILS.find(fits) ?? 'minimal'
+  const isLeaderless = state.swarm.polling.link.kind === 'no-leader'
+  const title = isLeaderless ? `No quorum for ${formatShortDuration(measureLeaderlessMs(state))}` : 'No quorum'
+  const keys: readonly KeyHint[] = [
+    ...(choices.length > 0 ? [['Enter', 'run'] as const] : []),
+    ['Esc', 'close'],
+    ['c', content.recovery.locked === null ? 'copy the command' : 'copy the unlock command'],
+  ]
+  return (
+    <Card body={body} title={title}>
+      <Passages passages={explainRecovery(state, content, detail)} maxRows={height} />
+      {forcingOn !== null && <Line look={STRONG}>{formatForcing(forcingOn)}</Line>}
+      {choices.length > 0 && <Choices choices={choices} chosen={selectedCardLine(state, content)} detail={detail} />}
+      <KeyHints hints={keys} labelLook={QUIET} />
+    </Card>
+  )
+}
+
+const KEY_ROWS = 1
+
+const formatForcing = (machine: string): string =>
+  `Forcing a new cluster on ${machine}. The swarm doesn't answer until this is done.`
+
+type ChoicesProps = {
+  readonly choices: readonly RecoveryChoice[]
+  readonly chosen: string | null
+  readonly detail: Detail
+}
+
+/** Only a simulation has choices. */
+function Choices({ choices, chosen, detail }: ChoicesProps): ReactNode {
+  const { pointer } = glyphsOf(useLooks())
+  return (
+    <Box flexDirection="column" marginBottom={detail === 'whole' ? 1 : 0}>
+      {detail !== 'minimal' && <Line look={STRONG}>This is a simulation: you can do it from here</Line>}
+      {choices.map(({ id, text }) => (
+        <Line key={id}>{[span(id === chosen ? `${pointer} ` : '  ', KEY), span(text)]}</Line>
+      ))}
+    </Box>
+  )
+}
+
+const countChoiceRows = ({ length }: readonly RecoveryChoice[], detail: Detail): number =>
+  length === 0 ? 0 : length + ROWS_AROUND_CHOICES[detail]
+
+const ROWS_AROUND_CHOICES: Readonly<Record<Detail, number>> = { whole: 2, brief: 1, minimal: 0 }
+
+function RemainingSteps({ body, content }: Props<'remaining'>): ReactNode {
+  const { pointer } = glyphsOf(useLooks())
+  const chosen = selectedCardLine(useDashboardState(), content)
+  return (
+    <Card body={body} title={`New cluster on ${content.survivor}: what is left to do`}>
+      <Box flexDirection="column" marginY={1}>
+        {content.steps.map(({ id, isDone, text }) => (
+          <Paragraph
+            key={id}
+            look={isDone ? GOOD : PLAIN}
+            sign={`${id === chosen ? pointer : ' '} [${isDone ? 'x' : ' '}] `}
+          >
+            {text}
+          </Paragraph>
+        ))}
+      </Box>
+      <KeyHints hints={STEP_KEYS} labelLook={QUIET} />
+    </Card>
+  )
+}
+
+const STEP_KEYS: readonly KeyHint[] = [
+  ['Enter', 'go there'],
+  ['Esc', 'close (:recovery reopens it)'],
+]

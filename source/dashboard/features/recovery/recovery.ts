@@ -1,0 +1,215 @@
+import { formatShellCommand } from '../../../basics/shell-command.ts'
+import type { Fault, NewCluster } from '../../../operations/questions/question.ts'
+import { UNLOCK_COMMAND } from '../../../swarm/cluster/autolock.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import {
+  findForcedCluster,
+  listRecoverySteps,
+  planRecovery,
+  type RecoveryPlan,
+  type RecoveryStep,
+} from '../../../swarm/cluster/recovery.ts'
+import type { PromptCommand } from '../../state/action.ts'
+import { addToJournal } from '../../state/add-to-journal.ts'
+import { notify, notifyNotDone } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../../state/lost-quorum.ts'
+import { screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { readNow } from '../connection/polling.ts'
+import { formatMachineUrl } from '../connection/simulation.ts'
+import { goTo, push } from '../navigation/views.ts'
+import { askForFault, askForNewCluster } from '../operations/ask-question.ts'
+import { withRecovery } from '../operations/send-new-cluster.ts'
+
+/** `lost`: how to restore the quorum. `remaining`: the steps that are left after a new cluster was forced. */
+export type RecoveryCardContent =
+  | { readonly kind: 'lost'; readonly recovery: RecoveryPlan; readonly choices: readonly RecoveryChoice[] }
+  | { readonly kind: 'remaining'; readonly survivor: string; readonly steps: readonly RecoveryStep[] }
+
+/** An action that the card offers in a simulation. */
+export type RecoveryChoice = { readonly id: string; readonly text: string; readonly action: Fault | NewCluster }
+
+/** The card on the screen; `null` if there is none, or if the user has closed it. */
+export function visibleRecoveryCard(state: State): RecoveryCardContent | null {
+  const { recovery, operations } = state.swarm
+  return recovery.isCardClosed || operations.question !== null ? null : findRecoveryCard(state)
+}
+
+/** The card, even if the user has closed it. */
+export function findRecoveryCard(state: State): RecoveryCardContent | null {
+  const { reading, polling, recovery: recoveryState } = state.swarm
+  if (reading === null) return null
+  if (isQuorumLost(state) || (recoveryState.forcingOn !== null && polling.link.kind !== 'live')) {
+    const { present, absent } = findManagerMachines(state)
+    const upIds = present.length + absent.length === 0 ? null : present.map(({ nodeId }) => nodeId)
+    const recovery = planRecovery(reading.cluster, {
+      survivorId: findSurvivor(state),
+      upIds,
+      lockedNames: listLockedManagers(state),
+    })
+    return { kind: 'lost', recovery, choices: listChoices(state) }
+  }
+  const { forcedCluster } = recoveryState
+  if (forcedCluster === null || polling.link.kind !== 'live') return null
+  return {
+    kind: 'remaining',
+    survivor: forcedCluster.survivor.name,
+    steps: listRecoverySteps(forcedCluster, reading.cluster),
+  }
+}
+
+/**
+ * The node on which a new cluster would be forced: a manager that is known to run, preferably the one we are connected
+ * to.
+ */
+function findSurvivor(state: State): string | null {
+  const { reading, polling } = state.swarm
+  const { present } = findManagerMachines(state)
+  const self = polling.host === reading?.host ? reading.cluster.snapshot.self.nodeId : null
+  return present.find(({ nodeId }) => nodeId === self)?.nodeId ?? present[0]?.nodeId ?? self
+}
+
+function listChoices(state: State): readonly RecoveryChoice[] {
+  if (state.settings.isReadOnly) return []
+  const { present, absent } = findManagerMachines(state)
+  // Enter must not offer a new cluster while an unlock is enough.
+  const canForce = !absent.some(({ state }) => state === 'locked')
+  return [...absent.flatMap(choicesForAbsent), ...(canForce ? present.map(choiceForPresent) : [])]
+}
+
+function choicesForAbsent({ nodeId, machine, state }: ManagerMachine): readonly RecoveryChoice[] {
+  if (state === 'booting' || state === 'left' || state === 'locked') return []
+  const action = state === 'cut' ? 'heal' : 'start'
+  const text = state === 'cut' ? `heal the network of ${machine}` : `start ${machine}`
+  return [{ id: `${action} ${nodeId}`, text, action: { kind: 'fault', action, nodeId, machine } }]
+}
+
+const choiceForPresent = ({ nodeId, name, machine, address }: ManagerMachine): RecoveryChoice => ({
+  id: `force ${nodeId}`,
+  text: `force a new cluster on ${name}`,
+  action: { kind: 'new-cluster', nodeId, name, machine, address },
+})
+
+/** The line that Enter applies to; `null` if no line can be selected. */
+export function selectedCardLine(state: State, card: RecoveryCardContent): string | null {
+  const ids = selectableLines(card)
+  const { selectedLine } = state.swarm.recovery
+  return selectedLine !== null && ids.includes(selectedLine) ? selectedLine : (ids[0] ?? null)
+}
+
+const selectableLines = (card: RecoveryCardContent): readonly string[] =>
+  card.kind === 'lost'
+    ? card.choices.map(({ id }) => id)
+    : card.steps.filter(({ isDone }) => !isDone).map(({ id }) => id)
+
+/** Handles a key while the card is on the screen; `null` if the key belongs to the screen below. */
+export function pressRecoveryKey(state: State, card: RecoveryCardContent, key: string): Step | null {
+  if (key === 'esc') return stay(withRecovery(state, { isCardClosed: true }))
+  if (key === 'c') return card.kind === 'lost' ? copyCommand(state, card.recovery) : null
+  const ids = selectableLines(card)
+  if (ids.length === 0) return null
+  const index = ids.indexOf(selectedCardLine(state, card) ?? '')
+  switch (key) {
+    case 'up':
+    case 'k':
+      return stay(withRecovery(state, { selectedLine: ids[Math.max(0, index - 1)] ?? null }))
+    case 'down':
+    case 'j':
+      return stay(withRecovery(state, { selectedLine: ids[Math.min(ids.length - 1, index + 1)] ?? null }))
+    case 'enter':
+      return runSelectedLine(state, card)
+    default:
+      return null
+  }
+}
+
+function runSelectedLine(state: State, card: RecoveryCardContent): Step {
+  const line = selectedCardLine(state, card)
+  if (card.kind === 'remaining') return stay(openStep(state, card.steps.find(({ id }) => id === line) ?? null))
+  const { forcingOn } = state.swarm.recovery
+  if (forcingOn !== null) return stay(notify(state, 'info', `Still forcing a new cluster on ${forcingOn}`))
+  const action = card.choices.find(({ id }) => id === line)?.action
+  if (action === undefined) return stay(state)
+  return action.kind === 'fault' ? askForFault(state, action) : askForNewCluster(state, action)
+}
+
+/** Opens the node of the step, whose keys complete it, or the list of nodes. The banner leads back to the card. */
+function openStep(state: State, step: RecoveryStep | null): State {
+  const closed = withRecovery(state, { isCardClosed: true })
+  const nodeId = step?.nodeId ?? null
+  return nodeId === null ? goTo(closed, { kind: 'nodes' }) : push(closed, screenOf({ kind: 'node', id: nodeId }))
+}
+
+/** The notice repeats the condition: it may be all that is left on the screen when the user pastes the command. */
+function copyCommand(state: State, { command, survivor, otherManagers, locked }: RecoveryPlan): Step {
+  if (locked !== null) {
+    const unlock = formatUnlockCommand(state, locked)
+    const notified = notify(state, 'info', `Copied. Run it for each manager that has restarted: ${unlock}`)
+    return { state: notified, effects: [{ kind: 'copy', text: unlock }] }
+  }
+  const where = survivor?.name ?? 'one manager'
+  const notified = notify(
+    state,
+    'warning',
+    otherManagers.length === 0
+      ? `Copied. Run it only on ${where}: ${command}`
+      : `Copied for ${where}. Run it only if docker node ls fails on all other managers: ${command}`,
+  )
+  return { state: notified, effects: [{ kind: 'copy', text: command }] }
+}
+
+/** A simulated machine has no shell, so the command names its socket. */
+export function formatUnlockCommand({ swarm: { simulation } }: State, [first]: readonly string[]): string {
+  if (simulation?.status == null || first === undefined) return UNLOCK_COMMAND
+  return formatShellCommand(['docker', '-H', formatMachineUrl(simulation, first), 'swarm', 'unlock'])
+}
+
+export const RECOVERY_COMMAND: PromptCommand = {
+  name: 'recovery',
+  aliases: ['quorum'],
+  description: 'how to recover a lost quorum',
+  run: state => stay(reopenRecoveryCard(state)),
+}
+
+/** Opens the closed card again, or explains why there is none. */
+function reopenRecoveryCard(state: State): State {
+  if (findRecoveryCard(state) !== null) return withRecovery(state, { isCardClosed: false })
+  return notify(state, 'info', explainNoCard(state))
+}
+
+function explainNoCard({ swarm: { reading, polling } }: State): string {
+  const { link } = polling
+  if (link.kind === 'no-leader') {
+    return link.phase === 'no-quorum'
+      ? 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'
+      : 'Nothing to recover: the managers are electing a leader'
+  }
+  return reading === null || link.kind === 'failed'
+    ? "Can't check the quorum: no data from the swarm"
+    : 'Nothing to recover: the swarm has a quorum'
+}
+
+/** The engine answers once its manager is running again. `error`: why no new cluster was forced. */
+export function onNewClusterAnswered(state: State, { name }: NewCluster, error: string | null): Step {
+  const answered = withRecovery(state, { forcingOn: null })
+  if (error === null) return readNow(answered)
+  const notified = notifyNotDone(answered, 'danger', `Could not force a new cluster: ${error}`)
+  return stay(addToJournal(notified, [{ kind: 'new-cluster', name, result: { kind: 'failed', text: error } }]))
+}
+
+/** Updates the recovery after each reading: the quorum is back, a new cluster was forced, or its last step is done. */
+export function updateRecovery(state: State, before: Cluster | null, after: Cluster): State {
+  const found = before === null ? null : findForcedCluster(before, after)
+  if (found !== null) {
+    const logged = addToJournal(state, [{ kind: 'new-cluster', name: found.survivor.name, result: { kind: 'seen' } }])
+    return withRecovery(logged, { forcedCluster: found, selectedLine: null, isCardClosed: false })
+  }
+  const { forcedCluster, isCardClosed } = state.swarm.recovery
+  if (forcedCluster === null) return isCardClosed ? withRecovery(state, { isCardClosed: false }) : state
+  if (listRecoverySteps(forcedCluster, after).some(({ isDone }) => !isDone)) return state
+  const { name } = forcedCluster.survivor
+  return addToJournal(withRecovery(state, { forcedCluster: null }), [
+    { kind: 'new-cluster', name, result: { kind: 'made-good' } },
+  ])
+}

@@ -1,0 +1,234 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatShortDuration } from '../../basics/durations.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { ConnectionStatus } from '../../recording/entry.ts'
+import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
+import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
+import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { explainEngineState } from '../../swarm/snapshot/snapshot.ts'
+import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
+import { DANGER, GOOD, glyphsOf, type Looks, QUIET, WARNING } from '../components/theme/theme.ts'
+import { explainFailure, formatRetry, hostName, waitsForRetryKey } from '../features/connection/explain-failure.ts'
+import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
+import { hasOlderTasks } from '../features/connection/tasks-to-read.ts'
+import { findRecoveryCard } from '../features/recovery/recovery.ts'
+import { isDiscoveredHost } from '../state/hosts.ts'
+import { machineOfSocket } from '../state/journal-text.ts'
+import { keyHint } from '../state/key-hints.ts'
+import { lacksTasks } from '../state/live-state.ts'
+import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
+import { isSimulated } from '../state/simulation.ts'
+import type { State } from '../state/state.ts'
+
+/** The connection status at the right end of the header: `● live 1 s · 12 ms`. */
+export function linkRow(state: State, looks: Looks): Row {
+  const { dot, circle, separator } = glyphsOf(looks)
+  const { link } = state.swarm.polling
+  switch (link.kind) {
+    case 'live': {
+      const isPaused = state.swarm.simulation?.status?.isPaused === true
+      return [span(`${dot} ${isPaused ? 'paused' : 'live'}`, GOOD), span(formatLive(state, separator))]
+    }
+    case 'connecting':
+      return [
+        span(
+          `${circle} ${lacksTasks(state) ? 'reading tasks' : 'connecting'} ${formatShortDuration(state.now - link.since)}`,
+          WARNING,
+        ),
+      ]
+    case 'late':
+      return [span(`${circle} no answer for ${formatShortDuration(state.now - link.since)}`, WARNING)]
+    case 'no-leader':
+      return [
+        span(
+          `${circle} ${formatLeaderless(link)} ${formatShortDuration(measureLeaderlessMs(state))}`,
+          link.phase === 'election' ? WARNING : DANGER,
+        ),
+      ]
+    case 'failed':
+      return [
+        span(
+          `${circle} ${link.problem.kind === 'not-a-swarm' ? 'no swarm' : 'failed for'} ${formatShortDuration(state.now - link.since)}`,
+          DANGER,
+        ),
+      ]
+    default:
+      return assertNever(link)
+  }
+}
+
+/**
+ * The banner below the header: why there is no new reading and how old the last one is, or why another host than the
+ * preferred one is in use. `null` if there is nothing to report.
+ */
+export function bannerRow(state: State, looks: Looks): Row | null {
+  const { link } = state.swarm.polling
+  if (link.kind === 'live') return recoveryStepsRow(state) ?? otherHostRow(state) ?? engineStateRow(state)
+  const { separator } = glyphsOf(looks)
+  if (lacksTasks(state)) return [span(TASKS_ARE_READ)]
+  const age =
+    state.swarm.reading === null
+      ? []
+      : [[span(`Data is ${formatShortDuration(state.now - state.swarm.reading.receivedAt)} old`, WARNING)]]
+  const reason = reasonSpans(link, state)
+  if (age.length === 0 && reason.length === 0) return null
+  return joinRows([...age, ...reason.map(piece => [piece])], span(` ${separator} `, QUIET))
+}
+
+const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
+
+/** `R now`, until the next attempt is due. */
+function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): readonly Span[] {
+  const isDue = link.retryAt <= state.now || waitsForRetryKey(link, state)
+  const key = state.past === null && !isDue ? keyHint(state, 'read-now', own => `${own} now`) : ''
+  return key === '' ? [] : [span(key)]
+}
+
+/**
+ * The age of the reading, of rarely read tasks in a large swarm, and the round trip. Ages are rounded to seconds and
+ * the round trip to one digit: if a reading changes nothing, the frame stays the same and costs no bytes. The last two
+ * are padded, so that the text beside them does not move.
+ */
+function formatLive(state: State, separator: string): string {
+  if (state.swarm.reading === null) return ''
+  const parts = [
+    ` ${formatSecondsSince(state.swarm.reading.receivedAt, state)} s`,
+    ...(hasOlderTasks(state)
+      ? [`tasks ${formatSecondsSince(state.swarm.polling.allTasksReadAt, state).padStart(2)} s`]
+      : []),
+    `${roundToOneDigit(steadyRoundTripMs(state, state.swarm.reading.roundTripMs)).padStart(3)} ms`,
+  ]
+  return parts.join(` ${separator} `)
+}
+
+/**
+ * The median of some readings, renewed every five seconds: the time of the last one would change the screen every
+ * second. That time is shown if it is far from the median, and at first, because the first reading is the slowest.
+ */
+function steadyRoundTripMs({ swarm: { trends } }: State, lastMs: number): number {
+  const renewedAt = Math.floor((trends.at(-1)?.at ?? 0) / ROUND_TRIP_EVERY_MS) * ROUND_TRIP_EVERY_MS
+  const end = trends.findLastIndex(({ at }) => at <= renewedAt) + 1
+  const times = trends.slice(Math.max(0, end - USUAL_OF_READINGS), end).map(({ roundTripMs }) => roundTripMs)
+  const usualMs = times.sort((one, other) => one - other)[Math.floor(times.length / 2)] ?? lastMs
+  return times.length < 3 || Math.abs(lastMs - usualMs) > Math.min(lastMs, usualMs) + JITTER_MS ? lastMs : usualMs
+}
+
+const ROUND_TRIP_EVERY_MS = 5_000
+const USUAL_OF_READINGS = 9
+const JITTER_MS = 50
+
+const formatSecondsSince = (at: number, { now }: State): string => String(Math.max(1, Math.round((now - at) / 1000)))
+
+function roundToOneDigit(ms: number): string {
+  return String(Math.max(1, Number(ms.toPrecision(1))))
+}
+
+const formatLeaderless = (link: ConnectionStatus & { readonly kind: 'no-leader' }): string =>
+  link.phase === 'election' ? 'electing a leader' : 'no quorum'
+
+/**
+ * Why the discovered host that was tried last failed. Left out in a simulation, where machines are stopped on purpose.
+ */
+function failedHostSpans(state: State): readonly Span[] {
+  const { failedHost } = state.swarm.polling
+  if (failedHost === null || !isDiscoveredHost(state.settings, failedHost.host) || isSimulated(state)) return []
+  return [span(`also tried ${hostName(state, failedHost.host)}: ${explainEngineProblem(failedHost.problem)}`)]
+}
+
+/** If the user named only one host, suggests the swarm's other managers: one of them may be reachable. */
+function otherManagersSpans({ settings, swarm: { reading, simulation } }: State): readonly Span[] {
+  if (reading === null || settings.hosts.length > 1) return []
+  if (simulation !== null && isSimulationSilent(simulation)) return []
+  const { quorum, snapshot } = reading.cluster
+  const others = quorum.members.filter(({ nodeId }) => nodeId !== snapshot.self.nodeId)
+  if (others.length === 0) return []
+  // Simulated addresses are not reachable, but the sockets of all machines are in one folder.
+  const hostOf = ({ name, address }: QuorumMember) =>
+    simulation === null ? `${name} ${address.replace(/:\d+$/, '')}` : formatMachineUrl(simulation, name)
+  const names = others.map(hostOf)
+  return [span(`try --host with ${names.join(', ')}`)]
+}
+
+/** The next step after a new cluster was forced, while the recovery card is closed. */
+function recoveryStepsRow(state: State): Row | null {
+  const card = state.swarm.recovery.isCardClosed ? findRecoveryCard(state) : null
+  if (card?.kind !== 'remaining') return null
+  const open = card.steps.filter(({ isDone }) => !isDone)
+  const text = `${formatCount(open.length, 'recovery step')} left (:recovery): ${open[0]?.text ?? ''}`
+  return [span(text)]
+}
+
+/** Left out in a simulation: machines are stopped on purpose, and the header names the one in use. */
+function otherHostRow(state: State): Row | null {
+  const { host, failedHost } = state.swarm.polling
+  if (host === 0 || failedHost === null || isSimulated(state)) return null
+  const found = isDiscoveredHost(state.settings, host) ? ', another manager,' : ''
+  const instead = `${hostName(state, host)}${found} instead of ${hostName(state, failedHost.host)}`
+  const text = `connected to ${instead}: ${explainEngineProblem(failedHost.problem)}`
+  return [span(text)]
+}
+
+/**
+ * Names the managers that the last leader did not reach. Elections may fail until they, or the leader's own network,
+ * are back.
+ */
+function explainElection(state: State): string {
+  const { settings } = state
+  const { simulation, polling, reading } = state.swarm
+  const machine = machineOfSocket(settings.hosts[polling.host] ?? '')
+  if (simulation?.status?.machines.some(({ name, isCut }) => isCut && name === machine)) {
+    return `${machine} is cut off: heal its network, or connect to another manager`
+  }
+  const locked = listLockedManagers(state)
+  if (locked.length > 0) return `${formatLocked(locked)}: run ${UNLOCK_COMMAND} there`
+  const quorum = reading?.cluster.quorum
+  if (reading?.cluster.snapshot.swarm.isAutolocked && simulation?.status == null)
+    return `run ${UNLOCK_COMMAND} on restarted managers; an election takes 10 to 90 s`
+  // In a simulation enough managers are known to be up: otherwise the quorum would be lost.
+  const isMajorityUp = quorum === undefined || quorum.hasQuorum || (simulation?.status ?? null) !== null
+  if (isMajorityUp) return 'an election takes 10 to 90 s; running tasks keep running'
+  const silent = quorum.members.filter(({ isReachable }) => !isReachable).map(({ name }) => name)
+  return `${silent.join(', ')} didn't answer: check their engines and the network`
+}
+
+/** The engine in use works, but reports a problem. */
+function engineStateRow({ swarm: { reading } }: State): Row | null {
+  const text = reading === null ? null : explainEngineState(reading.cluster.snapshot)
+  return text === null ? null : [span(text)]
+}
+
+function reasonSpans(link: Exclude<ConnectionStatus, { readonly kind: 'live' }>, state: State): readonly Span[] {
+  const host = hostName(state, state.swarm.polling.host)
+  switch (link.kind) {
+    case 'connecting':
+      return [span(`connecting to ${host}`)]
+    case 'late':
+      return [
+        span(
+          state.swarm.polling.inFlight?.ping === 'answered'
+            ? `${host} responds; waiting for the rest of the data`
+            : `checking if ${host} is still up`,
+        ),
+      ]
+    case 'no-leader':
+      return link.phase === 'election'
+        ? [span(explainElection(state))]
+        : [
+            span(
+              state.swarm.recovery.isCardClosed
+                ? "you can't change the swarm; :recovery shows what to do"
+                : "you can't change the swarm; running tasks keep running",
+            ),
+          ]
+    case 'failed':
+      return [
+        span(formatRetry(link, state)),
+        ...retryKeySpans(link, state),
+        span(explainFailure(state, link.problem), DANGER),
+        ...failedHostSpans(state),
+        ...otherManagersSpans(state),
+      ]
+    default:
+      return assertNever(link)
+  }
+}

@@ -1,0 +1,54 @@
+import type { Looks } from '../components/theme/theme.ts'
+import { readNodesIfDue } from '../features/nodes/read-nodes.ts'
+import { listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
+import { placePanels } from '../screens/place-panels.ts'
+import { findScreen } from '../screens/registry.ts'
+import { type Step, stay } from '../state/effect.ts'
+import type { AppEvent } from '../state/event.ts'
+import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from '../state/node-requests.ts'
+import { currentView } from '../state/screen.ts'
+import { isSimulated } from '../state/simulation.ts'
+import type { State } from '../state/state.ts'
+import { isTerminalTooSmall } from '../state/terminal-size.ts'
+import { layoutDashboard } from './layout-dashboard.ts'
+
+/**
+ * Reads the nodes that the screen and a maintenance need. Runs with each tick, and at once when another screen opens.
+ * So a held key does not open a connection for each row that it passes.
+ */
+export function readNeededNodes(state: State, before: State, event: AppEvent): Step {
+  const [view, earlier] = [currentView(state), currentView(before)]
+  const hasChanged =
+    view.screen !== earlier.screen ||
+    view.focus !== earlier.focus ||
+    view.sorts !== earlier.sorts ||
+    state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
+  return event.kind === 'ticked' || hasChanged ? readNodesIfDue(state, findNodeNeeds(state)) : stay(state)
+}
+
+function findNodeNeeds(state: State): NodeNeeds {
+  const { run } = state.swarm.maintenance
+  const isChecking = run?.phase === 'going' && run.maintenance.nodes.some(({ step }) => step === 'checks')
+  const all = [...(isChecking ? [{ health: listNodesToCheck(state) }] : []), ...findNeedsOfPanels(state)]
+  const merge = (topic: NodeTopic) =>
+    [...new Set(all.flatMap((needs: Partial<NodeNeeds>) => needs[topic] ?? []))].slice(0, MAX_READ_NODES)
+  return { usage: merge('usage'), health: merge('health') }
+}
+
+/** Colours and glyphs do not change the size of a panel. */
+const ANY_LOOKS: Looks = { isAscii: false, theme: 'safe', depth: 1 }
+
+function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
+  const { screen } = currentView(state)
+  if (state.swarm.reading === null || isTerminalTooSmall(state.ui.size)) return []
+  if (screen.kind === 'overview') return findNeedsOfOverview(state)
+  if (findScreen(screen).panels.every(({ nodeNeeds }) => nodeNeeds === undefined)) return []
+  const placed = placePanels(state, layoutDashboard(state, ANY_LOOKS).body, ANY_LOOKS).flat()
+  return placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area, looks: ANY_LOOKS }) ?? [])
+}
+
+/** The overview never logs in to a node. Simulated nodes need no login, so their disks are checked. */
+function findNeedsOfOverview(state: State): readonly Partial<NodeNeeds>[] {
+  const nodes = state.swarm.reading?.cluster.nodes ?? []
+  return isSimulated(state) && nodes.length <= MAX_READ_NODES ? [{ health: nodes.map(({ node }) => node.id) }] : []
+}

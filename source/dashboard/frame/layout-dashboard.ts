@@ -1,0 +1,35 @@
+import type { Area } from '../components/area.ts'
+import type { Row } from '../components/text/row.ts'
+import type { Looks } from '../components/theme/theme.ts'
+import { isLogFullScreen } from '../screens/logs/log-options.ts'
+import type { State } from '../state/state.ts'
+import { bodySize } from '../state/terminal-size.ts'
+import { bannerRow } from './connection-text.ts'
+
+/** The parts of a frame. `bodyTop`: the first row of the body. The event strip follows the body. */
+export type DashboardLayout = {
+  readonly banner: Row | null
+  /** A log fills the screen: there is no header and no event strip. */
+  readonly isFullScreen: boolean
+  readonly body: Area
+  readonly bodyTop: number
+  readonly stripRows: number
+}
+
+/** Used for drawing and for mouse events. */
+export function layoutDashboard(state: State, looks: Looks): DashboardLayout {
+  const banner = state.swarm.reading === null ? null : bannerRow(state, looks)
+  const isFullScreen = isLogFullScreen(state)
+  const bannerRows = banner === null ? 0 : 1
+  const { columns, rows, stripRows } = bodySize(state.ui.size, isFullScreen, bannerRows + countPastBarRows(state))
+  return {
+    banner,
+    isFullScreen,
+    body: { width: columns, height: rows },
+    stripRows,
+    bodyTop: (isFullScreen ? 0 : 1) + bannerRows,
+  }
+}
+
+/** In history, the time bar takes one row above the keys. */
+const countPastBarRows = ({ past }: State): number => (past === null ? 0 : 1)

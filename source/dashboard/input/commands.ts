@@ -1,0 +1,103 @@
+import { changeContext } from '../features/connection/contexts.ts'
+import { PLAN_COMMANDS } from '../features/deploy/plan-command.ts'
+import { TIME_COMMANDS } from '../features/history/go-to-time.ts'
+import { MAINTENANCE_COMMAND } from '../features/maintenance/maintenance-keys.ts'
+import { SORT_COMMAND } from '../features/navigation/sorting.ts'
+import { goTo, goToListedObject } from '../features/navigation/views.ts'
+import { PRUNE_COMMAND } from '../features/nodes/prune-command.ts'
+import { OPERATION_COMMANDS } from '../features/operations/operation-keys.ts'
+import { RECOVERY_COMMAND } from '../features/recovery/recovery.ts'
+import { SCREENS } from '../screens/registry.ts'
+import type { NamedRef, PromptCommand } from '../state/action.ts'
+import { stay } from '../state/effect.ts'
+import { screenOf } from '../state/screen.ts'
+import type { State } from '../state/state.ts'
+import { KEY_ACTIONS } from './key-actions.ts'
+import { PREFERENCE_COMMANDS } from './preferences.ts'
+import { FILTER_COMMAND } from './search.ts'
+
+/** These do more than opening a screen. */
+const SPECIAL_SCREENS: Readonly<Record<string, Partial<PromptCommand>>> = {
+  contexts: {
+    runOn: (state, { name }) => changeContext(state, name),
+    runOnUnknown: changeContext,
+  },
+  maintenance: MAINTENANCE_COMMAND,
+}
+
+const SCREEN_COMMANDS: readonly PromptCommand[] = SCREENS.flatMap(({ name, command }) =>
+  command === undefined
+    ? []
+    : {
+        name,
+        aliases: command.aliases,
+        description: command.description,
+        ...(command.argument !== null && { argument: command.argument }),
+        run: state => stay(goTo(state, { kind: name })),
+        runOn: (state, named) => stay(openNamedObject(state, named)),
+        ...SPECIAL_SCREENS[name],
+      },
+)
+
+/** The other commands. Those of keys do the same as their keys. */
+const ACTION_COMMANDS: readonly PromptCommand[] = [
+  ...KEY_ACTIONS.flatMap(({ command, run, whyNot }) =>
+    command === undefined ? [] : { run, ...(whyNot !== undefined && { whyNot }), ...command },
+  ),
+  ...OPERATION_COMMANDS,
+  ...PLAN_COMMANDS,
+  PRUNE_COMMAND,
+  SORT_COMMAND,
+  FILTER_COMMAND,
+  ...TIME_COMMANDS,
+  ...PREFERENCE_COMMANDS,
+  RECOVERY_COMMAND,
+]
+
+/** Offered before the others. */
+const FREQUENT_COMMANDS = ['logs', 'inspect', 'why']
+
+/** All commands, in the order in which the prompt offers them. */
+export const PROMPT_COMMANDS: readonly PromptCommand[] = [
+  ...SCREEN_COMMANDS,
+  ...FREQUENT_COMMANDS.flatMap(name => ACTION_COMMANDS.filter(command => command.name === name)),
+  ...ACTION_COMMANDS.filter(({ name }) => !FREQUENT_COMMANDS.includes(name)),
+]
+
+/** Opens the named object above the list that contains it. */
+function openNamedObject(state: State, { kind, id, slot }: NamedRef): State {
+  if (kind === 'context') return goTo(state, { kind: 'contexts' })
+  const selection = slot === undefined ? {} : { selection: { tasks: id } }
+  const screen = screenOf(slot ?? { kind, id })
+  return goToListedObject(state, { screen: { kind: `${kind}s` }, panel: `${kind}s`, id }, screen, selection)
+}
+
+/** `argument`: everything after the command name, because names may contain spaces. */
+type CommandLine = { readonly word: string; readonly argument: string }
+
+/** `argumentAt`: the index at which the argument begins; `null` while the command name is being typed. */
+export function splitCommandLine(text: string): CommandLine & { readonly argumentAt: number | null } {
+  const [lead = '', word = '', gap = ''] = PASTED_CREATE.exec(text) ?? /^\s*(\S*)(\s*)/.exec(text) ?? []
+  return { word, argument: text.slice(lead.length), argumentAt: gap === '' ? null : lead.length }
+}
+
+/** A whole `docker service create …` is the same as `:create …`. */
+const PASTED_CREATE = /^\s*(?:\$ +)?(?:sudo +)?docker +service +(create)(\s+|$)/
+
+/** The command with this name or alias. If there is none, all commands with a name that begins with the text. */
+export function findCommands(word: string): readonly PromptCommand[] {
+  const wanted = word.toLowerCase()
+  const named = PROMPT_COMMANDS.find(({ name, aliases = [] }) => name === wanted || aliases.includes(wanted))
+  return named === undefined
+    ? PROMPT_COMMANDS.filter(command => findNamesWithPrefix(command, wanted).length > 0)
+    : [named]
+}
+
+/** The full name comes before the aliases. */
+export const findNamesWithPrefix = ({ name, aliases = [] }: PromptCommand, beginning: string): readonly string[] =>
+  [name, ...aliases].filter(word => word.startsWith(beginning))
+
+export const PROMPT_COMMAND_NAMES: readonly string[] = PROMPT_COMMANDS.flatMap(({ name, aliases = [] }) => [
+  name,
+  ...aliases,
+])

@@ -1,0 +1,143 @@
+import { pressSwitchKey } from '../features/deploy/plan-command.ts'
+import { withdrawAbort } from '../features/maintenance/maintenance-keys.ts'
+import { activeKeyGroups } from '../features/navigation/active-keys.ts'
+import { OWN_ALT_KEYS } from '../features/navigation/line-edit.ts'
+import { pageStep } from '../features/navigation/page-step.ts'
+import { storeSelections } from '../features/navigation/views.ts'
+import { pressKeyDuringCall } from '../features/nodes/node-calls.ts'
+import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer-question.ts'
+import { withRecovery } from '../features/operations/send-new-cluster.ts'
+import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
+import type { Action } from '../state/action.ts'
+import { notify, withNavigation } from '../state/change-state.ts'
+import { type Step, stay } from '../state/effect.ts'
+import { newestEntryNumber } from '../state/journal.ts'
+import { findKeyBinding } from '../state/key-bindings.ts'
+import { formatKey } from '../state/key-groups.ts'
+import { keyHint } from '../state/key-hints.ts'
+import type { State } from '../state/state.ts'
+import { isTerminalTooSmall } from '../state/terminal-size.ts'
+import { addOtherMeaning, explainUnboundKey, formatNoEffect } from './explain-key.ts'
+import { findForeignAction } from './foreign-keys.ts'
+import { helpSearch, pressHelpKey } from './help-lines.ts'
+import { actionOf } from './key-actions.ts'
+import { pressPromptKey, typeIntoPrompt } from './prompt.ts'
+import { quit } from './quit.ts'
+
+/**
+ * Sends a key to the top layer: the question, the prompt, the help, the recovery card, or the screen. A key that has no
+ * meaning there never reaches the layer below, where it could change a hidden node.
+ */
+export function pressKey(before: State, key: string, isBatched = false): Step {
+  const lastSeenEntry =
+    before.past === null ? newestEntryNumber(before.swarm.journal) : before.ui.navigation.lastSeenEntry
+  const state = withNavigation(storeSelections(before), { notice: null, lastSeenEntry })
+  const { navigation } = state.ui
+  const { operations } = state.swarm
+  if (state.ui.nodeCall !== null) return pressKeyDuringCall(state, state.ui.nodeCall, key)
+  if (key === 'ctrl+c' || (key === 'q' && isTerminalTooSmall(state.ui.size))) return quit(state)
+  if (isTerminalTooSmall(state.ui.size)) return stay(state)
+  if (operations.question !== null) return pressSwitchKey(state, key) ?? answerQuestion(state, key, isBatched)
+  if (navigation.isHelpOpen) return pressInHelp(state, key)
+  if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key)
+  const card = visibleRecoveryCard(state)
+  if (card === null) return pressBoundKey(state, key)
+  const pressed = pressRecoveryKey(state, card, key) ?? pressUnderCard(state, key)
+  return (
+    pressed ?? stay(notify(state, 'info', `${formatKey(key)} does nothing here. Esc closes this card, Ctrl+C quits.`))
+  )
+}
+
+/**
+ * The keys that a pressed key stands for. Terminals send Alt as an Esc before the key, and so does a slow connection
+ * for two separate keys. In a text field, Alt is the safe meaning: Esc would close the field, and the letter would
+ * start an operation. Everywhere else it is Esc and the key.
+ */
+export function resolveAltKey(state: State, key: string): readonly string[] {
+  if (!key.startsWith('alt+')) return [key]
+  const plainKey = key.slice('alt+'.length)
+  if (isTyping(state) && !LEAVES_FIELD.test(plainKey)) return [key]
+  return OWN_ALT_KEYS.includes(plainKey) ? [plainKey] : ['esc', plainKey]
+}
+
+/** These keys only open a screen or another field. Users press them right after Esc, and tmux joins the two. */
+const LEAVES_FIELD = /^[\d:/?]$/
+
+function isTyping({ ui, swarm: { operations } }: State): boolean {
+  if (ui.nodeCall !== null) return false
+  const { question } = operations
+  return question === null ? ui.navigation.prompt !== null : question.question.confirmation.kind === 'type'
+}
+
+/**
+ * The help opens over the recovery card. A filter or a command closes the card, so that its result is visible. In the
+ * past, the card can move through time like any screen. Keys that only change the screen below are ignored, because the
+ * card hides it.
+ */
+function pressUnderCard(state: State, key: string): Step | null {
+  const action = findGeneralAction(state, key)
+  if (action?.name === 'help' || action?.name === 'quit') return action.run(state)
+  if (state.past === null) {
+    const isPrompt = action?.name === 'filter' || action?.name === 'command'
+    return isPrompt ? action.run(withRecovery(state, { isCardClosed: true })) : null
+  }
+  const next = pressBoundKey(state, key)
+  const isHidden = next.state.past === state.past && next.state.ui.navigation.stack !== state.ui.navigation.stack
+  return isHidden ? null : next
+}
+
+/** The key that opens the help also closes it. While a search is typed, arrow keys still scroll. */
+function pressInHelp(state: State, key: string): Step {
+  const { prompt } = state.ui.navigation
+  if (prompt !== null && !VERTICAL_KEYS.includes(key)) return pressPromptKey(state, prompt, key)
+  if (pageStep(key, 1) !== null) return stay(pressHelpKey(state, key))
+  const action = findGeneralAction(state, key)
+  const closed = withNavigation(state, { isHelpOpen: false })
+  if (action?.name === 'help') return stay(closed)
+  if (action?.name === 'command' || action?.name === 'quit') return pressKey(closed, key)
+  if (action?.name === 'filter')
+    return stay(withNavigation(state, { prompt: { kind: 'search', text: helpSearch(state) } }))
+  const next = pressHelpKey(state, key)
+  const isUnknown = next.ui.navigation.isHelpOpen && key !== 'esc'
+  return stay(isUnknown ? notify(next, 'info', `${formatKey(key)} does nothing here. Esc closes the help.`) : next)
+}
+
+const VERTICAL_KEYS: readonly string[] = ['up', 'down', 'pageup', 'pagedown']
+
+/** The action of a key that works on every screen. */
+function findGeneralAction(state: State, key: string): Action | null {
+  const binding = findKeyBinding(state.settings.bindings, key, ['everywhere'])
+  return binding === null ? findForeignAction(state, key) : actionOf(binding)
+}
+
+/** Pasted text is only accepted where text is typed. It must never run as keys. */
+export function onPasted(state: State, text: string): Step {
+  const { prompt } = state.ui.navigation
+  if (state.swarm.operations.question !== null) return stay(pasteIntoQuestion(state, text))
+  if (prompt !== null) return typeIntoPrompt(state, prompt, text)
+  return stay(
+    notify(
+      state,
+      'info',
+      `Pasted text is ignored here${keyHint(state, 'filter', key => `; press ${key} first to filter by it`)}`,
+    ),
+  )
+}
+
+function pressBoundKey(before: State, key: string): Step {
+  const binding = findKeyBinding(before.settings.bindings, key, activeKeyGroups(before))
+  const state = binding?.group === 'maintenance' ? before : withdrawAbort(before)
+  if (state !== before) return stay(notify(state, 'info', 'The maintenance was not aborted'))
+  const action = binding === null ? findForeignAction(state, key) : actionOf(binding)
+  if (action === null) return stay(notify(state, 'info', explainUnboundKey(state, key)))
+  const next = run(state, action)
+  // Users press Esc several times to get home.
+  if (next.state === state && next.effects.length === 0 && action.name !== 'back')
+    return stay(notify(state, 'info', formatNoEffect(state, key)))
+  return { ...next, state: addOtherMeaning(next.state, key, action) }
+}
+
+function run(state: State, action: Action): Step {
+  const reason = action.whyNot?.(state) ?? null
+  return reason === null ? action.run(state) : stay(notify(state, 'warning', reason))
+}

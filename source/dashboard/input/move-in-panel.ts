@@ -1,0 +1,54 @@
+import { findAgain } from '../features/history/past-keys.ts'
+import { foldSelected, goToInspectHit, shiftInspect } from '../features/inspect/inspect-keys.ts'
+import { goToLogHit, scrollLog } from '../features/logs/log-keys.ts'
+import { moveInLane } from '../features/navigation/open-history.ts'
+import { openSelected } from '../features/navigation/open-item.ts'
+import { moveFocus, moveSelection } from '../features/navigation/views.ts'
+import { matrixColumns } from '../screens/matrix/matrix.ts'
+import { notify, withView } from '../state/change-state.ts'
+import { type Step, stay } from '../state/effect.ts'
+import { keyHint } from '../state/key-hints.ts'
+import { currentView } from '../state/screen.ts'
+import type { State } from '../state/state.ts'
+import { isEventSearch } from './search.ts'
+
+/** Moves the selection of the panel in focus. Logs have no selection, so they scroll. */
+export function move(state: State, by: 'row' | 'page' | 'end', direction: 1 | -1): Step {
+  return stay(
+    currentView(state).focus === 'logs' ? scrollLog(state, by, direction) : moveSelection(state, by, direction),
+  )
+}
+
+/** Moves between the parts of a row, or to the next panel if rows have no parts. */
+export function moveSideways(state: State, direction: 1 | -1): Step {
+  const { focus } = currentView(state)
+  if (focus === 'inspect') return stay(shiftInspect(state, direction))
+  if (focus === 'lanes') return stay(moveInLane(state, direction))
+  return stay(focus === 'matrix' ? moveInMatrix(state, direction) : moveFocus(state, direction))
+}
+
+/** Opens the selected item. In inspect, folds or unfolds the selected part. */
+export function openOrFold(state: State): Step {
+  return currentView(state).focus === 'inspect' ? foldSelected(state) : stay(openSelected(state))
+}
+
+/** Goes to the next or previous search hit. */
+export function goToHit(state: State, direction: 1 | -1): Step {
+  const { focus } = currentView(state)
+  if (isEventSearch(state)) return findAgain(state, direction)
+  if (focus === 'logs') return stay(goToLogHit(state, direction))
+  if (focus === 'inspect') return stay(goToInspectHit(state, direction))
+  const keys = ['next-hit', 'previous-hit'].map(name => keyHint(state, name, key => key)).filter(key => key !== '')
+  const hint = keyHint(state, 'filter', key => `. Lists use ${key} to filter.`)
+  return stay(notify(state, 'info', `${keys.join(' and ')} jump between search hits${hint}`))
+}
+
+/** Scrolls to other nodes if they do not all fit. */
+function moveInMatrix(state: State, direction: 1 | -1): State {
+  const nodes = state.swarm.reading?.cluster.nodes ?? []
+  const { first, visibleNodes } = matrixColumns(state)
+  const target = first + direction * Math.max(1, Math.floor(visibleNodes / 3))
+  const leftmost = nodes[Math.min(Math.max(0, target), nodes.length - visibleNodes)]
+  if (leftmost === undefined || visibleNodes === nodes.length) return state
+  return withView(state, { selectedParts: { ...currentView(state).selectedParts, matrix: leftmost.node.id } })
+}

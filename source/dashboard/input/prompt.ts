@@ -1,0 +1,175 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { isFormPrompt } from '../features/forms/form.ts'
+import { fillForm, pressFormKey } from '../features/forms/form-keys.ts'
+import { findEvent } from '../features/history/past-keys.ts'
+import { saveLog } from '../features/logs/log-keys.ts'
+import { type EditLine, editLine, insertText } from '../features/navigation/line-edit.ts'
+import { enterValue } from '../features/operations/ask-value.ts'
+import { withNavigation } from '../state/change-state.ts'
+import { type Step, stay } from '../state/effect.ts'
+import type { Prompt, State } from '../state/state.ts'
+import { commonPrefix, findCompletion } from './complete-prompt.ts'
+import { runCommand } from './run-command.ts'
+import { applyTyped } from './search.ts'
+
+/** Handles a key while a prompt is open. Filters and searches apply while the user types, commands on Enter. */
+export function pressPromptKey(state: State, prompt: Prompt, key: string): Step {
+  if (isFormPrompt(prompt)) return pressFormKey(state, prompt, key) ?? stay(editPrompt(state, prompt, key))
+  switch (key) {
+    case 'enter':
+      return enterPrompt(state, prompt)
+    case 'esc':
+      return stay(applyTyped(withNavigation(state, { prompt: null }), prompt.kind, ''))
+    case 'tab':
+      return stay(completeAtCaret(state, prompt, 1))
+    case 'shift+tab':
+      return stay(completeAtCaret(state, prompt, -1))
+    case 'up':
+      return stay(recallEntry(state, prompt, 1))
+    case 'down':
+      return stay(recallEntry(state, prompt, -1))
+    default:
+      return stay(editPrompt(state, prompt, key))
+  }
+}
+
+/** Pastes text. Its line breaks become blanks. A line of a command that ends with `\` continues, as in a shell. */
+export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
+  if (isFormPrompt(prompt) && fillForm(state, prompt).focused?.choices !== undefined) return stay(state)
+  const joined = prompt.kind === 'command' ? text.replace(/\\(?:\r\n?|\n)/g, '') : text
+  const pasted = joined.replace(/[\r\n\t]+/g, ' ').trimEnd()
+  return stay(setLine(state, prompt, insertText(removeSelection(prompt), pasted)))
+}
+
+/** The position of the caret in UTF-16 units. */
+export const caretOf = ({ text, caret = text.length }: Prompt): number => Math.min(caret, text.length)
+
+/** The completions of the text before the caret. `chosen`: the index of the one that Tab has inserted, or -1. */
+export function listCompletions(
+  state: State,
+  prompt: Prompt,
+): { readonly texts: readonly string[]; readonly chosen: number } {
+  const before = prompt.completion?.typedText ?? prompt.text.slice(0, caretOf(prompt))
+  return { texts: findCompletion(state, prompt, before).candidates, chosen: prompt.completion?.index ?? -1 }
+}
+
+/** The rest of the first completion, which is shown behind the caret. Empty if the caret is not at the end. */
+export function ghostText(state: State, prompt: Prompt): string {
+  const { text, completion } = prompt
+  if (caretOf(prompt) < text.length || completion !== undefined || text.trim() === '') return ''
+  const { start, candidates } = findCompletion(state, prompt, text)
+  return candidates[0]?.slice(text.length - start) ?? ''
+}
+
+const lineOf = (prompt: Prompt): EditLine => ({ text: prompt.text, caret: caretOf(prompt) })
+
+function removeSelection(prompt: Prompt): EditLine {
+  const caret = caretOf(prompt)
+  const { text, selectionStart = caret } = prompt
+  return { text: text.slice(0, selectionStart) + text.slice(caret), caret: selectionStart }
+}
+
+/** Right and End accept the ghost text if the caret is at the end. */
+function editPrompt(state: State, prompt: Prompt, key: string): State {
+  if (prompt.selectionStart !== undefined) return editSelection(state, prompt, key)
+  const isAtEnd = caretOf(prompt) === prompt.text.length
+  const line =
+    isAtEnd && (key === 'right' || key === 'end')
+      ? insertText(lineOf(prompt), ghostText(state, prompt))
+      : editLine(lineOf(prompt), key)
+  return line === null ? state : setLine(state, prompt, line)
+}
+
+/** Typed text replaces the selection, and Backspace and Delete remove it. Other keys only clear the selection. */
+function editSelection(state: State, prompt: Prompt, key: string): State {
+  const without = removeSelection(prompt)
+  const { selectionStart, ...rest } = prompt
+  if (key === 'backspace' || key === 'delete') return setLine(state, prompt, without)
+  const typed = editLine(without, key)
+  const isTyped = typed !== null && typed.text.length > without.text.length
+  return isTyped ? setLine(state, prompt, typed) : editPrompt(withNavigation(state, { prompt: rest }), rest, key)
+}
+
+/** Changes the text. Filters and searches apply at once. */
+function setLine(
+  state: State,
+  { kind, text: before, valueRequest, form }: Prompt,
+  { text, caret }: EditLine,
+  more: Partial<Prompt> = {},
+): State {
+  const prompt: Prompt = {
+    kind,
+    text,
+    ...(valueRequest !== undefined && { valueRequest }),
+    ...(form !== undefined && { form: { kind: form.kind, focus: form.focus, values: form.values } }),
+    ...(caret === text.length ? {} : { caret }),
+    ...more,
+  }
+  const written = withNavigation(state, { prompt })
+  return text === before ? written : applyTyped(written, kind, text)
+}
+
+/** Completes as shells do: Tab inserts the common prefix of all completions, then cycles through them. */
+function completeAtCaret(state: State, prompt: Prompt, direction: 1 | -1): State {
+  const caret = caretOf(prompt)
+  const before = prompt.completion?.typedText ?? prompt.text.slice(0, caret)
+  const after = prompt.text.slice(caret)
+  const { start, candidates, suffix } = findCompletion(state, prompt, before)
+  const insertCandidate = (candidate: string, more: Partial<Prompt> = {}) => {
+    const text = before.slice(0, start) + candidate
+    return setLine(state, prompt, { text: text + after, caret: text.length }, more)
+  }
+  const [only] = candidates
+  if (only === undefined) return state
+  if (candidates.length === 1) return insertCandidate(only + suffix)
+  const shared = commonPrefix(candidates)
+  if (prompt.completion === undefined && shared.length > before.length - start) return insertCandidate(shared)
+  const current = prompt.completion?.index ?? (direction === 1 ? -1 : 0)
+  const index = (current + direction + candidates.length) % candidates.length
+  return insertCandidate(candidates[index] ?? only, { completion: { typedText: before, index } })
+}
+
+/** Moves through the earlier entries of this session, and back to the text that was being typed. */
+function recallEntry(state: State, prompt: Prompt, direction: 1 | -1): State {
+  const entered = earlierEntries(state, prompt)
+  const { stepsBack, typedText: typed } = prompt.recalledCommand ?? { stepsBack: 0, typedText: prompt.text }
+  const nextStep = Math.min(entered.length, Math.max(0, stepsBack + direction))
+  if (nextStep === stepsBack) return state
+  const text = nextStep === 0 ? typed : (entered[entered.length - nextStep] ?? '')
+  const recalled = nextStep === 0 ? {} : { recalledCommand: { stepsBack: nextStep, typedText: typed } }
+  return setLine(state, prompt, { text, caret: text.length }, recalled)
+}
+
+function earlierEntries({ ui: { navigation }, past }: State, { kind }: Prompt): readonly string[] {
+  if (kind === 'command') return navigation.commandHistory
+  return kind !== 'find' || past === null || past.searchText === '' ? [] : [past.searchText]
+}
+
+function enterPrompt(state: State, prompt: Prompt): Step {
+  const { kind, text } = prompt
+  const closed = withNavigation(state, { prompt: null })
+  switch (kind) {
+    case 'command':
+      return runCommand(addToCommandHistory(closed, text), text)
+    case 'save':
+      return saveLog(closed, text)
+    case 'find':
+      return text.trim() === '' ? stay(closed) : findEvent(closed, text.trim())
+    case 'value':
+      return enterValue(state, prompt)
+    case 'filter':
+    case 'search':
+    case 'form':
+      return stay(closed)
+    default:
+      return assertNever(kind)
+  }
+}
+
+function addToCommandHistory(state: State, text: string): State {
+  if (text.trim() === '') return state
+  const others = state.ui.navigation.commandHistory.filter(other => other !== text)
+  return withNavigation(state, { commandHistory: [...others.slice(1 - MAX_COMMAND_HISTORY), text] })
+}
+
+const MAX_COMMAND_HISTORY = 50

@@ -1,0 +1,82 @@
+import { listNames } from '../../basics/name-lists.ts'
+import { findClosestWord } from '../../basics/text.ts'
+import { explainAmbiguity, findByKinds, listNamed } from '../features/navigation/find-by-name.ts'
+import { push } from '../features/navigation/views.ts'
+import { NO_DATA_YET } from '../features/operations/send-operation.ts'
+import type { CommandObjectKind, PromptCommand } from '../state/action.ts'
+import { notify } from '../state/change-state.ts'
+import { type Step, stay } from '../state/effect.ts'
+import { findResource } from '../state/resource.ts'
+import type { State } from '../state/state.ts'
+import { findCommands, PROMPT_COMMAND_NAMES, splitCommandLine } from './commands.ts'
+
+/** Runs the text that was entered after `:`, or explains in one sentence why that is not possible. */
+export function runCommand(state: State, text: string): Step {
+  const { word, argument } = splitCommandLine(text)
+  if (word === '') return stay(state)
+  const [command, other] = findCommands(word)
+  if (word === 'docker') return warn(state, 'To run a docker command, put plan before it: :plan docker …')
+  if (command === undefined) {
+    return warn(state, `There is no command "${word}"${suggest(word, PROMPT_COMMAND_NAMES)}`)
+  }
+  if (other !== undefined) {
+    const names = findCommands(word).map(({ name }) => name)
+    return warn(state, `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`)
+  }
+  const reason = command.whyNot?.(state, argument) ?? null
+  if (reason !== null) return warn(state, reason)
+  if (argument.trim() !== '') return runWithArgument(state, command, argument)
+  return command.run?.(state) ?? warn(state, `:${command.name} needs an argument (${command.description})`)
+}
+
+function runWithArgument(state: State, command: PromptCommand, argument: string): Step {
+  if (command.runWith !== undefined) return command.runWith(state, argument)
+  return Array.isArray(command.argument)
+    ? runOnNamed(state, command, command.argument, argument)
+    : warn(state, `:${command.name} takes no arguments`)
+}
+
+/** Names may end with blanks. */
+function runOnNamed(state: State, command: PromptCommand, kinds: readonly CommandObjectKind[], argument: string): Step {
+  const exact = findByKinds(state, kinds, argument)
+  const found = exact.length > 0 ? exact : findByKinds(state, kinds, argument.trimEnd())
+  const [named] = found
+  if (named === undefined) return runOnUnknown(state, command, kinds, argument.trim())
+  const problem = explainAmbiguity(found, argument)
+  return problem === null ? (command.runOn?.(state, named) ?? stay(state)) : warn(state, problem)
+}
+
+/**
+ * The lists of networks, volumes, secrets and configs are fetched when the user opens them. Before that, the engine is
+ * asked for the object by its name. Other objects are always known.
+ */
+function runOnUnknown(state: State, command: PromptCommand, kinds: readonly CommandObjectKind[], name: string): Step {
+  if (command.runOnUnknown !== undefined) return command.runOnUnknown(state, name)
+  const [kind] = kinds
+  if (kinds.length === 1 && isFetched(kind) && !isListKnown(state, kind)) {
+    return stay(push(state, { kind: 'inspect', ref: { kind, id: name } }))
+  }
+  if (state.swarm.reading === null) return warn(state, NO_DATA_YET)
+  const known = kinds.flatMap(candidateKind => listNamed(state, candidateKind).map(named => named.name))
+  return warn(state, `There is no ${formatKinds(kinds)} "${name}"${suggest(name, known)}`)
+}
+
+/** A list of many kinds would push the name off the line. */
+const formatKinds = (kinds: readonly CommandObjectKind[]): string => (kinds.length > 3 ? 'object' : kinds.join(' or '))
+
+type FetchedKind = 'network' | 'volume' | 'secret' | 'config'
+
+const isFetched = (kind: CommandObjectKind | undefined): kind is FetchedKind =>
+  kind === 'network' || kind === 'volume' || kind === 'secret' || kind === 'config'
+
+const isListKnown = (state: State, kind: FetchedKind): boolean =>
+  (findResource(state, { kind: `${kind}s` })?.receivedAt ?? null) !== null
+
+const MAX_NAMES = 6
+
+function suggest(word: string, words: readonly string[]): string {
+  const closest = findClosestWord(word, words)
+  return closest === null ? '' : `: did you mean "${closest}"?`
+}
+
+const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

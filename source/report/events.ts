@@ -1,0 +1,92 @@
+import { formatRoundedDuration } from '../basics/durations.ts'
+import { formatCount } from '../basics/text.ts'
+import type { Visibility } from '../dashboard/features/history/replay/visibility.ts'
+import { describeEntry, type EntryText } from '../dashboard/state/journal-text.ts'
+import { formatFailureReason } from '../swarm/cluster/failures.ts'
+import type { ReportFacts } from './facts.ts'
+import { formatFencedLine, type TimeFormat } from './markdown.ts'
+
+/** Formats the most important events in order of time. */
+export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly string[] {
+  const all = [
+    ...createOutageLines(facts),
+    ...createChangeLines(facts),
+    ...createFailureLines(facts),
+    ...createCommandLines(facts),
+  ]
+  if (all.length === 0) return []
+  const ranked = all.map((line, index) => ({ line, index })).toSorted((one, other) => rank(one.line) - rank(other.line))
+  const shown = ranked
+    .slice(0, MAX_LINES)
+    .toSorted((one, other) => one.line.at - other.line.at || one.index - other.index)
+  const hiddenCount = all.length - shown.length
+  return [
+    '## Events',
+    '',
+    '```text',
+    ...shown.map(({ line }) => `${time.format(line.at)}  ${formatFencedLine(line.text)}`),
+    '```',
+    ...(hiddenCount > 0 ? ['', `${formatCount(hiddenCount, 'less important event')} not shown.`] : []),
+  ]
+}
+
+const MAX_LINES = 60
+
+type Line = { readonly at: number; readonly weight: EntryText['weight']; readonly text: string }
+
+/** The most important lines have the lowest rank. */
+const rank = ({ weight }: Line): number => ({ danger: 0, warning: 1, good: 2, info: 3 })[weight]
+
+function createOutageLines({ visibilityPeriods }: ReportFacts): readonly Line[] {
+  return visibilityPeriods.flatMap(({ visibility, from, to }): readonly Line[] => {
+    if (visibility === 'seen') return []
+    const weight = visibility === 'unseen' ? 'warning' : 'danger'
+    return [{ at: from, weight, text: `${OUTAGES[visibility]} for ${formatRoundedDuration(to - from)}` }]
+  })
+}
+
+const OUTAGES: Readonly<Record<Exclude<Visibility, 'seen'>, string>> = {
+  election: 'no leader',
+  'no-quorum': 'no quorum',
+  'no-answer': 'no engine answered',
+  unseen: 'not recorded',
+}
+
+/** Swarm tries to place a pending task again and again. Its line appears only once. */
+function createChangeLines({ changes }: ReportFacts): readonly Line[] {
+  const lines = new Map<string, Line>()
+  for (const { at, event } of changes) {
+    const { weight, text } = describeEntry({ kind: 'happening', at, happening: event })
+    const key = event.kind === 'task-pending' ? text : String(lines.size)
+    if (!lines.has(key)) lines.set(key, { at, weight, text })
+  }
+  return [...lines.values()]
+}
+
+function createFailureLines({ failures }: ReportFacts): readonly Line[] {
+  return failures.flatMap(({ service, groups }) =>
+    groups.map(group => {
+      const { count, slots, firstAt, lastAt, state } = group
+      const subject = slots.length === 1 ? slots[0] : `${service} (${formatCount(slots.length, 'slot')})`
+      const duration = firstAt === lastAt ? '' : ` in ${formatRoundedDuration(lastAt - firstAt)}`
+      const frequency = count === 1 ? '' : ` (${count} times${duration})`
+      return {
+        at: firstAt,
+        weight: 'danger',
+        text: `${subject} ${state}: ${formatFailureReason(group)}${frequency}`,
+      } as const
+    }),
+  )
+}
+
+function createCommandLines({ commands, journalEntries, span }: ReportFacts): readonly Line[] {
+  return [
+    ...commands.flatMap(({ sentAt, command, outcome }): readonly Line[] => [
+      ...(sentAt < span.from ? [] : [{ at: sentAt, weight: 'warning' as const, text: command }]),
+      ...(outcome.kind === 'failed'
+        ? [{ at: outcome.at, weight: 'danger' as const, text: `${command} failed: ${outcome.text}` }]
+        : []),
+    ]),
+    ...journalEntries.map(({ at, entry }): Line => ({ at, ...describeEntry(entry) })),
+  ]
+}

@@ -1,0 +1,111 @@
+import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
+import type { HeaderLine, RecordedEntry } from '../recording/line.ts'
+import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
+import type { EndedTaskGroup } from '../swarm/cluster/failures.ts'
+
+/**
+ * The facts about one swarm in a span of a recording. Times are milliseconds since 1970, by the recorder's clock or by
+ * the clock of the simulation. Changes have the time of the reading that showed them. Texts and names are untrusted.
+ */
+export type ReportFacts = {
+  readonly header: HeaderLine
+  readonly span: TimeSpan
+  readonly readingCount: number
+  /** The hosts that were read, as the user names them. */
+  readonly hosts: readonly string[]
+  /** The swarm is a simulation that did not always run in real time. */
+  readonly hasCustomPace: boolean
+  /** They cover the whole span without gaps. */
+  readonly visibilityPeriods: readonly VisibilityPeriod[]
+  /** The numbers at the last reading; `null` if there was no reading. */
+  readonly size: { readonly nodes: number; readonly services: number } | null
+  readonly services: readonly ServiceShortage[]
+  readonly failures: readonly ServiceFailures[]
+  /** Without failures, and without tasks that started, stopped or finished normally. */
+  readonly changes: readonly SwarmChange[]
+  readonly updates: readonly UpdateProgress[]
+  readonly commands: readonly SentCommand[]
+  /** Journal entries about sequences, maintenance, injected faults and new clusters. */
+  readonly journalEntries: readonly { readonly at: number; readonly entry: RecordedEntry }[]
+}
+
+/**
+ * The time that a service was below target, by the rule of the dashboard's verdict. Only the time in which the swarm
+ * answered counts.
+ */
+export type ServiceShortage = {
+  readonly name: string
+  readonly belowTargetMs: number
+  /** The part of `belowTargetMs` in which no slot was running. */
+  readonly noneRunningMs: number
+  /** The periods below target, oldest first. */
+  readonly periods: readonly TimeSpan[]
+  /** When the most slots were missing; `null` if the service was never below target. */
+  readonly worst: { readonly at: number; readonly running: number; readonly desired: number } | null
+  /** In order of first appearance. */
+  readonly causes: readonly string[]
+}
+
+export type ServiceFailures = {
+  readonly service: string
+  readonly count: number
+  /** The most frequent cause first. */
+  readonly groups: readonly FailureGroup[]
+}
+
+/** The failures of one service that have the same cause. `slots`: their names. */
+export type FailureGroup = EndedTaskGroup & {
+  readonly slots: readonly string[]
+  readonly recovery: {
+    /** The number of failures before which another task was already running. */
+    readonly replacedCount: number
+    /** The number of other failures after which the slot ran again. */
+    readonly recoveredCount: number
+    /** The median time until the slot ran again. */
+    readonly medianMs: number
+    readonly longestMs: number
+    /** Slots that did not run again before the end of the span, although they still existed. */
+    readonly stillDown: readonly string[]
+  }
+}
+
+/**
+ * `earliestAt`: set if nothing was recorded for a while before the change was seen. The change happened at some time
+ * between `earliestAt` and `at`.
+ */
+export type SwarmChange = { readonly at: number; readonly earliestAt: number | null; readonly event: SwarmEvent }
+
+/**
+ * An update of a service. `startedAt`: `null` if no reading in the span showed its start. `replaced`: the service was
+ * changed again or removed before the update was complete.
+ */
+export type UpdateProgress = {
+  readonly service: string
+  readonly startedAt: number | null
+  readonly steps: readonly UpdateStep[]
+  readonly replaced: { readonly at: number; readonly by: 'change' | 'removal' } | null
+}
+
+type UpdateStep = { readonly at: number } & Pick<
+  Extract<SwarmEvent, { readonly kind: 'update-changed' }>,
+  'to' | 'message' | 'stop' | 'below'
+>
+
+/** A command that swarmtop sent to the swarm. */
+export type SentCommand = {
+  readonly sentAt: number
+  readonly command: string
+  readonly outcome:
+    | { readonly kind: 'converged' | 'failed'; readonly at: number; readonly text: string }
+    /** swarmtop stopped tracking the command before it had a result. */
+    | { readonly kind: 'left'; readonly at: number }
+    /** The recording has no result before the end of the span. */
+    | { readonly kind: 'open' }
+}
+
+/** Sums up the periods that have one of these visibilities. */
+export function totalDurationMs(periods: readonly VisibilityPeriod[], ...visibilities: readonly Visibility[]): number {
+  return periods
+    .filter(({ visibility }) => visibilities.includes(visibility))
+    .reduce((sum, { from, to }) => sum + to - from, 0)
+}

@@ -1,0 +1,229 @@
+import { formatRoundedDuration } from '../basics/durations.ts'
+import { formatList } from '../basics/name-lists.ts'
+import { compareNaturally, formatCount } from '../basics/text.ts'
+import { slotKeyOf } from '../dashboard/state/task-history.ts'
+import { diffTasks } from '../swarm/cluster/build-cluster.ts'
+import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
+import { createFailureKey, formatFailureReason, formatFailureTiming, groupFailures } from '../swarm/cluster/failures.ts'
+import { hasFailedOrWasLost, type ObservedTask } from '../swarm/cluster/task-life.ts'
+import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
+import type { FailureGroup, ReportFacts, ServiceFailures } from './facts.ts'
+import type { ClusterDiff } from './incremental-cluster.ts'
+import { codeSpan, type TimeFormat } from './markdown.ts'
+
+/** Collects failures, and finds out when their slots ran again. */
+export function trackFailures() {
+  const failures: Failure[] = []
+  /**
+   * Failures whose slot has not run again yet, by service ID and slot key. Only these are checked at each reading,
+   * because one slot may fail a thousand times.
+   */
+  const open = new Map<string, Map<string, Failure[]>>()
+  const names = new Map<string, { readonly name: string }>()
+  return {
+    /**
+     * `readAt`: the time of the previous reading. `null` at the first one, because its failures are older than the
+     * span.
+     */
+    add(diff: ClusterDiff, at: number, readAt: number | null): void {
+      for (const { node, name } of diff.after.nodes) names.set(node.id, { name })
+      for (const { task, previous } of readAt === null ? [] : findNewFailures(diff)) {
+        const failure = createFailure(task, previous, diff.after, { at, readAt: readAt ?? at })
+        failures.push(failure)
+        if (previous !== null && isAlreadyReplaced(failure, diff.before)) failure.ranAgainAt = failure.at
+        else addOpenFailure(open, failure)
+      }
+      for (const { service } of [...diff.before.services, ...diff.after.services]) {
+        const slots = open.get(service.id)
+        if (slots !== undefined) closeFailures(slots, diff.after.serviceById.get(service.id), at)
+        if (slots?.size === 0) open.delete(service.id)
+      }
+    },
+    result(): readonly ServiceFailures[] {
+      return [...Map.groupBy(failures, ({ serviceId }) => serviceId).values()]
+        .map(ofService => ({
+          service: ofService.at(-1)?.service ?? '',
+          count: ofService.length,
+          groups: groupByCause(ofService, names),
+        }))
+        .toSorted((one, other) => other.count - one.count || compareNaturally(one.service, other.service))
+    },
+  }
+}
+
+type Failure = {
+  readonly observed: ObservedTask
+  readonly serviceId: string
+  readonly service: string
+  readonly slotKey: string
+  readonly slot: string
+  readonly at: number
+  /** When the slot ran again. Equal to `at` if another task was already running there; `null` until the slot runs. */
+  ranAgainAt: number | null
+  /** No other task will follow: the service or the slot was removed, or the job is complete. */
+  isFinal: boolean
+}
+
+function addOpenFailure(open: Map<string, Map<string, Failure[]>>, failure: Failure): void {
+  const slots = open.get(failure.serviceId) ?? new Map<string, Failure[]>()
+  const ofSlot = slots.get(failure.slotKey) ?? []
+  ofSlot.push(failure)
+  slots.set(failure.slotKey, ofSlot)
+  open.set(failure.serviceId, slots)
+}
+
+/** Finds the tasks that failed between two readings. Tasks of removed services are left out. */
+function findNewFailures({
+  before,
+  after,
+}: ClusterDiff): readonly { readonly task: Task; readonly previous: Task | null }[] {
+  if (before.snapshot.clusterId !== after.snapshot.clusterId) return []
+  return diffTasks(before.snapshot, after.snapshot).flatMap(({ before: previous, after: task }) => {
+    const isNew = task !== null && hasFailedOrWasLost(task) && (previous === null || !hasFailedOrWasLost(previous))
+    return isNew && after.serviceById.has(task.serviceId) ? [{ task, previous }] : []
+  })
+}
+
+/**
+ * Converts the time of the failure from the engine's clock to the clock of the report. The failure is never earlier
+ * than the previous reading, which did not show it.
+ */
+function createFailure(
+  task: Task,
+  previous: Task | null,
+  cluster: ComparableCluster,
+  reading: { readonly at: number; readonly readAt: number },
+): Failure {
+  const offsetMs = reading.at - cluster.snapshot.takenAt
+  const at = Math.min(reading.at, Math.max(reading.readAt, task.stateAt + offsetMs))
+  const runtimeMs = previous?.state === 'running' ? Math.max(0, task.stateAt - previous.stateAt) : null
+  return {
+    observed: {
+      task: { ...task, stateAt: at },
+      earlierStates: runtimeMs === null ? [] : [{ state: 'running', at: at - runtimeMs }],
+      removedAt: null,
+      nodeLostAt: null,
+    },
+    serviceId: task.serviceId,
+    service: cluster.serviceById.get(task.serviceId)?.service.name || task.serviceId,
+    slotKey: slotKeyOf(task, cluster),
+    slot: formatTaskName(task, cluster),
+    at,
+    ranAgainAt: null,
+    isFinal: false,
+  }
+}
+
+/**
+ * Checks if another task was running in the slot before the failure was reported. Tasks on a node that was down are
+ * reported as failed only when the node is back.
+ */
+function isAlreadyReplaced({ observed, serviceId, slotKey }: Failure, before: ComparableCluster): boolean {
+  const slot = before.serviceById.get(serviceId)?.slots.find(({ key }) => key === slotKey)
+  return slot?.isRunning === true && slot.liveTask?.id !== observed.task.id
+}
+
+/** Closes the failures whose slot runs again or needs no other task. */
+function closeFailures(open: Map<string, Failure[]>, service: ClusterService | undefined, at: number): void {
+  const slots = new Map(service?.slots.map(slot => [slot.key, slot]))
+  for (const [key, failures] of open) {
+    const slot = slots.get(key)
+    const isFinal = slot === undefined || needsNoTask(slot)
+    if (!isFinal && !slot.isRunning) continue
+    for (const failure of failures) {
+      if (slot?.isRunning) failure.ranAgainAt = at
+      else failure.isFinal = true
+    }
+    open.delete(key)
+  }
+}
+
+/** The service was scaled down, or the task of the job is complete. */
+const needsNoTask = ({ liveTask, downReason, isRunning }: Slot): boolean =>
+  !isRunning && (liveTask === null ? downReason === null : liveTask.state === 'complete')
+
+function groupByCause(failures: readonly Failure[], names: ReadonlyMap<string, { readonly name: string }>) {
+  const byKey = Map.groupBy(failures, ({ observed }) => createFailureKey(observed))
+  const groups = groupFailures(
+    failures.map(({ observed }) => observed),
+    { nodeById: names },
+  )
+  return groups
+    .map((group): FailureGroup => {
+      const members = byKey.get(group.key) ?? []
+      const slots = new Set(members.map(({ slot }) => slot))
+      return { ...group, slots: [...slots].toSorted(compareNaturally), recovery: measureRecovery(members) }
+    })
+    .toSorted((one, other) => other.count - one.count || one.firstAt - other.firstAt)
+}
+
+function measureRecovery(failures: readonly Failure[]): FailureGroup['recovery'] {
+  const allDurationsMs = failures.flatMap(({ at, ranAgainAt }) => (ranAgainAt === null ? [] : [ranAgainAt - at]))
+  const durationsMs = allDurationsMs.filter(ms => ms > 0).toSorted((a, b) => a - b)
+  const down = failures.filter(({ ranAgainAt, isFinal }) => ranAgainAt === null && !isFinal).map(({ slot }) => slot)
+  return {
+    replacedCount: allDurationsMs.length - durationsMs.length,
+    recoveredCount: durationsMs.length,
+    medianMs: durationsMs[Math.floor((durationsMs.length - 1) / 2)] ?? 0,
+    longestMs: durationsMs.at(-1) ?? 0,
+    stillDown: [...new Set(down)].toSorted(compareNaturally),
+  }
+}
+
+/**
+ * Formats the failures of each service by cause: how often, when and where they happened, and how the slots recovered.
+ */
+export function formatFailures({ failures }: ReportFacts, time: TimeFormat): readonly string[] {
+  if (failures.length === 0) return []
+  const shown = failures.slice(0, MAX_SERVICES)
+  const hiddenCount = failures.length - shown.length
+  return [
+    '## Failures',
+    '',
+    ...shown.flatMap(({ service, count, groups }) => [
+      `### ${codeSpan(service)}: ${formatCount(count, 'failure')}`,
+      '',
+      ...groups.slice(0, MAX_CAUSES).flatMap(group => formatCause(group, time)),
+      ...(groups.length > MAX_CAUSES ? [`- and ${formatCount(groups.length - MAX_CAUSES, 'more cause')}`] : []),
+      '',
+    ]),
+    ...(hiddenCount > 0 ? [`And ${formatCount(hiddenCount, 'more service')} with fewer failures.`] : []),
+  ]
+}
+
+const MAX_SERVICES = 50
+const MAX_CAUSES = 10
+
+function formatCause(group: FailureGroup, time: TimeFormat): readonly string[] {
+  const { count, state, firstAt, lastAt, slots, nodes, images } = group
+  const timing = formatFailureTiming(count > 2 ? group : { ...group, typicalIntervalMs: null })
+  const onNodes = nodes.length === 0 ? '' : ` on ${formatList(nodes.map(codeSpan))}`
+  const withImages =
+    images.length === 0 ? '' : `, ${images.length === 1 ? 'image' : 'images'} ${formatList(images.map(codeSpan))}`
+  const when =
+    count === 1
+      ? `once, at ${time.format(firstAt)}`
+      : `${count} times, first at ${time.format(firstAt)}, last at ${time.format(lastAt)}`
+  return [
+    `- ${state}: ${codeSpan(formatFailureReason(group))}`,
+    `  - ${when}${timing === '' ? '' : `, ${timing}`}`,
+    `  - ${formatList(slots.map(codeSpan))}${onNodes}${withImages}`,
+    `  - ${formatRecovery(group)}`,
+  ]
+}
+
+/** Based on readings: a task that ran for less than a second between two readings is missing. */
+function formatRecovery({ count, recovery }: FailureGroup): string {
+  const { replacedCount, recoveredCount, medianMs, longestMs, stillDown } = recovery
+  const formatFrequency = (part: number) =>
+    count === 1 ? '' : part === count ? ' each time' : ` ${part} of ${count} times`
+  const [usual, longest] = [formatRoundedDuration(medianMs), formatRoundedDuration(longestMs)]
+  const delay = usual === longest ? `after ${usual}` : `usually after ${usual}, at most ${longest}`
+  const frequency = formatFrequency(recoveredCount)
+  const parts = [
+    ...(recoveredCount === 0 ? [] : [`running again${frequency}${frequency && ','} ${delay}`]),
+    ...(replacedCount === 0 ? [] : [`another task was already running${formatFrequency(replacedCount)}`]),
+    ...(stillDown.length === 0 ? [] : [`${formatList(stillDown.map(codeSpan))} not running again in this time span`]),
+  ]
+  return parts.length === 0 ? 'not replaced' : parts.join('; ')
+}

@@ -1,0 +1,137 @@
+import { formatRoundedDuration } from '../basics/durations.ts'
+import { formatList, listNames } from '../basics/name-lists.ts'
+import { formatCount } from '../basics/text.ts'
+import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
+import type { TimeZone } from '../dashboard/state/calendar.ts'
+import { formatFailureReason } from '../swarm/cluster/failures.ts'
+import { formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
+import { formatSentCommands } from './commands.ts'
+import { formatEvents } from './events.ts'
+import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
+import { formatFailures } from './failures.ts'
+import { codeSpan, createTimeFormat, formatTable, type TimeFormat } from './markdown.ts'
+import { formatShortages } from './shortages.ts'
+
+/**
+ * Formats the report as Markdown. Equal facts in the same time zone give the same text. Text from the swarm is in code
+ * spans, which it cannot leave. The caller must make its control characters visible before printing. `recorderSpan`:
+ * for a simulation, the span by the recorder's clock.
+ */
+export function formatReport(facts: ReportFacts, zone: TimeZone, recorderSpan: TimeSpan | null = null): string {
+  const time = createTimeFormat(facts.span, zone)
+  const sections = [
+    formatSummary(facts, time, recorderSpan),
+    formatEvents(facts, time),
+    formatAvailability(facts, time),
+    formatShortages(facts, time),
+    formatFailures(facts, time),
+    formatChanges(facts, time),
+    formatSentCommands(facts, time),
+  ]
+  const texts = sections.filter(lines => lines.length > 0).map(lines => lines.join('\n').trimEnd())
+  return `${texts.join('\n\n')}\n`
+}
+
+function formatSummary(facts: ReportFacts, time: TimeFormat, recorderSpan: TimeSpan | null): readonly string[] {
+  const { header, span } = facts
+  return [
+    `# What happened: ${codeSpan(header.source.name || header.clusterId)}`,
+    '',
+    `- **Span:** ${time.span} (${formatRoundedDuration(span.to - span.from)})`,
+    `- **Swarm:** ${describeSwarm(facts)}`,
+    `- **Verdict:** ${formatVerdict(facts)}`,
+    ...(header.isScrubbed
+      ? ['- Names, addresses, labels and images have been replaced: this is an anonymised copy']
+      : []),
+    ...(facts.hasCustomPace ? [`- The simulation did not run in real time: ${explainTimes(time, recorderSpan)}`] : []),
+  ]
+}
+
+const explainTimes = (time: TimeFormat, recorderSpan: TimeSpan | null): string =>
+  recorderSpan === null
+    ? 'times and durations are in real time, except how long tasks ran'
+    : `times and durations are simulated; it was recorded from ${time.format(recorderSpan.from)} to ${time.format(recorderSpan.to)}`
+
+function describeSwarm({ header, hosts, size, readingCount }: ReportFacts): string {
+  const lastSize =
+    size === null
+      ? []
+      : [`${formatCount(size.nodes, 'node')} and ${formatCount(size.services, 'service')} when last seen`]
+  const simulation = header.source.kind === 'simulator' ? ['a simulation'] : []
+  const cluster = header.clusterId === '' ? [] : [`cluster ${codeSpan(header.clusterId)}`]
+  const fromHosts = hosts.length === 0 ? '' : ` from ${formatList(hosts.map(codeSpan))}`
+  const reader = `read ${readingCount === 1 ? 'once' : `${readingCount} times`}${fromHosts} by swarmtop ${codeSpan(header.tool)}`
+  return [...simulation, ...cluster, ...lastSize, reader].join(', ')
+}
+
+/** The most serious problem comes first. Time without a recording is added even if there was no problem. */
+function formatVerdict(facts: ReportFacts): string {
+  const { services, failures, visibilityPeriods, changes, updates, commands } = facts
+  const noLeaderMs = totalDurationMs(visibilityPeriods, 'election', 'no-quorum')
+  const noAnswerMs = totalDurationMs(visibilityPeriods, 'no-answer')
+  const notRecordedMs = totalDurationMs(visibilityPeriods, 'unseen')
+  const belowTarget = services.filter(({ belowTargetMs }) => belowTargetMs > 0)
+  const failureCount = failures.reduce((sum, { count }) => sum + count, 0)
+  const causeCount = new Set(failures.flatMap(({ groups }) => groups.map(formatFailureReason))).size
+  const leaderChanges = changes.filter(({ event }) => event.kind === 'leader-changed').length
+  const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
+  const notUpdated = new Set(updates.filter(hasUpdateFailed).map(({ service }) => codeSpan(service)))
+  const failedCommands = commands.filter(({ outcome }) => outcome.kind === 'failed').length
+  const problems = [
+    ...(noLeaderMs === 0 ? [] : [`the swarm had no leader for ${formatRoundedDuration(noLeaderMs)}`]),
+    ...(noAnswerMs === 0 ? [] : [`no engine answered for ${formatRoundedDuration(noAnswerMs)}`]),
+    ...(leaderChanges === 0 ? [] : [`the leader changed ${leaderChanges === 1 ? 'once' : `${leaderChanges} times`}`]),
+    ...(downNodes.size === 0 ? [] : [`${formatList([...downNodes])} went down`]),
+    ...(belowTarget.length === 0 ? [] : [formatBelowTarget(belowTarget, services.length)]),
+    ...(failureCount === 0
+      ? []
+      : [`${formatCount(failureCount, 'task')} failed (${formatCount(causeCount, 'cause')})`]),
+    ...(notUpdated.size === 0 ? [] : [`updating ${formatList([...notUpdated])} failed`]),
+    ...(failedCommands === 0 ? [] : [`${formatCount(failedCommands, 'command')} failed`]),
+  ]
+  const verdict = problems.length === 0 ? 'no problems recorded' : problems.join('; ')
+  return `${verdict}${notRecordedMs === 0 ? '' : `; not recorded for ${formatRoundedDuration(notRecordedMs)}`}`
+}
+
+function formatBelowTarget(belowTarget: readonly ServiceShortage[], serviceCount: number): string {
+  const [longest, ...others] = belowTarget.toSorted((one, other) => other.belowTargetMs - one.belowTargetMs)
+  if (longest === undefined) return ''
+  const name = codeSpan(longest.name)
+  if (others.length === 0) return `${name} was below target for ${formatRoundedDuration(longest.belowTargetMs)}`
+  return `${belowTarget.length} of ${formatCount(serviceCount, 'service')} were below target, ${name} the longest: ${formatRoundedDuration(longest.belowTargetMs)}`
+}
+
+/** Formats when the swarm answered and when it did not. Left out if it answered all the time. */
+function formatAvailability({ visibilityPeriods }: ReportFacts, time: TimeFormat): readonly string[] {
+  if (visibilityPeriods.every(({ visibility }) => visibility === 'seen')) return []
+  const rows = VISIBILITIES.map(visibility => ({
+    visibility,
+    periods: visibilityPeriods.filter(period => period.visibility === visibility),
+  }))
+    .filter(({ periods }) => periods.length > 0)
+    .map(({ visibility, periods }) => [
+      LABELS[visibility],
+      formatRoundedDuration(totalDurationMs(visibilityPeriods, visibility)),
+      visibility === 'seen' ? '' : formatPeriods(periods, time),
+    ])
+  return ['## When the swarm answered', '', ...formatTable(['', 'Total', 'When'], rows, new Set(['Total']))]
+}
+
+/** In the order of the rows. */
+const VISIBILITIES: readonly Visibility[] = ['seen', 'election', 'no-quorum', 'no-answer', 'unseen']
+
+const LABELS: Readonly<Record<Visibility, string>> = {
+  seen: 'The swarm answered',
+  election: 'No leader: an engine answered, the swarm did not',
+  'no-quorum': 'No quorum: calls failed',
+  'no-answer': 'No engine answered',
+  unseen: 'Not recorded',
+}
+
+const formatPeriods = (periods: readonly VisibilityPeriod[], time: TimeFormat): string =>
+  listNames(
+    periods.map(({ from, to }) => `${time.format(from)} (${formatRoundedDuration(to - from)})`),
+    MAX_PERIODS,
+  )
+
+const MAX_PERIODS = 8

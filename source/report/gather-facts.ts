@@ -1,0 +1,125 @@
+import { clipPeriods, type TimeSpan, type VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
+import type { HeaderLine, ReadingFacts, RecordedEntry, RecordedLine } from '../recording/line.ts'
+import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
+import { findSwarmEvents } from '../swarm/cluster/events.ts'
+import { trackUpdates } from './changes.ts'
+import { trackCommands } from './commands.ts'
+import type { ReportFacts, SwarmChange } from './facts.ts'
+import { trackFailures } from './failures.ts'
+import { type ClusterDiff, IncrementalCluster } from './incremental-cluster.ts'
+import { trackShortages } from './shortages.ts'
+
+/**
+ * Gathers the facts about one swarm from the lines of its recording. The lines must start at the beginning of the
+ * recording, and their times must never go back. Readings before the span only build up the state; readings in the span
+ * are compared.
+ */
+export function createFactGatherer(periods: readonly VisibilityPeriod[], span: TimeSpan) {
+  const periodsInSpan = clipPeriods(periods, span)
+  const unrecorded = periodsInSpan.filter(({ visibility }) => visibility === 'unseen')
+  const cluster = new IncrementalCluster()
+  const services = trackShortages()
+  const failures = trackFailures()
+  const commands = trackCommands(span.from)
+  const updates = trackUpdates()
+  const changes: SwarmChange[] = []
+  const journalEntries: { readonly at: number; readonly entry: RecordedEntry }[] = []
+  const hosts = new Set<string>()
+  let header: HeaderLine | null = null
+  let lastLineAt = 0
+  /** The time of the last reading, even if nothing had changed. `null` before the first reading in the span. */
+  let readAt: number | null = null
+  let hasState = false
+  let readingCount = 0
+  let hasCustomPace = false
+
+  const compareWithLast = (at: number) => {
+    const diff = cluster.takeDiff()
+    if (diff !== null) {
+      services.add(diff, at)
+      failures.add(diff, at, readAt)
+      if (readAt !== null) addEvents(diff, at, readAt)
+    }
+    readAt = at
+  }
+  const addEvents = (diff: ClusterDiff, at: number, previousAt: number) => {
+    const earliestAt = unrecorded.find(({ from, to }) => from < at && to > previousAt)?.from ?? null
+    const events = findSwarmEvents(diff.before, diff.after)
+    updates.add(diff, events, at)
+    for (const event of events) if (isChange(event)) changes.push({ at, earliestAt, event })
+  }
+  const addReading = (reading: ReadingFacts, at: number) => {
+    compareWithLast(at)
+    readingCount += 1
+    hosts.add(reading.host)
+    if (reading.pace !== 1) hasCustomPace = true
+  }
+  const addJournalEntries = (entries: readonly RecordedEntry[], at: number) => {
+    for (const entry of entries) {
+      if (entry.kind === 'operation') commands.add(entry, at)
+      else if (at >= span.from && OWN_ACTIONS.has(entry.kind)) journalEntries.push({ at, entry })
+    }
+  }
+
+  const add = (line: RecordedLine) => {
+    const { at } = line
+    // The state at the start of the span is the first one to compare with.
+    if (at > span.from && readAt === null && hasState) compareWithLast(span.from)
+    if (at > span.to) return
+    switch (line.kind) {
+      case 'header':
+        if (header !== null && header.begunAt !== line.begunAt) commands.stopTracking(lastLineAt)
+        header = line
+        break
+      case 'full':
+        cluster.replace(line.state)
+        hasState = true
+        if (at >= span.from) addReading(line.reading, at)
+        break
+      case 'difference':
+        cluster.patch(line.patch)
+        if (line.reading !== null && at >= span.from) addReading(line.reading, at)
+        break
+      case 'told':
+        addJournalEntries(line.entries, at)
+        break
+      case 'link':
+      case 'node':
+        break
+    }
+    lastLineAt = at
+  }
+  /** `null` if there were no lines: a running recording may delete its oldest lines while it is read. */
+  const result = (): ReportFacts | null => {
+    if (header === null) return null
+    return {
+      header,
+      span,
+      readingCount,
+      hosts: [...hosts],
+      hasCustomPace,
+      visibilityPeriods: periodsInSpan,
+      size: readAt === null ? null : cluster.size,
+      services: services.result(span, periodsInSpan),
+      failures: failures.result(),
+      changes,
+      updates: updates.result(),
+      commands: commands.result(),
+      journalEntries,
+    }
+  }
+  return { add, result }
+}
+
+/** Failures have their own section. Normal starts and ends of tasks are left out. */
+const isChange = (event: SwarmEvent): boolean => event.kind !== 'task-ended' && !('count' in event)
+
+/** The other entries are left out: readings and links already contain the same facts. */
+const OWN_ACTIONS: ReadonlySet<RecordedEntry['kind']> = new Set([
+  'sequence',
+  'maintenance',
+  'shell',
+  'fault',
+  'new-cluster',
+  'membership',
+])

@@ -1,0 +1,191 @@
+import { isJsonObject } from '../basics/objects.ts'
+import { compareTexts } from '../basics/text.ts'
+import { RecordedCollection } from '../dashboard/features/history/replay/recorded-collection.ts'
+import {
+  type FindSpec,
+  readRecordedTask,
+  readSwarmInfo,
+  restoreService,
+} from '../dashboard/features/history/replay/recorded-swarm.ts'
+import type { RecordedService, RecordedState, RecordedTask } from '../recording/line.ts'
+import { applyPatch, type Patch } from '../recording/patch.ts'
+import type { ApiInfo } from '../swarm/api/info.ts'
+import type { ApiNode } from '../swarm/api/node.ts'
+import type { ApiTaskSpec } from '../swarm/api/task.ts'
+import { buildCluster, createNodeLookup } from '../swarm/cluster/build-cluster.ts'
+import { buildService } from '../swarm/cluster/build-service.ts'
+import type { ClusterNode, ClusterService, ComparableCluster, Quorum } from '../swarm/cluster/cluster.ts'
+import { assessQuorum } from '../swarm/cluster/quorum.ts'
+import { readService, type Service } from '../swarm/snapshot/service.ts'
+import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
+import type { Task } from '../swarm/snapshot/task.ts'
+
+/**
+ * The cluster before and after one or more readings. Only nodes, services and tasks that may have changed are listed.
+ * Nodes are built without their tasks.
+ */
+export type ClusterDiff = { readonly before: ComparableCluster; readonly after: ComparableCluster }
+
+/**
+ * Builds the cluster of a recording from its differences. Only changed parts are built again, because a swarm with ten
+ * thousand tasks changes few of them in a second.
+ */
+export class IncrementalCluster {
+  #info: ApiInfo = {}
+  readonly #recorded = {
+    nodes: new RecordedCollection<ApiNode>(),
+    services: new RecordedCollection<RecordedService>(),
+    tasks: new RecordedCollection<RecordedTask>(),
+    specs: new RecordedCollection<ApiTaskSpec>(),
+  }
+  /** The keys that patches have touched since the last `takeDiff`. */
+  readonly #touched = { nodes: new Set<string>(), services: new Set<string>(), tasks: new Set<string>() }
+  readonly #tasks = new Map<string, Task>()
+  readonly #services = new Map<string, Service>()
+  /** By service ID, then by task ID. */
+  readonly #tasksByService = new Map<string, Map<string, Task>>()
+  readonly #clusterServices = new Map<string, ClusterService>()
+  #nodes: readonly ClusterNode[] = []
+  #nodeById: ReadonlyMap<string, ClusterNode> = new Map()
+  #quorum: Quorum = assessQuorum([], '')
+  /** At the last `takeDiff`. */
+  #swarmInfo = readSwarmInfo({})
+
+  /** The numbers at the last `takeDiff`. */
+  get size(): { readonly nodes: number; readonly services: number } {
+    return { nodes: this.#nodes.length, services: this.#clusterServices.size }
+  }
+
+  replace({ info, nodes, services, tasks, specs }: RecordedState): void {
+    this.#info = info
+    this.#patchCollection('specs', { is: specs as never })
+    this.#patchCollection('nodes', { is: nodes as never })
+    this.#patchCollection('services', { is: services as never })
+    this.#patchCollection('tasks', { is: tasks as never })
+  }
+
+  patch(patch: Patch): void {
+    const { info, nodes, services, tasks, specs } = 'is' in patch ? {} : (patch.set ?? {})
+    if (info !== undefined) this.#info = applyPatch(this.#info, info)
+    if (specs !== undefined) this.#patchCollection('specs', specs)
+    if (nodes !== undefined) this.#patchCollection('nodes', nodes)
+    if (services !== undefined) this.#patchCollection('services', services)
+    if (tasks !== undefined) this.#patchCollection('tasks', tasks)
+  }
+
+  #patchCollection(name: 'nodes' | 'services' | 'tasks' | 'specs', patch: Patch): void {
+    const items = this.#recorded[name]
+    if (name !== 'specs') for (const key of items.idsChangedBy(patch)) this.#touched[name].add(key)
+    items.patch(patch)
+  }
+
+  /** Returns the changes since the last call. `null` if no node, service or task was touched. */
+  takeDiff(): ClusterDiff | null {
+    const { nodes, services, tasks } = this.#touched
+    if (nodes.size + services.size + tasks.size === 0) return null
+    const infoBefore = this.#swarmInfo
+    const nodesBefore = { nodes: this.#nodes, nodeById: this.#nodeById, quorum: this.#quorum }
+    this.#swarmInfo = readSwarmInfo(this.#info)
+    const hasChangedNodes = nodes.size > 0
+    if (hasChangedNodes) this.#buildNodes()
+    const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
+    for (const key of services) this.#updateService(key, affectedServiceIds)
+    const changedTasks = Array.from(tasks, key => this.#updateTask(key, affectedServiceIds))
+    const servicesBefore = this.#buildServices(affectedServiceIds)
+    for (const keys of [nodes, services, tasks]) keys.clear()
+    return {
+      before: {
+        ...nodesBefore,
+        nodes: hasChangedNodes ? nodesBefore.nodes : [],
+        services: [...servicesBefore.values()],
+        serviceById: servicesBefore,
+        snapshot: { ...infoBefore, tasks: sortById(changedTasks.map(({ before }) => before)) },
+      },
+      after: {
+        ...this.#selectServices(affectedServiceIds),
+        nodes: hasChangedNodes ? this.#nodes : [],
+        nodeById: this.#nodeById,
+        quorum: this.#quorum,
+        snapshot: { ...this.#swarmInfo, tasks: sortById(changedTasks.map(({ after }) => after)) },
+      },
+    }
+  }
+
+  #buildNodes(): void {
+    const snapshot = readSnapshot({
+      info: this.#info,
+      version: {},
+      nodes: [...this.#recorded.nodes.values()],
+      services: [],
+      tasks: [],
+    })
+    const { nodes, nodeById, quorum } = buildCluster(snapshot)
+    this.#nodes = nodes
+    this.#nodeById = nodeById
+    this.#quorum = quorum
+  }
+
+  /** Ignores a service whose ID is not its key. Only an edited recording has one. */
+  #updateService(key: string, affectedServiceIds: Set<string>): void {
+    const recorded = this.#recorded.services.get(key)
+    const service = isJsonObject(recorded) ? readService(restoreService(recorded, this.#findSpec)) : null
+    if (service?.id === key && key !== '') this.#services.set(key, service)
+    else this.#services.delete(key)
+    affectedServiceIds.add(key)
+  }
+
+  #updateTask(
+    key: string,
+    affectedServiceIds: Set<string>,
+  ): { readonly before: Task | null; readonly after: Task | null } {
+    const before = this.#tasks.get(key) ?? null
+    const recorded = this.#recorded.tasks.get(key)
+    const task = isJsonObject(recorded) ? readRecordedTask(recorded, this.#findSpec) : null
+    const after = task?.id === key && key !== '' ? task : null
+    if (before !== null) {
+      this.#tasks.delete(key)
+      this.#tasksByService.get(before.serviceId)?.delete(key)
+      affectedServiceIds.add(before.serviceId)
+    }
+    if (after !== null) {
+      this.#tasks.set(key, after)
+      const tasksOfService = this.#tasksByService.get(after.serviceId) ?? new Map<string, Task>()
+      this.#tasksByService.set(after.serviceId, tasksOfService.set(key, after))
+      affectedServiceIds.add(after.serviceId)
+    }
+    return { before, after }
+  }
+
+  readonly #findSpec: FindSpec = key => this.#recorded.specs.get(key)
+
+  /** Builds these services again and returns their previous versions. */
+  #buildServices(ids: ReadonlySet<string>): Map<string, ClusterService> {
+    const previousServices = new Map<string, ClusterService>()
+    const nodeLookup = createNodeLookup(this.#nodes, this.#nodeById)
+    for (const id of ids) {
+      const previous = this.#clusterServices.get(id)
+      if (previous !== undefined) previousServices.set(id, previous)
+      const service = this.#services.get(id)
+      const tasks = this.#tasksByService.get(id)
+      if (service !== undefined)
+        this.#clusterServices.set(id, buildService(service, sortById([...(tasks?.values() ?? [])]), nodeLookup))
+      else this.#clusterServices.delete(id)
+      if (tasks?.size === 0) this.#tasksByService.delete(id)
+    }
+    return previousServices
+  }
+
+  #selectServices(ids: ReadonlySet<string>): Pick<ComparableCluster, 'services' | 'serviceById'> {
+    const serviceById = new Map<string, ClusterService>()
+    for (const id of ids) {
+      const service = this.#clusterServices.get(id)
+      if (service !== undefined) serviceById.set(id, service)
+    }
+    return { services: [...serviceById.values()], serviceById }
+  }
+}
+
+/** Snapshots have this order too. */
+function sortById(tasks: readonly (Task | null)[]): readonly Task[] {
+  return tasks.filter(task => task !== null).toSorted((a, b) => compareTexts(a.id, b.id))
+}

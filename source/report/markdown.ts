@@ -1,0 +1,99 @@
+import type { TimeSpan } from '../dashboard/features/history/replay/visibility.ts'
+import {
+  formatClockTime,
+  formatDate,
+  formatDateTime,
+  formatTimeZone,
+  type TimeZone,
+} from '../dashboard/state/calendar.ts'
+import { maskTextStrictly } from '../swarm/masking/mask-text.ts'
+
+/**
+ * Puts untrusted text into a code span, so that it cannot become HTML, a link or a mention, and cannot end the span or
+ * the line. Control characters stay: they are made visible when the report is printed.
+ */
+export const codeSpan = (text: string): string => wrapInBackticks(formatFencedLine(text))
+
+/** Commands are never cut, because a shortened command could do something else. */
+export const commandSpan = (command: string): string => wrapInBackticks(toSingleLine(command))
+
+function wrapInBackticks(line: string): string {
+  if (line === '') return '` `'
+  const longestRun = Math.max(0, ...Array.from(line.matchAll(/`+/g), ([run]) => run.length))
+  const fence = '`'.repeat(longestRun + 1)
+  const needsSpaces = /^[` ]|[` ]$/.test(line)
+  return needsSpaces ? `${fence} ${line} ${fence}` : `${fence}${line}${fence}`
+}
+
+/**
+ * Like `codeSpan`, for a table. There a `|` ends the cell even in a code span. Text with a `|` gets no code span: all
+ * its punctuation is written as HTML entities instead.
+ */
+export function tableCodeSpan(text: string): string {
+  if (!text.includes('|')) return codeSpan(text)
+  const line = formatFencedLine(text)
+  return line.replace(/[!-/:-@[-`{-~]/g, character => `&#${character.charCodeAt(0)};`)
+}
+
+/** Formats text for a fenced block. Put a time before it, because at the start of a line it could close the block. */
+export const formatFencedLine = (text: string): string => shorten(toSingleLine(text))
+
+/** Also masks passwords: recordings of older versions can contain some. */
+const toSingleLine = (text: string): string =>
+  maskTextStrictly(text)
+    .replace(VARIATION_SELECTORS, '')
+    .replace(LINE_ENDS, end => LINE_END_SYMBOLS[end] ?? ' ')
+
+/**
+ * Printing removes these characters. If they were still in the text, backticks on both sides would become one longer
+ * run, which could end the code span.
+ */
+const VARIATION_SELECTORS = /[\ufe0e\ufe0f]/g
+
+/** All characters that a Markdown parser or a printer may treat as the end of a line. */
+const LINE_ENDS = /\r\n|[\n\r\v\f\u0085\u2028\u2029\0]/g
+
+const LINE_END_SYMBOLS: Readonly<Record<string, string>> = { '\r\n': '␍␊', '\n': '␊', '\r': '␍', '\v': '␋', '\f': '␌' }
+
+function shorten(text: string): string {
+  if (text.length <= MAX_LENGTH) return text
+  return `${text.slice(0, MAX_LENGTH).toWellFormed()}…`
+}
+
+/** Some errors fill a page. Their cause is at the beginning. */
+const MAX_LENGTH = 300
+
+/**
+ * Returns no lines if there are no rows. Cells are Markdown. `numericColumns`: their titles; they are right-aligned.
+ */
+export function formatTable(
+  titles: readonly string[],
+  rows: readonly (readonly string[])[],
+  numericColumns: ReadonlySet<string> = new Set(),
+): readonly string[] {
+  if (rows.length === 0) return []
+  const formatRow = (cells: readonly string[]) => `| ${cells.join(' | ')} |`
+  return [
+    formatRow(titles),
+    formatRow(titles.map(title => (numericColumns.has(title) ? '---:' : '---'))),
+    ...rows.map(formatRow),
+    '',
+  ]
+}
+
+/** Formats the times of one report. If the span is within one day, times of that day have no date. */
+export type TimeFormat = {
+  readonly format: (at: number) => string
+  /** `2026-11-21 12:00:00 to 12:30:00, UTC`. */
+  readonly span: string
+}
+
+export function createTimeFormat(span: TimeSpan, zone: TimeZone): TimeFormat {
+  const { from, to } = span
+  const isOneDay = formatDate(from, zone) === formatDate(to, zone)
+  const needsNoDate = (at: number) => isOneDay && formatDate(at, zone) === formatDate(from, zone)
+  return {
+    format: at => (needsNoDate(at) ? formatClockTime(at, zone) : formatDateTime(at, zone).slice('2026-'.length)),
+    span: `${formatDateTime(from, zone)} to ${isOneDay ? formatClockTime(to, zone) : formatDateTime(to, zone)}, ${formatTimeZone(span, zone)}`,
+  }
+}

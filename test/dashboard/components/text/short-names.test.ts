@@ -1,0 +1,91 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { span } from '../../../../source/dashboard/components/text/row.ts'
+import { nodeDomain, removeNodeDomain, shortenNames } from '../../../../source/dashboard/components/text/short-names.ts'
+import type { Looks } from '../../../../source/dashboard/components/theme/theme.ts'
+import { apiNode } from '../../../helpers/api-builders.ts'
+import { clusterOf } from '../../../helpers/cluster-builders.ts'
+
+const LOOKS: Looks = { theme: 'safe', depth: 1, isAscii: false }
+const DOMAIN = '.eu-central-1.compute.internal'
+
+const shortened = (names: readonly string[], width: number, looks: Partial<Looks> = {}): readonly string[] => {
+  return names.map(shortenNames(names, width, { ...LOOKS, ...looks }))
+}
+
+const CASES: readonly {
+  readonly rule: string
+  readonly names: readonly string[]
+  readonly width: number
+  readonly short: readonly string[]
+  readonly nodeDomain?: string
+}[] = [
+  { rule: 'names that fit are not shortened', names: ['w1', 'w2'], width: 2, short: ['w1', 'w2'] },
+  {
+    rule: 'node names lose their common domain',
+    names: [`ip-10-20-130-11${DOMAIN}`, `ip-10-20-130-12${DOMAIN}`],
+    width: 15,
+    nodeDomain: DOMAIN,
+    short: ['ip-10-20-130-11', 'ip-10-20-130-12'],
+  },
+  {
+    rule: 'node names lose their middle if they do not fit without the domain',
+    names: [`ip-10-20-130-11${DOMAIN}`, `ip-10-20-130-12${DOMAIN}`],
+    width: 12,
+    nodeDomain: DOMAIN,
+    short: ['ip-10-…30-11', 'ip-10-…30-12'],
+  },
+  {
+    rule: 'names that differ only in the middle keep it',
+    names: ['shop_payment-processor-a-canary-v1', 'shop_payment-processor-b-canary-v1'],
+    width: 14,
+    short: ['…-processor-a…', '…-processor-b…'],
+  },
+  {
+    rule: 'names that differ in two places keep both',
+    names: ['1', '2'].flatMap(one => ['1', '2'].map(other => `production-${one}-the-same-for-all-${other}-internal`)),
+    width: 12,
+    short: ['…1-the…ll-1…', '…1-the…ll-2…', '…2-the…ll-1…', '…2-the…ll-2…'],
+  },
+  {
+    rule: 'names that would become equal are numbered',
+    names: [
+      'aXbbbbbbbbbbXbbbbbbbbbbXa',
+      'aXbbbbbbbbbbYbbbbbbbbbbXa',
+      'aYbbbbbbbbbbXbbbbbbbbbbYa',
+      'aYbbbbbbbbbbYbbbbbbbbbbYa',
+    ],
+    width: 4,
+    short: ['a…#1', 'a…#2', 'a…#3', 'a…#4'],
+  },
+]
+
+for (const { rule, names, width, nodeDomain = '', short } of CASES) {
+  test(`${rule}: ${names[0]} in ${width} cells`, () => {
+    const result = shortened(names, width, { nodeDomain })
+    assert.deepEqual(result, short)
+    assert.equal(new Set(result).size, names.length)
+  })
+}
+
+const DOMAINS: readonly (readonly [hostnames: readonly string[], domain: string])[] = [
+  [['m1.example.com', 'w1.example.com', 'laptop'], '.example.com'],
+  [['m1.eu.example.com', 'm1.us.example.com'], '.example.com'],
+  [['m1.example.com', 'm1'], ''],
+  [['m1.example.com', 'w1.example.org'], ''],
+  [['10.0.0.1', '10.1.0.1'], ''],
+  [['m1', 'w1'], ''],
+]
+
+for (const [hostnames, domain] of DOMAINS) {
+  test(`the domain of ${hostnames.join(', ')} is "${domain}"`, () => {
+    assert.equal(nodeDomain(clusterOf({ nodes: hostnames.map(name => apiNode({ name })) })), domain)
+  })
+}
+
+test('node names lose their domain in a text that does not fit', () => {
+  const looks = { ...LOOKS, nodeDomain: DOMAIN }
+  const row = [span(`web.1 moved from a${DOMAIN} to b${DOMAIN}`)]
+  assert.deepEqual(removeNodeDomain(row, 40, looks), [span('web.1 moved from a to b')])
+  assert.equal(removeNodeDomain(row, 100, looks), row)
+})

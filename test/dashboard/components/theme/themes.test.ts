@@ -1,0 +1,102 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { type Role, THEMES } from '../../../../source/dashboard/components/theme/themes.ts'
+import { THEME_NAMES, type ThemeName } from '../../../../source/dashboard/state/state.ts'
+import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../../helpers/colours.ts'
+
+/** Black, and the dark backgrounds of VS Code, Solarized and Dracula. */
+const DARK: readonly Rgb[] = [
+  [0, 0, 0],
+  [30, 30, 30],
+  [0, 43, 54],
+  [40, 42, 54],
+]
+/** White, the light background of Solarized, and light grey. */
+const LIGHT: readonly Rgb[] = [
+  [255, 255, 255],
+  [253, 246, 227],
+  [238, 238, 238],
+]
+
+/** The high-contrast theme is made for terminals that are black or nearly black. */
+const REQUIREMENTS: Readonly<
+  Record<ThemeName, { readonly backgrounds: readonly Rgb[]; readonly minContrast: number }>
+> = {
+  safe: { backgrounds: DARK, minContrast: 4.5 },
+  dark: { backgrounds: DARK, minContrast: 4.5 },
+  light: { backgrounds: LIGHT, minContrast: 4.5 },
+  'high-contrast': { backgrounds: DARK.slice(0, 2), minContrast: 7 },
+}
+
+/** The colours of a theme, by role. Roles in the default colour of the terminal are left out. */
+function coloursOf(theme: ThemeName): readonly (readonly [Role, Rgb])[] {
+  return Object.entries(THEMES[theme]).flatMap(([role, { 256: style }]) =>
+    style.colour === undefined ? [] : [[role as Role, colourOfPalette(style.colour)] as const],
+  )
+}
+
+function colourOf(theme: ThemeName, role: Role): Rgb {
+  const colour = THEMES[theme][role][256].colour
+  assert.ok(colour !== undefined, role)
+  return colourOfPalette(colour)
+}
+
+for (const theme of THEME_NAMES) {
+  describe(`the theme ${theme}`, () => {
+    const { backgrounds, minContrast } = REQUIREMENTS[theme]
+
+    test(`has a contrast of at least ${minContrast} on its backgrounds`, () => {
+      for (const [role, colour] of coloursOf(theme)) {
+        for (const background of backgrounds) {
+          const ratio = contrast(colour, background)
+          assert.ok(ratio >= minContrast, `${role} has ${ratio.toFixed(2)} on ${background.join(',')}`)
+        }
+      }
+    })
+
+    test('has six different colours for series', () => {
+      const series = coloursOf(theme).filter(([role]) => role.startsWith('series'))
+      assert.equal(series.length, 6)
+      for (const [index, [role, colour]] of series.entries()) {
+        for (const [other, otherColour] of series.slice(index + 1)) {
+          const apart = distance(colour, otherColour)
+          assert.ok(apart >= 18, `${role} and ${other} are ${apart.toFixed(0)} apart`)
+        }
+      }
+      const colours = Object.entries(THEMES[theme]).filter(([role]) => role.startsWith('series'))
+      assert.equal(new Set(colours.map(([, { 16: style }]) => style.colour)).size, 6)
+    })
+
+    test('has different colours for good, warning and danger on terminals with 16 colours', () => {
+      const colours = (['good', 'warning', 'danger'] as const).map(role => THEMES[theme][role][16].colour)
+      assert.equal(new Set(colours).size, 3)
+    })
+  })
+}
+
+for (const theme of ['safe', 'light'] as const) {
+  test(`good, warning and danger of the theme ${theme} differ for people with red-green colour blindness`, () => {
+    const pairs = [
+      ['good', 'warning'],
+      ['good', 'danger'],
+      ['warning', 'danger'],
+    ] as const
+    for (const eye of ['usual', 'protanope', 'deuteranope'] satisfies Eye[]) {
+      for (const [one, other] of pairs) {
+        const apart = distance(colourOf(theme, one), colourOf(theme, other), eye)
+        assert.ok(apart >= 30, `${one} and ${other} are ${apart.toFixed(0)} apart for a ${eye}`)
+      }
+    }
+  })
+}
+
+test('good and danger of the theme dark look similar to people with red-green colour blindness', () => {
+  const apart = distance(colourOf('dark', 'good'), colourOf('dark', 'danger'), 'deuteranope')
+  assert.ok(apart < 30, `${apart}`)
+})
+
+test('the contrast of black on white is 21, and of a colour on itself 1', () => {
+  assert.equal(contrast([0, 0, 0], [255, 255, 255]), 21)
+  assert.equal(contrast([9, 8, 7], [9, 8, 7]), 1)
+  assert.equal(Math.round(distance([0, 0, 0], [255, 255, 255])), 100)
+})

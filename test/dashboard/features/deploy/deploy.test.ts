@@ -1,0 +1,257 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { Effect } from '../../../../source/dashboard/state/effect.ts'
+import type { Settings } from '../../../../source/dashboard/state/state.ts'
+import { acceptedOutcome, type Outcome, refusedOutcome } from '../../../../source/operations/changes/calls.ts'
+import { wordsOf } from '../../../../source/operations/commands/user-command.ts'
+import type { CommandEnd } from '../../../../source/planning/commands/build-command-plan.ts'
+import type { ApiServiceSpec } from '../../../../source/swarm/api/service.ts'
+import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
+import { type CopyClient, planRequests, withContainer } from '../../../helpers/command-plans.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+
+/** The requests of a docker CLI, for the copy and for the swarm. */
+type Requests = (client: CopyClient | SimulatedSwarm) => unknown
+
+const inShop = (spec: ApiServiceSpec) => ({ ...spec, Labels: { 'com.docker.stack.namespace': 'shop' } })
+const setImages =
+  (images: Readonly<Record<string, string>>): Requests =>
+  client =>
+    Object.entries(images).map(([name, Image]) => client.changeService(name, withContainer({ Image })))
+const killContainer = (swarm: SimulatedSwarm, service: string) =>
+  swarm.simulator.inject({ kind: 'kill-container', taskId: swarm.tasks(service)[0]?.ID ?? '', exitCode: 1 })
+const GOOD = setImages({ shop_api: 'api:2', shop_web: 'web:2' })
+
+/** The dashboard on a simulated swarm. The test stands in for the processes that it starts. */
+class Session {
+  readonly swarm = simulatedSwarm({
+    images: {
+      'api:bad': { exit: { chance: 1, afterMs: [1_000, 1_000], code: 1 } },
+      once: { exit: { chance: 1, afterMs: [1_000, 1_000], code: 0 } },
+    },
+  })
+  readonly on: AppOnSwarm
+  readonly effects: Effect[] = []
+
+  constructor(settings: Partial<Settings> = {}) {
+    for (const name of ['api', 'web'])
+      this.swarm.create(inShop(serviceSpec(`shop_${name}`, { image: `${name}:1`, replicas: 2 })))
+    this.swarm.create(serviceSpec('other'))
+    this.swarm.pass(60_000)
+    this.on = new AppOnSwarm(this.swarm, { settings })
+    this.on.onOtherEffect = effect => this.effects.push(effect)
+  }
+
+  enter(line: string): this {
+    this.on.press(':').type(line).press('enter')
+    return this
+  }
+
+  /** The commands of the effects of this kind. */
+  commands(kind: 'plan-command' | 'run-command'): readonly string[] {
+    return this.effects.flatMap(effect => (effect.kind === kind ? wordsOf(effect.command).join(' ') : []))
+  }
+
+  plan(requests: Requests, end: Partial<CommandEnd> = {}): this {
+    const { requestId } = this.effects.findLast(effect => effect.kind === 'plan-command') ?? assert.fail('no plan')
+    const result = { kind: 'plan', plan: planRequests(this.swarm, requests, end), filesDigest: '' } as const
+    this.on.app.happen({ kind: 'command-planned', requestId, result })
+    this.on.settle()
+    return this
+  }
+
+  run(requests: Requests, outcome: Outcome = acceptedOutcome()): this {
+    const { requestId, operation } = this.effects.findLast(one => one.kind === 'run-command') ?? assert.fail('no run')
+    requests(this.swarm)
+    this.on.app.happen({ kind: 'operation-answered', requestId, operation, outcome })
+    return this
+  }
+
+  deploy(requests: Requests): this {
+    this.enter('deploy shop stack.yml').plan(requests).on.press('y')
+    return this.run(requests)
+  }
+
+  waitForJournal(pattern: RegExp): void {
+    const readJournal = () => this.on.app.journal().join('\n')
+    for (let second = 0; second < 120 && !pattern.test(readJournal()); second++) this.on.pass(1)
+    assert.match(readJournal(), pattern)
+  }
+
+  get screen(): string {
+    return frameOf(this.on.app.state)
+  }
+}
+
+describe(':deploy', () => {
+  test('asks with the plan, runs the same command, and follows the services', () => {
+    const session = new Session().enter('deploy shop stack.yml')
+    session.on.press('y')
+    assert.match(session.screen, /Planning on a copy of the swarm/)
+    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web · Takes about/)
+    assert.doesNotMatch(session.screen, /not ready/)
+    session.on.press('?')
+    assert.match(session.screen, /~ shop_api +image api:1 → api:2/)
+    assert.deepEqual(session.commands('run-command'), [])
+    session.on.press('y')
+    assert.deepEqual(session.commands('run-command'), ['docker stack deploy --compose-file stack.yml shop'])
+    assert.deepEqual(session.commands('plan-command'), session.commands('run-command'))
+    session.run(GOOD).waitForJournal(/^deploy shop: .*2 services run/m)
+    assert.ok(session.swarm.services().every(({ UpdateStatus }) => UpdateStatus?.State !== 'updating'))
+  })
+
+  test('says that a command still runs, unless that is about an earlier plan', () => {
+    const session = new Session().enter('plan ./deploy.sh')
+    const { requestId } = session.effects.findLast(effect => effect.kind === 'plan-command')
+    session.on.app.happen({ kind: 'command-still-runs', requestId: requestId - 1 })
+    assert.match(session.screen, /Planning on a copy of the swarm/)
+    session.on.app.happen({ kind: 'command-still-runs', requestId })
+    assert.match(session.screen, /The command still runs on the copy… Esc stops it/)
+    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web/)
+  })
+
+  test('refuses a plan whose command was stopped at a limit', () => {
+    const session = new Session().enter('plan ./deploy.sh').plan(GOOD, { exitCode: null, exceededLimit: 'time' })
+    assert.match(session.screen, /The command ran for 60 min and was stopped/)
+    session.on.press('y')
+    assert.deepEqual(session.commands('run-command'), [])
+  })
+
+  test('ends when a service that runs once has completed', () => {
+    const spec = serviceSpec('shop_migrate', { image: 'once', restart: { Condition: 'on-failure' } })
+    const session = new Session().deploy(({ call }) => call('POST', '/services/create', inShop(spec)))
+    session.waitForJournal(/^deploy shop: 1 service runs as planned/m)
+  })
+
+  test('plans again for each switch', () => {
+    const session = new Session().enter('deploy shop stack.yml').plan(GOOD)
+    session.on.press('?', 'ctrl+p', 'ctrl+r', 'ctrl+p')
+    assert.match(session.screen, /\? summary/)
+    assert.deepEqual(
+      session.commands('plan-command').map(line => line.match(/--(?:prune|with\S+)/g)?.join(' ') ?? ''),
+      ['', '--prune', '--prune --with-registry-auth', '--with-registry-auth'],
+    )
+    assert.match(session.screen, /\[ \] --prune Ctrl\+P +\[x\] --with-registry-auth Ctrl\+R/)
+  })
+
+  const changes: readonly [string, (swarm: SimulatedSwarm) => unknown, number][] = [
+    ['a spec in the plan', swarm => swarm.changeService('shop_api', withContainer({ User: 'app' })), 2],
+    ['a node in the plan', swarm => swarm.changeNode('node1', { Availability: 'pause' }), 2],
+    ['a new service of the stack', swarm => swarm.create(inShop(serviceSpec('shop_new'))), 2],
+    ['another service', swarm => swarm.changeService('other', withContainer({ User: 'app' })), 1],
+    ['a task that crashes', swarm => killContainer(swarm, 'shop_api'), 1],
+  ]
+  for (const [name, change, plans] of changes) {
+    test(`${plans === 1 ? 'keeps the plan' : 'plans again'} after ${name}`, () => {
+      const session = new Session().enter('deploy shop stack.yml').plan(GOOD)
+      const tasks = JSON.stringify(session.swarm.tasks())
+      change(session.swarm)
+      session.on.pass(20)
+      assert.equal(session.commands('plan-command').length, plans)
+      if (plans === 1) assert.notEqual(JSON.stringify(session.swarm.tasks()), tasks)
+      else assert.match(session.plan(GOOD).screen, /changed, so this is a new plan/)
+    })
+  }
+
+  test('ends the plan when its question is closed', () => {
+    const session = new Session().enter('deploy shop stack.yml')
+    session.on.press('esc')
+    assert.ok(session.effects.some(({ kind }) => kind === 'cancel-command-plan'))
+    assert.doesNotMatch(session.plan(GOOD).screen, /Deploy the stack/)
+  })
+
+  test('runs nothing after a failed plan', () => {
+    const session = new Session().enter('deploy shop stack.yml')
+    session.plan(() => {}, { exitCode: 1, output: 'open stack.yml: no such file or directory' }).on.press('y')
+    assert.match(session.screen, /open stack\.yml: no such file or directory/)
+    assert.deepEqual(session.commands('run-command'), [])
+  })
+
+  test('needs the name of the stack if a service is removed', () => {
+    const session = new Session().enter('deploy shop stack.yml --prune')
+    session.plan(({ call }) => call('DELETE', '/services/shop_web')).on.press('y', 'enter')
+    assert.deepEqual(session.commands('run-command'), [])
+    session.on.press('ctrl+u').type('shop').press('enter')
+    assert.equal(session.commands('run-command').length, 1)
+  })
+
+  test('is refused with --read-only, as :plan is', () => {
+    const session = new Session({ isReadOnly: true }).enter('deploy shop stack.yml').enter('plan docker node ls')
+    assert.deepEqual(session.commands('plan-command'), [])
+    assert.match(session.on.app.notice, /read-only/i)
+  })
+})
+
+describe('after a failed deploy', () => {
+  const listImages = ({ swarm }: Session) =>
+    swarm
+      .services()
+      .map(({ Spec }) => Spec?.TaskTemplate?.ContainerSpec?.Image)
+      .toSorted()
+
+  test('the first failure is named, and Z rolls back every changed service', () => {
+    const session = new Session().deploy(setImages({ shop_api: 'api:bad', shop_web: 'web:2' }))
+    session.waitForJournal(/^deploy shop failed: shop_api\.\d failed: task: non-zero exit \(1\)/m)
+    assert.match(session.screen, /Z roll back deploy/)
+    session.on.press('Z', 'y')
+    session.waitForJournal(/^roll back shop_\w+ and shop_\w+: done/m)
+    assert.deepEqual(listImages(session), ['api:1', 'redis:8', 'web:1'])
+  })
+
+  test('Z does not offer to undo a good deploy that follows the rollback', () => {
+    const session = new Session().deploy(setImages({ shop_api: 'api:bad' }))
+    session.waitForJournal(/^deploy shop failed/m)
+    session.on.press('Z', 'y').pass(60)
+    session.deploy(GOOD).waitForJournal(/^deploy shop: 2 services run/m)
+    assert.doesNotMatch(session.screen, /Z roll back deploy/)
+  })
+
+  test('Z rolls back what a command changed before it failed', () => {
+    const session = new Session().enter('deploy shop stack.yml').plan(GOOD)
+    session.on.press('y')
+    session.run(setImages({ shop_web: 'web:2' }), refusedOutcome({ kind: 'command-failed', exitCode: 1, text: 'no' }))
+    session.on.pass(2).press('Z', 'y')
+    assert.deepEqual(session.on.sent, ['roll-back shop_web'])
+  })
+
+  test('Z leaves a service alone that has been changed again', () => {
+    const session = new Session().deploy(setImages({ shop_api: 'api:bad', shop_web: 'web:2' }))
+    session.waitForJournal(/^deploy shop failed/m)
+    setImages({ shop_web: 'web:3' })(session.swarm)
+    session.on.pass(2).press('Z', 'y').pass(60)
+    assert.deepEqual(listImages(session), ['api:1', 'redis:8', 'web:3'])
+  })
+
+  test('the same deploy warns that it repairs nothing, and fails again', () => {
+    const bad = setImages({ shop_api: 'api:bad' })
+    const session = new Session().deploy(bad)
+    session.on.pass(60).passUntil('a task is down', () => /▲ [01]\/2/.test(session.screen))
+    session.enter('deploy shop stack.yml').plan(bad)
+    assert.match(session.screen, /only \d of 2 tasks running now[^$]*a rollback can't return to the earlier spec/)
+    session.on.press('y')
+    session.run(bad).waitForJournal(/^deploy shop failed[\s\S]*^deploy shop failed/m)
+  })
+
+  test('a task without a place is a failure', () => {
+    const session = new Session().deploy(({ call }) =>
+      call('POST', '/services/create', inShop(serviceSpec('shop_gpu', { constraints: ['node.labels.gpu==yes'] }))),
+    )
+    session.waitForJournal(/^deploy shop failed: shop_gpu\.1 .*no suitable node/m)
+  })
+})
+
+test('Z explains itself if no deploy has failed', () => {
+  assert.match(new Session().on.press('Z').app.notice, /There is no failed deploy/)
+})
+
+test(':plan runs any command after a confirmation, and keeps its arguments out of the journal', () => {
+  const line = 'docker service update --env-add KEY=hunter2 other'
+  const requests: Requests = client => client.changeService('other', withContainer({ Env: ['KEY=hunter2'] }))
+  const session = new Session().enter(`plan ${line}`).plan(requests, { words: line.split(' ') })
+  assert.match(session.screen, /Run this command\?[^$]*environment KEY added[^$]*\$ docker .* KEY=\S+MASKED/)
+  session.on.press('y')
+  assert.deepEqual(session.commands('run-command'), [line])
+  session.run(requests).waitForJournal(/^docker service update: .*1 service runs/m)
+  assert.doesNotMatch(session.on.app.journal().join('\n'), /hunter2/)
+})

@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { FormCard } from '../../../../source/dashboard/features/forms/form-card.tsx'
+import { type App, appWith } from '../../../helpers/app.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { renderCard } from '../../../helpers/render-component.tsx'
+
+const cardOf = ({ state }: App, height = 16) =>
+  renderCard(<FormCard body={{ width: 70, height }} prompt={state.ui.navigation.prompt} />, height, { state })
+
+test('a form shows its fields, and the command for their values', () => {
+  const lines = cardOf(appWith(wellReading).press('n').type('nginx:1').press('tab').type('web'))
+  assert.deepEqual(lines.slice(0, 4), [
+    'New service',
+    '  Image         nginx:1',
+    '› Name          web▏                  empty: Docker chooses one',
+    '  Replicas                            empty: 1',
+  ])
+  assert.deepEqual(lines.slice(7), ['', '$ docker service create --no-resolve-image --name web nginx:1', '', ''])
+})
+
+test('a low form shows no part of its command', () => {
+  const app = appWith(wellReading)
+    .press('n')
+    .type(`nginx:${'1'.repeat(50)}`)
+  assert.match(cardOf(app, 11).slice(-2).join('\n'), /^\$ docker service create .* \\\n {2}nginx:1+$/)
+  assert.equal(cardOf(app, 10).at(-1), 'make the window taller to see the command')
+})

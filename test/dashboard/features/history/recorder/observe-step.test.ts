@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { observeStep } from '../../../../../source/dashboard/features/history/recorder/observe-step.ts'
+import type { ConnectionStatus } from '../../../../../source/recording/entry.ts'
+import type { ApiSimulation } from '../../../../../source/swarm/api/simulation.ts'
+import { apiReading, NOW, SECOND } from '../../../../helpers/api-builders.ts'
+import { App } from '../../../../helpers/app.ts'
+import { wellReading } from '../../../../helpers/cluster-builders.ts'
+import { apiSimulation, simulatedReading } from '../../../../helpers/simulation-builders.ts'
+import { stateOf } from '../../../../helpers/state-builders.ts'
+
+/** The pace that is recorded with a reading. `seen`: what the simulation reports about its clock. */
+function recordedPace(seen: Partial<ApiSimulation> | null, reading = simulatedReading): number | undefined {
+  const app = new App({ hosts: ['unix:///sim/m1.sock'], controlSockets: ['/sim/control.sock'] })
+    .pass(0)
+    .answer(reading)
+    .pass(1000)
+  const requestId = app.state.swarm.simulation?.lastRequestId ?? -1
+  if (seen !== null) app.happen({ kind: 'simulation-reported', requestId, simulation: apiSimulation(seen) })
+  const before = app.state
+  const { requestId: readingId = -1 } = before.swarm.polling.inFlight ?? {}
+  const event = {
+    kind: 'reading-received',
+    requestId: readingId,
+    host: 0,
+    reading: apiReading(reading),
+    roundTripMs: 1,
+  } as const
+  return observeStep({ ...event, now: app.now }, before, app.happen(event).state)?.reading?.facts.pace
+}
+
+describe('the recorded pace of the clock', () => {
+  test('is 1 for a real swarm', () => assert.equal(recordedPace(null, wellReading), 1))
+  test('is the speed of the simulation', () => assert.equal(recordedPace({ speed: 20 }), 20))
+  test('is 0 while the simulation is paused', () => assert.equal(recordedPace({ speed: 20, isPaused: true }), 0))
+})
+
+test('the host of a reading is recorded', () => {
+  const app = new App({ hosts: ['tcp://m1', 'tcp://m2'] }).pass(0).fail({ kind: 'refused', address: 'm1' })
+  const names: (string | undefined)[] = []
+  app.observe = (...step) => names.push(observeStep(...step)?.reading?.run.source.name)
+  app.answer(wellReading)
+  assert.deepEqual(names, ['tcp://m2'])
+})
+
+/** The seconds in which the connection is recorded while nothing but the clock changes. */
+function secondsWithLink(link: ConnectionStatus, seconds: number): readonly number[] {
+  const state = stateOf({ link })
+  return Array.from({ length: seconds }, (_, index) => index + 1).filter(second => {
+    const at = (passed: number) => ({ ...state, now: NOW + passed * SECOND })
+    const now = NOW + second * SECOND
+    const seen = observeStep({ kind: 'ticked', now }, at(second - 1), at(second))
+    assert.deepEqual(seen?.link?.link ?? link, link)
+    return seen !== null
+  })
+}
+
+describe('while no reading arrives', () => {
+  test('a missing leader is recorded every ten seconds', () => {
+    const link = { kind: 'no-leader', phase: 'election', since: NOW } as const
+    assert.deepEqual(secondsWithLink(link, 35), [10, 20, 30])
+  })
+
+  test('a failed connection is recorded every ten seconds', () => {
+    const problem = { kind: 'refused', address: 'm1' } as const
+    assert.deepEqual(secondsWithLink({ kind: 'failed', problem, since: NOW, retryAt: NOW }, 25), [10, 20])
+  })
+
+  test('a working connection is not recorded again', () => {
+    assert.deepEqual(secondsWithLink({ kind: 'live' }, 35), [])
+  })
+})

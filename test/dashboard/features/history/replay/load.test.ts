@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { exportRecording } from '../../../../../source/cli/run-export.ts'
+import { loadCharts } from '../../../../../source/dashboard/components/chart/load-charts.ts'
+import { openFlightRecorder } from '../../../../../source/dashboard/features/history/recorder/flight-recorder.ts'
+import { loadTimeline } from '../../../../../source/dashboard/features/history/replay/load-timeline.ts'
+import { screenOf } from '../../../../../source/dashboard/state/screen.ts'
+import { startSimulatedProgram } from '../../../../helpers/simulated-program.ts'
+import { compareWithReplay, watchFrames } from '../../../../helpers/watched-frames.ts'
+import { temporaryFolder } from '../../../../helpers/whole-program.ts'
+
+test('a replay shows the same requests as the live dashboard, and scrubbing replaces their services', async t => {
+  await loadCharts()
+  const file = join(temporaryFolder(t), 'load.jsonl')
+  const opened = await openFlightRecorder({ file, sizeBytes: 2 ** 26, tool: 'test' })
+  assert.ok(opened.ok)
+  const { recorder } = opened
+  const watch = watchFrames(({ swarm: { reading } }) => [
+    { kind: 'trends' },
+    screenOf({ kind: 'service', id: reading?.cluster.services.at(-1)?.service.id ?? '' }),
+  ])
+  const program = await startSimulatedProgram(t, 'two-zones', {
+    isRecorded: true,
+    observe: (...step) => {
+      watch.observe(...step)
+      recorder.observe(...step)
+    },
+    afterStep: () => recorder.whenWritten(),
+  })
+  await program.press('2 G K')
+  await program.pass(8000)
+  await recorder.close()
+
+  const frames = watch.frames()
+  for (const text of [/▲ \d+\/s failing/, /x failed [1-9]/])
+    assert.ok(frames.some(({ rows }) => text.test(rows.join())))
+  const loaded = await loadTimeline(file)
+  assert.ok(loaded.ok)
+  compareWithReplay(frames, loaded.timeline)
+
+  const output = `${file}.scrubbed`
+  assert.equal(await exportRecording(file, { isScrubbed: true, output }), 0)
+  const scrubbed = readFileSync(output, 'utf8')
+  assert.match(scrubbed, /"loads":\[\{"service":"service-\d"/)
+  assert.doesNotMatch(scrubbed, /"web"/)
+})

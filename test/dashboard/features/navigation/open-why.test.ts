@@ -1,0 +1,64 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
+import type { ApiReading } from '../../../../source/swarm/api/info.ts'
+import { apiService, apiTask, apiTasks, MINUTE, timeAgo } from '../../../helpers/api-builders.ts'
+import { appWith } from '../../../helpers/app.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { textsUnder } from '../../../helpers/fact-lines.ts'
+import { MOCK_CASES } from '../../../mock-cases/cases.ts'
+
+/** All replicas run, because the new task that failed was replaced. */
+const paused: Partial<ApiReading> = {
+  ...wellReading,
+  services: [
+    apiService({
+      name: 'web',
+      replicas: 2,
+      image: 'web:2',
+      previous: { image: 'web:1' },
+      update: {
+        State: 'paused',
+        StartedAt: timeAgo(5 * MINUTE),
+        Message: 'update paused due to failure or early termination of task bad',
+      },
+    }),
+  ],
+  tasks: [
+    ...apiTasks('web', ['w1', 'w2']),
+    apiTask({ id: 'bad', service: 'web', slot: 1, node: 'w1', state: 'failed', error: 'task: non-zero exit (1)' }),
+  ],
+}
+
+describe('w on a service whose replicas all run', () => {
+  test('says why its update is paused, and how to finish it', () => {
+    const app = appWith(paused, {}, { screen: 'services' }).press('w')
+    assert.deepEqual(app.view.screen, { kind: 'service', ref: { kind: 'service', id: 'service-web' } })
+    assert.equal(app.view.focus, 'progress')
+    const facts = progressFacts(app.state)
+    assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
+    assert.deepEqual(textsUnder(facts, 'what to do'), [
+      'fix the cause, then update again',
+      'or roll back (u): docker service rollback web',
+      'or resume (U): docker service update web',
+    ])
+  })
+
+  test('does not mention the update if a node is selected instead', () => {
+    assert.match(appWith(paused, {}, { screen: 'nodes' }).press('w').notice, /^Everything on m1 is running/)
+  })
+
+  test('names no keys in a read-only session', () => {
+    const app = appWith(paused, { isReadOnly: true }, { screen: 'services' }).press('w')
+    assert.equal(textsUnder(progressFacts(app.state), 'what to do')[1], 'or roll back: docker service rollback web')
+  })
+
+  test('shows when its stalled update last made progress', () => {
+    const app = appWith(MOCK_CASES['stalled-update'].reading, {}, { screen: 'services' }).press('w')
+    assert.deepEqual(textsUnder(progressFacts(app.state), 'last change'), ['3 days ago'])
+  })
+
+  test('says that there are no problems where its update was completed', () => {
+    assert.equal(appWith(wellReading, {}, { screen: 'services' }).press('w').notice, 'No problems in api')
+  })
+})

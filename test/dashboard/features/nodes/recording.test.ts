@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { exportRecording } from '../../../../source/cli/run-export.ts'
+import { runReport } from '../../../../source/cli/run-report.ts'
+import { openFlightRecorder } from '../../../../source/dashboard/features/history/recorder/flight-recorder.ts'
+import { loadTimeline } from '../../../../source/dashboard/features/history/replay/load-timeline.ts'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { compareWithReplay, watchFrames } from '../../../helpers/watched-frames.ts'
+import { temporaryFolder } from '../../../helpers/whole-program.ts'
+
+test('a recording has the numbers of the nodes and says that a shell was opened, but not what was typed', async t => {
+  const file = join(temporaryFolder(t), 'night.jsonl')
+  const opened = await openFlightRecorder({ file, sizeBytes: 2 ** 26, tool: 'test' })
+  assert.ok(opened.ok)
+  const { recorder } = opened
+  const watch = watchFrames(() => [{ kind: 'tasks' }, { kind: 'nodes' }])
+  const program = await startSimulatedProgram(t, 'full-disk', {
+    isRecorded: true,
+    observe: (...step) => {
+      watch.observe(...step)
+      recorder.observe(...step)
+    },
+    afterStep: () => recorder.whenWritten(),
+  })
+  await program.press('4')
+  await program.pass(25_000)
+  const frames = watch.frames().filter(({ rows }) => /\d%\/100%|used \d/.test(rows.join()))
+  await program.enter(':doctor')
+  await program.enter(':exec api.3')
+  await program.enter('echo typed-in-private; exit')
+  await recorder.close()
+
+  const loaded = await loadTimeline(file)
+  assert.ok(loaded.ok)
+  assert.deepEqual(loaded.notices, [])
+  assert.ok(frames.length > 10, `${frames.length} frames`)
+  compareWithReplay(frames, loaded.timeline)
+  const text = readFileSync(file, 'utf8')
+  assert.match(text, /"shell".*"api\.3"/)
+  assert.doesNotMatch(text, /typed-in-private/)
+
+  const reported = await runReport(file, { from: null, to: null }, 'utc')
+  assert.match(reported.ok ? reported.markdown : '', /opened a shell in .*api\.3/)
+
+  const output = `${file}.scrubbed`
+  assert.equal(await exportRecording(file, { isScrubbed: true, output }), 0)
+  const scrubbed = readFileSync(output, 'utf8')
+  assert.match(scrubbed, /"freeBytes":\d/)
+  const { tasks = [], nodes = [] } = program.state().swarm.reading?.cluster.snapshot ?? {}
+  for (const name of ['api.3', ...[...tasks, ...nodes].map(({ id }) => id)]) assert.ok(!scrubbed.includes(name), name)
+})

@@ -1,0 +1,79 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { pointedAt } from '../../../helpers/dashboard-screen.ts'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+
+describe('x', () => {
+  test('opens a shell in the selected task, and returns to the same row', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.press('4 down down x')
+    assert.equal(program.screen(), 'bash in api.2 of the service api on node2; exit returns to swarmtop\n/ # ')
+    await program.enter('echo typed-in-private')
+    assert.match(program.screen(), /\ntyped-in-private\n/)
+    await program.enter('exit')
+    assert.match(program.screen(), pointedAt('api\\.2'))
+    assert.match(program.screen(), /opened a shell in api\.2 on node2/)
+    assert.doesNotMatch(JSON.stringify(program.state().swarm.journal), /typed-in-private/)
+  })
+
+  test('on a service chooses a running task, and sh if there is no bash', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.press('3 end x')
+    assert.match(program.screen(), /^sh in search\.1 of the service search on node1;/)
+  })
+
+  test('on a stopped task says so', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.press('4 down x')
+    assert.match(program.screen(), /This task of api\.1 is not running \(shutdown\): choose one that runs/)
+  })
+
+  test('is refused with --read-only and in the past', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
+    await program.press('4 x')
+    assert.match(program.screen(), /A shell can change anything, and swarmtop was started with --read-only/)
+    const other = await startSimulatedProgram(t, 'full-disk')
+    await other.pass(20_000)
+    await other.press('4 , x')
+    assert.equal(other.drawShell(), null)
+    assert.equal(other.state().ui.nodeCall, null)
+  })
+})
+
+describe(':exec', () => {
+  test('runs a command, and keeps its output until a key is pressed', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk')
+    await program.enter(':exec api.3 -- echo typed-in-private; false')
+    assert.match(program.screen(), /^Command in api\.3 of the service api on node4\ntyped-in-private\n+Exit code 1\./)
+    await program.press('q')
+    assert.match(program.screen(), /ran a command in api\.3 on node4/)
+    assert.doesNotMatch(JSON.stringify(program.state().swarm.journal), /typed-in-private/)
+  })
+
+  test("shows the engine's error for a program that does not exist", async t => {
+    const program = await startSimulatedProgram(t, 'full-disk', { columns: 160 })
+    await program.enter(':exec api.1 -- nosuch')
+    assert.match(program.screen(), /"nosuch": executable file not found.*\n+Exit code 126\./)
+  })
+
+  test('answers each mistake with one sentence', async t => {
+    const program = await startSimulatedProgram(t, 'full-disk', { columns: 160 })
+    const table = [
+      [':exec edge.1', 'edge.1 has no bash, ash or sh: run a program with :exec edge.1 -- PROGRAM'],
+      [':exec apj.1', 'There is no task "apj.1": '],
+      [':exec -it api.1', ':exec takes a task and then the command'],
+      [":exec api.1 -- echo 'open", 'The command has a quote that is not closed'],
+    ] as const
+    for (const [line, sentence] of table) {
+      await program.enter(line)
+      assert.ok(program.screen().includes(sentence), program.screen())
+      assert.equal(program.state().ui.nodeCall, null)
+    }
+  })
+})
+
+test('C copies the whole command line, with --read-only too', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
+  await program.press('4 C')
+  assert.match(program.clipboard(), /^docker --host unix:\/\/\/swarm\/node3\.sock exec -it [0-9a-f]{12} sh$/)
+})

@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { appWith } from '../../../helpers/app.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { row } from '../../../helpers/dashboard-screen.ts'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+
+/** The nodes that were asked for CPU and memory. */
+const listAsked = (program: Awaited<ReturnType<typeof startSimulatedProgram>>) =>
+  [...program.state().swarm.nodeRequests.byNode].flatMap(([id, { usage }]) => (usage === undefined ? [] : [id]))
+
+test('a task shows its use beside its limit, and a mark near the limit', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('4')
+  assert.match(program.screen(), /api\.1 .* \d\d%\/100% +! 2[34]\dM\/256M/)
+  assert.match(program.screen(), /search\.1 .* [\d.]+% +3\d\dM /)
+  assert.match(program.screen(), /api\.1 .*Shutdown 30 min +┃/)
+})
+
+test('a node shows its use beside its reservations', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('2')
+  assert.match(program.screen(), row('node1', 'Ready', 'Active', 'Leader', '2', '78%', '\\d\\d%', '15%'))
+  assert.match(program.screen(), /node1 +CPU reserved 63%, used \d\d% +memory reserved 78%, used 15%/)
+})
+
+test('tasks are sorted by their use, and tasks without a number come last', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('4')
+  await program.enter(':sort mem desc')
+  const services = Array.from(program.screen().matchAll(/^┃[ ›]+(\\_|\w+)[. ]/gm), ([, name]) => name)
+  assert.deepEqual([...new Set(services)], ['NAME', 'search', 'api', 'edge', '\\_'])
+})
+
+test(':sort c means the current state, and :sort cp the CPU', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('4')
+  await program.enter(':sort c')
+  assert.match(program.screen(), /CURRENT STATE↑/)
+  await program.enter(':sort cp')
+  assert.match(program.screen(), /CPU↓/)
+})
+
+test('the selected task has a trend after a few measurements', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('4')
+  await program.pass(30_000)
+  assert.match(program.screen(), /CPU [▁-█]{3,4} peak \d+% +MEM [▁-█]{3,4} peak 2\d\dM/)
+})
+
+test('a node that stops answering shows a question mark and the reason, not zero or its last numbers', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.press('2 end K y')
+  await program.pass(10_000)
+  assert.match(program.screen(), /node5 .* \? +\? +28\.2\.2/)
+  assert.match(program.screen(), /The engine of node5 does not answer/)
+})
+
+test('no node is asked while no screen shows these numbers', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  for (const screen of '135678') await program.press(screen)
+  await program.pass(30_000)
+  assert.deepEqual(listAsked(program), [])
+})
+
+test('the overview of a real swarm asks no node', () => {
+  const app = appWith(wellReading).pass(1000).readNext(wellReading)
+  assert.equal(app.state.swarm.nodeRequests.byNode.size, 0)
+})
+
+test('no node is asked if the configuration leaves the columns out', async t => {
+  const columns = { nodes: ['hostname', 'status'], tasks: ['name', 'node'] }
+  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { columns } })
+  for (const screen of '24') await program.press(screen)
+  assert.deepEqual(listAsked(program), [])
+})
+
+test('only the nodes of the rows on the screen are asked', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  await program.enter(':node node4')
+  assert.equal(listAsked(program).length, 1)
+})
+
+test('the past shows the numbers of its time', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  const readCpu = () => /api\.1 .* (\d+)%\/100%/.exec(program.screen())?.[1]
+  await program.press('4')
+  await program.pass(14_000)
+  const earlier = readCpu()
+  await program.pass(60_000)
+  assert.notEqual(readCpu(), earlier)
+  await program.enter(':at 12:00:16')
+  assert.equal(readCpu(), earlier)
+})

@@ -1,0 +1,17 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { listBarKeys } from '../../../../source/dashboard/input/bar-keys.ts'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+
+test('the key bar offers the faults that fit the state of a machine', async t => {
+  const program = await startSimulatedProgram(t, 'quiet-day')
+  for (const [keys, labels] of [
+    ['2 G', ['kill', 'cut']],
+    ['X', ['heal', 'kill']],
+    ['X K', ['start']],
+  ] as const) {
+    await program.press(keys)
+    const shown = listBarKeys(program.state()).flatMap(([key, label]) => ('KSX'.includes(key) ? label : []))
+    assert.deepEqual(shown, labels)
+  }
+})

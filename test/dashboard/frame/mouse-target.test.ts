@@ -1,0 +1,119 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import fc from 'fast-check'
+import type { TerminalLooks } from '../../../source/dashboard/components/theme/theme.ts'
+import { targetAt } from '../../../source/dashboard/frame/mouse-target.ts'
+import { rowIds } from '../../../source/dashboard/screens/registry.ts'
+import { withUi } from '../../../source/dashboard/state/change-state.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { apiNode, apiService, apiTasks } from '../../helpers/api-builders.ts'
+import { type App, appWith } from '../../helpers/app.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { everyPlace } from '../../helpers/every-screen.ts'
+import { frameOf } from '../../helpers/frame.tsx'
+import { stateOf } from '../../helpers/state-builders.ts'
+
+const LOOKS: TerminalLooks = { depth: 1, isAscii: false }
+
+/** Names that are short enough to be drawn in full and that no other text of a frame contains. */
+const services = Array.from({ length: 40 }, (_, index) => `zq${index}`)
+const nodes = Array.from({ length: 25 }, (_, index) => `qz${index}`)
+const reading = {
+  ...wellReading,
+  nodes: [...(wellReading.nodes ?? []), ...nodes.map(name => apiNode({ name }))],
+  services: services.map(name => apiService({ name, replicas: 3, status: [3, 3] })),
+  tasks: services.flatMap((name, index) => apiTasks(name, [nodes[index % 25] ?? '', 'w1', 'w2'])),
+}
+
+const keySequences = fc.array(
+  fc.constantFrom(
+    '1',
+    '2',
+    '3',
+    '4',
+    'enter',
+    'esc',
+    'tab',
+    'down',
+    'up',
+    'G',
+    'g',
+    'pagedown',
+    'o',
+    'O',
+    'space',
+    '-',
+  ),
+  { maxLength: 12 },
+)
+const sizes = fc.record({ columns: fc.integer({ min: 60, max: 210 }), rows: fc.integer({ min: 16, max: 60 }) })
+
+const nameOf = (id: string): string => id.replace(/^(node|service)-/, '')
+
+test('a click on a row targets the object that is drawn there, on any screen at any size', () => {
+  fc.assert(
+    fc.property(keySequences, sizes, (keys, size) => {
+      const app = appWith(reading)
+        .happen({ kind: 'resized', ...size })
+        .press(...keys)
+      const lines = frameOf(app.state).split('\n')
+      for (const [row, line] of lines.entries()) {
+        for (const column of [8, Math.floor(size.columns * 0.75)]) {
+          const target = targetAt(app.state, LOOKS, column, row)
+          if (target?.kind !== 'row' || (target.panel !== 'nodes' && target.panel !== 'services')) continue
+          assert.ok(isDrawn(line, nameOf(target.id)), `${target.id} is not in line ${row}: ${line}`)
+        }
+      }
+    }),
+    { seed: 1, numRuns: 30 },
+  )
+})
+
+test('each visible row of a list is a click target exactly once', () => {
+  for (const [columns, rows] of [
+    [80, 24],
+    [120, 36],
+    [200, 50],
+  ] as const) {
+    const app = appWith(reading).happen({ kind: 'resized', columns, rows }).press('3')
+    const targets = listRowTargets(app, 8)
+    const drawn = frameOf(app.state).match(/zq\d+(?=[\s▲]+\d+\/\d+)/g) ?? []
+    assert.deepEqual(targets.map(nameOf), drawn)
+  }
+})
+
+function listRowTargets({ state }: App, column: number): readonly string[] {
+  return Array.from({ length: state.ui.size.rows }, (_, row) => targetAt(state, LOOKS, column, row)).flatMap(target =>
+    target?.kind === 'row' ? [target.id] : [],
+  )
+}
+
+const isDrawn = (line: string, name: string): boolean => new RegExp(`(^|[^\\w])${name}([^\\w]|$)`).test(line)
+
+test('panel titles and breadcrumbs are click targets, but the margins are not', () => {
+  const app = appWith(reading).happen({ kind: 'resized', columns: 80, rows: 24 })
+  const lines = (state: State) => frameOf(state).split('\n')
+  const at = (text: string) => {
+    const row = lines(app.state).findIndex(line => line.includes(text))
+    return targetAt(app.state, LOOKS, lines(app.state)[row]?.indexOf(text) ?? -1, row)
+  }
+  assert.deepEqual(at('Nodes 30'), { kind: 'panel', panel: 'nodes' })
+  assert.deepEqual(at('HOSTNAME') ?? at('NAME'), { kind: 'panel', panel: 'services' })
+  assert.equal(targetAt(app.state, LOOKS, 3, 0), null)
+  assert.equal(targetAt(app.state, LOOKS, 3, 23), null)
+  app.press(':').type('svc zq1').press('enter')
+  assert.deepEqual(at('Progress'), { kind: 'tab', panel: 'progress' })
+  assert.deepEqual(at('services ›'), { kind: 'crumb', depth: 1 })
+  assert.deepEqual(at('overview ›'), { kind: 'crumb', depth: 0 })
+  assert.equal(targetAt(withUi(app.state, { size: { columns: 20, rows: 5 } }), LOOKS, 3, 3), null)
+})
+
+test('each click target is a row of its panel', () => {
+  for (const view of everyPlace()) {
+    const state = stateOf({ reading: wellReading, view })
+    for (let row = 0; row < state.ui.size.rows; row += 1) {
+      const target = targetAt(state, LOOKS, 10, row)
+      if (target?.kind === 'row') assert.ok(rowIds(state, target.panel).includes(target.id), target.id)
+    }
+  }
+})

@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { readKey } from '../../../source/cli/configuration/read-key.ts'
+import { visibleRecoveryCard } from '../../../source/dashboard/features/recovery/recovery.ts'
+import { listBackKey, listBarKeys } from '../../../source/dashboard/input/bar-keys.ts'
+import { pressKey } from '../../../source/dashboard/input/key-press.ts'
+import { FIRST_SCREENS } from '../../../source/dashboard/screens/registry.ts'
+import { withNavigation } from '../../../source/dashboard/state/change-state.ts'
+import { createView, currentView, OVERVIEW, type ScreenRef } from '../../../source/dashboard/state/screen.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { everyPlace } from '../../helpers/every-screen.ts'
+import { frameOf } from '../../helpers/frame.tsx'
+import { hasEffect } from '../../helpers/key-effect.ts'
+import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+
+const SIZE = { columns: 80, rows: 24 }
+
+const barOf = (state: State): string => frameOf(state).trimEnd().split('\n').at(-1) ?? ''
+
+/** All lists, and the pages of the first node and the last service. */
+function listScreens({ swarm: { reading } }: State): readonly ScreenRef[] {
+  const lists = FIRST_SCREENS.map(kind => ({ kind }))
+  const nodeId = reading?.cluster.nodes[0]?.node.id
+  const id = reading?.cluster.services.at(-1)?.service.id
+  if (nodeId === undefined || id === undefined) return lists
+  return [
+    ...lists,
+    { kind: 'node', ref: { kind: 'node', id: nodeId } },
+    { kind: 'service', ref: { kind: 'service', id } },
+    { kind: 'lanes', ref: { kind: 'service', id } },
+    { kind: 'slot', ref: { kind: 'slot', serviceId: id, slot: '1' } },
+    { kind: 'stack', ref: { kind: 'stack', id: '' } },
+  ]
+}
+
+/** Every panel of every screen: with its first row selected, with its last one, and with none. */
+function listPlaces(state: State): readonly (readonly State[])[] {
+  return everyPlace(listScreens(state)).map(({ screen, focus }) => {
+    const opened = withNavigation(state, { stack: [OVERVIEW, createView(screen, focus)], notice: null })
+    const press = (keys: readonly string[]) => keys.reduce((next, key) => pressKey(next, key).state, opened)
+    return [opened, press(['G']), ...(state.past === null ? [press(['/', '~', '~', 'enter'])] : [])]
+  })
+}
+
+function checkKeys(state: State): void {
+  const entries = [...listBarKeys(state), ...listBackKey(state)]
+  const { screen, focus } = currentView(state)
+  const place = `${screen.kind} ${focus}: ${entries.map(entry => entry.join(' ')).join('  ')}`
+  assert.equal(new Set(entries.map(([, label]) => label)).size, entries.length, place)
+  // Of a pair such as `[ ]`, one key may be at its limit.
+  for (const [shown] of entries) {
+    const keys = shown.replace('1-', '').split(' ')
+    assert.ok(
+      keys.some(key => hasEffect(state, readKey(key) ?? '')),
+      `${shown} does nothing on ${place}`,
+    )
+  }
+}
+
+function checkRightSide(state: State): void {
+  const bar = barOf(withNavigation(state, { notice: null }))
+  assert.match(bar, /^.{50} {2}\/ (filter|search) {2}: command {2}\? help$/)
+}
+
+describe('the key bar has only keys that do something, and a right side that never moves', () => {
+  for (const [what, scenario, seconds, keys, isReadOnly] of [
+    ['in a healthy swarm', 'quiet-day', 0, '', false],
+    ['with a paused update', 'stuck-update', 20, '', false],
+    ['with a drained node', 'maintenance', 0, '2 G d y', false],
+    ['in read-only mode', 'stuck-update', 20, '', true],
+    ['without a quorum', 'lost-quorum', 100, 'esc', false],
+    ['without a swarm', 'first-swarm', 0, '', false],
+    ['in the past', 'stuck-update', 5, ', ,', false],
+  ] as const) {
+    test(what, async t => {
+      const program = await startSimulatedProgram(t, scenario, { ...SIZE, isReadOnly })
+      await program.pass(seconds * 1000)
+      for (const key of keys.split(' ').filter(Boolean)) await program.press(key)
+      assert.equal(visibleRecoveryCard(program.state()), null)
+      for (const states of listPlaces(program.state())) {
+        states.forEach(checkKeys)
+        states.slice(0, 1).forEach(checkRightSide)
+      }
+    })
+  }
+
+  test('in logs, in YAML, in a maintenance and in the help', async t => {
+    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    for (const keys of ['3 l', '/ a enter', 'q i', 'q 2 M', 'enter']) {
+      await program.press(keys)
+      checkKeys(program.state())
+      checkRightSide(program.state())
+    }
+    checkRightSide(pressKey(program.state(), '?').state)
+  })
+})
+
+describe('the key bar', () => {
+  test('offers what fits the state of a node', async t => {
+    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    await program.press('2')
+    assert.match(barOf(program.state()), /^ d drain {2}m demote {2}M maintain .* Esc back /)
+    await program.press('G')
+    assert.match(barOf(program.state()), /^ d drain {2}p promote /)
+    await program.press('d')
+    await program.press('y')
+    await program.pass(30_000)
+    assert.match(barOf(program.state()), /^ a activate {2}p promote /)
+  })
+
+  test('begins with the ways out of a paused update', async t => {
+    const program = await startSimulatedProgram(t, 'stuck-update', SIZE)
+    await program.pass(20_000)
+    await program.press('3')
+    await program.enter('/web')
+    assert.match(barOf(program.state()), /^ w why {2}u roll back {2}U resume .* Esc clear /)
+  })
+
+  test('begins with the key that resumes a paused simulation', async t => {
+    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    assert.doesNotMatch(barOf(program.state()), /time|Esc/)
+    await program.press('\\ j')
+    assert.match(barOf(program.state()), /^ \\ resume time /)
+  })
+
+  test('keeps its right side beside a short notice', async t => {
+    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    await program.press('!')
+    assert.match(barOf(program.state()), /^ ! does nothing here.* {2}\/ filter {2}: command {2}\? help$/)
+  })
+})
