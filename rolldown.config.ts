@@ -96,12 +96,19 @@ const OUTPUT = {
 /** Each file takes time to find, so the start has few of them. All other files are loaded when they are needed. */
 const START = { groups: [{ name: 'main', test: /\/source\/cli\/main\.ts$/ }] }
 
+/**
+ * Ink's index only exports other files. Knowing that, the bundler gives the screens `<Box>` and `<Text>` without the
+ * renderer and yoga, which commands such as `status` do not need.
+ */
+const INK_INDEX = /\/node_modules\/ink\/build\/index\.js$/
+
 export default defineConfig([
   {
     input: { cli: 'source/cli.ts' },
     platform: 'node',
     output: { ...OUTPUT, cleanDir: true, codeSplitting: START },
     resolve: { alias: Object.fromEntries(UNUSED_MODULES.map(name => [name, false])) },
+    treeshake: { moduleSideEffects: [{ test: INK_INDEX, sideEffects: false }] },
     transform: {
       define: { 'process.env.NODE_ENV': '"production"' },
       inject: { 'Intl.Segmenter': [FAST_SEGMENTER, 'FastSegmenter'] },

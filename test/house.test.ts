@@ -194,7 +194,7 @@ test('nothing heavy is loaded before a command needs it', () => {
 
 /** Modules that are loaded only when they are needed. */
 const HEAVY =
-  /^(ink|react|yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/components\/chart\/blessed/
+  /^(yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/(components\/chart\/blessed|terminal\/live-dashboard|app\.)/
 
 /** The names of the scenarios alone, for the help. */
 const LIGHT: ReadonlySet<string> = new Set(['simulator/scenarios/names.ts'])

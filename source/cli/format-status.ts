@@ -1,10 +1,13 @@
 import { wrapCommand } from '../basics/shell-command.ts'
 import { capitalise, formatCount } from '../basics/text.ts'
-import { toPrintableCommand } from '../dashboard/components/text/command-rows.ts'
-import { textWidth, wrapText } from '../dashboard/components/text/row.ts'
-import { nodeDomain, shortenNames } from '../dashboard/components/text/short-names.ts'
+import { textWidth } from '../dashboard/components/text/cells.ts'
+import { toPrintableCommand } from '../dashboard/components/text/command.ts'
+import { span, textOfRow } from '../dashboard/components/text/row.ts'
+import { nodeDomain } from '../dashboard/components/text/short-names.ts'
+import type { Typesetter } from '../dashboard/components/text/typesetter.ts'
+import { createTypesetter } from '../dashboard/components/text/typesetter.ts'
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
-import type { Looks } from '../dashboard/components/theme/theme.ts'
+import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import type { Cluster, ClusterNode, ClusterService, SwarmProblem } from '../swarm/cluster/cluster.ts'
 import {
   formatImage,
@@ -31,7 +34,7 @@ export function formatStatus(
 ): string {
   const { snapshot, nodes, services, verdict, problems } = cluster
   const size = `${formatCount(nodes.length, 'node')}, ${formatCount(services.length, 'service')}`
-  const looks: Looks = { ...PLAIN_LOOKS, isAscii, nodeDomain: nodeDomain(cluster) }
+  const typesetter = createTypesetter(isAscii ? 'ascii' : 'unicode', nodeDomain(cluster))
   const engineState = explainEngineState(snapshot)
   const sections = [
     [
@@ -40,8 +43,8 @@ export function formatStatus(
     problems.filter(({ severity }) => severity !== 'advice').map(formatProblem),
     engineState === null ? [] : [`${PROBLEM_SIGNS.advice} ${engineState}`],
     [formatQuorum(cluster)],
-    formatTable(nodeColumns(cluster), nodes, columns, looks),
-    formatTable(serviceColumns(cluster), services, columns, looks),
+    formatTable(nodeColumns(cluster), nodes, columns, typesetter),
+    formatTable(serviceColumns(cluster), services, columns, typesetter),
     formatAdviceList(advice, isAscii),
   ]
   const text = sections
@@ -94,10 +97,10 @@ function formatTable<T>(
   columns: readonly PrintedColumn<T>[],
   items: readonly T[],
   width: number | null,
-  looks: Looks,
+  { toVisible, measure, shorten }: Typesetter,
 ): readonly string[] {
   if (items.length === 0) return []
-  const rows = items.map(item => columns.map(({ cell }) => visibleText(cell(item), looks.isAscii)))
+  const rows = items.map(item => columns.map(({ cell }) => toVisible(cell(item))))
   const titles = columns.map(({ title }) => title)
   const wideTable = alignRows([titles, ...rows], MIN_COLUMN_WIDTH, COLUMN_GAP)
   if (width === null || maxLineWidth(wideTable) <= width) return wideTable
@@ -106,12 +109,12 @@ function formatTable<T>(
   if (maxLineWidth(narrowTable) <= width || nameOf === undefined) return narrowTable
   const names = items.map(nameOf)
   const maxWidth = Math.max(...rows.map(([first = '']) => textWidth(first)))
-  const extraWidth = maxWidth - Math.max(...names.map(name => textWidth(visibleText(name, looks.isAscii))))
+  const extraWidth = maxWidth - Math.max(...names.map(measure))
   const nameWidth = Math.max(MIN_NAME_WIDTH, maxWidth - (maxLineWidth(narrowTable) - width)) - extraWidth
-  const shortName = shortenNames(names, nameWidth, looks)
+  const shortName = shorten(names, nameWidth)
   const shortRows = rows.map(([first = '', ...others], index) => {
     const name = names[index] ?? ''
-    return [first.replace(visibleText(name, looks.isAscii), () => shortName(name)), ...others]
+    return [first.replace(toVisible(name), () => shortName(name)), ...others]
   })
   return alignRows([titles, ...shortRows], 0, NARROW_GAP)
 }
@@ -177,11 +180,9 @@ function formatCommand(command: string, isAscii: boolean): readonly string[] {
 }
 
 function wrapWithSign(text: string, sign: string, isAscii: boolean): readonly string[] {
-  const lines = wrapText(text, PRINTED_COLUMNS - INDENT.length, { ...PLAIN_LOOKS, isAscii })
+  const lines = wrapRow([span(visibleText(text, isAscii))], PRINTED_COLUMNS - INDENT.length).map(textOfRow)
   return lines.map((line, index) => `${(index === 0 ? sign : '').padEnd(INDENT.length)}${line}`)
 }
-
-const PLAIN_LOOKS = { depth: 1, theme: 'safe' } as const
 
 const padEnd = (text: string, width: number): string => text + ' '.repeat(Math.max(0, width - textWidth(text)))
 

@@ -1,10 +1,16 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import type { Area } from './components/area.ts'
-import { LooksContext, StateContext, useDashboardState, useLooks, WidthContext } from './components/contexts.ts'
+import {
+  PaletteContext,
+  StateContext,
+  TypesetterContext,
+  useDashboardState,
+  WidthContext,
+} from './components/contexts.ts'
 import { Line } from './components/line.tsx'
-import { nodeDomain } from './components/text/short-names.ts'
-import { STRONG, type TerminalLooks } from './components/theme/theme.ts'
+import { typesetterOf } from './components/text/typesetter.ts'
+import { STRONG } from './components/theme/theme.ts'
 import { NoDataCard } from './features/connection/no-data-card.tsx'
 import { isFormPrompt } from './features/forms/form.ts'
 import { FormCard } from './features/forms/form-card.tsx'
@@ -24,16 +30,14 @@ import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
 
-type DashboardProps = { readonly state: State; readonly terminal: TerminalLooks }
-
 /**
  * The frame for a state, without a clock or effects. It is exactly as large as the terminal, so nothing wraps or
  * scrolls.
  */
-export function Dashboard({ state, terminal }: DashboardProps): ReactNode {
+export function Dashboard({ state }: { readonly state: State }): ReactNode {
   const { size } = state.ui
   return (
-    <DashboardProvider state={state} terminal={terminal}>
+    <DashboardProvider state={state}>
       <Box flexDirection="column" width={size.columns} height={size.rows} overflowY="hidden">
         {isTerminalTooSmall(size) ? <TooSmall size={size} /> : <Frame />}
       </Box>
@@ -41,25 +45,27 @@ export function Dashboard({ state, terminal }: DashboardProps): ReactNode {
   )
 }
 
-/** The looks stay the same object, because a new one renders every line again. */
-export function DashboardProvider(props: DashboardProps & { readonly children: ReactNode }): ReactNode {
-  const { state, terminal, children } = props
+type ProviderProps = { readonly state: State; readonly children: ReactNode }
+
+/** The palette stays the same object, because a new one renders every line again. */
+export function DashboardProvider({ state, children }: ProviderProps): ReactNode {
   const { theme } = state.ui.preferences
-  const cluster = state.swarm.reading?.cluster
-  const domain = cluster === undefined ? '' : nodeDomain(cluster)
-  const looks = useMemo(() => ({ ...terminal, theme, nodeDomain: domain }), [terminal, theme, domain])
+  const { depth } = state.ui.terminal
+  const palette = useMemo(() => ({ theme, depth }), [theme, depth])
   return (
     <StateContext value={state}>
-      <LooksContext value={looks}>
-        <WidthContext value={state.ui.size.columns}>{children}</WidthContext>
-      </LooksContext>
+      <PaletteContext value={palette}>
+        <TypesetterContext value={typesetterOf(state)}>
+          <WidthContext value={state.ui.size.columns}>{children}</WidthContext>
+        </TypesetterContext>
+      </PaletteContext>
     </StateContext>
   )
 }
 
 function Frame(): ReactNode {
   const state = useDashboardState()
-  const { banner, isFullScreen, body, stripRows } = layoutDashboard(state, useLooks())
+  const { banner, isFullScreen, body, stripRows } = layoutDashboard(state)
   const { prompt, isHelpOpen } = state.ui.navigation
   return (
     <>

@@ -107,6 +107,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return runDueTimers(state)
     case 'resized':
       return stay(withUi(state, { size: { columns: event.columns, rows: event.rows } }))
+    case 'terminal-detected':
+      return stay(withUi(state, { terminal: event.terminal }))
     case 'key-pressed':
       return pressKey(state, event.key, event.isBatched)
     case 'clicked':

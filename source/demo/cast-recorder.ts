@@ -1,5 +1,4 @@
 import { type FileHandle, open } from 'node:fs/promises'
-import type { TerminalLooks } from '../dashboard/components/theme/theme.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { pinColumns } from '../dashboard/terminal/pin-columns.ts'
 import { explainFileError, explainWriteError } from '../files/file-error.ts'
@@ -27,10 +26,9 @@ type OpenedCast = { readonly ok: true; readonly recorder: CastRecorder } | { rea
 export async function openCast(options: {
   readonly file: string
   readonly initialState: State
-  readonly looks: TerminalLooks
   readonly onStop: (text: string) => void
 }): Promise<OpenedCast> {
-  const { file, initialState, looks, onStop } = options
+  const { file, initialState, onStop } = options
   const opened = await createFile(file)
   if (typeof opened === 'string') return { ok: false, text: opened }
   const startedAt = performance.now()
@@ -61,7 +59,7 @@ export async function openCast(options: {
       frameEncoder.resize(size)
       events.push({ at: recorded.at, kind: 'resize', ...size })
     }
-    const data = pinColumns(frameEncoder.encode(await drawFrame(redactState(state), looks)), size.columns)
+    const data = pinColumns(frameEncoder.encode(await drawFrame(redactState(state))), size.columns)
     if (data !== '') events.push({ at: recorded.at, kind: 'output', data })
     if (events.length > 0) output.write(events.map(formatCastEvent).join(''))
   }

@@ -1,8 +1,9 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
-import type { TerminalLooks } from '../dashboard/components/theme/theme.ts'
 import type { GivenOptions } from '../dashboard/runtime/options.ts'
+import { withUi } from '../dashboard/state/change-state.ts'
 import type { State } from '../dashboard/state/state.ts'
+import type { Terminal } from '../dashboard/state/terminal.ts'
 import type { Cast, CastEvent } from './cast/cast.ts'
 import { createFrameEncoder } from './cast/frame-encoder.ts'
 import { createHeadlessScreen } from './cast/headless-screen.ts'
@@ -154,9 +155,9 @@ function createCastBuilder(
   const screenEncoder = createFrameEncoder({ columns, rows })
   const terminal = createHeadlessScreen(columns, rows)
   const takeNewMarkers = createMarkerTracker()
-  const looks: TerminalLooks = {
+  const capabilities: Terminal = {
     depth: typedCommand?.options.hasColour === false ? 1 : 256,
-    isAscii: typedCommand?.options.isAscii ?? false,
+    charset: typedCommand?.options.isAscii ? 'ascii' : 'unicode',
   }
   let typedMs = 0
   let hiddenMs = 0
@@ -170,7 +171,7 @@ function createCastBuilder(
     const shell = program.drawShell()
     if (shell !== null) return shell
     const state = program.state()
-    if (drawn?.state !== state) drawn = { state, frame: await drawFrame(state, looks) }
+    if (drawn?.state !== state) drawn = { state, frame: await drawFrame(withUi(state, { terminal: capabilities })) }
     return drawn.frame
   }
 

@@ -5,11 +5,9 @@ import { Dashboard } from '../../source/dashboard/app.tsx'
 import { type App, appWith } from '../helpers/app.ts'
 import { wellReading } from '../helpers/cluster-builders.ts'
 
-const terminal = { depth: 1, isAscii: false } as const
-
 function linesOf(app: App, columns = 70, rows = 20): readonly string[] {
   const { state } = app.happen({ kind: 'resized', columns, rows })
-  const { lastFrame, unmount } = render(<Dashboard state={state} terminal={terminal} />)
+  const { lastFrame, unmount } = render(<Dashboard state={state} />)
   const lines = lastFrame()?.split('\n') ?? []
   unmount()
   return lines

@@ -13,11 +13,9 @@ import { stateOf } from '../helpers/state-builders.ts'
 import { readingWithText } from '../helpers/state-with-text.ts'
 import { temporaryFolder } from '../helpers/whole-program.ts'
 
-const LOOKS = { depth: 256, isAscii: false } as const
-
 async function record(t: TestContext, initialState: State, file = join(temporaryFolder(t), 'a.cast')) {
   const stopMessages: string[] = []
-  const opened = await openCast({ file, initialState, looks: LOOKS, onStop: text => stopMessages.push(text) })
+  const opened = await openCast({ file, initialState, onStop: text => stopMessages.push(text) })
   assert.ok(opened.ok, opened.ok ? '' : opened.text)
   const read = () => {
     const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1)
@@ -46,7 +44,7 @@ test('a terminal that plays the cast shows the same screen', async t => {
   for (const [, , data] of events.slice(0, -1)) await screen.write(data)
   assert.equal(
     screen.text(),
-    frameOf(next, LOOKS)
+    frameOf(next)
       .replace(/\u001b\[[\d;]*m/g, '')
       .split('\n')
       .map(line => line.trimEnd())
@@ -114,7 +112,7 @@ test('only the owner can read the file, and an existing file is not overwritten'
   await cast.close()
   assert.equal(statSync(cast.file).mode & 0o777, 0o600)
   const before = readFileSync(cast.file, 'utf8')
-  const again = await openCast({ file: cast.file, initialState: stateOf(), looks: LOOKS, onStop: () => {} })
+  const again = await openCast({ file: cast.file, initialState: stateOf(), onStop: () => {} })
   assert.deepEqual(again, {
     ok: false,
     text: `${cast.file} already exists: choose another file for --cast`,
@@ -125,13 +123,12 @@ test('only the owner can read the file, and an existing file is not overwritten'
 test('a file that cannot be created is an error', async t => {
   const folder = temporaryFolder(t)
   const file = join(folder, 'none', 'a.cast')
-  const opened = await openCast({ file, initialState: stateOf(), looks: LOOKS, onStop: () => {} })
+  const opened = await openCast({ file, initialState: stateOf(), onStop: () => {} })
   assert.deepEqual(opened, { ok: false, text: `Can't write ${file}: no such folder` })
   writeFileSync(join(folder, 'plain'), '')
   const below = await openCast({
     file: join(folder, 'plain', 'a'),
     initialState: stateOf(),
-    looks: LOOKS,
     onStop: () => {},
   })
   assert.equal(below.ok, false)

@@ -20,7 +20,7 @@ test('a password that continues on the next row is masked there too', async () =
     for (const view of everyPlace([
       { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },
     ])) {
-      const frame = await drawFrame(stateOf({ reading, columns, rows: 40, view }), { depth: 1, isAscii: false })
+      const frame = await drawFrame(stateOf({ reading, columns, rows: 40, view }))
       const text = stripVTControlCharacters(frame)
       assert.doesNotMatch(text, /correct|horse|battery|staple/)
       maskedFrames += text.includes('•••') ? 1 : 0
@@ -33,6 +33,6 @@ test('each log line is drawn after the name of its task', async () => {
   const subject = { kind: 'service', id: serviceIdOf('api') } as const
   const view = { screen: { kind: 'logs', ref: subject }, focus: 'logs' } as const
   const state = stateWithText('imported batch 7', { columns: 120, rows: 36, view })
-  const frame = stripVTControlCharacters(await drawFrame(state, { depth: 1, isAscii: false }))
+  const frame = stripVTControlCharacters(await drawFrame(state))
   assert.match(frame, /\| +imported batch 7/)
 })

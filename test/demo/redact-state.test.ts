@@ -72,9 +72,8 @@ const SCREENS = {
 
 for (const [name, state] of Object.entries(SCREENS)) {
   test(`a cast does not contain data that recordings omit: ${name}`, async () => {
-    const looks = { depth: 1, isAscii: false } as const
-    assert.match(frameOf(state, looks), /pin-/)
-    const frame = await drawFrame(redactState(state), looks)
+    assert.match(frameOf(state), /pin-/)
+    const frame = await drawFrame(redactState(state))
     if (name !== 'log') return assert.doesNotMatch(frame, /pin-|cGlu/)
     // The name of the service contains the same text.
     assert.match(frame, /\| \(not recorded\)/)

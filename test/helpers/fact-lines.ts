@@ -1,4 +1,4 @@
-import type { Fact, Piece } from '../../source/dashboard/screens/fact.ts'
+import type { Fact, FactPart } from '../../source/dashboard/components/facts/fact.ts'
 import type { Resource } from '../../source/dashboard/state/observations.ts'
 import { resourceKey } from '../../source/dashboard/state/resource.ts'
 import type { ResourceRef } from '../../source/swarm/api/references.ts'
@@ -12,18 +12,18 @@ export function textsUnder(facts: readonly Fact[], label: string): readonly stri
   const first = facts.findIndex(fact => fact.label === label)
   if (first < 0) return []
   const more = facts.slice(first + 1)
-  const end = more.findIndex(fact => fact.label !== '' || isHeading(fact))
+  const end = more.findIndex(fact => fact.label !== '' || fact.isHeading)
   return [...facts.slice(first, first + 1), ...more.slice(0, end < 0 ? more.length : end)].map(textOf)
 }
 
 const lineOf = (fact: Fact): string => {
-  if (isHeading(fact)) return `# ${textOf(fact)}`
+  if (fact.isHeading) return `# ${textOf(fact)}`
   return fact.label === '' ? textOf(fact) : `${fact.label}: ${textOf(fact)}`
 }
 
-const isHeading = ({ pieces }: Fact): boolean => pieces.some(({ weight }) => weight === 'heading')
-const textOf = ({ pieces }: Fact): string => pieces.map(pieceText).join('')
-const pieceText = ({ text, bar }: Piece): string => (bar === undefined ? text : `[${Math.round(bar * 100)}] `)
+const textOf = ({ parts, command = '' }: Fact): string => parts.map(formatPart).join('') + command
+const formatPart = (part: FactPart): string =>
+  'share' in part ? `[${Math.round(part.share * 100)}] ` : 'text' in part ? part.text : ''
 
 /** An answer to a request apart from the reading, as the state stores it. */
 export const answered = (ref: ResourceRef, value: unknown): Readonly<Record<string, Resource>> => ({

@@ -1,10 +1,24 @@
 import { renderToString } from 'ink'
 import { Dashboard } from '../../source/dashboard/app.tsx'
-import type { TerminalLooks } from '../../source/dashboard/components/theme/theme.ts'
+import { withUi } from '../../source/dashboard/state/change-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
+import type { Charset, Depth, Terminal } from '../../source/dashboard/state/terminal.ts'
 
-/** Renders the dashboard as text, without colours and trailing spaces. */
-export function frameOf(state: State, looks: Partial<TerminalLooks> = {}): string {
-  const terminal = { depth: 1, isAscii: false, ...looks } as const
-  return renderToString(<Dashboard state={state} terminal={terminal} />, { columns: state.ui.size.columns })
+export type FrameOptions = { readonly depth?: Depth; readonly isAscii?: boolean }
+
+/** Renders the dashboard as text without trailing spaces. Without a `depth`, it has no colours. */
+export function frameOf(state: State, options: FrameOptions = {}): string {
+  return renderToString(<Dashboard state={withTerminal(state, options)} />, { columns: state.ui.size.columns })
 }
+
+export function withTerminal(state: State, { depth = 1, isAscii = false }: FrameOptions): State {
+  return withUi(state, { terminal: TERMINALS[isAscii ? 'ascii' : 'unicode'][depth] })
+}
+
+/** The program keeps one object for its terminal, and caches depend on that. */
+const terminalsWith = (charset: Charset): Record<Depth, Terminal> => ({
+  1: { depth: 1, charset },
+  16: { depth: 16, charset },
+  256: { depth: 256, charset },
+})
+const TERMINALS = { ascii: terminalsWith('ascii'), unicode: terminalsWith('unicode') }

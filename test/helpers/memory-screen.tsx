@@ -2,10 +2,11 @@ import { EventEmitter } from 'node:events'
 import headless from '@xterm/headless'
 import { render } from 'ink'
 import { Dashboard } from '../../source/dashboard/app.tsx'
-import type { TerminalLooks } from '../../source/dashboard/components/theme/theme.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { delayResize } from '../../source/dashboard/terminal/delay-resize.ts'
 import { diffOutput } from '../../source/dashboard/terminal/diff-output.ts'
+import type { FrameOptions } from './frame.tsx'
+import { withTerminal } from './frame.tsx'
 import { screenLines } from './screen.ts'
 
 /** A dashboard on a terminal in memory. It receives the same bytes as a real terminal. */
@@ -25,17 +26,17 @@ export type Screen = {
   readonly close: () => void
 }
 
-export function openScreen(first: State, { isAscii = false }: Partial<TerminalLooks> = {}): Screen {
+export function openScreen(first: State, { isAscii = false }: FrameOptions = {}): Screen {
   const { columns: cols, rows } = first.ui.size
   const terminal = new headless.Terminal({ cols, rows, allowProposedApi: true, logLevel: 'off' })
   const stdout = new MemoryStdout(terminal, cols, rows)
   const output = delayResize(diffOutput(stdout as unknown as NodeJS.WriteStream))
-  const looks = { depth: 256, isAscii } as const
+  const options = { depth: 256, isAscii } as const
   let title = ''
   terminal.onTitleChange(named => {
     title = named
   })
-  const app = render(<Dashboard state={first} terminal={looks} />, {
+  const app = render(<Dashboard state={withTerminal(first, options)} />, {
     stdout: output.stream,
     alternateScreen: true,
     interactive: true,
@@ -49,7 +50,7 @@ export function openScreen(first: State, { isAscii = false }: Partial<TerminalLo
       const before = stdout.bytes
       const isResized = stdout.columns !== state.ui.size.columns || stdout.rows !== state.ui.size.rows
       Object.assign(stdout, state.ui.size)
-      app.rerender(<Dashboard state={state} terminal={looks} />)
+      app.rerender(<Dashboard state={withTerminal(state, options)} />)
       if (isResized) output.emitResize(app.clear)
       await app.waitUntilRenderFlush()
       await stdout.drawn()

@@ -1,5 +1,5 @@
+import { listRows } from '../../source/dashboard/screens/panels/rows.ts'
 import { findPanel, type PanelName, type RowOf } from '../../source/dashboard/screens/registry.ts'
-import { listRows } from '../../source/dashboard/screens/rows.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 
 /** The rows of a panel as on the screen. */

@@ -2,18 +2,19 @@ import { Box } from 'ink'
 import { render } from 'ink-testing-library'
 import type { ReactNode } from 'react'
 import { DashboardProvider } from '../../source/dashboard/app.tsx'
-import type { TerminalLooks } from '../../source/dashboard/components/theme/theme.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
+import type { FrameOptions } from './frame.tsx'
+import { withTerminal } from './frame.tsx'
 import { stateOf } from './state-builders.ts'
 
-type Options = Partial<TerminalLooks> & { readonly state?: State; readonly columns?: number }
+type Options = FrameOptions & { readonly state?: State; readonly columns?: number }
 
 /** The lines of a component in a column as wide as the terminal. Without a `depth`, they have no colours. */
 export function renderLines(element: ReactNode, options: Options = {}): readonly string[] {
-  const { state: given = stateOf(), columns = 70, ...looks } = options
+  const { state: given = stateOf(), columns = 70, ...terminal } = options
   const state = { ...given, ui: { ...given.ui, size: { ...given.ui.size, columns } } }
   const { lastFrame, unmount } = render(
-    <DashboardProvider state={state} terminal={{ depth: 1, isAscii: false, ...looks }}>
+    <DashboardProvider state={withTerminal(state, terminal)}>
       <Box flexDirection="column" width={columns}>
         {element}
       </Box>

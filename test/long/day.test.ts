@@ -3,7 +3,6 @@ import { describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assertNever } from '../../source/basics/assert-never.ts'
 import { loadCharts } from '../../source/dashboard/components/chart/load-charts.ts'
-import { targetAt } from '../../source/dashboard/frame/mouse-target.ts'
 import { loadScenario } from '../../source/dashboard/runtime/load-scenario.ts'
 import type { Event } from '../../source/dashboard/runtime/program.ts'
 import { liveStateOf } from '../../source/dashboard/state/live-state.ts'
@@ -14,6 +13,7 @@ import { buildWorld } from '../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../source/simulator/simulator.ts'
 import type { Scenario } from '../../source/simulator/state/scenario.ts'
 import { AppOnSwarm } from '../helpers/app-on-swarm.ts'
+import { clickTargetsOf } from '../helpers/click-targets.tsx'
 import { frameOf } from '../helpers/frame.tsx'
 import { findFrameFault } from '../helpers/frame-fault.ts'
 import { trackListeners } from '../helpers/live-listeners.ts'
@@ -115,9 +115,9 @@ function eventsOf(deed: UserAction, state: State): readonly Event[] {
     case 'paste':
       return [{ kind: 'pasted', text: deed.text }]
     case 'click':
-      return [{ kind: 'clicked', target: targetAt(state, LOOKS, deed.column, deed.row), button: deed.button }]
+      return [{ kind: 'clicked', target: clickTargetsOf(state)(deed.column, deed.row), button: deed.button }]
     case 'wheel':
-      return [{ kind: 'wheeled', target: targetAt(state, LOOKS, deed.column, deed.row), steps: deed.steps }]
+      return [{ kind: 'wheeled', target: clickTargetsOf(state)(deed.column, deed.row), steps: deed.steps }]
     case 'resize':
       return [{ kind: 'resized', columns: deed.columns, rows: deed.rows }]
     case 'rest':
@@ -126,8 +126,6 @@ function eventsOf(deed: UserAction, state: State): readonly Event[] {
       return assertNever(deed)
   }
 }
-
-const LOOKS = { depth: 1, isAscii: false } as const
 
 function assertWhole(state: State): void {
   const frame = frameOf(state)

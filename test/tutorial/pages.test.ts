@@ -5,7 +5,6 @@ import { describe, test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
 import { splitShellCommand } from '../../source/basics/shell-command.ts'
 import { readCommandLine } from '../../source/cli/command-line.ts'
-import { UNICODE_GLYPHS } from '../../source/dashboard/components/theme/glyphs.ts'
 import { COPY_KEY } from '../../source/dashboard/features/forms/form-keys.ts'
 import { editLine } from '../../source/dashboard/features/navigation/line-edit.ts'
 import { findCommands, splitCommandLine } from '../../source/dashboard/input/commands.ts'

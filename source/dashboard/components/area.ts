@@ -1,2 +1,12 @@
 /** A size in cells. */
 export type Area = { readonly width: number; readonly height: number }
+
+/** The cells of an area that the border of its panel takes: a line above and below, a line and a blank at each side. */
+export const BORDER_ROWS = 2
+export const BORDER_COLUMNS = 4
+
+/** The column of the first letter of a title. */
+export const TITLE_COLUMN = 3
+
+/** The columns that a title can have. */
+export const titleWidth = (area: Area): number => area.width - BORDER_COLUMNS - 2

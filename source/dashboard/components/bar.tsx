@@ -1,8 +1,8 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { useLooks, useWidth } from './contexts.ts'
+import { useTypesetter, useWidth } from './contexts.ts'
 import { Line } from './line.tsx'
-import { type Row, rowWidth, type Span, span } from './text/row.ts'
+import { type Row, type Span, span } from './text/row.ts'
 
 type BarProps = {
   readonly left: Row
@@ -15,11 +15,11 @@ type BarProps = {
 
 /** A line with text at both ends. The left one is cut if they do not fit. */
 export function Bar({ left, right, width, filling }: BarProps): ReactNode {
-  const looks = useLooks()
+  const { measure } = useTypesetter()
   const available = useWidth()
   const columns = width ?? available
-  const room = columns - rowWidth(right, looks)
-  const gap = room - rowWidth(left, looks)
+  const room = columns - measure(right)
+  const gap = room - measure(left)
   return (
     <Box width={columns} justifyContent="space-between">
       {room > 0 && <Line width={room}>{left}</Line>}

@@ -3,8 +3,6 @@ import type { ReactNode } from 'react'
 import type { Area } from './area.ts'
 import { cardWidth } from './card-text.ts'
 import { Panel } from './panel.tsx'
-import { span } from './text/row.ts'
-import { titleLook } from './theme/theme.ts'
 
 type CardProps = {
   /** The size of the parent, whose middle the card covers. */
@@ -20,7 +18,7 @@ export function Card({ body, title, children }: CardProps): ReactNode {
   return (
     <Box position="absolute" left={left} height={body.height} alignItems="center">
       <Box top={ROUND_UPWARDS}>
-        <Panel width={width} maxHeight={body.height} title={[span(title, titleLook(true))]} isFocused isOpaque>
+        <Panel width={width} maxHeight={body.height} title={title} isFocused isOpaque>
           {children}
         </Panel>
       </Box>

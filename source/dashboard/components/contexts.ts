@@ -1,18 +1,24 @@
 import { createContext, use } from 'react'
 import type { State } from '../state/state.ts'
-import type { Looks } from './theme/theme.ts'
+import type { Typesetter } from './text/typesetter.ts'
+import { createTypesetter } from './text/typesetter.ts'
+import type { Glyphs } from './theme/glyphs.ts'
+import type { Palette } from './theme/theme.ts'
 
-/** The theme, and the colours and characters of the terminal. */
-export const LooksContext = createContext<Looks>({ theme: 'safe', depth: 1, isAscii: false })
+/** Only `<Line>` and `<Panel>` turn looks into colours. */
+export const PaletteContext = createContext<Palette>({ theme: 'safe', depth: 1 })
+export const usePalette = (): Palette => use(PaletteContext)
 
-export const useLooks = (): Looks => use(LooksContext)
+export const TypesetterContext = createContext(createTypesetter('unicode'))
+export const useTypesetter = (): Typesetter => use(TypesetterContext)
+export const useGlyphs = (): Glyphs => useTypesetter().glyphs
 
 /** The columns that text can use: those of the terminal, or those inside a panel. */
 export const WidthContext = createContext(80)
 
 export const useWidth = (): number => use(WidthContext)
 
-/** For the parts of the frame and for cards. The components of this folder receive their data as props. */
+/** For screens, the parts of the frame and cards. The components of this folder receive their data as props. */
 export const StateContext = createContext<State | null>(null)
 
 export function useDashboardState(): State {

@@ -2,7 +2,8 @@ import chalk from 'chalk'
 import type { BoxProps, TextProps } from 'ink'
 import { memoize } from '../../basics/memoize.ts'
 import type { BoxStyle } from './theme/glyphs.ts'
-import { type Look, type Looks, styleOf } from './theme/theme.ts'
+import type { Palette } from './theme/theme.ts'
+import { type Look, styleOf } from './theme/theme.ts'
 
 // chalk would reduce Ink's colours to those that it detects for standard output. The theme has already chosen them for
 // the terminal of this frame, which can also be a cast or a picture.
@@ -10,14 +11,14 @@ import { type Look, type Looks, styleOf } from './theme/theme.ts'
 chalk.level = 2
 
 /** The props that give a `<Text>` this look. */
-export function toTextProps(look: Look, looks: Looks): TextProps {
-  const { colour, bold = false, dim = false, inverse = false } = styleOf(look, looks)
+export function toTextProps(look: Look, palette: Palette): TextProps {
+  const { colour, bold = false, dim = false, inverse = false } = styleOf(look, palette)
   return { ...(colour !== undefined && { color: nameColour(colour) }), bold, dimColor: dim, inverse }
 }
 
 /** The props that give a `<Box>` a border of these characters with this look. */
-export function toBorderProps(border: BoxStyle, look: Look, looks: Looks): BoxProps {
-  const { colour, bold = false, dim = false } = styleOf(look, looks)
+export function toBorderProps(border: BoxStyle, look: Look, palette: Palette): BoxProps {
+  const { colour, bold = false, dim = false } = styleOf(look, palette)
   const borderStyle = bold ? embolden(border) : border
   return { borderStyle, ...(colour !== undefined && { borderColor: nameColour(colour) }), borderDimColor: dim }
 }

@@ -1,9 +1,9 @@
 import { Text } from 'ink'
 import { memo, type ReactNode } from 'react'
-import { useLooks, useWidth } from './contexts.ts'
+import { usePalette, useTypesetter, useWidth } from './contexts.ts'
 import { toTextProps } from './ink-style.ts'
 import { paintRow } from './text/paint.ts'
-import { isSameRow, type Row, span, truncateRow } from './text/row.ts'
+import { isSameRow, type Row, toRow } from './text/row.ts'
 import type { Look } from './theme/theme.ts'
 
 type LineProps = {
@@ -22,25 +22,24 @@ type LineProps = {
  * from the cluster cannot control the terminal. It cuts the line itself, because Ink's `…` is not ASCII.
  */
 export const Line = memo(function Line({ children, look, width, isTableRow = false }: LineProps): ReactNode {
-  const looks = useLooks()
+  const palette = usePalette()
+  const { fit, truncate } = useTypesetter()
   const available = useWidth()
   const row = toRow(children, look)
-  if (isTableRow) return <Text wrap="truncate">{paintRow(row, width ?? available, looks)}</Text>
-  const spans = truncateRow(row, width ?? available, looks)
+  if (isTableRow) return <Text wrap="truncate">{paintRow(fit(row, width ?? available), palette)}</Text>
+  const spans = truncate(row, width ?? available)
   // An empty text has no height in Ink.
   if (spans.length === 0) return <Text> </Text>
   return (
     <Text wrap="truncate">
-      {spans.map((piece, index) => (
-        <Text key={index} {...toTextProps(piece.look, looks)}>
-          {piece.text}
+      {spans.map((part, index) => (
+        <Text key={index} {...toTextProps(part.look, palette)}>
+          {part.text}
         </Text>
       ))}
     </Text>
   )
 }, isSameLine)
-
-const toRow = (text: string | Row, look?: Look): Row => (typeof text === 'string' ? [span(text, look)] : text)
 
 /** Rows are new objects in each frame, though few of them change. */
 function isSameLine(one: LineProps, other: LineProps): boolean {
@@ -51,14 +50,10 @@ function isSameLine(one: LineProps, other: LineProps): boolean {
   )
 }
 
+type LinesProps = { readonly rows: readonly Row[]; readonly isTable?: boolean }
+
 /** One line for each row, in a column. */
-export function Lines({
-  rows,
-  isTable = false,
-}: {
-  readonly rows: readonly Row[]
-  readonly isTable?: boolean
-}): ReactNode {
+export function Lines({ rows, isTable = false }: LinesProps): ReactNode {
   return rows.map((row, index) => (
     <Line key={index} isTableRow={isTable}>
       {row}

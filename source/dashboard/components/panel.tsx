@@ -1,22 +1,28 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { useLooks, WidthContext } from './contexts.ts'
-import { BORDER_COLUMNS, BORDER_ROWS } from './drawn-panel.ts'
+import { BORDER_COLUMNS, BORDER_ROWS } from './area.ts'
+import { useGlyphs, usePalette, useTypesetter, useWidth, WidthContext } from './contexts.ts'
 import { toBorderProps } from './ink-style.ts'
-import { Line } from './line.tsx'
-import { addMargins, type Row, rowWidth } from './text/row.ts'
-import { removeNodeDomain } from './text/short-names.ts'
-import { borderLook, glyphsOf } from './theme/theme.ts'
+import { Line, Lines } from './line.tsx'
+import { cutRows } from './text/command.ts'
+import type { Passage } from './text/passage.ts'
+import type { Row } from './text/row.ts'
+import { addMargins, joinRows, span, toRow } from './text/row.ts'
+import { borderLook, QUIET, titleLook } from './theme/theme.ts'
 
 type PanelProps = {
-  /** Sizes include the border. */
+  /** Sizes include the border and the footer. */
   readonly width: number
   /** Omitted: the height of the children, up to `maxHeight`. */
   readonly height?: number
   readonly maxHeight?: number
-  readonly title: Row
-  /** At the right end of the upper border. Left out if there is no room. */
-  readonly note?: Row | undefined
+  readonly title: string | Row
+  /** At the right end of the upper border. Left out if there is no room. A string is quiet. */
+  readonly note?: string | Row | undefined
+  /** The visible part of a list: `1-28 of 45`. It follows the note if both fit. */
+  readonly position?: string
+  /** Rows below the border, which the mouse can select without it. They come from `useFooter`. */
+  readonly footer?: readonly Row[]
   readonly isFocused?: boolean | undefined
   /** Hides the cells below the panel. */
   readonly isOpaque?: boolean
@@ -24,35 +30,34 @@ type PanelProps = {
 }
 
 /** A box with a title in its border. Children that do not fit are cut off at the bottom. */
-export function Panel(props: PanelProps): ReactNode {
-  const { width, height, maxHeight = height, title, note = [], isFocused = false, isOpaque = false, children } = props
-  const looks = useLooks()
-  const { border, focusedBorder } = glyphsOf(looks)
+export function Panel({ footer = [], height, ...props }: PanelProps): ReactNode {
+  const { width, maxHeight = height, isFocused = false, isOpaque = false, children } = props
+  const palette = usePalette()
+  const { border, focusedBorder } = useGlyphs()
   const innerWidth = width - BORDER_COLUMNS
-  const paddedTitle = addMargins(removeNodeDomain(title, innerWidth - 2, looks))
-  const hasNote = note.length > 0 && rowWidth([...paddedTitle, ...addMargins(note)], looks) < innerWidth
   if (maxHeight !== undefined && maxHeight <= 0) return null
   return (
-    <Box
-      width={width}
-      height={height}
-      maxHeight={maxHeight}
-      flexShrink={0}
-      paddingX={1}
-      borderBottom={maxHeight === undefined || maxHeight >= BORDER_ROWS}
-      {...toBorderProps(isFocused ? focusedBorder : border, borderLook(isFocused), looks)}
-      backgroundColor={isOpaque ? TERMINAL_BACKGROUND : undefined}
-    >
-      <WidthContext value={innerWidth}>
-        <Box position="absolute" top={-1} left={1} width={innerWidth} justifyContent="space-between">
-          <Line>{paddedTitle}</Line>
-          {hasNote && <Line>{addMargins(note)}</Line>}
-        </Box>
-        <Box flexDirection="column" flexGrow={1} overflowY="hidden">
-          <Box flexDirection="column" flexShrink={0}>
-            {children}
+    <Box flexDirection="column" flexShrink={0} width={width}>
+      <Box
+        height={height === undefined ? undefined : height - footer.length}
+        maxHeight={maxHeight}
+        flexShrink={0}
+        paddingX={1}
+        borderBottom={maxHeight === undefined || maxHeight >= BORDER_ROWS}
+        {...toBorderProps(isFocused ? focusedBorder : border, borderLook(isFocused), palette)}
+        backgroundColor={isOpaque ? TERMINAL_BACKGROUND : undefined}
+      >
+        <WidthContext value={innerWidth}>
+          <Heading {...props} />
+          <Box flexDirection="column" flexGrow={1} overflowY="hidden">
+            <Box flexDirection="column" flexShrink={0}>
+              {children}
+            </Box>
           </Box>
-        </Box>
+        </WidthContext>
+      </Box>
+      <WidthContext value={width}>
+        <Lines rows={footer.map(row => [span(' '), ...row])} />
       </WidthContext>
     </Box>
   )
@@ -60,3 +65,26 @@ export function Panel(props: PanelProps): ReactNode {
 
 /** Ink fills a box with blanks if it has a background, and writes no code for a colour that it does not know. */
 const TERMINAL_BACKGROUND = 'default'
+
+/** Lies over the upper border. */
+function Heading({ title, note = '', position = '', isFocused = false }: PanelProps): ReactNode {
+  const { measure, fitDomain } = useTypesetter()
+  const width = useWidth()
+  const left = addMargins(fitDomain(toRow(title, titleLook(isFocused)), width - 2))
+  const parts = [note, position].filter(({ length }) => length > 0).map(text => toRow(text, QUIET))
+  const choices = parts.length === 2 ? [joinRows(parts, span('  ')), ...parts] : parts
+  const right = choices.map(addMargins).find(row => measure(left) + measure(row) < width)
+  return (
+    <Box position="absolute" top={-1} left={1} width={width} justifyContent="space-between">
+      <Line>{left}</Line>
+      {right !== undefined && <Line>{right}</Line>}
+    </Box>
+  )
+}
+
+/** The rows of a footer, for a panel with the available width. A list in the panel needs their number. */
+export function useFooter(passages: readonly Passage[], maxRows = Number.POSITIVE_INFINITY): readonly Row[] {
+  return cutRows(useTypesetter().layOut(passages, useWidth() - FOOTER_MARGINS), maxRows)
+}
+
+export const FOOTER_MARGINS = 2

@@ -1,13 +1,13 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { useLooks, useWidth } from '../components/contexts.ts'
+import { useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
 import type { Row } from '../components/text/row.ts'
-import { glyphsOf, WARNING } from '../components/theme/theme.ts'
+import { WARNING } from '../components/theme/theme.ts'
 
 /** A problem of the connection or of the engine, below the header. */
 export function Banner({ message }: { readonly message: Row }): ReactNode {
-  const sign = ` ${glyphsOf(useLooks()).warning} `
+  const sign = ' ▲ '
   return (
     <Box>
       <Line look={WARNING}>{sign}</Line>

@@ -6,8 +6,9 @@ import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { explainEngineState } from '../../swarm/snapshot/snapshot.ts'
-import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
-import { DANGER, GOOD, glyphsOf, type Looks, QUIET, WARNING } from '../components/theme/theme.ts'
+import { joinRows, type Row, SEPARATOR, type Span, span } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
+import { DANGER, GOOD, WARNING } from '../components/theme/theme.ts'
 import { explainFailure, formatRetry, hostName, waitsForRetryKey } from '../features/connection/explain-failure.ts'
 import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
 import { hasOlderTasks } from '../features/connection/tasks-to-read.ts'
@@ -21,13 +22,13 @@ import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 
 /** The connection status at the right end of the header: `● live 1 s · 12 ms`. */
-export function linkRow(state: State, looks: Looks): Row {
-  const { dot, circle, separator } = glyphsOf(looks)
+export function linkRow(state: State): Row {
+  const { dot, circle } = typesetterOf(state).glyphs
   const { link } = state.swarm.polling
   switch (link.kind) {
     case 'live': {
       const isPaused = state.swarm.simulation?.status?.isPaused === true
-      return [span(`${dot} ${isPaused ? 'paused' : 'live'}`, GOOD), span(formatLive(state, separator))]
+      return [span(`${dot} ${isPaused ? 'paused' : 'live'}`, GOOD), span(formatLive(state))]
     }
     case 'connecting':
       return [
@@ -61,10 +62,9 @@ export function linkRow(state: State, looks: Looks): Row {
  * The banner below the header: why there is no new reading and how old the last one is, or why another host than the
  * preferred one is in use. `null` if there is nothing to report.
  */
-export function bannerRow(state: State, looks: Looks): Row | null {
+export function bannerRow(state: State): Row | null {
   const { link } = state.swarm.polling
   if (link.kind === 'live') return recoveryStepsRow(state) ?? otherHostRow(state) ?? engineStateRow(state)
-  const { separator } = glyphsOf(looks)
   if (lacksTasks(state)) return [span(TASKS_ARE_READ)]
   const age =
     state.swarm.reading === null
@@ -72,7 +72,7 @@ export function bannerRow(state: State, looks: Looks): Row | null {
       : [[span(`Data is ${formatShortDuration(state.now - state.swarm.reading.receivedAt)} old`, WARNING)]]
   const reason = reasonSpans(link, state)
   if (age.length === 0 && reason.length === 0) return null
-  return joinRows([...age, ...reason.map(piece => [piece])], span(` ${separator} `, QUIET))
+  return joinRows([...age, ...reason.map(part => [part])])
 }
 
 const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
@@ -89,7 +89,7 @@ function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, sta
  * the round trip to one digit: if a reading changes nothing, the frame stays the same and costs no bytes. The last two
  * are padded, so that the text beside them does not move.
  */
-function formatLive(state: State, separator: string): string {
+function formatLive(state: State): string {
   if (state.swarm.reading === null) return ''
   const parts = [
     ` ${formatSecondsSince(state.swarm.reading.receivedAt, state)} s`,
@@ -98,7 +98,7 @@ function formatLive(state: State, separator: string): string {
       : []),
     `${roundToOneDigit(steadyRoundTripMs(state, state.swarm.reading.roundTripMs)).padStart(3)} ms`,
   ]
-  return parts.join(` ${separator} `)
+  return parts.join(SEPARATOR.text)
 }
 
 /**

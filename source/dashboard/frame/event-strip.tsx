@@ -2,12 +2,12 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
 import type { Area } from '../components/area.ts'
-import { useDashboardState, useLooks, useWidth, WidthContext } from '../components/contexts.ts'
+import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
 import { Line, Lines } from '../components/line.tsx'
-import { fitRow, joinRows, type Row, rowWidth, span, takeFitting } from '../components/text/row.ts'
-import { removeNodeDomain } from '../components/text/short-names.ts'
-import { glyphsOf, KEY, type Looks, QUIET, STRONG } from '../components/theme/theme.ts'
-import { entryRow } from '../screens/events/draw-entry.ts'
+import { joinRows, type Row, SEPARATOR, span } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
+import { KEY, QUIET, STRONG } from '../components/theme/theme.ts'
+import { entryRow } from '../screens/events/entry-row.ts'
 import { LINE_LOOKS, maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
 import { progressRow } from '../screens/operations/progress-row.ts'
 import { trackedOperations } from '../screens/operations/tracked-operations.ts'
@@ -26,16 +26,16 @@ import { candidatesRow } from './prompt.tsx'
  */
 export function EventStrip({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
+  const { measure, glyphs } = useTypesetter()
   const width = useWidth() - 2
   const { notice, prompt } = state.ui.navigation
   const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
-  const lastRow = hasNotice ? noticeRow(notice, looks) : candidatesRow(state, width, looks)
-  const crumbs = crumbsRow(layoutCrumbs(state, width, looks), looks)
+  const lastRow = hasNotice ? noticeRow(notice) : candidatesRow(state, width)
+  const crumbs = crumbsRow(layoutCrumbs(state, width), glyphs)
   const start = crumbs.length === 0 ? [] : [...crumbs, GAP]
-  const firstWidth = width - rowWidth(start, looks)
+  const firstWidth = width - measure(start)
   const [first = [], ...others] =
-    height === 1 ? [singleRow(state, firstWidth, looks)] : separateRows(state, { width, height }, firstWidth, looks)
+    height === 1 ? [singleRow(state, firstWidth)] : separateRows(state, { width, height }, firstWidth)
   return (
     <Box flexDirection="column" height={height} paddingLeft={1} justifyContent="space-between">
       {/* Only a text that is too long uses the last column. */}
@@ -52,11 +52,11 @@ export function EventStrip({ height }: { readonly height: number }): ReactNode {
 const GAP = span('   ')
 
 /** `firstWidth`: the columns beside the breadcrumbs. */
-function separateRows(state: State, { width, height }: Area, firstWidth: number, looks: Looks): readonly Row[] {
-  const others = [...reminderRows(state), ...operationRows(state, height, looks)]
+function separateRows(state: State, { width, height }: Area, firstWidth: number): readonly Row[] {
+  const others = [...reminderRows(state), ...operationRows(state, height)]
   const events = stripEntries(state)
     .slice(0, height)
-    .map((entry, index) => entryRow(entry, ' ', others.length + index === 0 ? firstWidth : width, state, looks))
+    .map((entry, index) => entryRow(state, entry, ' ', others.length + index === 0 ? firstWidth : width))
   return orPlaceholder([...others, ...events], state)
 }
 
@@ -64,25 +64,23 @@ function separateRows(state: State, { width, height }: Area, firstWidth: number,
  * A new result comes before the operations that are still running. The number of hidden operations always keeps its
  * room at the end.
  */
-function singleRow(state: State, width: number, looks: Looks): Row {
-  const between = span(` ${glyphsOf(looks).separator} `, QUIET)
-  const entries = stripEntries(state).map(entry => entryRow(entry, ' ', width, state, looks))
+function singleRow(state: State, width: number): Row {
+  const { measure, fit, fitDomain, takeFitting } = typesetterOf(state)
+  const entries = stripEntries(state).map(entry => entryRow(state, entry, ' ', width))
   const results = findNewResult(state) === null ? 0 : 1
   const before = [...reminderRows(state), ...entries.slice(0, results)]
-  const [latest, ...others] = trackedOperations(state).map(operation =>
-    removeNodeDomain(progressRow(operation, state.now, looks), width, looks),
-  )
+  const [latest, ...others] = trackedOperations(state).map(operation => fitDomain(progressRow(state, operation), width))
   if (latest === undefined) {
-    return takeFitting(orPlaceholder([...before, ...entries.slice(results)], state), between, width, looks)
+    return takeFitting(orPlaceholder([...before, ...entries.slice(results)], state), SEPARATOR, width)
   }
-  const roomBeside = (hidden: number) => width - rowWidth(countRow(hidden), looks)
+  const roomBeside = (hidden: number) => width - measure(countRow(hidden))
   const all = [...before, latest]
-  const isShown = before.length === 0 || rowWidth(joinRows(all, between), looks) <= roomBeside(others.length)
+  const isShown = before.length === 0 || measure(joinRows(all)) <= roomBeside(others.length)
   const hidden = others.length + (isShown ? 0 : 1)
   const room = roomBeside(hidden)
-  const shown = takeFitting(isShown ? [...all, ...entries.slice(results)] : before, between, room, looks)
+  const shown = takeFitting(isShown ? [...all, ...entries.slice(results)] : before, SEPARATOR, room)
   if (room < MIN_MESSAGE_WIDTH) return shown
-  return [...fitRow(shown, Math.min(room, rowWidth(shown, looks)), looks), ...countRow(hidden)]
+  return [...fit(shown, Math.min(room, measure(shown))), ...countRow(hidden)]
 }
 
 /** Fits the start of a message. */
@@ -137,12 +135,12 @@ const MAX_ENTRIES = 12
 /**
  * Running operations. If they do not all fit, the last row has the number of the others. One row stays free for events.
  */
-function operationRows(state: State, rows: number, looks: Looks): readonly Row[] {
+function operationRows(state: State, rows: number): readonly Row[] {
   const tracked = trackedOperations(state)
   const shown = tracked.slice(0, Math.max(1, rows - 2))
   const more = tracked.length - shown.length
   const shownRows = shown.map(operation =>
-    removeNodeDomain(progressRow(operation, state.now, looks), state.ui.size.columns - 2, looks),
+    typesetterOf(state).fitDomain(progressRow(state, operation), state.ui.size.columns - 2),
   )
   return more === 0 ? shownRows : [...shownRows, countRow(more).slice(1)]
 }

@@ -1,4 +1,3 @@
-import type { Looks } from '../components/theme/theme.ts'
 import { readNodesIfDue } from '../features/nodes/read-nodes.ts'
 import { listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
 import { placePanels } from '../screens/place-panels.ts'
@@ -35,16 +34,13 @@ function findNodeNeeds(state: State): NodeNeeds {
   return { usage: merge('usage'), health: merge('health') }
 }
 
-/** Colours and glyphs do not change the size of a panel. */
-const ANY_LOOKS: Looks = { isAscii: false, theme: 'safe', depth: 1 }
-
 function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
   const { screen } = currentView(state)
   if (state.swarm.reading === null || isTerminalTooSmall(state.ui.size)) return []
   if (screen.kind === 'overview') return findNeedsOfOverview(state)
   if (findScreen(screen).panels.every(({ nodeNeeds }) => nodeNeeds === undefined)) return []
-  const placed = placePanels(state, layoutDashboard(state, ANY_LOOKS).body, ANY_LOOKS).flat()
-  return placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area, looks: ANY_LOOKS }) ?? [])
+  const placed = placePanels(state, layoutDashboard(state).body).bands.flat()
+  return placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area }) ?? [])
 }
 
 /** The overview never logs in to a node. Simulated nodes need no login, so their disks are checked. */

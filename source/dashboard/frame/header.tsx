@@ -3,10 +3,10 @@ import { parseTime } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { Bar } from '../components/bar.tsx'
-import { useDashboardState, useLooks, useWidth } from '../components/contexts.ts'
-import { addMargins, cutMiddle, joinRows, type Row, rowWidth, type Span, span } from '../components/text/row.ts'
-import { visibleText } from '../components/text/visible-text.ts'
-import { BADGE, DANGER, glyphsOf, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../components/theme/theme.ts'
+import { useDashboardState, useTypesetter, useWidth } from '../components/contexts.ts'
+import { addMargins, joinRows, type Row, type Span, span } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
+import { BADGE, DANGER, PLAIN, QUIET, STRONG, WARNING } from '../components/theme/theme.ts'
 import { pastBadge } from '../features/history/past-text.ts'
 import { problemsOf } from '../screens/problems/problems.ts'
 import { formatClockTime } from '../state/calendar.ts'
@@ -22,52 +22,52 @@ import { linkRow } from './connection-text.ts'
  */
 export function Header(): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
-  const { rule } = glyphsOf(looks)
-  const status = addMargins(statusRow(state, looks))
+  const { measure, glyphs } = useTypesetter()
+  const { rule } = glyphs
+  const status = addMargins(statusRow(state))
   const between = span(` ${rule} `, QUIET)
-  const room = useWidth() - rowWidth(status, looks) - 2
-  const parts = fitParts(headerParts(state, looks), between.text.length, room, looks)
+  const room = useWidth() - measure(status) - 2
+  const parts = useFittingParts(headerParts(state), between.text.length, room)
   return <Bar left={addMargins(joinRows(parts, between))} filling={span(rule, QUIET)} right={status} />
 }
 
 /** The state of the connection. In history, a mark and the connection problem at that time. */
-function statusRow(state: State, looks: Looks): Row {
+function statusRow(state: State): Row {
   const { past } = state
   const { polling } = state.swarm
-  if (past === null) return linkRow(state, looks)
-  const link = polling.link.kind === 'live' || past.moment === null ? [] : [...linkRow(state, looks), span(' ')]
+  if (past === null) return linkRow(state)
+  const link = polling.link.kind === 'live' || past.moment === null ? [] : [...linkRow(state), span(' ')]
   return [...link, pastBadge(state, past)]
 }
 
 /** Parts with the highest rank are left out first. Parts with a `minWidth` are cut to that before. */
 type Part = { readonly rank: number; readonly row: Row; readonly minWidth?: number }
 
-function headerParts(state: State, looks: Looks): readonly Part[] {
+function headerParts(state: State): readonly Part[] {
   const { settings } = state
   const { reading } = state.swarm
   const { preferences } = state.ui
   return [
     { rank: isSimulated(state) ? 3 : 5, row: [span('swarmtop', STRONG)] },
-    ...(isSimulated(state) ? [{ rank: 0, row: simulationRow(state, looks) }] : []),
+    ...(isSimulated(state) ? [{ rank: 0, row: simulationRow(state) }] : []),
     ...nameParts(state),
     ...(preferences.timeZone === 'utc' ? [{ rank: 4, row: [span('UTC')] }] : []),
-    ...recordingParts(state, looks),
+    ...recordingParts(state),
     ...(settings.isReadOnly ? [{ rank: 1, row: [span(' read-only ', BADGE)] }] : []),
     ...(reading === null ? [] : [{ rank: 6, row: [span(`Engine ${reading.cluster.snapshot.engineVersion}`)] }]),
-    ...(reading === null ? [] : [{ rank: 4, row: countsRow(reading.cluster, problemsOf(state).size > 0, looks) }]),
+    ...(reading === null ? [] : [{ rank: 4, row: countsRow(reading.cluster, problemsOf(state).size > 0) }]),
   ]
 }
 
 /** Shows that the session is being recorded, or that the recording has stopped. */
-function recordingParts({ settings }: State, looks: Looks): readonly Part[] {
-  const { recording } = settings
+function recordingParts(state: State): readonly Part[] {
+  const { recording } = state.settings
   if (recording === undefined || (recording.startedAt === null && recording.stopReason === null)) return []
-  const { dot, warning } = glyphsOf(looks)
+  const { dot } = typesetterOf(state).glyphs
   return [
     {
       rank: 1,
-      row: [recording.stopReason === null ? span(`${dot} rec`, DANGER) : span(`${warning} rec stopped`, WARNING)],
+      row: [recording.stopReason === null ? span(`${dot} rec`, DANGER) : span('▲ rec stopped', WARNING)],
     },
   ]
 }
@@ -90,23 +90,23 @@ function nameParts(state: State): readonly Part[] {
 }
 
 /** The speed and time of a simulation and whether it is paused, as soon as they are known. */
-function simulationRow({ swarm: { simulation }, ui: { preferences } }: State, looks: Looks): Row {
-  const status = simulation?.status ?? null
+function simulationRow(state: State): Row {
+  const status = state.swarm.simulation?.status ?? null
   if (status === null) return [span(' SIMULATION ', BADGE)]
-  const speed = `${glyphsOf(looks).times}${status.speed}`
+  const speed = `${typesetterOf(state).glyphs.times}${status.speed}`
   const now = parseTime(status.now)
-  const time = now === 0 ? '' : `${formatClockTime(now, preferences.timeZone)} `
+  const time = now === 0 ? '' : `${formatClockTime(now, state.ui.preferences.timeZone)} `
   return [span(` SIMULATION ${status.isPaused ? `paused ${speed}` : speed} ${time}`, BADGE)]
 }
 
-function countsRow(cluster: Cluster, hasProblems: boolean, looks: Looks): Row {
+function countsRow(cluster: Cluster, hasProblems: boolean): Row {
   const { nodes, services, running, desired } = cluster
   const counts: readonly Row[] = [
     [span(formatCount(nodes.length, 'node'))],
     [span(formatCount(services.length, 'service'))],
     [span(`${running}/${desired} tasks`, hasProblems && running < desired ? WARNING : PLAIN)],
   ]
-  return joinRows(counts, span(` ${glyphsOf(looks).separator} `, QUIET))
+  return joinRows(counts)
 }
 
 /** The name from the command line or the context; the host while a fallback host answers. */
@@ -119,8 +119,9 @@ function sourceNameSpan({ settings, swarm: { polling } }: State): Span {
 const MIN_NAME_WIDTH = 24
 
 /** The most important parts that fit, in their usual order. Names are cut to the remaining width. */
-function fitParts(parts: readonly Part[], gap: number, room: number, looks: Looks): readonly Row[] {
-  const minWidthOf = ({ row, minWidth = Number.POSITIVE_INFINITY }: Part) => Math.min(rowWidth(row, looks), minWidth)
+function useFittingParts(parts: readonly Part[], gap: number, room: number): readonly Row[] {
+  const { measure, keepEnds } = useTypesetter()
+  const minWidthOf = ({ row, minWidth = Number.POSITIVE_INFINITY }: Part) => Math.min(measure(row), minWidth)
   const kept = new Set<Part>()
   let left = room + gap
   for (const part of parts.toSorted((one, other) => one.rank - other.rank)) {
@@ -131,10 +132,8 @@ function fitParts(parts: readonly Part[], gap: number, room: number, looks: Look
   }
   return parts.flatMap(part => {
     if (!kept.has(part)) return []
-    const width = Math.min(rowWidth(part.row, looks), minWidthOf(part) + Math.max(0, left))
+    const width = Math.min(measure(part.row), minWidthOf(part) + Math.max(0, left))
     left -= width - minWidthOf(part)
-    return [
-      part.row.map(piece => ({ ...piece, text: cutMiddle(visibleText(piece.text, looks.isAscii), width, looks) })),
-    ]
+    return [part.row.map(({ text, look }) => span(keepEnds(text, width), look))]
   })
 }

@@ -1,12 +1,11 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { Bar } from '../components/bar.tsx'
-import { useDashboardState, useLooks, useWidth, WidthContext } from '../components/contexts.ts'
+import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
 import { keyHintsRow } from '../components/key-hints.tsx'
 import { Line } from '../components/line.tsx'
-import { commandInRow } from '../components/text/command-rows.ts'
-import { type Row, rowWidth, span, takeFitting } from '../components/text/row.ts'
-import { glyphsOf, type Looks, QUIET, weightLook } from '../components/theme/theme.ts'
+import { type Row, span } from '../components/text/row.ts'
+import { QUIET, weightLook } from '../components/theme/theme.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys } from '../input/bar-keys.ts'
 import { helpSearch, maxHelpOffset } from '../input/help-lines.ts'
@@ -30,21 +29,21 @@ export function LastLine({ children }: { readonly children: ReactNode }): ReactN
 /** A notice that is too long hides the fixed keys, and so does a question. A command stands alone, to be copied. */
 function NoticeWithKeys({ notice }: { readonly notice: Notice }): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
+  const { measure, toPrintable } = useTypesetter()
   const width = useWidth() - 1
   if (notice.command !== undefined) {
-    const command = commandInRow(notice.command, width - 2, looks)
-    if (command === null) return <Line look={QUIET}>make the window wider to see the command</Line>
-    return <Line>{`$ ${command}`}</Line>
+    const command = `$ ${toPrintable(notice.command)}`
+    if (measure(command) > width) return <Line look={QUIET}>make the window wider to see the command</Line>
+    return <Line>{command}</Line>
   }
-  const text = noticeRow(notice, looks)
+  const text = noticeRow(notice)
   const keys = [GAP, ...keyHintsRow(listFixedKeys(state))]
-  const isAlone = state.swarm.operations.question !== null || rowWidth([...text, ...keys], looks) > width
+  const isAlone = state.swarm.operations.question !== null || measure([...text, ...keys]) > width
   return isAlone ? <Line>{text}</Line> : <Bar left={text} right={keys} width={width} />
 }
 
-export function noticeRow(notice: Notice, looks: Looks): Row {
-  const sign = notice.weight === 'info' ? '' : `${glyphsOf(looks).warning} `
+export function noticeRow(notice: Notice): Row {
+  const sign = notice.weight === 'info' ? '' : '▲ '
   return [span(sign + notice.text, weightLook(notice.weight))]
 }
 
@@ -62,11 +61,11 @@ function UsefulKeys(): ReactNode {
 
 /** As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and are never left out. */
 function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back: readonly BarKey[] }): ReactNode {
-  const looks = useLooks()
+  const { measure, takeFitting } = useTypesetter()
   const width = useWidth() - 1
   const right = [GAP, ...keyHintsRow([...back, ...listFixedKeys(useDashboardState())])]
   const hints = keys.map(key => keyHintsRow([key]))
-  return <Bar left={takeFitting(hints, GAP, width - rowWidth(right, looks), looks)} right={right} width={width} />
+  return <Bar left={takeFitting(hints, GAP, width - measure(right))} right={right} width={width} />
 }
 
 const GAP = span('  ')

@@ -1,6 +1,5 @@
 import type { Area } from '../components/area.ts'
 import type { Row } from '../components/text/row.ts'
-import type { Looks } from '../components/theme/theme.ts'
 import { isLogFullScreen } from '../screens/logs/log-options.ts'
 import type { State } from '../state/state.ts'
 import { bodySize } from '../state/terminal-size.ts'
@@ -17,8 +16,8 @@ export type DashboardLayout = {
 }
 
 /** Used for drawing and for mouse events. */
-export function layoutDashboard(state: State, looks: Looks): DashboardLayout {
-  const banner = state.swarm.reading === null ? null : bannerRow(state, looks)
+export function layoutDashboard(state: State): DashboardLayout {
+  const banner = state.swarm.reading === null ? null : bannerRow(state)
   const isFullScreen = isLogFullScreen(state)
   const bannerRows = banner === null ? 0 : 1
   const { columns, rows, stripRows } = bodySize(state.ui.size, isFullScreen, bannerRows + countPastBarRows(state))

@@ -1,11 +1,11 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { useDashboardState, useLooks, useWidth } from '../components/contexts.ts'
+import { useDashboardState, usePalette, useTypesetter, useWidth } from '../components/contexts.ts'
 import { KeyHints } from '../components/key-hints.tsx'
 import { Line } from '../components/line.tsx'
-import { cutStart, joinRows, type Row, rowWidth, span, textWidth } from '../components/text/row.ts'
-import { visibleText } from '../components/text/visible-text.ts'
-import { glyphsOf, KEY, type Look, type Looks, PLAIN, QUIET, STRONG } from '../components/theme/theme.ts'
+import { joinRows, type Row, span } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
+import { KEY, type Look, PLAIN, QUIET, STRONG } from '../components/theme/theme.ts'
 import { isFormPrompt } from '../features/forms/form.ts'
 import { listFormKeys } from '../features/forms/form-keys.ts'
 import { valueHint, valuePromptLabel } from '../features/operations/value-text.ts'
@@ -31,25 +31,26 @@ export function PromptLine({ prompt }: { readonly prompt: Prompt }): ReactNode {
  */
 function TypedText({ prompt }: { readonly prompt: Prompt }): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
+  const { measure, keepEnd, glyphs } = useTypesetter()
+  const { depth } = usePalette()
   const width = useWidth() - 1
   const { text } = prompt
   const caret = caretOf(prompt)
-  const sign = cutStart(promptLabel(prompt, looks), Math.floor(width / 2), looks)
-  const room = Math.max(1, width - textWidth(sign) - 1)
-  const before = cutStart(visibleText(text.slice(0, caret), looks.isAscii), room, looks)
+  const sign = keepEnd(promptLabel(prompt), Math.floor(width / 2))
+  const room = Math.max(1, width - measure(sign) - 1)
+  const before = keepEnd(text.slice(0, caret), room)
   const chosen = Math.min(before.length, caret - (prompt.selectionStart ?? caret))
   // Without colours, the ghost text would look like typed text.
-  const ghost = looks.depth > 1 ? ghostText(state, prompt) : ''
+  const ghost = depth > 1 ? ghostText(state, prompt) : ''
   const line = [
     span(sign, KEY),
     span(before.slice(0, before.length - chosen), STRONG),
     span(before.slice(before.length - chosen), SELECTED),
-    span(glyphsOf(looks).caret, KEY),
+    span(glyphs.caret, KEY),
     span(text.slice(caret), STRONG),
     span(ghost, QUIET),
   ]
-  const left = width - rowWidth(line, looks)
+  const left = width - measure(line)
   return (
     <Box columnGap={HINT_GAP}>
       <Line>{line}</Line>
@@ -82,9 +83,9 @@ const LABELS: Readonly<Record<PlainPrompt, string>> = {
 }
 
 /** May contain names from the cluster. */
-function promptLabel({ kind, valueRequest }: Prompt, { isAscii }: Looks): string {
+function promptLabel({ kind, valueRequest }: Prompt): string {
   if (kind !== 'value') return LABELS[kind]
-  return valueRequest === undefined ? '' : visibleText(valuePromptLabel(valueRequest), isAscii)
+  return valueRequest === undefined ? '' : valuePromptLabel(valueRequest)
 }
 
 function promptHint(state: State, { kind, text, valueRequest }: Prompt): string {
@@ -120,15 +121,16 @@ function commandHint(text: string): string {
  * The row below a prompt: the error if the entered value is invalid, else the completions that fit and the number of
  * the others. Null if there is nothing to show.
  */
-export function candidatesRow(state: State, width: number, looks: Looks): Row | null {
+export function candidatesRow(state: State, width: number): Row | null {
   const { prompt } = state.ui.navigation
   if (prompt === null || prompt.kind === 'form') return null
   if (prompt.error !== undefined) return [span(prompt.error, ERROR)]
   const { texts, chosen } = listCompletions(state, prompt)
   if (texts.length === 0) return null
-  const all = countFitting(texts, 0, width, looks) === texts.length
+  const widths = texts.map(typesetterOf(state).measure)
+  const all = countFitting(widths, 0, width) === texts.length
   const room = all ? width : width - ` and ${texts.length} more`.length - GAP.text.length
-  const { first, count } = findPage(texts, Math.max(0, chosen), room, looks)
+  const { first, count } = findPage(widths, Math.max(0, chosen), room)
   const rows = texts.slice(first, first + count).map((text, index) => candidateRow(text, first + index === chosen))
   const hidden = texts.length - count
   return [...joinRows(rows, GAP), ...(hidden > 0 ? [GAP, span(`and ${hidden} more`, QUIET)] : [])]
@@ -143,21 +145,21 @@ const candidateRow = (text: string, isChosen: boolean): Row =>
 type Page = { readonly first: number; readonly count: number }
 
 /** Shows the candidates in pages, so that they stay in place while Tab cycles through a page. */
-function findPage(texts: readonly string[], chosen: number, room: number, looks: Looks): Page {
+function findPage(widths: readonly number[], chosen: number, room: number): Page {
   let first = 0
   for (;;) {
-    const count = countFitting(texts, first, room, looks)
-    if (chosen < first + count || first + count >= texts.length) return { first, count }
+    const count = countFitting(widths, first, room)
+    if (chosen < first + count || first + count >= widths.length) return { first, count }
     first += count
   }
 }
 
 /** The number of candidates that fit, one of them in brackets. At least one, which is cut if necessary. */
-function countFitting(texts: readonly string[], first: number, room: number, looks: Looks): number {
+function countFitting(widths: readonly number[], first: number, room: number): number {
   let left = room - 2
   let count = 0
-  for (const text of texts.slice(first, first + room)) {
-    left -= textWidth(visibleText(text, looks.isAscii)) + (count > 0 ? GAP.text.length : 0)
+  for (const width of widths.slice(first, first + room)) {
+    left -= width + (count > 0 ? GAP.text.length : 0)
     if (left < 0) break
     count += 1
   }

@@ -1,47 +1,46 @@
-import { Box } from 'ink'
-import { type ReactNode, useMemo } from 'react'
-import type { Area } from '../components/area.ts'
-import { LooksContext, useDashboardState, useLooks, WidthContext } from '../components/contexts.ts'
-import { BORDER_ROWS } from '../components/drawn-panel.ts'
-import { Lines } from '../components/line.tsx'
+import type { ReactNode } from 'react'
+import { useMemo } from 'react'
+import { PaletteContext, useDashboardState, usePalette } from '../components/contexts.ts'
+import { Line } from '../components/line.tsx'
 import { Panel } from '../components/panel.tsx'
-import { cutRows } from '../components/text/command-rows.ts'
-import type { PlacedPanel } from '../screens/panel.ts'
-import { drawPlaced, placePanels } from '../screens/place-panels.ts'
+import { span } from '../components/text/row.ts'
+import { WARNING } from '../components/theme/theme.ts'
+import type { ScreenProps } from '../screens/panels/panel.ts'
+import { Panes } from '../screens/panels/panes.tsx'
+import { isObjectMissing, placePanels } from '../screens/place-panels.ts'
+import { findScreen } from '../screens/registry.ts'
 import { lacksTasks } from '../state/live-state.ts'
+import { currentView, serviceIdOf } from '../state/screen.ts'
 
-/** The panels of the current screen. Without a live connection, the data is stale and loses its colours. */
-export function Screen({ body }: { readonly body: Area }): ReactNode {
+/** The current screen. Without a live connection, the data is stale and loses its colours. */
+export function Screen({ body }: ScreenProps): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
+  const palette = usePalette()
   const isFaded = state.swarm.polling.link.kind !== 'live' && !lacksTasks(state)
-  const screenLooks = useMemo(() => ({ ...looks, isFaded }), [looks, isFaded])
+  const screenPalette = useMemo(() => ({ ...palette, isFaded }), [palette, isFaded])
+  const { Component = OnlyPanels } = findScreen(currentView(state).screen)
   return (
-    <LooksContext value={screenLooks}>
-      {placePanels(state, body, looks).map((band, top) => (
-        <Box key={top} flexShrink={0}>
-          {band.map((placed, left) => (
-            <ScreenPanel key={left} placed={placed} />
-          ))}
-        </Box>
-      ))}
-    </LooksContext>
+    <PaletteContext value={screenPalette}>
+      {isObjectMissing(state) ? <MissingObject body={body} /> : <Component body={body} />}
+    </PaletteContext>
   )
 }
 
-function ScreenPanel({ placed }: { readonly placed: PlacedPanel }): ReactNode {
-  const { boxes, rowsBelow = [] } = drawPlaced(useDashboardState(), placed, useLooks())
-  const { width } = placed.area
+function OnlyPanels({ body }: ScreenProps): ReactNode {
+  return <Panes bands={placePanels(useDashboardState(), body).bands} />
+}
+
+function MissingObject({ body }: ScreenProps): ReactNode {
+  const state = useDashboardState()
+  const { screen } = currentView(state)
+  const kind = serviceIdOf(screen) === null ? screen.ref?.kind : 'service'
+  const [title, text] =
+    state.past === null
+      ? [`This ${kind} was not found`, 'It was removed, or is missing from the latest data.']
+      : [`This ${kind} did not exist at this time`, 'It was created later or removed earlier.']
   return (
-    <Box flexDirection="column" flexShrink={0} width={width}>
-      {boxes.map(({ area, title, note, isFocused, rows }, index) => (
-        <Panel key={index} width={area.width} height={area.height} title={title} note={note} isFocused={isFocused}>
-          <Lines rows={cutRows(rows, Math.max(0, area.height - BORDER_ROWS))} isTable />
-        </Panel>
-      ))}
-      <WidthContext value={width}>
-        <Lines rows={rowsBelow} isTable />
-      </WidthContext>
-    </Box>
+    <Panel {...body} title={[span(title, WARNING)]}>
+      <Line>{`${text} Esc goes back.`}</Line>
+    </Panel>
   )
 }

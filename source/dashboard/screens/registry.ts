@@ -1,32 +1,32 @@
 import { memoize } from '../../basics/memoize.ts'
 import { createView, currentView, type ScreenRef, type View } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { CONTEXTS } from './contexts/contexts.ts'
-import { DOCTOR } from './doctor/doctor.ts'
-import { EVENTS } from './events/events.ts'
-import { INSPECT_SCREEN } from './inspect/inspect-panel.ts'
-import { LANES } from './lanes/lanes.ts'
-import { LOGS } from './logs/logs-panel.ts'
-import { MAINTENANCE } from './maintenance/maintenance-panel.ts'
-import { MATRIX } from './matrix/matrix-panel.ts'
-import { NODE_SCREEN } from './node/node.ts'
-import { NODES } from './nodes/nodes.ts'
-import { OPERATIONS_PANEL } from './operations/operations.ts'
-import { OVERVIEW_SCREEN } from './overview/overview.ts'
-import { type PanelDefinition, type ScreenDefinition, screenWith } from './panel.ts'
-import { REBALANCE_SCREEN } from './rebalance/rebalance-screen.ts'
-import { NETWORKS } from './resources/networks.ts'
-import { CONFIGS, SECRETS } from './resources/secrets.ts'
-import { VOLUMES } from './resources/volumes.ts'
-import { findSelectedId, findSelectedRow, listRows } from './rows.ts'
-import { SERVICE_SCREEN } from './service/service.ts'
-import { SERVICES } from './services/services.ts'
-import { SLOT_SCREEN } from './slot/slot.ts'
-import { STACK_SCREEN } from './stacks/stack.ts'
-import { STACKS } from './stacks/stacks.ts'
-import { SWARM } from './swarm/swarm.ts'
-import { TASKS } from './tasks/tasks.ts'
-import { TRENDS } from './trends/trends.ts'
+import { CONTEXTS } from './contexts/contexts.tsx'
+import { DOCTOR } from './doctor/doctor.tsx'
+import { EVENTS } from './events/events.tsx'
+import { INSPECT_SCREEN } from './inspect/inspect.tsx'
+import { LANES_SCREEN } from './lanes/lanes.tsx'
+import { LOGS } from './logs/logs.tsx'
+import { MAINTENANCE } from './maintenance/maintenance.tsx'
+import { MATRIX } from './matrix/matrix-panel.tsx'
+import { NETWORKS } from './networks/networks.tsx'
+import { NODE_SCREEN } from './node/node.tsx'
+import { NODES } from './nodes/nodes.tsx'
+import { OPERATIONS_PANEL } from './operations/operations.tsx'
+import { OVERVIEW_SCREEN } from './overview/overview.tsx'
+import { type PanelDefinition, type ScreenDefinition, screenWith } from './panels/panel.ts'
+import { findSelectedId, findSelectedRow, listRows } from './panels/rows.ts'
+import { REBALANCE_SCREEN } from './rebalance/rebalance-screen.tsx'
+import { CONFIGS, SECRETS } from './secrets/secrets.tsx'
+import { SERVICE_SCREEN } from './service/service.tsx'
+import { SERVICES } from './services/services.tsx'
+import { SLOT_SCREEN } from './slot/slot.tsx'
+import { STACK_SCREEN } from './stack/stack.tsx'
+import { STACKS } from './stacks/stacks.tsx'
+import { SWARM } from './swarm/swarm.tsx'
+import { TASKS } from './tasks/tasks.tsx'
+import { TRENDS } from './trends/trends.tsx'
+import { VOLUMES } from './volumes/volumes.tsx'
 
 /** All screens. The commands to open them are offered in this order. */
 const REGISTERED = [
@@ -52,7 +52,7 @@ const REGISTERED = [
   SERVICE_SCREEN,
   STACK_SCREEN,
   SLOT_SCREEN,
-  screenWith(LANES),
+  LANES_SCREEN,
   screenWith(LOGS),
   INSPECT_SCREEN,
 ] as const

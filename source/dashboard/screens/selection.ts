@@ -2,8 +2,8 @@ import type { ObjectKind, Ref } from '../../swarm/api/references.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { currentView, type ScreenRef, serviceIdOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
+import { findSelectedRow } from './panels/rows.ts'
 import { focusedPanel } from './registry.ts'
-import { findSelectedRow } from './rows.ts'
 
 /** The task of the selected row, for its log and for inspect. */
 export function findSelectedTask(state: State): Task | null {

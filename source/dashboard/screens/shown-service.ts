@@ -1,12 +1,13 @@
-import type { ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
+import type { ScreenRef } from '../state/screen.ts'
 import { currentView, serviceIdOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { DOCTOR } from './doctor/doctor.ts'
-import { MATRIX } from './matrix/matrix-panel.ts'
-import { NODES } from './nodes/nodes.ts'
-import { findSelectedId, findSelectedRow } from './rows.ts'
-import { SERVICES } from './services/services.ts'
+import { DOCTOR } from './doctor/doctor.tsx'
+import { MATRIX } from './matrix/matrix-panel.tsx'
+import { NODES } from './nodes/nodes.tsx'
+import { findSelectedId, findSelectedRow } from './panels/rows.ts'
+import { SERVICES } from './services/services.tsx'
 
 /** The service of the screen, or the selected one. */
 export function findShownService(state: State): ClusterService | null {
@@ -47,3 +48,7 @@ function findServiceOfSubject(state: State): ClusterService | null {
   const id = subject?.kind === 'service' ? subject.id : subject?.kind === 'slot' ? subject.serviceId : ''
   return state.swarm.reading?.cluster.serviceById.get(id) ?? null
 }
+
+/** For the screens about a service: its page, its history and its slots. */
+export const hasService = (screen: ScreenRef, cluster: Cluster): boolean =>
+  cluster.serviceById.has(serviceIdOf(screen) ?? '')

@@ -19,6 +19,7 @@ import type { StoredMaintenance } from './maintenance.ts'
 import type { ShellEnd } from './node-requests.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
 import type { ConnectionSettings } from './state.ts'
+import type { Terminal } from './terminal.ts'
 
 /**
  * Everything that can happen to the program. `now`: this machine's clock at that time, milliseconds since 1970. The
@@ -27,6 +28,7 @@ import type { ConnectionSettings } from './state.ts'
 export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'ticked' }
   | { readonly kind: 'resized'; readonly columns: number; readonly rows: number }
+  | { readonly kind: 'terminal-detected'; readonly terminal: Terminal }
   /**
    * `key`: as in the key table: `d`, `D`, `ctrl+d`, `enter`, `esc`, `up`, `pagedown`, `space`; or one of them
    * with Alt: `alt+b`. `isBatched`: the terminal sent it together with other characters.

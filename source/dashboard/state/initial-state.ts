@@ -5,6 +5,7 @@ import { NO_OPERATIONS } from './operations.ts'
 import { OVERVIEW, screenKey, type View } from './screen.ts'
 import type { Preferences, RecoveryState, Settings, SimulationState, State } from './state.ts'
 import { NO_TASK_HISTORY } from './task-history.ts'
+import { PLAIN_TERMINAL } from './terminal.ts'
 
 /** The state at the start, with the first reading due at once. `now`: milliseconds since 1970. */
 export function createInitialState(options: {
@@ -22,6 +23,7 @@ export function createInitialState(options: {
     past: null,
     ui: {
       size: { columns, rows },
+      terminal: PLAIN_TERMINAL,
       navigation: {
         stack: view === null ? [OVERVIEW] : [OVERVIEW, view],
         previousStack: view === null ? null : [OVERVIEW],

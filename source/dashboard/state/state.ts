@@ -22,6 +22,7 @@ import type { OperationsState, ValueRequest } from './operations.ts'
 import type { Polling } from './polling.ts'
 import type { View } from './screen.ts'
 import type { TaskHistory } from './task-history.ts'
+import type { Terminal } from './terminal.ts'
 import type { TerminalSize } from './terminal-size.ts'
 
 /** Everything that a frame is drawn from: equal states draw equal frames. Times are milliseconds since 1970. */
@@ -66,6 +67,7 @@ export type SwarmState = {
 /** The user's navigation, input and preferences. They stay when the user looks at another moment. */
 export type UiState = {
   readonly size: TerminalSize
+  readonly terminal: Terminal
   readonly navigation: Navigation
   /** The docker contexts. `null` until a screen or a command needs them. */
   readonly contexts: DockerContexts | null

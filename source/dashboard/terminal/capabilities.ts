@@ -1,19 +1,17 @@
-import type { TerminalLooks } from '../components/theme/theme.ts'
-import type { Depth } from '../components/theme/themes.ts'
 import type { Options } from '../runtime/options.ts'
+import type { Depth, Terminal } from '../state/terminal.ts'
 
 type ColourfulStream = { readonly getColorDepth?: (environment?: object) => number }
 
 /** Colours and characters of the terminal, from the options, TERM and the environment. `stream`: standard output. */
-export function detectTerminalLooks(
+export function detectTerminal(
   { hasColour, isAscii }: Pick<Options, 'hasColour' | 'isAscii'>,
   environment: NodeJS.ProcessEnv,
   stream: ColourfulStream,
-): TerminalLooks {
+): Terminal {
   return {
     depth: hasColour ? detectColourDepth(environment, stream) : 1,
-    isAscii,
-    hasConsoleFont: environment.TERM === 'linux',
+    charset: isAscii ? 'ascii' : environment.TERM === 'linux' ? 'console' : 'unicode',
   }
 }
 

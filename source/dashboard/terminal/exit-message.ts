@@ -1,6 +1,6 @@
 import { formatDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { toPrintableCommand } from '../components/text/command-rows.ts'
+import { toPrintableCommand } from '../components/text/command.ts'
 import type { RecordingStatus, State } from '../state/state.ts'
 
 /**

@@ -2,10 +2,11 @@ import { type Instance, type RenderOptions, render, useApp } from 'ink'
 import { Component, type ReactNode, useEffect, useState, useSyncExternalStore } from 'react'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { Dashboard } from '../app.tsx'
-import type { TerminalLooks } from '../components/theme/theme.ts'
 import { targetAt } from '../frame/mouse-target.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
+import type { ClickableRows } from '../screens/panels/use-list.ts'
+import { ClickableRowsContext } from '../screens/panels/use-list.ts'
 import type { State } from '../state/state.ts'
 import { delayResize } from './delay-resize.ts'
 import { diffOutput } from './diff-output.ts'
@@ -17,7 +18,6 @@ import { filterMouseInput, type MouseAction } from './mouse-parser.ts'
 
 type ShowOptions = {
   readonly program: Program
-  readonly looks: TerminalLooks
   readonly limits: FrameLimits
   readonly externalPrograms: ExternalPrograms
   readonly onDrawn: (state: State) => void
@@ -28,7 +28,7 @@ type ShowOptions = {
 
 /** Gives the terminal to Ink until the program ends. Settles when the terminal is restored, also after an error. */
 export async function showDashboard(options: ShowOptions): Promise<void> {
-  const { program, looks, limits, externalPrograms, onDrawn, onStarted, whenEnded } = options
+  const { program, limits, externalPrograms, onDrawn, onStarted, whenEnded } = options
   const frames = drawOnChange({ program, clock: SYSTEM_CLOCK, limits, output: process.stdout, onDrawn })
   const output = delayResize(diffOutput(process.stdout, frames.onShown), externalPrograms.isOpen)
   // Ink enables raw mode only after its first frame. Until then, the terminal would echo keys.
@@ -36,12 +36,15 @@ export async function showDashboard(options: ShowOptions): Promise<void> {
   process.stdout.write(CLEAR_LINE)
   const { promise: whenFailed, reject: onError } = Promise.withResolvers<never>()
   const onResized = () => output.emitResize(screen.clear)
+  const clickableRows: ClickableRows = new Map()
   const dashboard = (
     <ExitOnError onError={onError}>
-      <LiveDashboard {...{ program, looks, frames, externalPrograms, onResized }} />
+      <ClickableRowsContext value={clickableRows}>
+        <LiveDashboard {...{ program, frames, externalPrograms, onResized }} />
+      </ClickableRowsContext>
     </ExitOnError>
   )
-  const stdin = filterMouseInput(process.stdin, action => dispatchMouseAction(program, looks, action))
+  const stdin = filterMouseInput(process.stdin, action => dispatchMouseAction(program, clickableRows, action))
   const screen: Instance = restoreOnError(() => render(dashboard, { ...INK_OPTIONS, stdin, stdout: output.stream }))
   const whenStarted = screen.waitUntilRenderFlush().then(onStarted)
   try {
@@ -79,8 +82,8 @@ const RESTORE_TERMINAL = '\u001b[?2004l\u001b[?1049l\u001b[?25h'
 /** Erases the echo of keys that were typed before the start. */
 const CLEAR_LINE = '\r\u001b[K'
 
-function dispatchMouseAction(program: Program, looks: TerminalLooks, { column, row, ...action }: MouseAction): void {
-  const target = targetAt(program.state(), looks, column, row)
+function dispatchMouseAction(program: Program, rows: ClickableRows, { column, row, ...action }: MouseAction): void {
+  const target = targetAt(program.state(), rows, column, row)
   if (action.kind === 'click') program.dispatch({ kind: 'clicked', target, button: action.button })
   else program.dispatch({ kind: 'wheeled', target, steps: action.steps })
 }
@@ -102,14 +105,14 @@ export class ExitOnError extends Component<BoundaryProps, { readonly hasFailed: 
   }
 }
 
-type LiveProps = Pick<ShowOptions, 'program' | 'looks' | 'externalPrograms'> & {
+type LiveProps = Pick<ShowOptions, 'program' | 'externalPrograms'> & {
   readonly frames: Frames
   /** Called after the first frame for a new size of the terminal. */
   readonly onResized: () => void
 }
 
 /** Renders the frames of the program, and sends it the keys. */
-export function LiveDashboard({ program, looks, frames, externalPrograms, onResized }: LiveProps): ReactNode {
+export function LiveDashboard({ program, frames, externalPrograms, onResized }: LiveProps): ReactNode {
   const { state } = useSyncExternalStore(frames.subscribe, frames.latest)
   const { size } = state.ui
   const { suspendTerminal } = useApp()
@@ -130,7 +133,7 @@ export function LiveDashboard({ program, looks, frames, externalPrograms, onResi
     },
     text => program.dispatch({ kind: 'pasted', text }),
   )
-  return <Dashboard state={state} terminal={looks} />
+  return <Dashboard state={state} />
 }
 
 /** In raw mode, the terminal does not turn this key into SIGTSTP. */

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs'
-import { toPrintableCommand } from '../components/text/command-rows.ts'
+import { toPrintableCommand } from '../components/text/command.ts'
 import { visibleText } from '../components/text/visible-text.ts'
-import type { TerminalLooks } from '../components/theme/theme.ts'
 import { explainFailure } from '../features/connection/explain-failure.ts'
 import type { Connection } from '../runtime/connect.ts'
 import { watchMemory } from '../runtime/limit-memory.ts'
@@ -9,7 +8,7 @@ import type { Options } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
 import { liveStateOf } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
-import { detectTerminalLooks } from './capabilities.ts'
+import { detectTerminal } from './capabilities.ts'
 import { exitBySignal, releaseTerminal } from './exit-in-background.ts'
 import { explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
@@ -35,7 +34,6 @@ export type DashboardHooks = {
 type OpenCast = (options: {
   readonly file: string
   readonly initialState: State
-  readonly looks: TerminalLooks
   readonly onStop: (text: string) => void
 }) => Promise<
   | {
@@ -57,8 +55,8 @@ export async function runDashboard(
 ): Promise<number> {
   const { program, whenQuit, close } = connection
   const size = () => ({ columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 })
-  const looks = detectTerminalLooks(options, process.env, process.stdout)
-  // Other commands start without Ink.
+  program.dispatch({ kind: 'terminal-detected', terminal: detectTerminal(options, process.env, process.stdout) })
+  // Other commands start without Ink's renderer.
   const { showDashboard } = await import('./live-dashboard.tsx')
   await waitForFirstReading(program)
   let castError: string | null = null
@@ -67,7 +65,7 @@ export async function runDashboard(
     program.dispatch({ kind: 'recording-stopped', recorder: 'cast', text })
   }
   const { castFile: file } = options
-  const cast = file === null ? NO_CAST : await openCast({ file, initialState: program.state(), looks, onStop })
+  const cast = file === null ? NO_CAST : await openCast({ file, initialState: program.state(), onStop })
   if (!cast.ok) {
     await close()
     process.stderr.write(`swarmtop: ${visibleText(cast.text)}\n`)
@@ -95,7 +93,6 @@ export async function runDashboard(
   program.dispatch({ kind: 'resized', ...size() })
   const whenUnmounted = showDashboard({
     program,
-    looks,
     limits: options.frameLimits,
     externalPrograms,
     onDrawn: state => cast.recorder?.recordFrame(state),

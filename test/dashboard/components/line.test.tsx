@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { render } from 'ink-testing-library'
 import stringWidth from 'string-width'
-import { LooksContext } from '../../../source/dashboard/components/contexts.ts'
+import { PaletteContext } from '../../../source/dashboard/components/contexts.ts'
 import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
 import { DANGER, QUIET } from '../../../source/dashboard/components/theme/theme.ts'
@@ -55,10 +55,10 @@ test('lines and rows of tables look the same in every role of every theme', () =
     const row = Object.keys(roles).flatMap(role => [span('a', { role }), span('b', { role, inverse: true })])
     for (const depth of [16, 256]) {
       const both = (
-        <LooksContext value={{ theme, depth, isAscii: false }}>
+        <PaletteContext value={{ theme, depth }}>
           <Line>{row}</Line>
           <Line isTableRow>{[...row, span(' ')]}</Line>
-        </LooksContext>
+        </PaletteContext>
       )
       const [line, tableRow] = renderLines(both).map(readCells)
       assert.deepEqual(line, tableRow, `${theme}, ${depth} colours`)
@@ -68,11 +68,11 @@ test('lines and rows of tables look the same in every role of every theme', () =
 
 test('a faded line of a log loses its own colours', () => {
   const line = (
-    <LooksContext value={{ theme: 'safe', depth: 16, isAscii: false, isFaded: true }}>
+    <PaletteContext value={{ theme: 'safe', depth: 16, isFaded: true }}>
       <Line isTableRow width={5} look={{ ownColours: '31' }}>
         error
       </Line>
-    </LooksContext>
+    </PaletteContext>
   )
   assert.deepEqual(renderLines(line), ['\u001b[2merror\u001b[22m'])
 })
@@ -127,10 +127,10 @@ test('a line is drawn again after any change of its props', () => {
       '\u001b[31mabd\u001b[39m',
     ],
   ] as const
-  const looks = { theme: 'safe', depth: 16, isAscii: false } as const
-  const { rerender, lastFrame, unmount } = render(<LooksContext value={looks} />)
+  const palette = { theme: 'safe', depth: 16 } as const
+  const { rerender, lastFrame, unmount } = render(<PaletteContext value={palette} />)
   for (const [line, shown] of steps) {
-    rerender(<LooksContext value={looks}>{line}</LooksContext>)
+    rerender(<PaletteContext value={palette}>{line}</PaletteContext>)
     assert.equal(lastFrame(), shown)
   }
   unmount()

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Command, Paragraph, Passages, ScrolledPassages } from '../../../source/dashboard/components/passages.tsx'
-import { BLANK_LINE, countRows } from '../../../source/dashboard/components/text/passage.ts'
+import { Paragraph, Passages, ScrolledPassages } from '../../../source/dashboard/components/passages.tsx'
+import { BLANK_LINE } from '../../../source/dashboard/components/text/passage.ts'
+import { createTypesetter } from '../../../source/dashboard/components/text/typesetter.ts'
 import { renderLines } from '../../helpers/render-component.tsx'
 
 const COMMAND = 'docker node promote worker-in-zone-a worker-in-zone-b'
@@ -40,15 +41,18 @@ test('a paragraph wraps beside its sign, and is cut after its last row', () => {
 })
 
 test('a command is shown whole or not at all', () => {
-  assert.deepEqual(renderLines(<Command maxRows={2}>{COMMAND}</Command>, { columns }), ALL.slice(3, 5))
-  assert.deepEqual(renderLines(<Command maxRows={1}>{COMMAND}</Command>, { columns }), [TOO_LONG])
+  assert.deepEqual(
+    renderLines(<Passages passages={[{ command: COMMAND }]} maxRows={2} />, { columns }),
+    ALL.slice(3, 5),
+  )
+  assert.deepEqual(renderLines(<Passages passages={[{ command: COMMAND }]} maxRows={1} />, { columns }), [TOO_LONG])
 })
 
 const TOO_LONG = 'make the window taller to see the command'
 
 test('passages are as high as their count says', () => {
   assert.deepEqual(renderLines(<Passages passages={PASSAGES} />, { columns }), ALL)
-  assert.equal(countRows(PASSAGES, columns, { theme: 'safe', depth: 1, isAscii: false }), ALL.length)
+  assert.equal(createTypesetter('unicode').layOut(PASSAGES, columns).length, ALL.length)
 })
 
 test('passages end before a part of a command would be shown', () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Row } from '../../../source/dashboard/components/text/row.ts'
-import type { Looks } from '../../../source/dashboard/components/theme/theme.ts'
 import { bannerRow, linkRow } from '../../../source/dashboard/frame/connection-text.ts'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { createSimulationState } from '../../../source/dashboard/state/initial-state.ts'
@@ -11,7 +10,6 @@ import { wellReading } from '../../helpers/cluster-builders.ts'
 import { apiSimulation } from '../../helpers/simulation-builders.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
 
-const looks: Looks = { theme: 'safe', depth: 1, isAscii: false }
 const textOf = (row: Row | null) => row?.map(piece => piece.text).join('') ?? null
 
 const since = NOW - 14 * SECOND
@@ -36,8 +34,8 @@ const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner:
 for (const [link, header, banner] of CASES) {
   test(`the header shows "${header}"`, () => {
     const state = stateOf({ link, readAgoMs: link.kind === 'live' ? 400 : 16 * SECOND })
-    assert.equal(textOf(linkRow(state, looks)), header)
-    assert.equal(textOf(bannerRow(state, looks)), banner)
+    assert.equal(textOf(linkRow(state)), header)
+    assert.equal(textOf(bannerRow(state)), banner)
   })
 }
 
@@ -55,12 +53,12 @@ test('the banner says that the engine responds if it answers pings but sends no 
   const answered = withSwarm(state, {
     polling: { ...state.swarm.polling, inFlight: { ...inFlight, ping: 'answered' as const } },
   })
-  assert.match(textOf(bannerRow(answered, looks)) ?? '', /ssh:\/\/ops@m1 responds; waiting for the rest of the data/)
+  assert.match(textOf(bannerRow(answered)) ?? '', /ssh:\/\/ops@m1 responds; waiting for the rest of the data/)
 })
 
 test('the banner for a failed connection shows the reason, the next retry and other managers', () => {
   const formatBanner = (retryAt: number) =>
-    textOf(bannerRow(stateOf({ link: { kind: 'failed', problem: refused, since, retryAt } }), looks)) ?? ''
+    textOf(bannerRow(stateOf({ link: { kind: 'failed', problem: refused, since, retryAt } }))) ?? ''
   assert.match(
     formatBanner(NOW + 3500),
     /Data is 0 s old · retry in 4 s · R now · .*10\.0\.0\.1:2375.* · try --host with m2 10\.0\.0\.2, m3/,
@@ -70,7 +68,7 @@ test('the banner for a failed connection shows the reason, the next retry and ot
 
 test('the header shows "no swarm" for an engine that is not in a swarm', () => {
   const link: ConnectionStatus = { kind: 'failed', problem: { kind: 'not-a-swarm', node: 'm1' }, since, retryAt: NOW }
-  assert.match(textOf(linkRow(stateOf({ link }), looks)) ?? '', /^○ no swarm \d+ s$/)
+  assert.match(textOf(linkRow(stateOf({ link }))) ?? '', /^○ no swarm \d+ s$/)
 })
 
 test('the header rounds the age of the data and the round-trip time', () => {
@@ -79,7 +77,6 @@ test('the header rounds the age of the data and the round-trip time', () => {
     return textOf(
       linkRow(
         withSwarm(state, { reading: state.swarm.reading === null ? null : { ...state.swarm.reading, roundTripMs } }),
-        looks,
       ),
     )
   }
@@ -92,25 +89,22 @@ test('the banner names unreachable managers during an election, but not in a sim
   const link: ConnectionStatus = { kind: 'no-leader', phase: 'election', since }
   const others = ['m2', 'm3'].map(name => apiManager(name, { reachability: 'unreachable' }))
   const reading = { ...wellReading, nodes: [apiManager('m1', { isLeader: true }), ...others] }
-  assert.match(textOf(bannerRow(stateOf({ link, reading }), looks)) ?? '', /m2, m3 didn't answer: check their engines/)
+  assert.match(textOf(bannerRow(stateOf({ link, reading }))) ?? '', /m2, m3 didn't answer: check their engines/)
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status: apiSimulation() }
-  assert.match(textOf(bannerRow(stateOf({ link, reading, change: { simulation } }), looks)) ?? '', /takes 10 to 90 s/)
+  assert.match(textOf(bannerRow(stateOf({ link, reading, change: { simulation } }))) ?? '', /takes 10 to 90 s/)
 })
 
 test('the banner for a failed connection shows the sockets of other managers in a simulation', () => {
   const link: ConnectionStatus = { kind: 'failed', problem: refused, since, retryAt: NOW }
   const state = stateOf({ link, change: { simulation: createSimulationState('/sim/control.sock', NOW) } })
-  assert.match(
-    textOf(bannerRow(state, looks)) ?? '',
-    /try --host with unix:\/\/\/sim\/m2\.sock, unix:\/\/\/sim\/m3\.sock/,
-  )
+  assert.match(textOf(bannerRow(state)) ?? '', /try --host with unix:\/\/\/sim\/m2\.sock, unix:\/\/\/sim\/m3\.sock/)
 })
 
 test('the banner explains a switch to another host in a real swarm, but not in a simulation', () => {
   const formatBanner = (kind: 'engine' | 'simulator') => {
     const state = stateOf({ settings: { source: { kind, name: 'x' }, hosts: ['tcp://m1', 'tcp://m2'] } })
     const failedHost = { host: 0, problem: refused }
-    return textOf(bannerRow(withSwarm(state, { polling: { ...state.swarm.polling, host: 1, failedHost } }), looks))
+    return textOf(bannerRow(withSwarm(state, { polling: { ...state.swarm.polling, host: 1, failedHost } })))
   }
   assert.match(
     formatBanner('engine') ?? '',
@@ -121,17 +115,17 @@ test('the banner explains a switch to another host in a real swarm, but not in a
 
 test('the header shows "paused" instead of "live" for a paused simulation', () => {
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status: apiSimulation({ isPaused: true }) }
-  assert.equal(textOf(linkRow(stateOf({ change: { simulation } }), looks)), '● paused 1 s ·  10 ms')
+  assert.equal(textOf(linkRow(stateOf({ change: { simulation } }))), '● paused 1 s ·  10 ms')
 })
 
 test('the header shows the age of the tasks in a large swarm', () => {
   const tasks = apiTasks('api', Array(1_001).fill('m1'))
   const state = stateOf({ reading: { ...wellReading, tasks } })
   const read = withSwarm(state, { polling: { ...state.swarm.polling, allTasksReadAt: NOW - 7 * SECOND } })
-  assert.equal(textOf(linkRow(read, looks)), '● live 1 s · tasks  7 s ·  10 ms')
+  assert.equal(textOf(linkRow(read)), '● live 1 s · tasks  7 s ·  10 ms')
 })
 
 test('the banner names a manager in the swarm state "error" and how to fix it', () => {
   const state = stateOf({ reading: { ...wellReading, info: apiInfo({ Swarm: { LocalNodeState: 'error' } }) } })
-  assert.match(textOf(bannerRow(state, looks)) ?? '', /m1 reports the swarm state "error": restart its engine/)
+  assert.match(textOf(bannerRow(state)) ?? '', /m1 reports the swarm state "error": restart its engine/)
 })

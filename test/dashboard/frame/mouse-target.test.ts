@@ -1,19 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import type { TerminalLooks } from '../../../source/dashboard/components/theme/theme.ts'
-import { targetAt } from '../../../source/dashboard/frame/mouse-target.ts'
 import { rowIds } from '../../../source/dashboard/screens/registry.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { apiNode, apiService, apiTasks } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
+import { clickTargetsOf } from '../../helpers/click-targets.tsx'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { everyPlace } from '../../helpers/every-screen.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { stateOf } from '../../helpers/state-builders.ts'
-
-const LOOKS: TerminalLooks = { depth: 1, isAscii: false }
 
 /** Names that are short enough to be drawn in full and that no other text of a frame contains. */
 const services = Array.from({ length: 40 }, (_, index) => `zq${index}`)
@@ -57,9 +54,10 @@ test('a click on a row targets the object that is drawn there, on any screen at 
         .happen({ kind: 'resized', ...size })
         .press(...keys)
       const lines = frameOf(app.state).split('\n')
+      const targetAt = clickTargetsOf(app.state)
       for (const [row, line] of lines.entries()) {
         for (const column of [8, Math.floor(size.columns * 0.75)]) {
-          const target = targetAt(app.state, LOOKS, column, row)
+          const target = targetAt(column, row)
           if (target?.kind !== 'row' || (target.panel !== 'nodes' && target.panel !== 'services')) continue
           assert.ok(isDrawn(line, nameOf(target.id)), `${target.id} is not in line ${row}: ${line}`)
         }
@@ -83,7 +81,8 @@ test('each visible row of a list is a click target exactly once', () => {
 })
 
 function listRowTargets({ state }: App, column: number): readonly string[] {
-  return Array.from({ length: state.ui.size.rows }, (_, row) => targetAt(state, LOOKS, column, row)).flatMap(target =>
+  const targetAt = clickTargetsOf(state)
+  return Array.from({ length: state.ui.size.rows }, (_, row) => targetAt(column, row)).flatMap(target =>
     target?.kind === 'row' ? [target.id] : [],
   )
 }
@@ -95,24 +94,25 @@ test('panel titles and breadcrumbs are click targets, but the margins are not', 
   const lines = (state: State) => frameOf(state).split('\n')
   const at = (text: string) => {
     const row = lines(app.state).findIndex(line => line.includes(text))
-    return targetAt(app.state, LOOKS, lines(app.state)[row]?.indexOf(text) ?? -1, row)
+    return clickTargetsOf(app.state)(lines(app.state)[row]?.indexOf(text) ?? -1, row)
   }
   assert.deepEqual(at('Nodes 30'), { kind: 'panel', panel: 'nodes' })
   assert.deepEqual(at('HOSTNAME') ?? at('NAME'), { kind: 'panel', panel: 'services' })
-  assert.equal(targetAt(app.state, LOOKS, 3, 0), null)
-  assert.equal(targetAt(app.state, LOOKS, 3, 23), null)
+  assert.equal(clickTargetsOf(app.state)(3, 0), null)
+  assert.equal(clickTargetsOf(app.state)(3, 23), null)
   app.press(':').type('svc zq1').press('enter')
   assert.deepEqual(at('Progress'), { kind: 'tab', panel: 'progress' })
   assert.deepEqual(at('services ›'), { kind: 'crumb', depth: 1 })
   assert.deepEqual(at('overview ›'), { kind: 'crumb', depth: 0 })
-  assert.equal(targetAt(withUi(app.state, { size: { columns: 20, rows: 5 } }), LOOKS, 3, 3), null)
+  assert.equal(clickTargetsOf(withUi(app.state, { size: { columns: 20, rows: 5 } }))(3, 3), null)
 })
 
 test('each click target is a row of its panel', () => {
   for (const view of everyPlace()) {
     const state = stateOf({ reading: wellReading, view })
+    const targetAt = clickTargetsOf(state)
     for (let row = 0; row < state.ui.size.rows; row += 1) {
-      const target = targetAt(state, LOOKS, 10, row)
+      const target = targetAt(10, row)
       if (target?.kind === 'row') assert.ok(rowIds(state, target.panel).includes(target.id), target.id)
     }
   }

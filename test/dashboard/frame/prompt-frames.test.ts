@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { textWidth } from '../../../source/dashboard/components/text/row.ts'
-import type { Looks } from '../../../source/dashboard/components/theme/theme.ts'
+import { textWidth } from '../../../source/dashboard/components/text/cells.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { apiManager, apiService, apiTasks } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../helpers/expect-frame.ts'
+import type { FrameOptions } from '../../helpers/frame.tsx'
 import { frameOf } from '../../helpers/frame.tsx'
 import { largeReading, strangeReading } from '../../helpers/readings.ts'
 
@@ -37,8 +37,8 @@ for (const [columns, rows] of SIZES) {
 }
 
 /** The last line of the event strip, and the key bar. */
-function lastLines(state: State, looks: Partial<Looks> = {}): readonly string[] {
-  const lines = frameOf(state, looks).split('\n')
+function lastLines(state: State, options: FrameOptions = {}): readonly string[] {
+  const lines = frameOf(state, options).split('\n')
   return [...lines, ...Array.from({ length: Math.max(0, state.ui.size.rows - lines.length) }, () => '')].slice(-2)
 }
 

@@ -240,7 +240,6 @@ test('casts contain no passwords on any screen', async context => {
     const opened = await openCast({
       file,
       initialState: state,
-      looks: { depth: 1, isAscii: false },
       onStop: assert.fail,
     })
     assert.ok(opened.ok)
@@ -339,7 +338,7 @@ test('casts contain no password that is typed as the argument of a program, at a
     if (start === undefined) app.press('n').type('redis').press('tab', 'tab', 'tab', 'tab')
     else app.press(':').type(start.slice(1))
     for (const part of [typed.slice(0, end), typed.slice(end)]) {
-      const frame = await drawFrame(redactState(app.type(part).state), { depth: 1, isAscii: false })
+      const frame = await drawFrame(redactState(app.type(part).state))
       assert.match(frame, /•••/)
       assertNoPassword(frame, secret, `${start}${typed}`)
     }

@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import type { Looks } from '../../../source/dashboard/components/theme/theme.ts'
 import { layoutDashboard } from '../../../source/dashboard/frame/layout-dashboard.ts'
-import type { Band } from '../../../source/dashboard/screens/panel.ts'
+import type { Band } from '../../../source/dashboard/screens/panels/panel.ts'
 import { placePanels } from '../../../source/dashboard/screens/place-panels.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import { isTerminalTooSmall } from '../../../source/dashboard/state/terminal-size.ts'
@@ -15,8 +14,6 @@ import { MOCK_CASES } from '../../mock-cases/cases.ts'
 
 const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events'] as const
 
-const LOOKS: Looks = { theme: 'safe', depth: 1, isAscii: false }
-
 const bandsOf = (
   columns: number,
   rows: number,
@@ -24,8 +21,8 @@ const bandsOf = (
   reading = troubledReading,
 ) => {
   const state = stateOf({ columns, rows, reading, view })
-  const { body } = layoutDashboard(state, LOOKS)
-  return { body, bands: placePanels(state, body, LOOKS) }
+  const { body } = layoutDashboard(state)
+  return { body, ...placePanels(state, body) }
 }
 
 const overviewPanels = (columns: number, rows: number, focus: (typeof OVERVIEW_PANELS)[number]) =>
@@ -34,9 +31,9 @@ const overviewPanels = (columns: number, rows: number, focus: (typeof OVERVIEW_P
   )
 
 test('the overview stacks nodes and services if they fit, and puts them side by side in a wide terminal', () => {
-  assert.deepEqual(overviewPanels(120, 36, 'services'), ['quorum', 'nodes', 'services', 'slots'])
-  assert.deepEqual(overviewPanels(120, 24, 'services'), ['quorum', 'nodes | services', 'slots'])
-  assert.deepEqual(overviewPanels(160, 48, 'events'), ['quorum', 'nodes | services', 'events'])
+  assert.deepEqual(overviewPanels(120, 36, 'services'), ['nodes', 'services', 'slots'])
+  assert.deepEqual(overviewPanels(120, 24, 'services'), ['nodes | services', 'slots'])
+  assert.deepEqual(overviewPanels(160, 48, 'events'), ['nodes | services', 'events'])
 })
 
 test('a small terminal shows nodes and services together, whichever panel has the focus', () => {
@@ -63,9 +60,9 @@ test('the panels of the overview fill the body, and each has room for a row', ()
       fc.constantFrom(...OVERVIEW_PANELS),
       fc.constantFrom(...readings),
       (columns, rows, focus, reading) => {
-        const { body, bands } = bandsOf(columns, rows, { screen: { kind: 'overview' }, focus }, reading)
+        const { body, top, bands } = bandsOf(columns, rows, { screen: { kind: 'overview' }, focus }, reading)
         const heights = Object.fromEntries(bands.flat().map(({ panel, area }) => [panel.name, area.height]))
-        assert.equal(heightOf(bands), body.height)
+        assert.equal(top + heightOf(bands), body.height)
         assert.ok(Math.min(...Object.values(heights)) >= 3 && (heights.services ?? 4) >= 4, JSON.stringify(heights))
         assert.ok((heights[focus] ?? 0) >= (focus === 'nodes' ? 4 : 3), JSON.stringify(heights))
         if (rows >= 24) assert.ok('nodes' in heights && 'services' in heights, JSON.stringify(heights))
@@ -79,8 +76,8 @@ test('the panels of every screen fill the body, and one of them has the focus', 
   const places = everyPlace()
   fc.assert(
     fc.property(sizes.columns, sizes.rows, fc.constantFrom(...places), (columns, rows, place) => {
-      const { body, bands } = bandsOf(columns, rows, place)
-      assert.equal(heightOf(bands), body.height)
+      const { body, top, bands } = bandsOf(columns, rows, place)
+      assert.equal(top + heightOf(bands), body.height)
       for (const band of bands) assert.equal(widthOf(band), columns)
       assert.ok(bands.flat().some(({ panel }) => panel.name === place.focus))
     }),

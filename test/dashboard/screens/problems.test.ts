@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { layoutDashboard } from '../../../source/dashboard/frame/layout-dashboard.ts'
-import { drawPlaced, placePanels } from '../../../source/dashboard/screens/place-panels.ts'
+import { THEMES } from '../../../source/dashboard/components/theme/themes.ts'
+import { listRows } from '../../../source/dashboard/screens/panels/rows.ts'
 import { findPanel } from '../../../source/dashboard/screens/registry.ts'
-import { listRows } from '../../../source/dashboard/screens/rows.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/api-builders.ts'
@@ -247,15 +246,19 @@ test('tasks that start or stop normally are counted, and are no problem', () => 
 
 for (const scenario of ['maintenance', 'high-availability']) {
   test(`${scenario}: a healthy swarm has no warning, no bold row and no block`, async t => {
-    const looks = { theme: 'safe', depth: 256, isAscii: false } as const
+    const loud = (['warning', 'danger'] as const).map(role => `38;5;${THEMES.safe[role][256].colour}m`)
     for (const size of [SMALL, { columns: 120, rows: 36 }]) {
       const state = (await startSimulatedProgram(t, scenario, size)).state()
-      const placed = placePanels(state, layoutDashboard(state, looks).body, looks).flat()
-      const spans = placed.flatMap(one => drawPlaced(state, one, looks).boxes.flatMap(({ rows }) => rows)).flat()
-      const loud = spans.filter(
-        ({ text, look }) => ['warning', 'danger', 'strong'].includes(look.role ?? '') || /[█▲]/.test(text),
+      const rows = frameOf(state, { depth: 256 })
+        .split('\n')
+        .filter(line => /[│┃]/.test(line))
+      // The border of the focused panel is bold, and so is the selected row of the others.
+      const contents = rows.filter(row => !row.includes('[1m· ')).map(row => row.replace(/(\u001b\[[\d;]+m)*┃/g, ''))
+      assert.deepEqual(
+        contents.filter(row => /[█▲]|\[1m/.test(row) || loud.some(code => row.includes(code))),
+        [],
       )
-      assert.deepEqual(loud, [])
+      assert.ok(rows.length > 10)
     }
   })
 }

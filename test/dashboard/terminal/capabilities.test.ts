@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { WriteStream } from 'node:tty'
 import {
-  detectTerminalLooks,
+  detectTerminal,
   explainUnusableTerminal,
   isUtf8Locale,
 } from '../../../source/dashboard/terminal/capabilities.ts'
@@ -24,13 +24,13 @@ describe('the colour depth', () => {
       [{ TERM: 'xterm-256color', NO_COLOR: '' }, 256],
     ]
     for (const [environment, depth] of table) {
-      assert.equal(detectTerminalLooks(options, environment, stream).depth, depth, JSON.stringify(environment))
+      assert.equal(detectTerminal(options, environment, stream).depth, depth, JSON.stringify(environment))
     }
   })
 
   test('is 1 if colours are disabled or the output is not a terminal', () => {
-    assert.equal(detectTerminalLooks({ ...options, hasColour: false }, { TERM: 'xterm-256color' }, stream).depth, 1)
-    assert.equal(detectTerminalLooks(options, { TERM: 'xterm-256color' }, {}).depth, 1)
+    assert.equal(detectTerminal({ ...options, hasColour: false }, { TERM: 'xterm-256color' }, stream).depth, 1)
+    assert.equal(detectTerminal(options, { TERM: 'xterm-256color' }, {}).depth, 1)
   })
 })
 

@@ -25,10 +25,9 @@ test('keys from the terminal change the frame', async t => {
     limits: { minGapMs: 0, bytesPerSecond: null },
     onDrawn: () => {},
   })
-  const looks = { depth: 1, isAscii: false } as const
   const externalPrograms = { ...createExternalPrograms(), isOpen: () => true }
   const { stdin, lastFrame, unmount } = render(
-    <LiveDashboard {...{ program, looks, frames, externalPrograms }} onResized={() => {}} />,
+    <LiveDashboard {...{ program, frames, externalPrograms }} onResized={() => {}} />,
   )
   t.after(unmount)
   assert.match(lastFrame() ?? '', /┏━ Services 1/)

@@ -2,8 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { MASKED_VALUE, wrapCommand } from '../../../source/basics/shell-command.ts'
-import { commandRows } from '../../../source/dashboard/components/text/command-rows.ts'
-import { type Row, textWidth } from '../../../source/dashboard/components/text/row.ts'
+import { textWidth } from '../../../source/dashboard/components/text/cells.ts'
+import { commandRows, toPrintableCommand } from '../../../source/dashboard/components/text/command.ts'
+import type { Row } from '../../../source/dashboard/components/text/row.ts'
 import { describeFailure } from '../../../source/dashboard/features/connection/explain-failure.ts'
 import { copySelected } from '../../../source/dashboard/features/navigation/copy.ts'
 import { swarmFacts } from '../../../source/dashboard/screens/swarm/swarm-facts.ts'
@@ -235,12 +236,13 @@ function initCommand({ file }: Names): string {
 function formsOf(command: string): readonly string[] {
   const printed = wrapCommand(command, { width: 40, cellsOf: textWidth, breaksWords: false })
   const screens = [24, 56, 88].flatMap(width =>
-    [false, true].map(isAscii => commandRows(command, width, { ...LOOKS, isAscii }).map(row => rowText(row).slice(2))),
+    [false, true].map(isAscii =>
+      commandRows(toPrintableCommand(command, isAscii), width).map(row => rowText(row).slice(2)),
+    ),
   )
   return [command, printed.join('\n     '), ...screens.map(rows => rows.join('\n'))]
 }
 
-const LOOKS = { depth: 1, theme: 'safe', isAscii: false } as const
 const rowText = (row: Row): string => row.map(({ text: part }) => part).join('')
 
 /** Whether bash has started exactly these programs. */
@@ -335,5 +337,5 @@ test('a command with a masked value starts nothing, and shows where to insert th
   const values = command.replaceAll(MASKED_VALUE, "'a b'")
   const labelArguments = ['--label-add', 'db.password=a b', '--label-add', 'my token=a b', '--label-add', 'url=a b']
   assert.deepEqual(runInBash([values]), [[['docker', 'node', 'update', ...labelArguments, 'w1']]])
-  assert.match(commandRows(command, 60, LOOKS).map(rowText).join(' '), /The value is masked: put it in place/)
+  assert.match(commandRows(command, 60).map(rowText).join(' '), /The value is masked: put it in place/)
 })

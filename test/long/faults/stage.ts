@@ -41,8 +41,6 @@ export type Stage = {
   readonly close: () => Promise<void>
 }
 
-const LOOKS = { theme: 'safe', depth: 1, isAscii: false } as const
-
 export async function openStage(test: TestContext, hosts = 1): Promise<Stage> {
   const clock = createVirtualClock(EPOCH_MS)
   const sockets = createMemorySockets()
@@ -72,7 +70,7 @@ export async function openStage(test: TestContext, hosts = 1): Promise<Stage> {
   if (proxy === undefined) throw new Error('There is no host')
   const pass = (ms: number) => program.advanceTo(program.now() + ms, async () => false)
   const standing = () => {
-    const rows = [linkRow(program.state(), LOOKS), bannerRow(program.state(), LOOKS) ?? []]
+    const rows = [linkRow(program.state()), bannerRow(program.state()) ?? []]
     return rows.map(row => row.map(({ text }) => text).join('')).join('\n')
   }
   const close = async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { textOfFact } from '../../../source/dashboard/screens/fact.ts'
+import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
 import { reportAdvice } from '../../../source/operations/remedies/report-advice.ts'
 import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, serviceIdOf } from '../../helpers/api-builders.ts'

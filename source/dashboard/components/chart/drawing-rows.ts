@@ -1,5 +1,5 @@
-import { type Row, type Span, span } from '../text/row.ts'
-import { isCoarse, type Look, type Looks, PLAIN } from '../theme/theme.ts'
+import { mergeSpans, type Row, span } from '../text/row.ts'
+import { type Look, PLAIN } from '../theme/theme.ts'
 
 /** The content of a chart cell: an axis or the empty part of a ring, one of two series, a label, or nothing. */
 export type ChartInk = 'axis' | 'first' | 'second' | 'text' | null
@@ -12,18 +12,15 @@ export type Drawing = readonly (readonly DrawingCell[])[]
 /** How cells with an ink are drawn. `sign`: replaces the character of the chart. */
 export type Pen = { readonly look: Look; readonly sign?: string }
 
-/** Converts a chart to rows with the looks of `penOf`. On terminals without Braille, ASCII replaces the dots. */
-export function drawingRows(drawing: Drawing, penOf: (ink: ChartInk) => Pen, looks: Looks): readonly Row[] {
+/** Converts a chart to rows with the looks of `penOf`. `isCoarse`: ASCII replaces the Braille dots. */
+export function drawingRows(drawing: Drawing, penOf: (ink: ChartInk) => Pen, isCoarse: boolean): readonly Row[] {
   return drawing.map(cells => {
-    const spans: Span[] = []
-    for (const cell of cells) {
-      const { look, sign } = cell.character === ' ' ? { look: spans.at(-1)?.look ?? PLAIN } : penOf(cell.ink)
-      const text = sign ?? (isCoarse(looks) ? asciiOf(cell.character) : cell.character)
-      const last = spans.at(-1)
-      if (last?.look === look) spans[spans.length - 1] = span(last.text + text, look)
-      else spans.push(span(text, look))
-    }
-    return spans
+    let pen: Pen = { look: PLAIN }
+    const spans = cells.map(({ character, ink }) => {
+      pen = character === ' ' ? { look: pen.look } : penOf(ink)
+      return span(pen.sign ?? (isCoarse ? asciiOf(character) : character), pen.look)
+    })
+    return mergeSpans(spans)
   })
 }
 
@@ -35,7 +32,7 @@ const COLUMNS = [
   [0x08, 0x10, 0x20, 0x80],
 ] as const
 
-const BARS = '▁▂▃▄▅▆▇█'
+export const BARS = '▁▂▃▄▅▆▇█'
 const ASCII_BARS = '_.-:=+*#'
 
 /**

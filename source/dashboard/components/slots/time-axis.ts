@@ -1,6 +1,8 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { type Row, span, textWidth } from '../text/row.ts'
-import { glyphsOf, KEY, type Looks, QUIET } from '../theme/theme.ts'
+import { textWidth } from '../text/cells.ts'
+import { type Row, span } from '../text/row.ts'
+import type { Glyphs } from '../theme/glyphs.ts'
+import { KEY, QUIET } from '../theme/theme.ts'
 import { scaleStart, type TimeScale } from './time-line.ts'
 
 /**
@@ -12,9 +14,8 @@ export function axisRows(
   now: number,
   caret: number | null,
   formatTime: (at: number) => string,
-  looks: Looks,
+  { tick, border, caretUp }: Glyphs,
 ): readonly [ticks: Row, times: Row] {
-  const { tick, border, caretUp } = glyphsOf(looks)
   const start = scaleStart(scale)
   const step = STEPS_MS.find(ms => ms / scale.cellMs >= MIN_CELLS_BETWEEN) ?? MAX_STEP_MS
   const ticks: string[] = Array.from({ length: scale.cells }, () => border.top)

@@ -1,15 +1,14 @@
-import { type Look, type Looks, styleOf } from '../theme/theme.ts'
+import type { Palette } from '../theme/theme.ts'
+import { type Look, styleOf } from '../theme/theme.ts'
 import type { Style } from '../theme/themes.ts'
-import { fitRow, type Row } from './row.ts'
+import type { Row } from './row.ts'
 
-/** A visible line of exactly `width` cells, with the escape sequences of its looks. */
-export const paintRow = (row: Row, width: number, looks: Looks): string =>
-  fitRow(row, width, looks)
-    .map(({ text, look }) => paint(addOwnColours(text, look, looks), styleOf(look, looks)))
-    .join('')
+/** A visible row with the escape sequences of its looks. */
+export const paintRow = (row: Row, palette: Palette): string =>
+  row.map(({ text, look }) => paint(addOwnColours(text, look, palette), styleOf(look, palette))).join('')
 
 /** Adds the colours of a log line. Terminals without colours have none. */
-const addOwnColours = (text: string, { ownColours }: Look, { depth, isFaded }: Looks): string =>
+const addOwnColours = (text: string, { ownColours }: Look, { depth, isFaded }: Palette): string =>
   ownColours === undefined || depth === 1 || isFaded ? text : `\u001b[${ownColours}m${text}\u001b[0m`
 
 /** A text with the escape sequences that give it this style, and those that end it. */

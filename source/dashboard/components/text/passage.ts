@@ -1,12 +1,13 @@
-import type { Look, Looks } from '../theme/theme.ts'
-import { commandRows } from './command-rows.ts'
-import { cutText, textWidth, wrapText } from './row.ts'
+import type { Look } from '../theme/theme.ts'
+import type { Row } from './row.ts'
 
-/** A part of the text of a card. Passages are data, because a card decides by their height what it shows. */
-export type Passage = Prose | { readonly command: string }
+/** A part of a longer text. Passages are data, because cards and panels decide by their height what they show. */
+export type Passage = Prose | ShellCommand | SingleLine
 
+/** Text that is wrapped between words. */
 export type Prose = {
-  readonly text: string
+  readonly text: string | Row
+  /** For a string. */
   readonly look?: Look
   /** Stands before the first line. The other lines are indented by its width. */
   readonly sign?: string
@@ -16,19 +17,10 @@ export type Prose = {
   readonly maxRows?: number
 }
 
-export const BLANK_LINE: Passage = { text: '' }
+/** Its rows can be selected as a block and pasted. */
+export type ShellCommand = { readonly command: string; readonly look?: Look }
 
-/** The lines of a text, without its sign. */
-export function wrapProse({ text, sign = '', maxRows }: Prose, width: number, looks: Looks): readonly string[] {
-  const room = width - sign.length
-  const lines = wrapText(text, room, looks)
-  if (maxRows === undefined || lines.length <= maxRows) return lines
-  const rest = lines.slice(maxRows - 1).join(' ')
-  return [...lines.slice(0, maxRows - 1), textWidth(rest) > room ? cutText(rest, room, looks) : rest]
-}
+/** Text that is cut, not wrapped. */
+export type SingleLine = { readonly line: Row }
 
-export function countRows(passages: readonly Passage[], width: number, looks: Looks): number {
-  const layOut = (passage: Passage) =>
-    'command' in passage ? commandRows(passage.command, width, looks) : wrapProse(passage, width, looks)
-  return passages.reduce((sum, passage) => sum + layOut(passage).length, 0)
-}
+export const BLANK_LINE: Passage = { line: [] }

@@ -1,20 +1,21 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { glyphsOf, type Looks } from '../theme/theme.ts'
-import { type CutLooks, cutMiddle, cutStart, cutText, type Row, rowWidth, splitGraphemes, textWidth } from './row.ts'
+import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from './cells.ts'
 import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Returns a name as it is drawn. */
 export type ShortName = (name: string) => string
 
+/** `cutSign`: replaces a part of a name. `domain`: the end that all node names share. */
+export type Spelling = { readonly isAscii: boolean; readonly cutSign: string; readonly domain: string }
+
 /**
  * Shortens names to `width` cells so that no two of `names` look alike. A name that fits is kept. Others lose the
  * domain that all nodes share, then their middle. Names that are equal after that keep the part that differs.
  */
-export function shortenNames(names: readonly string[], width: number, looks: Looks): ShortName {
-  const { isAscii, hasConsoleFont = false, nodeDomain = '' } = looks
-  const short = names.length > MAX_COMPARED ? null : shortenTogether(names, width, isAscii, hasConsoleFont, nodeDomain)
-  return name => short?.get(name) ?? cutMiddle(dropDomainIfTooLong(name, width, isAscii, nodeDomain), width, looks)
+export function shortenNames(names: readonly string[], width: number, spelling: Spelling): ShortName {
+  const short = names.length > MAX_COMPARED ? null : shortenTogether(names, width, spelling)
+  return name => short?.get(name) ?? cutMiddle(dropDomainIfTooLong(name, width, spelling), width, spelling.cutSign)
 }
 
 /** Comparing more names delays a frame. Only lists of tasks are longer, and the numbers of tasks are at the end. */
@@ -48,37 +49,27 @@ const findDomain = memoize((nodes: Cluster['snapshot']['nodes']): string => {
   return ''
 })
 
-/**
- * Removes the node domain from a sentence that does not fit. Not for commands, because pasted names must be complete.
- */
-export const removeNodeDomain = (row: Row, width: number, looks: Looks): Row =>
-  (looks.nodeDomain ?? '') === '' || rowWidth(row, looks) <= width
-    ? row
-    : row.map(piece => ({ ...piece, text: dropDomain(piece.text, looks.nodeDomain ?? '') }))
-
-const shortenTogether = memoizeLast(
-  (names: readonly string[], width: number, isAscii: boolean, hasConsoleFont: boolean, domain: string) => {
-    const looks: CutLooks = { isAscii, hasConsoleFont }
-    const texts = new Map([...new Set(names)].map(name => [name, dropDomainIfTooLong(name, width, isAscii, domain)]))
-    const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE.test(text)).length
-    const short = new Map<string, string>()
-    if (nonAsciiCount > MAX_NON_ASCII) return short
-    for (const [name, text] of texts) short.set(name, cutMiddle(text, width, looks))
-    for (let pass = 0; pass < MAX_PASSES; pass++) {
-      for (const alike of findEqual(short)) {
-        const parts = splitWhereEqual(alike.map(name => texts.get(name) ?? name))
-        for (const [index, part] of parts.entries()) short.set(alike[index] ?? '', cutAround(part, width, looks))
-      }
+const shortenTogether = memoizeLast((names: readonly string[], width: number, spelling: Spelling) => {
+  const { cutSign } = spelling
+  const texts = new Map([...new Set(names)].map(name => [name, dropDomainIfTooLong(name, width, spelling)]))
+  const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE.test(text)).length
+  const short = new Map<string, string>()
+  if (nonAsciiCount > MAX_NON_ASCII) return short
+  for (const [name, text] of texts) short.set(name, cutMiddle(text, width, cutSign))
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    for (const alike of findEqual(short)) {
+      const parts = splitWhereEqual(alike.map(name => texts.get(name) ?? name))
+      for (const [index, part] of parts.entries()) short.set(alike[index] ?? '', cutAround(part, width, cutSign))
     }
-    for (const [index, name] of findEqual(short).flat().toSorted().entries()) {
-      const number = `#${index + 1}`
-      short.set(name, cutText(`${texts.get(name)} `, width - number.length, looks) + number)
-    }
-    return short
-  },
-)
+  }
+  for (const [index, name] of findEqual(short).flat().toSorted().entries()) {
+    const number = `#${index + 1}`
+    short.set(name, cutEnd(`${texts.get(name)} `, width - number.length, cutSign) + number)
+  }
+  return short
+})
 
-function dropDomainIfTooLong(name: string, width: number, isAscii: boolean, domain: string): string {
+function dropDomainIfTooLong(name: string, width: number, { isAscii, domain }: Spelling): string {
   const whole = visibleText(name, isAscii)
   return textWidth(whole) <= width ? whole : dropDomain(whole, domain)
 }
@@ -121,16 +112,16 @@ function countEqual(
 }
 
 /** The part that differs, with as much text before it as fits. */
-function cutAround({ before, different, after }: Parts, width: number, looks: CutLooks): string {
-  const { cut } = glyphsOf(looks)
-  const end = after === '' ? '' : cut
+function cutAround({ before, different, after }: Parts, width: number, cutSign: string): string {
+  const end = after === '' ? '' : cutSign
   const room = width - end.length
   const start = before + different
   if (textWidth(start) <= room)
-    return start + (after === '' ? '' : cutText(`${after} `, width - textWidth(start), looks))
+    return start + (after === '' ? '' : cutEnd(`${after} `, width - textWidth(start), cutSign))
   return (
-    (textWidth(different) < room ? cutStart(start, room, looks) : cut + cutMiddle(different, room - 1, looks)) + end
+    (textWidth(different) < room ? cutStart(start, room, cutSign) : cutSign + cutMiddle(different, room - 1, cutSign)) +
+    end
   )
 }
 
-const dropDomain = (text: string, domain: string): string => (domain === '' ? text : text.replaceAll(domain, ''))
+export const dropDomain = (text: string, domain: string): string => (domain === '' ? text : text.replaceAll(domain, ''))

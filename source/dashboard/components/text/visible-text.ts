@@ -107,6 +107,7 @@ const ASCII_SPELLINGS: Readonly<Record<string, string>> = {
   '—': '-',
   '…': '...',
   '•': '*',
+  '▲': '!',
   '“': '"',
   '”': '"',
   '‘': "'",

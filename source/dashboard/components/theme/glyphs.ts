@@ -1,6 +1,10 @@
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
+import type { Charset } from '../../state/terminal.ts'
 
-/** The characters that frames are drawn with. Each is one cell wide. */
+/**
+ * The characters that frames are drawn with. Each is one cell wide. `▲` and `·` need no entry: all fonts have them, and
+ * `visibleText` spells them in ASCII.
+ */
 export type Glyphs = {
   /** Separates the parts of the header. */
   readonly rule: string
@@ -9,11 +13,9 @@ export type Glyphs = {
   readonly focusedBorder: BoxStyle
   readonly dot: string
   readonly circle: string
-  readonly warning: string
   /** Mark the selected row, in the panel in focus and in other panels. */
   readonly pointer: string
   readonly faintPointer: string
-  readonly separator: string
   /** Separates breadcrumbs. */
   readonly step: string
   readonly cut: string
@@ -57,16 +59,14 @@ export type BoxStyle = Readonly<
   Record<'top' | 'bottom' | 'left' | 'right' | 'topLeft' | 'topRight' | 'bottomLeft' | 'bottomRight', string>
 >
 
-export const UNICODE_GLYPHS: Glyphs = {
+const UNICODE_GLYPHS: Glyphs = {
   rule: '─',
   border: boxStyle('─', '│', '┌┐└┘'),
   focusedBorder: boxStyle('━', '┃', '┏┓┗┛'),
   dot: '●',
   circle: '○',
-  warning: '▲',
   pointer: '›',
   faintPointer: '·',
-  separator: '·',
   step: '›',
   cut: '…',
   back: '←',
@@ -127,7 +127,7 @@ const NUMBERED_STATES = {
  * For the Linux console. Its built-in font has only code page 437, without thick lines, dots and thin bars.
  * Source: torvalds/linux drivers/tty/vt/cp437.uni
  */
-export const CONSOLE_GLYPHS: Glyphs = {
+const CONSOLE_GLYPHS: Glyphs = {
   ...UNICODE_GLYPHS,
   focusedBorder: boxStyle('═', '║', '╔╗╚╝'),
   dot: '•',
@@ -143,16 +143,14 @@ export const CONSOLE_GLYPHS: Glyphs = {
   states: { ...UNICODE_GLYPHS.states, ...NUMBERED_STATES },
 }
 
-export const ASCII_GLYPHS: Glyphs = {
+const ASCII_GLYPHS: Glyphs = {
   rule: '-',
   border: boxStyle('-', '|', '++++'),
   focusedBorder: boxStyle('=', '|', '++++'),
   dot: '*',
   circle: 'o',
-  warning: '!',
   pointer: '>',
   faintPointer: '-',
-  separator: '-',
   step: '>',
   cut: '~',
   back: '<',
@@ -188,6 +186,12 @@ export const ASCII_GLYPHS: Glyphs = {
     remove: 'v',
     orphaned: '?',
   },
+}
+
+export const GLYPHS: Readonly<Record<Charset, Glyphs>> = {
+  unicode: UNICODE_GLYPHS,
+  console: CONSOLE_GLYPHS,
+  ascii: ASCII_GLYPHS,
 }
 
 /** `corners`: top left, top right, bottom left, bottom right. */

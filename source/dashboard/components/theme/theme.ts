@@ -5,24 +5,16 @@ import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { NodeAvailability, NodeState } from '../../../swarm/snapshot/node.ts'
 import type { UpdateState } from '../../../swarm/snapshot/service.ts'
 import type { ThemeName } from '../../state/state.ts'
-import { ASCII_GLYPHS, CONSOLE_GLYPHS, type Glyphs, UNICODE_GLYPHS } from './glyphs.ts'
-import { type Depth, type Role, type Style, THEMES } from './themes.ts'
+import type { Depth } from '../../state/terminal.ts'
+import { type Role, type Style, THEMES } from './themes.ts'
 
-/** The properties of the terminal and the theme. */
-export type Looks = {
+/** The colours in which looks are drawn. */
+export type Palette = {
   readonly theme: ThemeName
   readonly depth: Depth
-  readonly isAscii: boolean
-  /** The Linux console, whose font has few characters outside code page 437. */
-  readonly hasConsoleFont?: boolean
-  /** The domain that all nodes share. It is the first part of a node's name to be cut. */
-  readonly nodeDomain?: string
   /** All text is quiet, whatever its look is. */
   readonly isFaded?: boolean
 }
-
-/** The looks that do not depend on the user's preferences. */
-export type TerminalLooks = Pick<Looks, 'depth' | 'isAscii' | 'hasConsoleFont'>
 
 /** The role of a text and its emphasis. Looks never carry information that the text does not have. */
 export type Look = {
@@ -65,16 +57,8 @@ export const SERIES: readonly [Look, ...Look[]] = [
   { role: 'series-6' },
 ]
 
-export function glyphsOf({ isAscii, hasConsoleFont = false }: Pick<Looks, 'isAscii' | 'hasConsoleFont'>): Glyphs {
-  if (isAscii) return ASCII_GLYPHS
-  return hasConsoleFont ? CONSOLE_GLYPHS : UNICODE_GLYPHS
-}
-
-/** Whether the terminal lacks the fine characters of charts: Braille and eighth blocks. */
-export const isCoarse = ({ isAscii, hasConsoleFont = false }: Looks): boolean => isAscii || hasConsoleFont
-
 /** The style of a look on this terminal. */
-export function styleOf(look: Look, { theme, depth, isFaded }: Looks): Style {
+export function styleOf(look: Look, { theme, depth, isFaded }: Palette): Style {
   if (depth === 1) return {}
   const { role = 'plain', bold, inverse } = isFaded ? QUIET : look
   const style = THEMES[theme][role][depth]

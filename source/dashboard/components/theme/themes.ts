@@ -1,8 +1,5 @@
 import type { ThemeName } from '../../state/state.ts'
 
-/** The number of colours of a terminal. 1: only its default text and background colours. */
-export type Depth = 1 | 16 | 256
-
 /** The purpose of a text. The six series distinguish items of one kind and have no other meaning. */
 export type Role = 'plain' | 'quiet' | 'strong' | 'good' | 'warning' | 'danger' | 'key' | 'badge' | Series
 

@@ -1,6 +1,6 @@
 import { capitaliseFirstLetter } from '../../../basics/text.ts'
 import type { ListedContext } from '../../../swarm/connection/docker-context.ts'
-import { CONTEXTS } from '../../screens/contexts/contexts.ts'
+import { CONTEXTS } from '../../screens/contexts/contexts.tsx'
 import { trackedOperations } from '../../screens/operations/tracked-operations.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withUi } from '../../state/change-state.ts'

@@ -1,27 +1,25 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
-import { useDashboardState, useLooks, useWidth } from '../../components/contexts.ts'
-import { BORDER_ROWS } from '../../components/drawn-panel.ts'
+import { useDashboardState, useGlyphs, useTypesetter, useWidth } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { Passages } from '../../components/passages.tsx'
 import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
-import { cutStart, joinRows, type Row, rowWidth, span } from '../../components/text/row.ts'
-import { visibleText } from '../../components/text/visible-text.ts'
-import { GOOD, glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import { GOOD, KEY, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import type { FormField, FormPrompt } from './form.ts'
 import { fillForm } from './form-keys.ts'
 
 /** The fields of a form, and the docker command for their values. */
 export function FormCard({ body, prompt }: { readonly body: Area; readonly prompt: FormPrompt }): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
   const { definition, fields, values, focused } = fillForm(state, prompt)
   const labelWidth = Math.max(...fields.map(({ label }) => label.length))
   const preview = definition.preview(state, values)
   const passages = [
-    describeStatus(prompt, definition.warn?.(state, values) ?? '', looks),
+    describeStatus(prompt, definition.warn?.(state, values) ?? ''),
     typeof preview === 'string' ? toRemark(preview === prompt.error ? '' : preview) : preview,
     ...(definition.explain === undefined ? [] : [toRemark(definition.explain(state))]),
   ]
@@ -45,9 +43,9 @@ const MIN_LOWER_ROWS = 4
 const toRemark = (text: string): Passage => ({ text, look: QUIET, sign: '  ' })
 
 /** A blank line if there is nothing to report. */
-function describeStatus({ error, form }: FormPrompt, warning: string, looks: Looks): Passage {
+function describeStatus({ error, form }: FormPrompt, warning: string): Passage {
   const text = error ?? (form.isCopied ? '' : warning)
-  if (text !== '') return { text, look: WARNING, sign: `${glyphsOf(looks).warning} ` }
+  if (text !== '') return { text, look: WARNING, sign: '▲ ' }
   return form.isCopied ? { text: 'Copied', look: GOOD, sign: '  ' } : BLANK_LINE
 }
 
@@ -60,19 +58,19 @@ type FieldProps = {
 }
 
 function Field({ field, value, caret, labelWidth }: FieldProps): ReactNode {
-  const looks = useLooks()
+  const { pointer } = useGlyphs()
   const room = useWidth() - POINTER_COLUMNS - labelWidth - GAP
   return (
     <Box>
-      <Box width={POINTER_COLUMNS}>{caret !== null && <Line look={KEY}>{glyphsOf(looks).pointer}</Line>}</Box>
+      <Box width={POINTER_COLUMNS}>{caret !== null && <Line look={KEY}>{pointer}</Line>}</Box>
       <Box width={labelWidth + GAP}>
         <Line look={caret === null ? PLAIN : STRONG}>{field.label}</Line>
       </Box>
-      <Line width={room}>
-        {field.choices === undefined
-          ? textRow(value, caret, field.hint ?? '', room, looks)
-          : choiceRow(field.choices, value, room, looks)}
-      </Line>
+      {field.choices === undefined ? (
+        <TextValue value={value} caret={caret} hint={field.hint ?? ''} width={room} />
+      ) : (
+        <Choices choices={field.choices} chosen={value} width={room} />
+      )}
     </Box>
   )
 }
@@ -80,29 +78,35 @@ function Field({ field, value, caret, labelWidth }: FieldProps): ReactNode {
 const POINTER_COLUMNS = 2
 const GAP = 2
 
-/** An empty field shows its hint. So does the field in focus, if there is room. */
-function textRow(value: string, caret: number | null, hint: string, room: number, looks: Looks): Row {
-  const text = caret === null ? [span(value, STRONG)] : editedRow(value, caret, room, looks)
-  const gap = ' '.repeat(Math.max(GAP, HINT_COLUMN - rowWidth(text, looks)))
-  const hinted = [...text, span(gap + hint, QUIET)]
-  return value === '' || (caret !== null && rowWidth(hinted, looks) <= room) ? hinted : text
+type TextValueProps = Pick<FieldProps, 'value' | 'caret'> & { readonly hint: string; readonly width: number }
+
+/**
+ * An empty field shows its hint. So does the field in focus, if there is room. A long text loses its start, so that the
+ * caret stays visible.
+ */
+function TextValue({ value, caret, hint, width }: TextValueProps): ReactNode {
+  const { measure, keepEnd, glyphs } = useTypesetter()
+  const text =
+    caret === null
+      ? [span(value, STRONG)]
+      : [
+          span(keepEnd(value.slice(0, caret), width - 1), STRONG),
+          span(glyphs.caret, KEY),
+          span(value.slice(caret), STRONG),
+        ]
+  const hinted = [...text, span(' '.repeat(Math.max(GAP, HINT_COLUMN - measure(text))) + hint, QUIET)]
+  return <Line width={width}>{value === '' || (caret !== null && measure(hinted) <= width) ? hinted : text}</Line>
 }
 
 const HINT_COLUMN = 22
 
-/** A long text loses its start, so that the caret stays visible. */
-const editedRow = (text: string, caret: number, room: number, looks: Looks): Row => [
-  span(cutStart(visibleText(text.slice(0, caret), looks.isAscii), room - 1, looks), STRONG),
-  span(glyphsOf(looks).caret, KEY),
-  span(text.slice(caret), STRONG),
-]
+type ChoicesProps = { readonly choices: readonly string[]; readonly chosen: string; readonly width: number }
 
 /** The chosen value is in brackets. If not all values fit, the others are only counted. */
-function choiceRow(choices: readonly string[], chosen: string, room: number, looks: Looks): Row {
-  const drawChoice = (choice: string): Row => [
-    choice === chosen ? span(`[${choice}]`, KEY) : span(` ${choice} `, QUIET),
-  ]
-  const all = joinRows(choices.map(drawChoice), span(' '))
-  if (rowWidth(all, looks) <= room) return all
-  return [...drawChoice(chosen), span(`  ${choices.indexOf(chosen) + 1} of ${choices.length}`, QUIET)]
+function Choices({ choices, chosen, width }: ChoicesProps): ReactNode {
+  const { measure } = useTypesetter()
+  const rowOf = (choice: string): Row => [choice === chosen ? span(`[${choice}]`, KEY) : span(` ${choice} `, QUIET)]
+  const all = joinRows(choices.map(rowOf), span(' '))
+  const counted = [...rowOf(chosen), span(`  ${choices.indexOf(chosen) + 1} of ${choices.length}`, QUIET)]
+  return <Line width={width}>{measure(all) <= width ? all : counted}</Line>
 }

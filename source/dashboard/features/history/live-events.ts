@@ -17,6 +17,7 @@ export const isPastEvent = ({ kind }: AppEvent): boolean => PAST_EVENTS.has(kind
 
 const PAST_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'resized',
+  'terminal-detected',
   'key-pressed',
   'clicked',
   'wheeled',

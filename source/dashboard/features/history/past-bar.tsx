@@ -1,18 +1,10 @@
 import type { ReactNode } from 'react'
 import { Bar } from '../../components/bar.tsx'
-import { useDashboardState, useLooks, useWidth } from '../../components/contexts.ts'
-import { addMargins, type Row, rowWidth, type Span, span } from '../../components/text/row.ts'
-import {
-  BADGE,
-  DANGER,
-  glyphsOf,
-  KEY,
-  type Look,
-  type Looks,
-  PLAIN,
-  QUIET,
-  WARNING,
-} from '../../components/theme/theme.ts'
+import { useDashboardState, useTypesetter, useWidth } from '../../components/contexts.ts'
+import { addMargins, mergeSpans, type Row, type Span, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import type { Glyphs } from '../../components/theme/glyphs.ts'
+import { BADGE, DANGER, KEY, type Look, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { toDisplayTime } from '../../state/display-clock.ts'
 import type { PastState, State } from '../../state/state.ts'
@@ -25,54 +17,44 @@ import { liveStatusRow } from './past-text.ts'
  */
 export function PastBar({ past }: { readonly past: PastState }): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
-  const playback = addMargins([playSpan(past, looks)])
-  const present = liveStatusRow(past, looks)
+  const { measure, glyphs } = useTypesetter()
+  const playback = addMargins([playSpan(past, glyphs)])
+  const present = liveStatusRow(past, glyphs)
   const connection = present.length === 0 ? [span(' ')] : addMargins([span(' '), ...present])
-  const room = useWidth() - rowWidth([...playback, ...connection], looks)
-  return <Bar left={[...playback, ...spanRow(state, past, room, looks)]} right={connection} />
+  const room = useWidth() - measure([...playback, ...connection])
+  return <Bar left={[...playback, ...spanRow(state, past, room)]} right={connection} />
 }
 
-function playSpan({ isPlaying, speed }: PastState, looks: Looks): Span {
-  const { times } = glyphsOf(looks)
+function playSpan({ isPlaying, speed }: PastState, { times }: Glyphs): Span {
   return isPlaying ? span(` PLAYING ${times}${speed} `, BADGE) : span(`paused ${times}${speed} `, WARNING)
 }
 
 /** The time line with its start, its end and its legend, as far as they fit. */
-function spanRow(state: State, { outline }: PastState, room: number, looks: Looks): Row {
+function spanRow(state: State, { outline }: PastState, room: number): Row {
   if (outline === null) return []
   const cells = (width: number) => pastCells(outline, state.now, width)
-  const { barStart, barEnd } = glyphsOf(looks)
+  const { measure, glyphs } = typesetterOf(state)
+  const { barStart, barEnd } = glyphs
   const clock = (at: number) => formatClockTime(toDisplayTime(outline.clock, at), state.ui.preferences.timeZone)
   const [first, last] = [span(`${clock(outline.from)} `, QUIET), span(` ${clock(outline.to)}`, QUIET)]
-  const legend = legendRow(cells(room), looks)
-  const detailsWidth = rowWidth([first, last, ...legend], looks)
+  const legend = legendRow(cells(room), glyphs)
+  const detailsWidth = measure([first, last, ...legend])
   const hasLegend = room - detailsWidth >= MIN_LINE_WIDTH
-  const hasTimes = room - rowWidth([first, last], looks) >= MIN_LINE_WIDTH
-  const usedWidth = hasLegend ? detailsWidth : hasTimes ? rowWidth([first, last], looks) : 0
-  const line = [span(barStart, QUIET), ...joinCells(cells(room - usedWidth - 2), looks), span(barEnd, QUIET)]
+  const hasTimes = room - measure([first, last]) >= MIN_LINE_WIDTH
+  const usedWidth = hasLegend ? detailsWidth : hasTimes ? measure([first, last]) : 0
+  const line = [span(barStart, QUIET), ...joinCells(cells(room - usedWidth - 2), glyphs), span(barEnd, QUIET)]
   if (hasLegend) return [first, ...line, last, ...legend]
   return hasTimes ? [first, ...line, last] : line
 }
 
 const MIN_LINE_WIDTH = 30
 
-/** Joins neighbouring cells with the same look. */
-function joinCells(cells: readonly PastCell[], looks: Looks): Row {
-  const row: Span[] = []
-  for (const cell of cells) {
-    const { text, look } = cell.isCursor ? { text: cursorSign(looks), look: KEY } : signLook(cell.sign, looks)
-    const last = row.at(-1)
-    if (last?.look === look) row[row.length - 1] = span(last.text + text, look)
-    else row.push(span(text, look))
-  }
-  return row
-}
+const joinCells = (cells: readonly PastCell[], glyphs: Glyphs): Row =>
+  mergeSpans(
+    cells.map(({ sign, isCursor }) => (isCursor ? span(glyphs.focusedBorder.left, KEY) : signSpan(sign, glyphs))),
+  )
 
-const cursorSign = (looks: Looks): string => glyphsOf(looks).focusedBorder.left
-
-export function signLook(sign: PastSign, looks: Looks): { readonly text: string; readonly look: Look } {
-  const { rule, starting, failed, unknown, waiting } = glyphsOf(looks)
+export function signSpan(sign: PastSign, { rule, starting, failed, unknown, waiting }: Glyphs): Span {
   const SIGNS: Readonly<Record<PastSign, readonly [string, Look]>> = {
     'no-quorum': ['Q', DANGER],
     election: ['L', DANGER],
@@ -83,15 +65,13 @@ export function signLook(sign: PastSign, looks: Looks): { readonly text: string;
     unseen: [unknown === rule ? ' ' : unknown, QUIET],
     quiet: [rule, QUIET],
   }
-  const [text, look] = SIGNS[sign]
-  return { text, look }
+  return span(...SIGNS[sign])
 }
 
 /** Explains only the signs on the bar. */
-function legendRow(cells: readonly PastCell[], looks: Looks): Row {
+function legendRow(cells: readonly PastCell[], glyphs: Glyphs): Row {
   const signsOnBar = new Set(cells.map(({ sign }) => sign))
   return PAST_SIGNS.filter(([sign]) => signsOnBar.has(sign)).flatMap(([sign, name]) => {
-    const { text, look } = signLook(sign, looks)
-    return [span('  '), span(text, look), span(` ${name}`, PLAIN)]
+    return [span('  '), signSpan(sign, glyphs), span(` ${name}`, PLAIN)]
   })
 }

@@ -1,7 +1,8 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
-import { BADGE, DANGER, GOOD, glyphsOf, type Looks, WARNING } from '../../components/theme/theme.ts'
+import type { Glyphs } from '../../components/theme/glyphs.ts'
+import { BADGE, DANGER, GOOD, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
 import { displayNow } from '../../state/clock.ts'
 import { liveStateOf } from '../../state/live-state.ts'
@@ -18,10 +19,9 @@ export function pastBadge(state: State, past: PastState): Span {
 }
 
 /** The live connection, which the rest of the screen does not show while the user looks at the past. */
-export function liveStatusRow({ live }: PastState, looks: Looks): Row {
+export function liveStatusRow({ live }: PastState, { dot, circle }: Glyphs): Row {
   if (live === null) return []
   const { link } = live.polling
-  const { dot, circle } = glyphsOf(looks)
   const look = link.kind === 'live' ? GOOD : link.kind === 'late' || link.kind === 'connecting' ? WARNING : DANGER
   return [span(`now: ${link.kind === 'live' ? dot : circle} ${formatLink(link)}`, look)]
 }

@@ -1,5 +1,5 @@
 import { findSelectedTask } from '../../screens/selection.ts'
-import { explainNoService } from '../../screens/tasks/tasks.ts'
+import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { stay } from '../../state/effect.ts'

@@ -1,6 +1,6 @@
-import { DOCTOR } from '../../screens/doctor/doctor.ts'
+import { DOCTOR } from '../../screens/doctor/doctor.tsx'
+import { findSelectedRow } from '../../screens/panels/rows.ts'
 import { findPanel } from '../../screens/registry.ts'
-import { findSelectedRow } from '../../screens/rows.ts'
 import { notify, withView } from '../../state/change-state.ts'
 import { currentView, type ScreenRef } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'

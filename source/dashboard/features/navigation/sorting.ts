@@ -1,4 +1,4 @@
-import { isTable } from '../../screens/panel.ts'
+import { isTable } from '../../screens/panels/panel.ts'
 import { focusedPanel, rowIds, selectedId, sortableColumns } from '../../screens/registry.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { notify, withView } from '../../state/change-state.ts'

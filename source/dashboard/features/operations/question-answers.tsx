@@ -1,12 +1,11 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatVerb } from '../../../operations/questions/summary.ts'
-import { useDashboardState, useLooks, useWidth, WidthContext } from '../../components/contexts.ts'
+import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../../components/contexts.ts'
 import { type KeyHint, KeyHints, keyHintsRow } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
-import { cutStart, rowWidth, span } from '../../components/text/row.ts'
-import { visibleText } from '../../components/text/visible-text.ts'
-import { glyphsOf, KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { span } from '../../components/text/row.ts'
+import { KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { EditLine } from '../navigation/line-edit.ts'
 import { canConfirmWithEnter, typedLineOf } from './answer-question.ts'
@@ -91,16 +90,17 @@ const CANCEL: KeyHint = ['Esc', 'cancel']
 
 /** The required name and the typed one, in one row if both fit. A long typed name loses its start. */
 function TypedName({ name, typed: { text, caret } }: { readonly name: string; readonly typed: EditLine }): ReactNode {
-  const [width, looks] = [useWidth(), useLooks()]
+  const { measure, keepEnd, glyphs } = useTypesetter()
+  const width = useWidth()
   const request = [span('Type "'), span(name, STRONG), span('" to confirm: ')]
   const isOneRow = fitsNameInRow(name, width)
-  const room = isOneRow ? width - rowWidth(request, looks) : width
-  const before = cutStart(visibleText(text.slice(0, caret), looks.isAscii), room - 1, looks)
+  const room = isOneRow ? width - measure(request) : width
+  const before = keepEnd(text.slice(0, caret), room - 1)
   return (
     <Box flexDirection={isOneRow ? 'row' : 'column'}>
       <Line>{request}</Line>
       <Line look={KEY} width={room}>
-        {before + glyphsOf(looks).caret + text.slice(caret)}
+        {before + glyphs.caret + text.slice(caret)}
       </Line>
     </Box>
   )

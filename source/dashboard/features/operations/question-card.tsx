@@ -5,15 +5,15 @@ import { type Consequence, warning } from '../../../operations/consequences/cons
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
 import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-text.ts'
-import { useDashboardState, useLooks, useWidth } from '../../components/contexts.ts'
-import { BORDER_ROWS } from '../../components/drawn-panel.ts'
+import { useDashboardState, useGlyphs, useWidth } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
-import { Passages, ScrolledPassages } from '../../components/passages.tsx'
-import { BLANK_LINE, countRows, type Passage } from '../../components/text/passage.ts'
+import { Passages, ScrolledPassages, useCountRows } from '../../components/passages.tsx'
+import { BLANK_LINE, type Passage } from '../../components/text/passage.ts'
 import { span } from '../../components/text/row.ts'
-import { glyphsOf, KEY, type Looks, PLAIN, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
+import { KEY, PLAIN, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import { isPlanAwaited } from './plan-question.ts'
@@ -27,14 +27,13 @@ type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
 /** Shows the effect of an operation, its risks and its docker command before it runs, or all its consequences. */
 export function QuestionCard({ body, openQuestion }: Props): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
   const { question, hasDetails, scrollOffset } = openQuestion
   const { switches = [] } = question
   const width = cardTextWidth(body)
-  const planning = explainPlanning(openQuestion, isPlanAwaited(state), looks)
-  const remarks = questionRemarks(openQuestion).flatMap(remark => toPassages(remark, looks))
-  const lowerRows =
-    Math.min(1, switches.length) + countRows(remarks, width, looks) + countAnswerRows(openQuestion, width)
+  const count = useCountRows(width)
+  const planning = explainPlanning(openQuestion, isPlanAwaited(state))
+  const remarks = questionRemarks(openQuestion).flatMap(toPassages)
+  const lowerRows = Math.min(1, switches.length) + count(...remarks) + countAnswerRows(openQuestion, width)
   const height = body.height - BORDER_ROWS - lowerRows
   return (
     <Card body={body} title={question.title}>
@@ -55,12 +54,13 @@ type TextProps = { readonly question: Question; readonly planning: readonly Pass
 
 /** If there are too few rows, the risks keep theirs longest. */
 function Summary({ question, planning, height }: TextProps): ReactNode {
-  const [width, looks] = [useWidth(), useLooks()]
-  const count = (...passages: readonly Passage[]) => countRows(passages, width, looks)
+  const width = useWidth()
+  const count = useCountRows(width)
+  const { cut } = useGlyphs()
   const { effects, risks } = summariseQuestion(question)
-  const effect = fitEffects(effects, width, looks)
-  const riskRows = Math.max(2, Math.min(countRiskRows(risks, width, looks), height - count(...effect, ...planning) - 2))
-  const text = [...effect, ...fitRisks(risks, width, riskRows, looks), ...planning]
+  const effect = fitEffects(effects, count, cut)
+  const riskRows = Math.max(2, Math.min(countRiskRows(risks, count), height - count(...effect, ...planning) - 2))
+  const text = [...effect, ...fitRisks(risks, riskRows, count), ...planning]
   const [first = '', ...others] = question.commands
   const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, count({ command: first }) + 1)
   const commands = listCommands(question.commands, Math.min(maxCommandRows, height - count(...text) - 1), width)
@@ -80,11 +80,12 @@ function Details({
   height,
   scrollOffset,
 }: TextProps & { readonly scrollOffset: number }): ReactNode {
-  const [width, looks] = [useWidth(), useLooks()]
+  const width = useWidth()
+  const count = useCountRows(width)
   const commands = listCommands(question.commands, height - BLANK_ROWS - 1, width)
-  const room = Math.max(1, height - BLANK_ROWS - countRows(commands, width, looks))
-  const consequences = [...question.consequences.flatMap(consequence => toPassages(consequence, looks)), ...planning]
-  const total = countRows(consequences, width, looks)
+  const room = Math.max(1, height - BLANK_ROWS - count(...commands))
+  const consequences = [...question.consequences.flatMap(toPassages), ...planning]
+  const total = count(...consequences)
   const visible = total <= room ? total : Math.max(1, room - 1)
   const first = Math.min(scrollOffset, total - visible)
   const position = `  lines ${first + 1}-${first + visible} of ${total}: arrows, PgUp and PgDn scroll`
@@ -125,19 +126,19 @@ function listCommands(commands: readonly string[], room: number, width: number):
 const INDENT = '  '
 
 /** Says that there is no plan yet, or none at all. Without this note, a missing plan would look like a harmless one. */
-function explainPlanning({ planRequest }: OpenQuestion, isAwaited: boolean, looks: Looks): readonly Passage[] {
+function explainPlanning({ planRequest }: OpenQuestion, isAwaited: boolean): readonly Passage[] {
   if (planRequest === null || planRequest.result?.kind === 'plan') return []
-  if (planRequest.result?.kind === 'failed') return toPassages(warning(NO_PLAN_PREFIX + planRequest.result.text), looks)
+  if (planRequest.result?.kind === 'failed') return toPassages(warning(NO_PLAN_PREFIX + planRequest.result.text))
   return [{ text: isAwaited ? PLANNING : PLANNING_TAKES_LONG, look: QUIET, sign: INDENT }]
 }
 
 const PLANNING = 'Still working out the effects…'
 const PLANNING_TAKES_LONG = 'Working out the effects takes long. You can answer without them.'
 
-function toPassages({ weight, text, label, remedy }: Consequence, looks: Looks): readonly Passage[] {
+function toPassages({ weight, text, label, remedy }: Consequence): readonly Passage[] {
   const look = weightLook(weight)
   if (label !== undefined) return [{ text, look, sign: label, signLook: weight === 'danger' ? look : STRONG }]
-  const consequence = { text, look, sign: weight === 'info' ? INDENT : `${glyphsOf(looks).warning} ` }
+  const consequence = { text, look, sign: weight === 'info' ? INDENT : '▲ ' }
   if (remedy === undefined) return [consequence]
   return [consequence, { text: remedy.text, sign: INDENT }, { command: remedy.command }]
 }

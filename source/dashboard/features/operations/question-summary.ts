@@ -1,17 +1,17 @@
 import { formatCount } from '../../../basics/text.ts'
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
-import { countRows, type Passage } from '../../components/text/passage.ts'
-import { wrapText } from '../../components/text/row.ts'
-import { glyphsOf, type Looks, weightLook } from '../../components/theme/theme.ts'
+import type { CountRows } from '../../components/passages.tsx'
+import type { Passage } from '../../components/text/passage.ts'
+import { weightLook } from '../../components/theme/theme.ts'
 
 /** Effects start in the same column as the text of a warning. */
 const INDENT = '  '
 const MAX_EFFECT_ROWS = 2
 
 /** The most rows for the risks. Dangers are shown in full, with a row that counts the warnings. */
-export function countRiskRows(risks: readonly Consequence[], width: number, looks: Looks): number {
+export function countRiskRows(risks: readonly Consequence[], countRows: CountRows): number {
   const dangers = risks.filter(({ weight }) => weight === 'danger').slice(0, MAX_RISK_ROWS)
-  const needed = dangers.flatMap(({ text }) => wrapText(text, width - INDENT.length, looks)).length + 1
+  const needed = countRows(...dangers.map(({ text }) => ({ text, sign: INDENT }))) + 1
   return Math.min(MAX_RISK_ROWS, Math.max(USUAL_RISK_ROWS, needed))
 }
 
@@ -19,16 +19,15 @@ const USUAL_RISK_ROWS = 4
 const MAX_RISK_ROWS = 9
 
 /** The first effect, and as many of the others as fit beside it. */
-export function fitEffects(effects: readonly Consequence[], width: number, looks: Looks): readonly Passage[] {
-  const { separator, cut } = glyphsOf(looks)
+export function fitEffects(effects: readonly Consequence[], countRows: CountRows, cutSign: string): readonly Passage[] {
   const [first, ...others] = effects
   if (first === undefined) return []
-  const countLines = (text: string) => wrapText(text, width - INDENT.length, looks).length
+  const countLines = (text: string) => countRows({ text, sign: INDENT })
   let text = first.text
   for (const effect of others) {
-    const longer = `${text} ${separator} ${effect.text}`
+    const longer = `${text} · ${effect.text}`
     if (countLines(longer) > countLines(text)) {
-      if (effect.isEffect) text = `${text} ${cut}`
+      if (effect.isEffect) text = `${text} ${cutSign}`
       break
     }
     text = longer
@@ -40,13 +39,8 @@ export function fitEffects(effects: readonly Consequence[], width: number, looks
  * The dangers and warnings, the most serious first, in at most `height` rows. Warnings give way to dangers. Many
  * dangers are cut to one row each before any is left out. The last row counts the risks that are left out.
  */
-export function fitRisks(
-  risks: readonly Consequence[],
-  width: number,
-  height: number,
-  looks: Looks,
-): readonly Passage[] {
-  const sign = `${glyphsOf(looks).warning} `
+export function fitRisks(risks: readonly Consequence[], height: number, countRows: CountRows): readonly Passage[] {
+  const sign = '▲ '
   const limit = ({ text, weight }: Consequence, maxRows: number): Passage => ({
     text,
     sign,
@@ -54,14 +48,14 @@ export function fitRisks(
     maxRows,
   })
   const whole = risks.slice(0, height + 1).map(risk => limit(risk, height))
-  if (countRows(whole, width, looks) <= height) return whole
+  if (countRows(...whole) <= height) return whole
   const dangerCount = risks.filter(({ weight }) => weight === 'danger').length
   let free = dangerCount === risks.length && dangerCount <= height ? height : height - 1
   const shown: Passage[] = []
   for (const [index, risk] of risks.entries()) {
     const laterDangers = Math.max(0, dangerCount - index - 1)
     const passage = limit(risk, risk.weight === 'danger' || index === 0 ? Math.max(1, free - laterDangers) : height)
-    free -= countRows([passage], width, looks)
+    free -= countRows(passage)
     if (free < 0) break
     shown.push(passage)
   }

@@ -5,7 +5,7 @@ import type { Subject } from '../../../swarm/doctor/subject.ts'
 import { selectedId } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findShownNodeId, findShownService, listMarkedSubjects } from '../../screens/shown-service.ts'
-import { TASKS } from '../../screens/tasks/tasks.ts'
+import { TASKS } from '../../screens/tasks/tasks.tsx'
 import { currentView, serviceIdOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 

@@ -5,7 +5,7 @@ import {
   explainRebalance,
   formatRebalance,
 } from '../../../operations/rebalance/explain-rebalance.ts'
-import { findRebalance } from '../../screens/rebalance/rebalance.ts'
+import { findRebalance } from '../../screens/rebalance/rebalance.tsx'
 import { selectedRow } from '../../screens/registry.ts'
 import { findShownService } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'

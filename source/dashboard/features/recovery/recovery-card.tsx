@@ -2,16 +2,15 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
 import { Card } from '../../components/card.tsx'
 import { cardTextWidth } from '../../components/card-text.ts'
-import { useDashboardState, useLooks } from '../../components/contexts.ts'
-import { BORDER_ROWS } from '../../components/drawn-panel.ts'
+import { useDashboardState, useGlyphs } from '../../components/contexts.ts'
 import { type KeyHint, KeyHints } from '../../components/key-hints.tsx'
 import { Line } from '../../components/line.tsx'
-import { Paragraph, Passages } from '../../components/passages.tsx'
-import { countRows } from '../../components/text/passage.ts'
+import { Paragraph, Passages, useCountRows } from '../../components/passages.tsx'
 import { span } from '../../components/text/row.ts'
-import { GOOD, glyphsOf, KEY, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { GOOD, KEY, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
 import { DETAILS, type Detail, explainRecovery } from './explain-recovery.ts'
 import { type RecoveryCardContent as Content, type RecoveryChoice, selectedCardLine } from './recovery.ts'
@@ -29,12 +28,12 @@ export function RecoveryCard({ body, content }: Props): ReactNode {
 
 function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
   const state = useDashboardState()
-  const looks = useLooks()
+  const countRows = useCountRows(cardTextWidth(body))
   const { forcingOn } = state.swarm.recovery
   const choices = forcingOn === null ? content.choices : []
   const height = body.height - BORDER_ROWS
   const fits = (detail: Detail) => {
-    const textRows = countRows(explainRecovery(state, content, detail), cardTextWidth(body), looks)
+    const textRows = countRows(...explainRecovery(state, content, detail))
     const lowerRows = forcingOn === null ? countChoiceRows(choices, detail) : 1
     return textRows + lowerRows + KEY_ROWS <= height
   }
@@ -69,7 +68,7 @@ type ChoicesProps = {
 
 /** Only a simulation has choices. */
 function Choices({ choices, chosen, detail }: ChoicesProps): ReactNode {
-  const { pointer } = glyphsOf(useLooks())
+  const { pointer } = useGlyphs()
   return (
     <Box flexDirection="column" marginBottom={detail === 'whole' ? 1 : 0}>
       {detail !== 'minimal' && <Line look={STRONG}>This is a simulation: you can do it from here</Line>}
@@ -86,7 +85,7 @@ const countChoiceRows = ({ length }: readonly RecoveryChoice[], detail: Detail):
 const ROWS_AROUND_CHOICES: Readonly<Record<Detail, number>> = { whole: 2, brief: 1, minimal: 0 }
 
 function RemainingSteps({ body, content }: Props<'remaining'>): ReactNode {
-  const { pointer } = glyphsOf(useLooks())
+  const { pointer } = useGlyphs()
   const chosen = selectedCardLine(useDashboardState(), content)
   return (
     <Card body={body} title={`New cluster on ${content.survivor}: what is left to do`}>

@@ -1,4 +1,6 @@
 import type { ObjectKind } from '../../../swarm/api/references.ts'
+import type { Row } from '../../components/text/row.ts'
+import { textOfRow } from '../../components/text/row.ts'
 import type { DocumentOptions } from '../../state/screen.ts'
 
 /** A line of an inspected object, in YAML or JSON. */
@@ -7,19 +9,13 @@ export type DocumentLine = {
   readonly path: string
   /** The value in the line. Not `path` for an object in a list: its line also shows its first field. */
   readonly valuePath: string
-  readonly pieces: readonly LinePiece[]
+  /** The names of fields have the look `FIELD`. */
+  readonly row: Row
   /** Whether the lines below can be folded, or are. */
   readonly fold: 'none' | 'open' | 'closed'
 }
 
-export type LinePiece = {
-  readonly text: string
-  readonly role: 'blank' | 'key' | 'sign' | 'text' | 'value' | 'note'
-}
-
-export const linePiece = (text: string, role: LinePiece['role']): LinePiece => ({ text, role })
-
-export const textOfLine = ({ pieces }: Pick<DocumentLine, 'pieces'>): string => pieces.map(({ text }) => text).join('')
+export const textOfLine = ({ row }: Pick<DocumentLine, 'row'>): string => textOfRow(row)
 
 /** The options before the user changes them. Folds long parts: a service's previous spec would be most of its text. */
 export const defaultDocumentOptions = (kind: ObjectKind): DocumentOptions =>

@@ -1,4 +1,7 @@
-import { childPath, type DocumentLine, type LinePiece, linePiece } from './document.ts'
+import type { Row } from '../../components/text/row.ts'
+import { span } from '../../components/text/row.ts'
+import { FIELD, QUIET } from '../../components/theme/theme.ts'
+import { childPath, type DocumentLine } from './document.ts'
 import type { DocumentValue, MaskedDocument } from './mask-document.ts'
 import { formatFoldedValue, isContainer, sizeOf } from './yaml-lines.ts'
 
@@ -8,29 +11,25 @@ export function jsonLines({ value }: MaskedDocument, folds: ReadonlySet<string>)
   addValue([], value, '', '', '')
   return lines
 
-  function add(path: string, pieces: readonly LinePiece[], fold: DocumentLine['fold'] = 'none') {
-    lines.push({ path, valuePath: path, pieces, fold })
+  function add(path: string, row: Row, fold: DocumentLine['fold'] = 'none') {
+    lines.push({ path, valuePath: path, row, fold })
   }
 
   /** `prefix`: the text before the value in its line. `comma`: after it, if another value follows. */
-  function addValue(prefix: readonly LinePiece[], value: DocumentValue, path: string, indent: string, comma: string) {
-    const end = linePiece(comma, 'sign')
+  function addValue(prefix: Row, value: DocumentValue, path: string, indent: string, comma: string) {
+    const end = span(comma, QUIET)
     if (!isContainer(value)) {
-      return add(path, [
-        ...prefix,
-        linePiece(formatJsonScalar(value), typeof value === 'string' ? 'text' : 'value'),
-        end,
-      ])
+      return add(path, [...prefix, span(formatJsonScalar(value)), end])
     }
     const [opening, closing] = Array.isArray(value) ? ['[', ']'] : ['{', '}']
-    if (sizeOf(value) === 0) return add(path, [...prefix, linePiece(`${opening}${closing}`, 'value'), end])
-    if (folds.has(path)) return add(path, [...prefix, linePiece(formatFoldedValue(value), 'note'), end], 'closed')
-    add(path, [...prefix, linePiece(opening, 'sign')], path === '' ? 'none' : 'open')
+    if (sizeOf(value) === 0) return add(path, [...prefix, span(`${opening}${closing}`), end])
+    if (folds.has(path)) return add(path, [...prefix, span(formatFoldedValue(value), QUIET), end], 'closed')
+    add(path, [...prefix, span(opening, QUIET)], path === '' ? 'none' : 'open')
     addParts(value, path, `${indent}  `)
     lines.push({
       path: `${path}$`,
       valuePath: `${path}$`,
-      pieces: [linePiece(indent, 'blank'), linePiece(closing, 'sign'), end],
+      row: [span(indent), span(closing, QUIET), end],
       fold: 'none',
     })
   }
@@ -40,12 +39,12 @@ export function jsonLines({ value }: MaskedDocument, folds: ReadonlySet<string>)
       ? value.map((item, index) => ({ name: index, prefix: [], item }))
       : Object.entries(value as { readonly [name: string]: DocumentValue }).map(([name, item]) => ({
           name,
-          prefix: [linePiece(formatJsonScalar(name), 'key'), linePiece(': ', 'sign')],
+          prefix: [span(formatJsonScalar(name), FIELD), span(': ', QUIET)],
           item,
         }))
     for (const [index, { name, prefix, item }] of parts.entries()) {
       const comma = index === parts.length - 1 ? '' : ','
-      addValue([linePiece(indent, 'blank'), ...prefix], item, childPath(path, name), indent, comma)
+      addValue([span(indent), ...prefix], item, childPath(path, name), indent, comma)
     }
   }
 }

@@ -1,5 +1,8 @@
 import { formatCount } from '../../../basics/text.ts'
-import { childPath, type DocumentLine, type LinePiece, linePiece } from './document.ts'
+import type { Row, Span } from '../../components/text/row.ts'
+import { span } from '../../components/text/row.ts'
+import { FIELD, QUIET } from '../../components/theme/theme.ts'
+import { childPath, type DocumentLine } from './document.ts'
 import type { DocumentValue, MaskedDocument } from './mask-document.ts'
 
 /**
@@ -12,22 +15,22 @@ export function yamlLines(
   folds: ReadonlySet<string>,
 ): readonly DocumentLine[] {
   const lines: DocumentLine[] = []
-  add('', [linePiece(`# ${name}`, 'note')])
+  add('', [span(`# ${name}`, QUIET)])
   if (isContainer(value)) addParts(value, '', '')
   else addValue([], value, '', '')
   return lines
 
-  function add(path: string, pieces: readonly LinePiece[], fold: DocumentLine['fold'] = 'none') {
-    lines.push({ path, valuePath: path, pieces, fold })
+  function add(path: string, row: Row, fold: DocumentLine['fold'] = 'none') {
+    lines.push({ path, valuePath: path, row, fold })
   }
 
   /** `prefix`: the text before the value in its line, `name:` or `-`. `indent`: of that line. */
-  function addValue(prefix: readonly LinePiece[], value: DocumentValue, path: string, indent: string) {
+  function addValue(prefix: Row, value: DocumentValue, path: string, indent: string) {
     const start = prefix.length === 0 ? [] : [...prefix, BLANK]
     if (typeof value === 'string' && canBeBlock(value)) return addBlock(start, value, path, indent)
-    if (!isContainer(value)) return add(path, [...start, scalarPiece(value), ...commentOn(path)])
-    if (sizeOf(value) === 0) return add(path, [...start, linePiece(Array.isArray(value) ? '[]' : '{}', 'value')])
-    if (folds.has(path)) return add(path, [...start, linePiece(formatFoldedValue(value), 'note')], 'closed')
+    if (!isContainer(value)) return add(path, [...start, scalarSpan(value), ...commentOn(path)])
+    if (sizeOf(value) === 0) return add(path, [...start, span(Array.isArray(value) ? '[]' : '{}')])
+    if (folds.has(path)) return add(path, [...start, span(formatFoldedValue(value), QUIET)], 'closed')
     const isItem = prefix.at(-1)?.text === '-'
     if (!isItem) {
       add(path, prefix, 'open')
@@ -38,41 +41,41 @@ export function yamlLines(
     joinFirst(first, prefix, path)
   }
 
-  function commentOn(path: string): readonly LinePiece[] {
-    return path === decodedPath ? [linePiece('  # decoded from base64', 'note')] : []
+  function commentOn(path: string): Row {
+    return path === decodedPath ? [span('  # decoded from base64', QUIET)] : []
   }
 
   /** Puts the first field of a list item into the item's own line. */
-  function joinFirst(index: number, prefix: readonly LinePiece[], path: string) {
+  function joinFirst(index: number, prefix: Row, path: string) {
     const line = lines[index]
     if (line === undefined) return
-    const [, ...pieces] = line.pieces
-    lines[index] = { path, valuePath: line.valuePath, pieces: [...prefix, BLANK, ...pieces], fold: 'open' }
+    const [, ...rest] = line.row
+    lines[index] = { path, valuePath: line.valuePath, row: [...prefix, BLANK, ...rest], fold: 'open' }
   }
 
   function addParts(value: Container, path: string, indent: string) {
-    const blank = linePiece(indent, 'blank')
+    const blank = span(indent)
     if (Array.isArray(value)) {
       for (const [index, item] of value.entries()) addValue([blank, ITEM], item, childPath(path, index), indent)
       return
     }
     for (const [name, item] of Object.entries(value as Fields)) {
-      addValue([blank, linePiece(formatYamlScalar(name), 'key'), COLON], item, childPath(path, name), indent)
+      addValue([blank, span(formatYamlScalar(name), FIELD), COLON], item, childPath(path, name), indent)
     }
   }
 
-  function addBlock(start: readonly LinePiece[], text: string, path: string, indent: string) {
+  function addBlock(start: Row, text: string, path: string, indent: string) {
     const comment = commentOn(path)
     const rows = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n')
     if (folds.has(path)) {
-      return add(path, [...start, linePiece(`| … ${formatCount(rows.length, 'line')}`, 'note'), ...comment], 'closed')
+      return add(path, [...start, span(`| … ${formatCount(rows.length, 'line')}`, QUIET), ...comment], 'closed')
     }
-    add(path, [...start, linePiece(formatBlockHeader(text), 'sign'), ...comment], 'open')
+    add(path, [...start, span(formatBlockHeader(text), QUIET), ...comment], 'open')
     for (const [index, row] of rows.entries()) {
       lines.push({
         path: `${path}#${index}`,
         valuePath: path,
-        pieces: row === '' ? [] : [linePiece(`${indent}  `, 'blank'), linePiece(row, 'text')],
+        row: row === '' ? [] : [span(`${indent}  `), span(row)],
         fold: 'none',
       })
     }
@@ -82,9 +85,9 @@ export function yamlLines(
 type Fields = { readonly [name: string]: DocumentValue }
 type Container = readonly DocumentValue[] | Fields
 
-const BLANK = linePiece(' ', 'blank')
-const ITEM = linePiece('-', 'sign')
-const COLON = linePiece(':', 'sign')
+const BLANK = span(' ')
+const ITEM = span('-', QUIET)
+const COLON = span(':', QUIET)
 
 export const isContainer = (value: DocumentValue): value is Container => typeof value === 'object' && value !== null
 
@@ -94,8 +97,7 @@ export const sizeOf = (value: Container): number => (Array.isArray(value) ? valu
 export const formatFoldedValue = (value: Container): string =>
   Array.isArray(value) ? `[…] ${formatCount(value.length, 'item')}` : `{…} ${formatCount(sizeOf(value), 'key')}`
 
-const scalarPiece = (value: null | boolean | number | bigint | string): LinePiece =>
-  linePiece(formatYamlScalar(value), typeof value === 'string' ? 'text' : 'value')
+const scalarSpan = (value: null | boolean | number | bigint | string): Span => span(formatYamlScalar(value))
 
 /** The header says how the block ends, and how far it is indented if its first line begins with a blank. */
 function formatBlockHeader(text: string): string {

@@ -1,6 +1,7 @@
 import { runWithTimeout } from '../../../basics/clock.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import type { LogLine } from '../../../swarm/logs/line.ts'
+import { plainText } from '../../components/log/ansi-colours.ts'
 import type { LogChunk } from '../../state/log.ts'
 
 /** A parsed search. With a problem it finds nothing. */
@@ -42,12 +43,6 @@ function parse(text: string): Search {
 }
 
 const escapeExpression = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&')
-
-/** Without the colour sequences. */
-export const plainText = ({ text }: Pick<LogLine, 'text'>): string =>
-  text.includes('\u001b') ? text.replace(ANSI_COLOURS, '') : text
-
-const ANSI_COLOURS = /\u001b\[[\d;:]*m/g
 
 /** Characters of a line that are searched: some lines are whole files. */
 const MAX_SEARCHED_LENGTH = 16_384

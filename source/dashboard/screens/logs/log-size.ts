@@ -1,16 +1,14 @@
+import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
+import { plainText } from '../../components/log/ansi-colours.ts'
 import type { OpenLog } from '../../state/log.ts'
 import type { State } from '../../state/state.ts'
 import { bodySize } from '../../state/terminal-size.ts'
 import type { LogLineList } from './log-lines.ts'
 import { isLogFullScreen, logOptionsOf } from './log-options.ts'
 import { listLogProblems } from './log-problems.ts'
-import { plainText } from './log-search.ts'
 
 /** More would leave too little room for the log. */
 export const MAX_LOG_PROBLEMS = 3
-
-const BORDER_COLUMNS = 4
-const BORDER_ROWS = 2
 
 /** The cells for lines. In full screen there is no border, but one row for the title. */
 export function logArea(state: State, log: OpenLog): { readonly rows: number; readonly columns: number } {

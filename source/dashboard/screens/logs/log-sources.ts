@@ -5,7 +5,7 @@ import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { LogSubject } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { servicesByStack } from '../services/services.ts'
+import { servicesByStack } from '../services/services.tsx'
 
 /** Each source needs a connection. Over ssh, that is one process here and two on the host. */
 const MAX_SOURCES = 20

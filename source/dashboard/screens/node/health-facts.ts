@@ -8,9 +8,11 @@ import {
   type NodeHealth,
 } from '../../../swarm/nodes/health.ts'
 import type { NodeAdvice } from '../../../swarm/nodes/node-problem.ts'
-import { commandLine, type Fact, fact, heading, piece } from '../fact.ts'
+import { commandLine, type Fact, fact, heading } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 
-const NOT_REPORTED = piece('not reported', 'quiet')
+const NOT_REPORTED = span('not reported', QUIET)
 
 /** The disk, images and clock of a node, or why they are not known. `isLive`: false in the past. */
 export function healthFacts(
@@ -19,29 +21,26 @@ export function healthFacts(
   advice: NodeAdvice | null,
   isLive: boolean,
 ): readonly Fact[] {
-  const title = heading('Health', piece("  read from the node's own engine", 'quiet'))
+  const title = heading('Health', span("  read from the node's own engine", QUIET))
   if (entry.node.state === 'down') return []
   if (advice !== null) {
     const { text, command } = advice
     const fix = command === '' ? [] : [{ id: 'access command', label: '', ...commandLine('', command) }]
-    return [title, fact('access', piece(text, 'warning')), ...fix]
+    return [title, fact('access', span(text, WARNING)), ...fix]
   }
-  if (health === undefined) return isLive ? [title, fact('disk', piece('reading…', 'quiet'))] : []
+  if (health === undefined) return isLive ? [title, fact('disk', span('reading…', QUIET))] : []
   const { disk, images, clock } = health
-  const pruneHint = piece(isLive && images?.count ? '  :prune lists them' : '', 'quiet')
+  const pruneHint = span(isLive && images?.count ? '  :prune lists them' : '', QUIET)
   return [
     title,
     disk === null
-      ? fact('disk', piece('not reported: only ssh and local sockets show it', 'quiet'))
-      : fact(
-          'disk',
-          isDiskLow(disk) ? piece(`low: ${formatDiskSpace(disk)}`, 'warning') : piece(formatDiskSpace(disk)),
-        ),
-    fact('images', images === null ? NOT_REPORTED : piece(formatUnusedImages(images)), pruneHint),
+      ? fact('disk', span('not reported: only ssh and local sockets show it', QUIET))
+      : fact('disk', isDiskLow(disk) ? span(`low: ${formatDiskSpace(disk)}`, WARNING) : span(formatDiskSpace(disk))),
+    fact('images', images === null ? NOT_REPORTED : span(formatUnusedImages(images)), pruneHint),
     entry.isSelf
-      ? fact('clock', piece('the other nodes are compared with it', 'quiet'))
+      ? fact('clock', span('the other nodes are compared with it', QUIET))
       : clock === null
         ? fact('clock', NOT_REPORTED)
-        : fact('clock', piece(formatClockComparison(clock), isClockOff(clock) ? 'warning' : 'plain')),
+        : fact('clock', span(formatClockComparison(clock), isClockOff(clock) ? WARNING : PLAIN)),
   ]
 }

@@ -16,6 +16,11 @@ import { holdsResources, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { type GenericResource, readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import { explainEngineState } from '../../../swarm/snapshot/snapshot.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
+import type { FactPart } from '../../components/facts/fact.ts'
+import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import type { Look } from '../../components/theme/theme.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
@@ -23,7 +28,6 @@ import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observa
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { bar, type Fact, fact, factList, heading, type Piece, type PieceWeight, piece } from '../fact.ts'
 import { healthFacts } from './health-facts.ts'
 import { measureNodeStateAgeMs } from './node-state-age.ts'
 
@@ -90,39 +94,39 @@ function statusFacts(
 ): readonly Fact[] {
   const { node } = entry
   const agePiece = (at: number | undefined) =>
-    piece(at === undefined ? '' : `  for at least ${formatShortDuration(now - at)}`, 'quiet')
+    span(at === undefined ? '' : `  for at least ${formatShortDuration(now - at)}`, QUIET)
   const isLeader = node.manager?.isLeader === true && leader?.nodeId === node.id
   return [
     fact(
       'state',
-      piece(capitalise(node.state), node.state === 'ready' ? 'good' : node.state === 'down' ? 'danger' : 'warning'),
-      piece(node.stateMessage === '' ? '' : `: ${node.stateMessage}`),
+      span(capitalise(node.state), node.state === 'ready' ? GOOD : node.state === 'down' ? DANGER : WARNING),
+      span(node.stateMessage === '' ? '' : `: ${node.stateMessage}`),
       agePiece(statusTimes === undefined ? undefined : now - stateAgeMs),
     ),
     fact(
       'availability',
-      piece(AVAILABILITY_TEXTS[node.availability], node.availability === 'active' ? 'plain' : 'warning'),
+      span(AVAILABILITY_TEXTS[node.availability], node.availability === 'active' ? PLAIN : WARNING),
       agePiece(statusTimes?.availabilitySince),
     ),
     ...(node.availability === 'drain' ? [remainingTasksFact(entry)] : []),
     ...lockFacts(entry),
-    fact('role', piece(node.role, 'strong'), piece(entry.isSelf ? '  swarmtop is connected to it' : '', 'quiet')),
+    fact('role', span(node.role, STRONG), span(entry.isSelf ? '  swarmtop is connected to it' : '', QUIET)),
     ...managerFacts(entry, agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
-    fact('hostname', piece(node.hostname || 'unknown')),
-    fact('address', piece(node.address || 'unknown')),
-    { ...fact('ID', piece(node.id)), copies: node.id },
+    fact('hostname', span(node.hostname || 'unknown')),
+    fact('address', span(node.address || 'unknown')),
+    { ...fact('ID', span(node.id)), copies: node.id },
   ]
 }
 
 function engineStateFact({ isSelf }: ClusterNode, { snapshot }: Cluster): readonly Fact[] {
   const text = isSelf ? explainEngineState(snapshot) : null
-  return text === null ? [] : [fact('engine state', piece(text, 'warning'))]
+  return text === null ? [] : [fact('engine state', span(text, WARNING))]
 }
 
 /** Any client can write this label, so the text is untrusted. */
 function lockFacts({ node }: ClusterNode): readonly Fact[] {
   const lock = readLock(node)
-  return lock === null ? [] : [fact('maintenance', piece(formatLock(lock), 'warning'))]
+  return lock === null ? [] : [fact('maintenance', span(formatLock(lock), WARNING))]
 }
 
 const AVAILABILITY_TEXTS = {
@@ -134,20 +138,20 @@ const AVAILABILITY_TEXTS = {
 /** After a drain, a node still has tasks that are stopping, and tasks of jobs: Swarm leaves those running. */
 function remainingTasksFact({ tasks, node }: ClusterNode): Fact {
   const left = tasks.filter(task => !isTerminal(task.state) && task.nodeId !== '').length
-  if (left === 0) return fact('drained', piece('no tasks left', 'good'))
-  const weight = node.state === 'down' ? 'plain' : 'warning'
-  return fact('drained', piece(`${formatCount(left, 'task')} left: stopping, or part of a job`, weight))
+  if (left === 0) return fact('drained', span('no tasks left', GOOD))
+  const look = node.state === 'down' ? PLAIN : WARNING
+  return fact('drained', span(`${formatCount(left, 'task')} left: stopping, or part of a job`, look))
 }
 
-function managerFacts({ node }: ClusterNode, since: Piece): readonly Fact[] {
+function managerFacts({ node }: ClusterNode, since: FactPart): readonly Fact[] {
   const { manager, role } = node
   if (manager === null) {
-    return role === 'manager' ? [fact('manager', piece('not a raft member yet, or no longer', 'warning'))] : []
+    return role === 'manager' ? [fact('manager', span('not a raft member yet, or no longer', WARNING))] : []
   }
-  const weight: PieceWeight = manager.reachability === 'reachable' ? 'good' : 'danger'
+  const look: Look = manager.reachability === 'reachable' ? GOOD : DANGER
   return [
-    fact('manager', piece(formatManagerStatus(node), manager.isLeader ? 'strong' : weight), since),
-    fact('raft address', piece(manager.address)),
+    fact('manager', span(formatManagerStatus(node), manager.isLeader ? STRONG : look), since),
+    fact('raft address', span(manager.address)),
   ]
 }
 
@@ -158,12 +162,12 @@ function taskFacts({ tasks, node }: ClusterNode, cluster: Cluster): readonly Fac
   const pins = pinnedServices(cluster).get(node.id) ?? []
   return [
     heading('Tasks'),
-    fact('tasks', piece(counts.length === 0 ? 'none' : counts.join(', '))),
+    fact('tasks', span(counts.length === 0 ? 'none' : counts.join(', '))),
     ...factList(
       'pinned here',
       pins.map(({ service, constraint }) => ({
         name: `${service.service.id} ${constraint}`,
-        pieces: [piece(service.service.name, 'strong'), piece(`  ${constraint}`, 'quiet')],
+        parts: [span(service.service.name, STRONG), span(`  ${constraint}`, QUIET)],
         opens: screenOf({ kind: 'service', id: service.service.id }),
       })),
     ),
@@ -202,7 +206,7 @@ function resourceFacts(
   const used = usage === null ? null : sumUsage(usage)
   const details = detailsOf(resource)
   return [
-    heading('Resources', piece(`  reserved${used === null ? '' : ' and used'} by tasks`, 'quiet')),
+    heading('Resources', span(`  reserved${used === null ? '' : ' and used'} by tasks`, QUIET)),
     amountFact('CPU', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
     ...(used === null ? [] : [usedFact('CPU used', used.nanoCpus, capacity.nanoCpus, formatCores)]),
     amountFact('memory', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
@@ -212,27 +216,27 @@ function resourceFacts(
 }
 
 function amountFact(label: string, reserved: number, capacity: number, format: (amount: number) => string): Fact {
-  if (capacity === 0) return fact(label, piece(`${format(reserved)} reserved, total unknown`))
+  if (capacity === 0) return fact(label, span(`${format(reserved)} reserved, total unknown`))
   const share = reserved / capacity
-  const weight: PieceWeight = share > 0.9 ? 'warning' : 'good'
+  const look: Look = share > 0.9 ? WARNING : GOOD
   const free = reserved > capacity ? 'over' : 'free'
   return fact(
     label,
-    bar(share, weight),
-    piece(`${formatPercent(share).padStart(4)}  `, share > 0.9 ? 'warning' : 'plain'),
-    piece(`${format(reserved)} of ${format(capacity)} reserved, `),
-    piece(`${format(Math.abs(capacity - reserved))} ${free}`, 'strong'),
+    meter(share, look),
+    span(`${formatPercent(share).padStart(4)}  `, share > 0.9 ? WARNING : PLAIN),
+    span(`${format(reserved)} of ${format(capacity)} reserved, `),
+    span(`${format(Math.abs(capacity - reserved))} ${free}`, STRONG),
   )
 }
 
 function usedFact(label: string, used: number | null, capacity: number, format: (amount: number) => string): Fact {
-  if (used === null) return fact(label, piece('not reported', 'quiet'))
-  if (capacity === 0) return fact(label, piece(`${format(used)} used`))
+  if (used === null) return fact(label, span('not reported', QUIET))
+  if (capacity === 0) return fact(label, span(`${format(used)} used`))
   const share = used / capacity
   return fact(
     label,
-    bar(share, share > 0.9 ? 'warning' : 'good'),
-    piece(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)} used`),
+    meter(share, share > 0.9 ? WARNING : GOOD),
+    span(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)} used`),
   )
 }
 
@@ -258,13 +262,13 @@ const detailsOf = (resource: Resource | null) =>
 
 function labelFacts(title: string, label: string, labels: Readonly<Record<string, string>>): readonly Fact[] {
   const entries = Object.entries(labels)
-  if (entries.length === 0) return [heading(title), fact(`${label}s`, piece('none', 'quiet'))]
+  if (entries.length === 0) return [heading(title), fact(`${label}s`, span('none', QUIET))]
   return [
     heading(title),
     ...entries.map(([name, value]) => ({
       id: `${label} ${name}`,
       label: name,
-      pieces: [piece(value === '' ? '(no value)' : maskSetting(name, value), value === '' ? 'quiet' : 'plain')],
+      parts: [span(value === '' ? '(no value)' : maskSetting(name, value), value === '' ? QUIET : PLAIN)],
       copies: value === '' ? name : `${name}=${maskSetting(name, value)}`,
     })),
   ]
@@ -274,13 +278,13 @@ function engineFacts({ node }: ClusterNode, resource: Resource | null): readonly
   const details = detailsOf(resource)
   return [
     heading('Engine'),
-    fact('engine', piece(node.engineVersion || 'unknown')),
-    fact('platform', piece(formatPlatform(node) || 'unknown')),
+    fact('engine', span(node.engineVersion || 'unknown')),
+    fact('platform', span(formatPlatform(node) || 'unknown')),
     ...factList(
       'engine labels',
       Object.entries(node.engineLabels).map(([name, value]) => ({
         name,
-        pieces: [piece(`${name}=${maskSetting(name, value)}`)],
+        parts: [span(`${name}=${maskSetting(name, value)}`)],
       })),
     ),
     ...(details === null ? [unreadPluginsFact(resource)] : detailFacts(details)),
@@ -289,19 +293,19 @@ function engineFacts({ node }: ClusterNode, resource: Resource | null): readonly
 
 function unreadPluginsFact(resource: Resource | null): Fact {
   const isFailed = resource !== null && resource.problem !== null
-  return fact('plugins', piece(isFailed ? 'could not be read' : 'loading…', isFailed ? 'warning' : 'quiet'))
+  return fact('plugins', span(isFailed ? 'could not be read' : 'loading…', isFailed ? WARNING : QUIET))
 }
 
 function detailFacts({ plugins, certificateIssuer }: ReturnType<typeof readNodeDetails>): readonly Fact[] {
   return [
-    ...[...plugins].map(([kind, names]) => fact(`${kind.toLowerCase()} plugins`, piece(names.join(', ')))),
-    ...(certificateIssuer === '' ? [] : [fact('TLS issuer', piece(certificateIssuer))]),
+    ...[...plugins].map(([kind, names]) => fact(`${kind.toLowerCase()} plugins`, span(names.join(', ')))),
+    ...(certificateIssuer === '' ? [] : [fact('TLS issuer', span(certificateIssuer))]),
   ]
 }
 
 function ageFacts({ node }: ClusterNode, now: number): readonly Fact[] {
   return [
-    fact('joined', piece(node.createdAt === 0 ? 'unknown' : `${formatDockerDuration(now - node.createdAt)} ago`)),
-    fact('last change', piece(node.updatedAt === 0 ? 'unknown' : `${formatDockerDuration(now - node.updatedAt)} ago`)),
+    fact('joined', span(node.createdAt === 0 ? 'unknown' : `${formatDockerDuration(now - node.createdAt)} ago`)),
+    fact('last change', span(node.updatedAt === 0 ? 'unknown' : `${formatDockerDuration(now - node.updatedAt)} ago`)),
   ]
 }

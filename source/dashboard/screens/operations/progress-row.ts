@@ -1,16 +1,18 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { type Row, span } from '../../components/text/row.ts'
-import { glyphsOf, type Looks, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import type { State } from '../../state/state.ts'
 import { formatTrackedProgress, type TrackedOperation } from './tracked-operations.ts'
 
 /** `drain w1 [####......] 3/5 moving its tasks 12 s`, for a sequence `drain w1 and w2 1/2 [#.........] drain w2: …`. */
-export function progressRow(tracked: TrackedOperation, now: number, looks: Looks): Row {
+export function progressRow(state: State, tracked: TrackedOperation): Row {
   return [
     span(`${tracked.name} `, STRONG),
     ...sequenceStepSpans(tracked),
-    ...progressBar(tracked, looks),
+    span(formatProgressBar(state, tracked)),
     span(formatTrackedProgress(tracked), WARNING),
-    span(` ${formatShortDuration(now - tracked.startedAt)}`, QUIET),
+    span(` ${formatShortDuration(state.now - tracked.startedAt)}`, QUIET),
   ]
 }
 
@@ -22,13 +24,13 @@ function sequenceStepSpans({ sequence }: TrackedOperation): Row {
 }
 
 /** The progress of the running operation. Empty if it has a single step. */
-export function progressBar({ running }: TrackedOperation, looks: Looks): Row {
+export function formatProgressBar(state: State, { running }: TrackedOperation): string {
   const progress = running?.progress
-  if (progress?.kind !== 'running' || progress.total <= 1) return []
+  if (progress?.kind !== 'running' || progress.total <= 1) return ''
   const { done, total } = progress
-  const { barStart, barEnd, running: filled, waiting } = glyphsOf(looks)
+  const { barStart, barEnd, running: filled, waiting } = typesetterOf(state).glyphs
   const cells = Math.round((Math.min(done, total) / total) * BAR_CELLS)
-  return [span(`${barStart}${filled.repeat(cells)}${waiting.repeat(BAR_CELLS - cells)}${barEnd} ${done}/${total} `)]
+  return `${barStart}${filled.repeat(cells)}${waiting.repeat(BAR_CELLS - cells)}${barEnd} ${done}/${total} `
 }
 
 const BAR_CELLS = 10

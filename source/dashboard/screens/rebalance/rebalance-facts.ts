@@ -8,13 +8,15 @@ import {
   type RebalanceRow,
 } from '../../../operations/rebalance/plan-rebalance.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { commandLine, type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { PLAIN, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { bar, commandLine, type Fact, fact, factList, heading, type PieceWeight, piece } from '../fact.ts'
-import { factsPanel } from '../facts-panel.ts'
-import type { PanelDefinition } from '../panel.ts'
-import { findSelectedId, findSelectedRow } from '../rows.ts'
-import { REBALANCE } from './rebalance.ts'
+import { factsPanel } from '../panels/facts-panel.tsx'
+import type { PanelDefinition } from '../panels/panel.ts'
+import { findSelectedId, findSelectedRow } from '../panels/rows.ts'
+import { REBALANCE } from './rebalance.tsx'
 
 /** The selected service: why it is chosen or not, where its tasks go, and what an update of it does. */
 export const PLACEMENT: PanelDefinition<Fact, 'rebalance-facts'> = factsPanel({
@@ -42,7 +44,7 @@ const factsOf = memoizePair((cluster: Cluster, row: RebalanceRow): readonly Fact
   const maxTasks = Math.max(1, ...taskCounts.flatMap(({ now, after }) => [now, after]))
   return [
     heading(service.name),
-    fact(row.isChosen ? 'chosen' : 'not chosen', piece(explainRebalanceRow(row))),
+    fact(row.isChosen ? 'chosen' : 'not chosen', span(explainRebalanceRow(row))),
     ...taskCounts.map(taskCount => taskCountFact(taskCount, maxTasks)),
     ...(row.eligibility.kind === 'never' ? [] : updateFacts(row, cluster)),
   ]
@@ -52,9 +54,9 @@ function taskCountFact({ node, now, after }: NodeTaskCount, maxTasks: number): F
   return {
     id: `node ${node.node.id}`,
     label: node.name,
-    pieces: [
-      bar(after / maxTasks),
-      piece(now === after ? String(now) : `${now} → ${after}`, now === after ? 'plain' : 'strong'),
+    parts: [
+      meter(after / maxTasks),
+      span(now === after ? String(now) : `${now} → ${after}`, now === after ? PLAIN : STRONG),
     ],
     opens: screenOf({ kind: 'node', id: node.node.id }),
   }
@@ -68,11 +70,9 @@ function updateFacts({ entry }: RebalanceRow, cluster: Cluster): readonly Fact[]
       'update',
       explainForceUpdate(entry, cluster).map(({ weight, text }) => ({
         name: text,
-        pieces: [piece(text, WEIGHTS[weight])],
+        parts: [span(text, weightLook(weight))],
       })),
     ),
     { id: 'command', label: 'command', ...commandLine('', command) },
   ]
 }
-
-const WEIGHTS = { info: 'plain', warning: 'warning', danger: 'danger' } as const satisfies Record<string, PieceWeight>

@@ -1,8 +1,10 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import { type EngineProblem, explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
-import { type Row, span, wrapText } from '../../components/text/row.ts'
-import { DANGER, glyphsOf, type Looks, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { useFooter } from '../../components/panel.tsx'
+import { type Row, span } from '../../components/text/row.ts'
+import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 
@@ -13,25 +15,21 @@ export type ResourceStatus = {
   /** The age of stale data. */
   readonly age: Row
   /** Why the last request failed. */
-  readonly problem: readonly Row[]
+  readonly footer: readonly Row[]
 }
 
-/** `width`: for the lines of the problem. */
-export function resourceStatus(state: State, ref: ResourceRef, width: number, looks: Looks): ResourceStatus {
+export function useResourceStatus(ref: ResourceRef): ResourceStatus {
+  const state = useDashboardState()
   const { receivedAt = null, problem = null } = findResource(state, ref) ?? {}
   const age = receivedAt === null ? 0 : state.now - receivedAt
-  const { warning } = glyphsOf(looks)
-  const problemText = problem === null ? '' : `${warning} ${formatProblem(problem)}`
+  const footer = useFooter(
+    problem === null ? [] : [{ text: `▲ ${formatProblem(problem)}`, look: DANGER, maxRows: MAX_PROBLEM_ROWS }],
+  )
   return {
     placeholder: receivedAt !== null ? null : problem === null ? formatPlaceholder(state, ref) : 'No data',
     age:
       age < STALE_AFTER_MS ? [] : [span(`data is ${formatShortDuration(age)} old`, problem === null ? QUIET : WARNING)],
-    problem:
-      problemText === ''
-        ? []
-        : wrapText(problemText, width, looks)
-            .slice(0, MAX_PROBLEM_ROWS)
-            .map(line => [span(line, DANGER)]),
+    footer,
   }
 }
 

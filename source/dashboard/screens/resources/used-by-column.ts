@@ -1,6 +1,6 @@
 import { span } from '../../components/text/row.ts'
 import { PLAIN, QUIET } from '../../components/theme/theme.ts'
-import type { Column } from '../column.ts'
+import type { Column } from '../panels/column.ts'
 
 /** The services that use an object. If there are more than three, their number comes first. */
 export const usedByColumn = (rank: number): Column<{ readonly usedBy: readonly string[] }> => ({

@@ -7,9 +7,10 @@ import {
   RECREATE_SERVICE_ADVICE,
 } from '../../../swarm/cluster/removed-references.ts'
 import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
+import { commandLine, type Fact, type FactLine, fact, factList } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
-import { commandLine, type Fact, type FactLine, fact, factList, piece } from '../fact.ts'
 
 /** An operation that finishes an update that Swarm does not finish by itself. */
 export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
@@ -47,11 +48,11 @@ export function finishFacts(entry: ClusterService, cluster: Cluster, keys: reado
   if (removed !== null) {
     const { next, command } = explainReferenceReplacement(removed, entry.service)
     return factList('what to do', [
-      { name: 'replace', pieces: [piece(next)] },
+      { name: 'replace', parts: [span(next)] },
       { name: 'replace command', ...commandLine('', command) },
     ])
   }
-  if (canBeMissingNetwork(entry)) return [fact('what to do', piece(RECREATE_SERVICE_ADVICE))]
+  if (canBeMissingNetwork(entry)) return [fact('what to do', span(RECREATE_SERVICE_ADVICE))]
   const waysToFinish = findWaysToFinish(entry, cluster).map((way): FactLine => {
     const key = findKeyName(keys, way)
     const label = `${FINISH_LABELS[way]}${key && ` (${key})`}: `
@@ -60,7 +61,7 @@ export function finishFacts(entry: ClusterService, cluster: Cluster, keys: reado
   // A forced update is also an update.
   const newUpdate = waysToFinish.some(({ name: way }) => way === 'force-update')
     ? []
-    : [{ name: 'update', pieces: [piece('fix the cause, then update again')] }]
+    : [{ name: 'update', parts: [span('fix the cause, then update again')] }]
   return factList('what to do', [...newUpdate, ...waysToFinish])
 }
 

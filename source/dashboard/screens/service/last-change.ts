@@ -6,10 +6,12 @@ import { MASK } from '../../../swarm/masking/masking.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../../../swarm/snapshot/diff-specs.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { asObject } from '../../../swarm/snapshot/read-field.ts'
+import { type Fact, heading } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
-import { type Fact, heading, piece } from '../fact.ts'
 import { findShownService } from '../shown-service.ts'
 
 /** The page about the last change of a service's spec. */
@@ -35,7 +37,7 @@ const factsOf = memoizeLast(
         changed === 0
           ? NOTHING_DIFFERS[whyNothingDiffers(PreviousSpec, Spec)]
           : `${formatCount(changed, 'setting')} changed`,
-        piece(isRolledBack(entry) ? '  by the rollback' : '', 'quiet'),
+        span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
       ),
       ...settingLines(settings),
     ]
@@ -50,8 +52,8 @@ const NOTHING_DIFFERS = {
 
 function unreadFact(resource: Resource | null): Fact {
   const problem = resource?.problem ?? null
-  if (problem === null) return { id: 'unread', label: '', pieces: [piece('loading…', 'quiet')] }
-  return { id: 'unread', label: '', pieces: [piece(`could not be read: ${explainEngineProblem(problem)}`, 'warning')] }
+  if (problem === null) return { id: 'unread', label: '', parts: [span('loading…', QUIET)] }
+  return { id: 'unread', label: '', parts: [span(`could not be read: ${explainEngineProblem(problem)}`, WARNING)] }
 }
 
 /** An automatic rollback leaves no previous spec to compare with: it restored that spec. */
@@ -59,7 +61,7 @@ function noPreviousSpecFacts(entry: ClusterService): readonly Fact[] {
   const text = isRolledBack(entry)
     ? 'rolled back: Swarm keeps no earlier settings to compare with'
     : 'never changed since it was created'
-  return [{ id: 'never', label: '', pieces: [piece(text, 'quiet')] }]
+  return [{ id: 'never', label: '', parts: [span(text, QUIET)] }]
 }
 
 const isRolledBack = ({ service }: ClusterService): boolean => service.update?.state.startsWith('rollback') ?? false
@@ -93,22 +95,20 @@ function settingLines(settings: readonly SettingChange[]): readonly Fact[] {
 const unchangedLine = (count: number, before: string): Fact => ({
   id: `same before ${before}`,
   label: '',
-  pieces: [piece(`  ${formatCount(count, 'setting')} unchanged`, 'quiet')],
+  parts: [span(`  ${formatCount(count, 'setting')} unchanged`, QUIET)],
 })
 
 function changeLines({ title, before, after, isSecret }: SettingChange): readonly Fact[] {
   if (isSecret && before !== null && after !== null) {
-    return [{ id: `~ ${title}`, label: '', pieces: [piece(`~ ${title}=${MASK} → ${MASK}`, 'warning')] }]
+    return [{ id: `~ ${title}`, label: '', parts: [span(`~ ${title}=${MASK} → ${MASK}`, WARNING)] }]
   }
   const formatValue = (value: string) => (isSecret ? `=${MASK}` : value === '' ? '' : `: ${value}`)
   return [
     ...(before === null
       ? []
-      : [
-          { id: `- ${title}`, label: '', pieces: [piece(`- ${title}${formatValue(before)}`, 'danger')], copies: title },
-        ]),
+      : [{ id: `- ${title}`, label: '', parts: [span(`- ${title}${formatValue(before)}`, DANGER)], copies: title }]),
     ...(after === null
       ? []
-      : [{ id: `+ ${title}`, label: '', pieces: [piece(`+ ${title}${formatValue(after)}`, 'good')], copies: title }]),
+      : [{ id: `+ ${title}`, label: '', parts: [span(`+ ${title}${formatValue(after)}`, GOOD)], copies: title }]),
   ]
 }

@@ -1,7 +1,9 @@
 import { formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { evaluatePlacement } from '../../../swarm/cluster/placement.ts'
-import { type Fact, type FactLine, fact, factList, heading, piece } from '../fact.ts'
+import { type Fact, type FactLine, fact, factList, heading } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 
 /** The nodes that match each constraint of a service, and those that match all. */
 export function placementFacts({ service }: ClusterService, { nodes }: Cluster): readonly Fact[] {
@@ -9,20 +11,17 @@ export function placementFacts({ service }: ClusterService, { nodes }: Cluster):
   return [
     heading('Placement'),
     ...(service.constraints.length === 0
-      ? [fact('constraints', piece('none', 'quiet'))]
+      ? [fact('constraints', span('none', QUIET))]
       : constraintFacts(service, nodes)),
     ...factList(
       'spread over',
-      settings.spreadPreferences.map(name => ({ name, pieces: [piece(name)] })),
+      settings.spreadPreferences.map(name => ({ name, parts: [span(name)] })),
     ),
-    ...(maxReplicasPerNode === 0 ? [] : [fact('max replicas', piece(`${maxReplicasPerNode} per node`))]),
+    ...(maxReplicasPerNode === 0 ? [] : [fact('max replicas', span(`${maxReplicasPerNode} per node`))]),
     ...(settings.platforms.length === 0
       ? []
       : [
-          fact(
-            'platforms',
-            piece(settings.platforms.map(({ os, architecture }) => `${os}/${architecture}`).join(', ')),
-          ),
+          fact('platforms', span(settings.platforms.map(({ os, architecture }) => `${os}/${architecture}`).join(', '))),
         ]),
   ]
 }
@@ -32,16 +31,16 @@ function constraintFacts(service: ClusterService['service'], nodes: readonly Clu
   if (error !== null) {
     return [
       ...factList('constraints', service.constraints.map(constraintLine)),
-      fact('nodes', piece(`none: ${error}`, 'danger')),
+      fact('nodes', span(`none: ${error}`, DANGER)),
     ]
   }
   const lines = constraints.map(
     ({ text, met, missed }, index): FactLine => ({
       name: String(index),
-      pieces: [
-        piece(text, 'strong'),
-        piece(`  ${met.length} of ${formatCount(nodes.length, 'node')}`, met.length === 0 ? 'danger' : 'plain'),
-        piece(formatMatchingNodes(met, missed), 'quiet'),
+      parts: [
+        span(text, STRONG),
+        span(`  ${met.length} of ${formatCount(nodes.length, 'node')}`, met.length === 0 ? DANGER : PLAIN),
+        span(formatMatchingNodes(met, missed), QUIET),
       ],
     }),
   )
@@ -50,18 +49,18 @@ function constraintFacts(service: ClusterService['service'], nodes: readonly Clu
     ...factList('constraints', lines),
     fact(
       'nodes',
-      piece(
+      span(
         `${availableNodes.length} of ${formatCount(nodes.length, 'node')}`,
-        availableNodes.length === 0 ? 'danger' : 'good',
+        availableNodes.length === 0 ? DANGER : GOOD,
       ),
-      piece(availableNodes.length === 0 ? '' : `: ${formatNodeList(availableNodes)}`),
-      piece(matchingCount === 0 ? ' meet all constraints' : ''),
+      span(availableNodes.length === 0 ? '' : `: ${formatNodeList(availableNodes)}`),
+      span(matchingCount === 0 ? ' meet all constraints' : ''),
     ),
     ...factList('unavailable', [...Map.groupBy(unavailableNodes, stateOf)].map(unavailableLine)),
   ]
 }
 
-const constraintLine = (text: string, index: number): FactLine => ({ name: String(index), pieces: [piece(text)] })
+const constraintLine = (text: string, index: number): FactLine => ({ name: String(index), parts: [span(text)] })
 
 /** The count says enough if all nodes match, or none. */
 function formatMatchingNodes(met: readonly ClusterNode[], missed: readonly ClusterNode[]): string {
@@ -84,5 +83,5 @@ function stateOf({ node }: ClusterNode): string {
 
 const unavailableLine = ([state, nodes]: readonly [string, readonly ClusterNode[]]): FactLine => ({
   name: state,
-  pieces: [piece(`${formatNodeList(nodes)}: ${state}`, 'warning')],
+  parts: [span(`${formatNodeList(nodes)}: ${state}`, WARNING)],
 })

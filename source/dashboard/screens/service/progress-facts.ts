@@ -23,12 +23,16 @@ import { stateRank } from '../../../swarm/rules/task-states.ts'
 import { isJob, type Service, type ServiceUpdate } from '../../../swarm/snapshot/service.ts'
 import type { UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
+import type { FactPart } from '../../components/facts/fact.ts'
+import { type Fact, type FactLine, fact, factList, heading, meter } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import type { Look } from '../../components/theme/theme.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { bar, type Fact, type FactLine, fact, factList, heading, type Piece, type PieceWeight, piece } from '../fact.ts'
 import { findShownService } from '../shown-service.ts'
 import { finishFacts } from './finish-update.ts'
 
@@ -65,21 +69,21 @@ function updateFacts(
   const isStopped = isPaused || stalled !== null
   const text = describeUpdate(entry, cluster)?.text ?? ''
   return [
-    heading(capitalise(text), piece(`  ${replacedCount} of ${formatCount(slots.length, 'task')} replaced`)),
+    heading(capitalise(text), span(`  ${replacedCount} of ${formatCount(slots.length, 'task')} replaced`)),
     fact(
       'progress',
-      bar(slots.length === 0 ? 1 : replacedCount / slots.length, isStopped ? 'danger' : 'good'),
-      piece(formatStageCounts(slots)),
+      meter(slots.length === 0 ? 1 : replacedCount / slots.length, isStopped ? DANGER : GOOD),
+      span(formatStageCounts(slots)),
     ),
-    ...(isStopped || update.message === '' ? [] : [fact('message', piece(update.message))]),
+    ...(isStopped || update.message === '' ? [] : [fact('message', span(update.message))]),
     ...(isPaused ? causeFacts(entry, cluster) : []),
     ...(stalled === null ? [] : stalledFacts(stalled, now)),
     ...(isStopped ? finishFacts(entry, cluster, keys) : []),
     ...(update.startedAt === null
       ? []
-      : [fact('started', piece(`${formatDockerDuration(now - update.startedAt)} ago`))]),
-    fact('pace', piece(formatUpdatePace(settings))),
-    ...(isStopped ? [] : [fact('next', piece(formatRemaining(slots, settings, update, now)))]),
+      : [fact('started', span(`${formatDockerDuration(now - update.startedAt)} ago`))]),
+    fact('pace', span(formatUpdatePace(settings))),
+    ...(isStopped ? [] : [fact('next', span(formatRemaining(slots, settings, update, now)))]),
     ...failureFacts(findUpdateFailures(entry), cluster, now),
     heading('Slots'),
     ...slots.map(slot => slotFact(slot, entry, cluster, now)),
@@ -134,12 +138,12 @@ function causeFacts(entry: ClusterService, cluster: Cluster): readonly Fact[] {
     failure === null
       ? explainStoppedUpdate(entry, cluster)
       : `${failure.name} ${formatTaskFailure(failure.task, cluster)}`
-  return text === '' ? [] : [fact('cause', piece(text, 'danger'))]
+  return text === '' ? [] : [fact('cause', span(text, DANGER))]
 }
 
 const stalledFacts = ({ since, cause }: StalledUpdate, now: number): readonly Fact[] => [
-  fact('last change', piece(`${formatDockerDuration(now - since)} ago`, 'danger')),
-  fact('cause', piece(cause || 'no task explains it: Swarm has probably lost track of the update', 'danger')),
+  fact('last change', span(`${formatDockerDuration(now - since)} ago`, DANGER)),
+  fact('cause', span(cause || 'no task explains it: Swarm has probably lost track of the update', DANGER)),
 ]
 
 /** Equal failures share one line: count, nodes, and age of the newest. */
@@ -147,19 +151,16 @@ function failureFacts(failures: readonly Task[], cluster: Cluster, now: number):
   const groups = [...Map.groupBy(failures, task => formatTaskEnd(task)).values()]
   const lines = groups.slice(0, MAX_FAILURES).map((tasks): FactLine => {
     const [newest] = tasks
-    if (newest === undefined) return { name: '', pieces: [] }
+    if (newest === undefined) return { name: '', parts: [] }
     const nodes = [...new Set(tasks.map(({ nodeId }) => formatNodeName(nodeId, cluster)))].filter(Boolean)
     const where =
       nodes.length === 0 ? '' : ` on ${nodes.slice(0, MAX_NODES).join(', ')}${nodes.length > MAX_NODES ? ' …' : ''}`
     return {
       name: formatTaskEnd(newest),
-      pieces: [
-        piece(tasks.length === 1 ? '' : `${tasks.length} × `, 'strong'),
-        piece(formatTaskEnd(newest), 'danger'),
-        piece(
-          `${where}, ${tasks.length === 1 ? '' : 'last '}${formatDockerDuration(now - newest.stateAt)} ago`,
-          'quiet',
-        ),
+      parts: [
+        span(tasks.length === 1 ? '' : `${tasks.length} × `, STRONG),
+        span(formatTaskEnd(newest), DANGER),
+        span(`${where}, ${tasks.length === 1 ? '' : 'last '}${formatDockerDuration(now - newest.stateAt)} ago`, QUIET),
       ],
     }
   })
@@ -180,31 +181,35 @@ const formatTaskFailure = (task: Task, cluster: Cluster): string =>
 
 /** A bar that fills up with the state of the new task, as in the docker CLI. The CLI shows at most 20 of them. */
 function slotFact(progress: SlotProgress, entry: ClusterService, cluster: Cluster, now: number): Fact {
-  const weight = STAGE_WEIGHTS[progress.stage]
+  const look = STAGE_LOOKS[progress.stage]
   return createSlotFact(progress.slot, entry, () => [
-    bar(progressShare(progress), weight),
-    piece(formatSlotProgress(progress, cluster, now), weight),
+    meter(progressShare(progress), look),
+    span(formatSlotProgress(progress, cluster, now), look),
   ])
 }
 
 /** A service can have thousands of slots, and the screen shows a few. The getter formats a slot when it is drawn. */
-function createSlotFact({ key, name }: Slot, { service }: ClusterService, createPieces: () => readonly Piece[]): Fact {
+function createSlotFact(
+  { key, name }: Slot,
+  { service }: ClusterService,
+  createParts: () => readonly FactPart[],
+): Fact {
   return {
     id: `slot ${key}`,
     label: name,
     opens: screenOf({ kind: 'slot', serviceId: service.id, slot: key }),
-    get pieces() {
-      return createPieces()
+    get parts() {
+      return createParts()
     },
   }
 }
 
-const STAGE_WEIGHTS: Readonly<Record<SlotProgress['stage'], PieceWeight>> = {
-  new: 'good',
-  starting: 'warning',
-  failed: 'danger',
-  waiting: 'warning',
-  old: 'quiet',
+const STAGE_LOOKS: Readonly<Record<SlotProgress['stage'], Look>> = {
+  new: GOOD,
+  starting: WARNING,
+  failed: DANGER,
+  waiting: WARNING,
+  old: QUIET,
 }
 
 /** Source: docker/cli cli/command/service/progress/progress.go (numberedStates) */
@@ -240,29 +245,29 @@ function idleFacts(entry: ClusterService, cluster: Cluster, now: number): readon
   const { running, desired, service } = entry
   const hasAllTasks = running >= desired
   return [
-    hasAllTasks ? heading('Idle') : heading('Below target', piece('  no update running', 'quiet')),
+    hasAllTasks ? heading('Idle') : heading('Below target', span('  no update running', QUIET)),
     fact(
       'running',
-      bar(desired === 0 ? 1 : running / desired, hasAllTasks ? 'good' : running === 0 ? 'danger' : 'warning'),
-      piece(`${running} of ${desired}`),
+      meter(desired === 0 ? 1 : running / desired, hasAllTasks ? GOOD : running === 0 ? DANGER : WARNING),
+      span(`${running} of ${desired}`),
     ),
-    fact('last update', ...lastUpdatePieces(service, now)),
+    fact('last update', ...lastUpdateParts(service, now)),
     ...(findTaskThatStoppedUpdate(entry) === null ? messageFacts(service) : causeFacts(entry, cluster)),
     ...notRunningFacts(entry, cluster, now),
   ]
 }
 
 const messageFacts = ({ update }: Service): readonly Fact[] =>
-  update === null || update.message === '' ? [] : [fact('message', piece(update.message))]
+  update === null || update.message === '' ? [] : [fact('message', span(update.message))]
 
-function lastUpdatePieces({ update, hasPreviousSpec }: Service, now: number) {
-  if (update === null) return [piece(hasPreviousSpec ? 'none since the last change' : 'never', 'quiet')]
+function lastUpdateParts({ update, hasPreviousSpec }: Service, now: number) {
+  if (update === null) return [span(hasPreviousSpec ? 'none since the last change' : 'never', QUIET)]
   const { startedAt, completedAt } = update
   const ended = completedAt === null ? '' : ` ${formatDockerDuration(now - completedAt)} ago`
   const took =
     completedAt === null || startedAt === null ? '' : `, took ${formatShortDuration(completedAt - startedAt)}`
-  const weight = update.state === 'completed' ? 'good' : 'warning'
-  return [piece(formatUpdateState(update), weight), piece(`${ended}${took}`)]
+  const look = update.state === 'completed' ? GOOD : WARNING
+  return [span(formatUpdateState(update), look), span(`${ended}${took}`)]
 }
 
 function notRunningFacts(entry: ClusterService, cluster: Cluster, now: number): readonly Fact[] {
@@ -271,7 +276,7 @@ function notRunningFacts(entry: ClusterService, cluster: Cluster, now: number): 
   return [
     heading('Not running'),
     ...missing.map(slot =>
-      createSlotFact(slot, entry, () => [piece(formatSlotDownReason(slot, cluster, now), 'warning')]),
+      createSlotFact(slot, entry, () => [span(formatSlotDownReason(slot, cluster, now), WARNING)]),
     ),
   ]
 }
@@ -288,12 +293,12 @@ function jobFacts(entry: ClusterService, cluster: Cluster, now: number): readonl
   return [
     heading(
       isDone ? 'Completed' : running > 0 ? 'Running' : 'Not finished',
-      piece(service.jobIteration === 0 ? '' : `  run ${service.jobIteration + 1}`, 'quiet'),
+      span(service.jobIteration === 0 ? '' : `  run ${service.jobIteration + 1}`, QUIET),
     ),
-    fact('completed', bar(desired === 0 ? 1 : completed / desired, 'good'), piece(`${completed} of ${desired}`)),
-    fact('running', piece(`${running}${atOnce}`)),
-    ...(isDone ? [] : [fact('remaining', piece(String(desired - completed)))]),
-    fact('failed attempts', piece(String(failed.length), failed.length === 0 ? 'plain' : 'warning')),
+    fact('completed', meter(desired === 0 ? 1 : completed / desired, GOOD), span(`${completed} of ${desired}`)),
+    fact('running', span(`${running}${atOnce}`)),
+    ...(isDone ? [] : [fact('remaining', span(String(desired - completed)))]),
+    fact('failed attempts', span(String(failed.length), failed.length === 0 ? PLAIN : WARNING)),
     ...failureFacts(
       failed.toSorted((one, other) => other.stateAt - one.stateAt),
       cluster,
@@ -308,8 +313,8 @@ function jobSlotFact(slot: Slot, entry: ClusterService, cluster: Cluster, now: n
   return createSlotFact(slot, entry, () => {
     const task = slot.liveTask ?? slot.tasks[0]
     const isDone = task?.state === 'complete' && task.jobIteration === entry.service.jobIteration
-    const weight: PieceWeight = isDone ? 'good' : slot.downReason === null ? 'plain' : 'warning'
-    return [bar(isDone ? 1 : slot.isRunning ? 0.5 : 0, weight), piece(formatJobSlot(slot, task, cluster, now), weight)]
+    const look: Look = isDone ? GOOD : slot.downReason === null ? PLAIN : WARNING
+    return [meter(isDone ? 1 : slot.isRunning ? 0.5 : 0, look), span(formatJobSlot(slot, task, cluster, now), look)]
   })
 }
 

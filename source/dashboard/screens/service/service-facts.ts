@@ -11,12 +11,15 @@ import type { Mount } from '../../../swarm/snapshot/mount.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { type FileReference, type Port, type Service, stackOf } from '../../../swarm/snapshot/service.ts'
 import type { HealthCheck, ServiceSettings, UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
+import type { FactPart } from '../../components/facts/fact.ts'
+import { type Fact, type FactLine, fact, factList, heading } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { type Fact, type FactLine, fact, factList, heading, type Piece, piece } from '../fact.ts'
 import { findShownService } from '../shown-service.ts'
 import { placementFacts } from './placement-facts.ts'
 
@@ -54,13 +57,13 @@ function identityFacts(service: Service, now: number): readonly Fact[] {
   const [, digest = ''] = service.image.split('@')
   const stack = stackOf(service)
   return [
-    { ...fact('image', piece(formatImage(service.image), 'strong')), copies: service.image },
-    ...(digest === '' ? [] : [{ ...fact('digest', piece(digest, 'quiet')), copies: digest }]),
-    fact('mode', piece(formatMode(service))),
-    ...(stack === '' ? [] : [{ ...fact('stack', piece(stack)), opens: screenOf({ kind: 'stack', id: stack }) }]),
-    fact('created', piece(formatAge(service.createdAt, now))),
-    fact('last change', piece(formatAge(service.updatedAt, now))),
-    { ...fact('ID', piece(service.id)), copies: service.id },
+    { ...fact('image', span(formatImage(service.image), STRONG)), copies: service.image },
+    ...(digest === '' ? [] : [{ ...fact('digest', span(digest, QUIET)), copies: digest }]),
+    fact('mode', span(formatMode(service))),
+    ...(stack === '' ? [] : [{ ...fact('stack', span(stack)), opens: screenOf({ kind: 'stack', id: stack }) }]),
+    fact('created', span(formatAge(service.createdAt, now))),
+    fact('last change', span(formatAge(service.updatedAt, now))),
+    { ...fact('ID', span(service.id)), copies: service.id },
   ]
 }
 
@@ -83,22 +86,20 @@ function formatMode({ mode }: Service): string {
 
 function networkFacts(service: Service, resource: Resource | null): readonly Fact[] {
   const names = new Map(readNetworkList(resource?.value).map(({ id, name }) => [id, name]))
-  const ports = service.ports.map(
-    (port, index): FactLine => ({ name: String(index), pieces: [piece(formatPort(port))] }),
-  )
+  const ports = service.ports.map((port, index): FactLine => ({ name: String(index), parts: [span(formatPort(port))] }))
   const networks = service.networks.map((target): FactLine => {
     const name = names.get(target)
     return {
       name: target,
-      pieces: [piece(name ?? target, name === undefined ? 'plain' : 'strong')],
+      parts: [span(name ?? target, name === undefined ? PLAIN : STRONG)],
       opens: { kind: 'inspect', ref: { kind: 'network', id: target } },
     }
   })
   return [
     heading('Network'),
-    ...(ports.length === 0 ? [fact('ports', piece('none', 'quiet'))] : factList('ports', ports)),
-    ...(networks.length === 0 ? [fact('networks', piece('none', 'quiet'))] : factList('networks', networks)),
-    fact('endpoint', piece(service.settings.endpointMode === 'vip' ? 'virtual IP' : 'DNS round robin')),
+    ...(ports.length === 0 ? [fact('ports', span('none', QUIET))] : factList('ports', ports)),
+    ...(networks.length === 0 ? [fact('networks', span('none', QUIET))] : factList('networks', networks)),
+    fact('endpoint', span(service.settings.endpointMode === 'vip' ? 'virtual IP' : 'DNS round robin')),
   ]
 }
 
@@ -114,26 +115,26 @@ function fileFacts({ mounts, secrets, configs }: Service): readonly Fact[] {
     heading('Files'),
     ...factList(
       'mounts',
-      mounts.map((mount, index) => ({ name: String(index), pieces: mountPieces(mount) })),
+      mounts.map((mount, index) => ({ name: String(index), parts: mountParts(mount) })),
     ),
     ...factList('secrets', secrets.map(referenceLine('secret'))),
     ...factList('configs', configs.map(referenceLine('config'))),
   ]
 }
 
-const mountPieces = ({ type, source, target, isReadOnly, sizeBytes }: Mount): readonly Piece[] => [
-  piece(type, 'quiet'),
-  ...(source !== '' ? [piece(` ${source}`)] : type === 'volume' ? [piece(' anonymous', 'quiet')] : []),
-  piece(` → ${target}`),
-  piece(isReadOnly ? '  read-only' : '', 'quiet'),
-  piece(sizeBytes === 0 ? '' : `  at most ${formatMemory(sizeBytes)}`, 'quiet'),
+const mountParts = ({ type, source, target, isReadOnly, sizeBytes }: Mount): readonly FactPart[] => [
+  span(type, QUIET),
+  ...(source !== '' ? [span(` ${source}`)] : type === 'volume' ? [span(' anonymous', QUIET)] : []),
+  span(` → ${target}`),
+  span(isReadOnly ? '  read-only' : '', QUIET),
+  span(sizeBytes === 0 ? '' : `  at most ${formatMemory(sizeBytes)}`, QUIET),
 ]
 
 const referenceLine =
   (kind: ObjectKind) =>
   ({ id, name, target }: FileReference, index: number): FactLine => ({
     name: String(index),
-    pieces: [piece(name || id), piece(target === '' ? '' : ` → ${formatMountedPath(kind, target)}`, 'quiet')],
+    parts: [span(name || id), span(target === '' ? '' : ` → ${formatMountedPath(kind, target)}`, QUIET)],
     opens: { kind: 'inspect', ref: { kind, id } },
   })
 
@@ -158,15 +159,15 @@ function containerFacts({ settings }: Service, hasStartInterval: boolean): reado
     ...textFact('hostname', hostname),
     ...factList(
       'hosts file',
-      hosts.map((line, index) => ({ name: String(index), pieces: [piece(line)] })),
+      hosts.map((line, index) => ({ name: String(index), parts: [span(line)] })),
     ),
     ...textFact('name servers', nameServers.join(' ')),
-    ...(isReadOnly ? [fact('root file system', piece('read-only'))] : []),
+    ...(isReadOnly ? [fact('root file system', span('read-only'))] : []),
     ...factList(
       'environment',
       environmentNames.map((name, index) => ({
         name: String(index),
-        pieces: [piece(name), piece(name === NOT_RECORDED ? '' : `=${MASK}`, 'quiet')],
+        parts: [span(name), span(name === NOT_RECORDED ? '' : `=${MASK}`, QUIET)],
       })),
     ),
     ...healthCheckFacts(settings.healthCheck, hasStartInterval),
@@ -174,7 +175,7 @@ function containerFacts({ settings }: Service, hasStartInterval: boolean): reado
   return facts.length === 0 ? [] : [heading('Container'), ...facts]
 }
 
-const textFact = (label: string, text: string): readonly Fact[] => (text === '' ? [] : [fact(label, piece(text))])
+const textFact = (label: string, text: string): readonly Fact[] => (text === '' ? [] : [fact(label, span(text))])
 
 const quoteWord = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) || word === NOT_RECORDED ? word : `'${word.replaceAll("'", "'\\''")}'`
@@ -183,19 +184,19 @@ const quoteWord = (word: string): string =>
 function healthCheckFacts(check: HealthCheck | null, hasStartInterval: boolean): readonly Fact[] {
   if (check === null) return []
   const [kind, ...command] = check.test
-  if (kind === 'NONE') return [fact('health check', piece('disabled'))]
+  if (kind === 'NONE') return [fact('health check', span('disabled'))]
   const test = kind === undefined ? 'from the image' : kind === NOT_RECORDED ? kind : command.join(' ')
   const { timeoutMs, retries, startPeriodMs } = check
   return [
-    fact('health check', piece(test)),
+    fact('health check', span(test)),
     {
       ...fact(
         '',
-        piece(
+        span(
           `${formatCheckInterval(check, hasStartInterval)}, timeout ${formatDuration(timeoutMs || 30_000)}, ` +
             `unhealthy after ${formatCount(retries || 3, 'failure')}` +
             (startPeriodMs === 0 ? '' : `, start period ${formatDuration(startPeriodMs)}`),
-          'quiet',
+          QUIET,
         ),
       ),
       id: 'health check pace',
@@ -228,10 +229,10 @@ function resourceFacts({ reservation, settings }: Service): readonly Fact[] {
     ...(pidsLimit === 0 ? [] : [formatCount(pidsLimit, 'PID')]),
   ]
   return [
-    heading('Resources', piece('  per task', 'quiet')),
-    fact('reservations', piece(reserved.join(', ') || 'none', reserved.length === 0 ? 'quiet' : 'plain')),
-    fact('limits', piece(limited.join(', ') || 'none', limited.length === 0 ? 'quiet' : 'plain')),
-    ...(swappiness === null ? [] : [fact('swappiness', piece(String(swappiness)))]),
+    heading('Resources', span('  per task', QUIET)),
+    fact('reservations', span(reserved.join(', ') || 'none', reserved.length === 0 ? QUIET : PLAIN)),
+    fact('limits', span(limited.join(', ') || 'none', limited.length === 0 ? QUIET : PLAIN)),
+    ...(swappiness === null ? [] : [fact('swappiness', span(String(swappiness)))]),
   ]
 }
 
@@ -239,20 +240,20 @@ function lifecycleFacts(settings: ServiceSettings, condition: Service['restartCo
   const { stopGraceMs, stopSignal, logDriver } = settings
   return [
     heading('Lifecycle'),
-    fact('restart', piece(formatRestartPolicy(settings.restart, condition))),
+    fact('restart', span(formatRestartPolicy(settings.restart, condition))),
     fact(
       'stop',
-      piece(`${stopSignal || 'SIGTERM'}, SIGKILL after ${formatDuration(stopGraceMs ?? DEFAULT_STOP_GRACE_MS)}`),
+      span(`${stopSignal || 'SIGTERM'}, SIGKILL after ${formatDuration(stopGraceMs ?? DEFAULT_STOP_GRACE_MS)}`),
     ),
     ...(logDriver === null
       ? []
       : [
-          fact('log driver', piece(logDriver.name)),
+          fact('log driver', span(logDriver.name)),
           ...factList(
             'log options',
             Object.entries(logDriver.options).map(([name, value]) => ({
               name,
-              pieces: [piece(`${name}=${maskSetting(name, value)}`)],
+              parts: [span(`${name}=${maskSetting(name, value)}`)],
             })),
           ),
         ]),
@@ -278,14 +279,14 @@ function updateSettingFacts(kind: 'update' | 'rollback', settings: UpdateSetting
   const atOnce = parallelism === 0 ? 'all at once' : `${parallelism} at a time`
   return [
     {
-      ...fact('pace', piece(`${atOnce}, ${delayMs === 0 ? 'no delay' : `delay ${formatDuration(delayMs)}`}`)),
+      ...fact('pace', span(`${atOnce}, ${delayMs === 0 ? 'no delay' : `delay ${formatDuration(delayMs)}`}`)),
       id: `${kind} pace`,
     },
     {
-      ...fact('order', piece(order === 'stop-first' ? 'old task stops first' : 'new task starts first')),
+      ...fact('order', span(order === 'stop-first' ? 'old task stops first' : 'new task starts first')),
       id: `${kind} order`,
     },
-    { ...fact('on failure', piece(formatFailureAction(settings))), id: `${kind} failure` },
+    { ...fact('on failure', span(formatFailureAction(settings))), id: `${kind} failure` },
   ]
 }
 
@@ -305,7 +306,7 @@ function labelFacts(title: string, label: string, labels: Readonly<Record<string
     ...entries.map(([name, value]) => ({
       id: `${label} ${name}`,
       label: name,
-      pieces: [piece(maskSetting(name, value))],
+      parts: [span(maskSetting(name, value))],
       copies: `${name}=${maskSetting(name, value)}`,
     })),
   ]

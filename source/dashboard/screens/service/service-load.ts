@@ -1,6 +1,6 @@
 import type { ApiLoad } from '../../../swarm/api/simulation.ts'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { DANGER, glyphsOf, type Looks, QUIET } from '../../components/theme/theme.ts'
+import { DANGER, QUIET } from '../../components/theme/theme.ts'
 import type { State } from '../../state/state.ts'
 import { formatRate, measureFailureRate } from '../../state/trends.ts'
 
@@ -9,21 +9,17 @@ export const findLoad = ({ swarm: { trends } }: State, serviceName: string): Api
   trends.at(-1)?.loads?.find(({ service }) => service === serviceName) ?? null
 
 /** `requests 1,000/s · 100/s per task · none failing · 312 failed in total`. */
-export function loadRow(load: ApiLoad, looks: Looks): Row {
+export function loadRow(load: ApiLoad): Row {
   const { requestsPerSecond, backends, failures } = load
-  const { separator, warning } = glyphsOf(looks)
   const failureRate = measureFailureRate(load)
   const total = failures.toLocaleString('en')
   const outcome: Row =
     failureRate > 0
-      ? [span(`${warning} ${formatRate(failureRate)} failing`, DANGER), span(`, ${total} in total`)]
+      ? [span(`▲ ${formatRate(failureRate)} failing`, DANGER), span(`, ${total} in total`)]
       : [span(failures === 0 ? 'none failed' : `none failing, ${total} failed in total`, QUIET)]
-  return joinRows(
-    [
-      [span(`requests ${formatRate(requestsPerSecond)}`)],
-      [span(backends === 0 ? 'no task ready' : `${formatRate(requestsPerSecond / backends)} per task`)],
-      outcome,
-    ],
-    span(` ${separator} `, QUIET),
-  )
+  return joinRows([
+    [span(`requests ${formatRate(requestsPerSecond)}`)],
+    [span(backends === 0 ? 'no task ready' : `${formatRate(requestsPerSecond / backends)} per task`)],
+    outcome,
+  ])
 }

@@ -11,7 +11,9 @@ import {
 } from '../../../swarm/cluster/failures.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import { type Fact, piece } from '../fact.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /** The slot's failures, equal errors in one group. Hides old failures if the slot is running. */
@@ -22,16 +24,16 @@ export function failureFacts(context: SlotContext): readonly Fact[] {
   )
   return groups.slice(0, MAX_FAILURE_GROUPS).flatMap((group, index) => {
     const timing = formatFailureTiming(group)
-    const weight = slot.downReason !== null && index === 0 ? 'danger' : 'warning'
+    const look = slot.downReason !== null && index === 0 ? DANGER : WARNING
     return [
       {
         id: `failed-${group.key}`,
         label: group.state,
-        pieces: [
-          piece(`${formatFailureCount(group)}: `, 'strong'),
-          piece(formatFailureReason(group), weight),
-          piece(`; last ${formatShortDuration(now - group.lastAt)} ago`, 'quiet'),
-          ...(timing === '' ? [] : [piece(`, ${timing}`, 'quiet')]),
+        parts: [
+          span(`${formatFailureCount(group)}: `, STRONG),
+          span(formatFailureReason(group), look),
+          span(`; last ${formatShortDuration(now - group.lastAt)} ago`, QUIET),
+          ...(timing === '' ? [] : [span(`, ${timing}`, QUIET)]),
         ],
         opens: { kind: 'lanes', ref: { kind: 'service', id: service.service.id } } as const,
       },
@@ -52,11 +54,11 @@ export function completedTaskFacts({ service, slot, tasks, cluster, now }: SlotC
     {
       id: 'ended',
       label: 'exited',
-      pieces: [
-        piece(`${formatFailureCount(group)}: `, 'strong'),
-        piece('exit code 0, no error', 'warning'),
-        piece(`; last ${formatShortDuration(now - group.lastAt)} ago`, 'quiet'),
-        ...(timing === '' ? [] : [piece(`, ${timing}`, 'quiet')]),
+      parts: [
+        span(`${formatFailureCount(group)}: `, STRONG),
+        span('exit code 0, no error', WARNING),
+        span(`; last ${formatShortDuration(now - group.lastAt)} ago`, QUIET),
+        ...(timing === '' ? [] : [span(`, ${timing}`, QUIET)]),
       ],
       opens: { kind: 'lanes', ref: { kind: 'service', id: service.service.id } },
     },
@@ -66,7 +68,7 @@ export function completedTaskFacts({ service, slot, tasks, cluster, now }: SlotC
           {
             id: 'ended-health',
             label: '',
-            pieces: [piece('This can also be a failed health check: run docker inspect on the node to see')],
+            parts: [span('This can also be a failed health check: run docker inspect on the node to see')],
           },
         ]),
   ]
@@ -88,9 +90,9 @@ function imageFacts(group: EndedTaskGroup, { service, cluster }: SlotContext): r
     {
       id: `image-${group.key}`,
       label: 'image',
-      pieces: [
-        piece(group.images.map(image => formatImageWithDigest(image, group.images.length > 1)).join(', '), 'strong'),
-        piece(
+      parts: [
+        span(group.images.map(image => formatImageWithDigest(image, group.images.length > 1)).join(', '), STRONG),
+        span(
           runningImages.length === 0
             ? ' is not running anywhere in this service'
             : `; running tasks use ${runningImages.join('; ')}`,

@@ -13,8 +13,10 @@ import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
+import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
-import { commandLine, type Fact, type FactLine, factList, piece } from '../fact.ts'
 import { finishFacts } from '../service/finish-update.ts'
 import type { SlotContext } from './slot-context.ts'
 
@@ -34,7 +36,7 @@ export function nextStepFacts(context: SlotContext): readonly Fact[] {
 }
 
 const nextFacts = (lines: readonly string[]): readonly Fact[] =>
-  lines.map((text, index) => ({ id: `next-${index}`, label: index === 0 ? 'next' : '', pieces: [piece(text)] }))
+  lines.map((text, index) => ({ id: `next-${index}`, label: index === 0 ? 'next' : '', parts: [span(text)] }))
 
 /** A step is explained only if it takes longer than usual. */
 function stepFacts({ since }: Extract<DownReason, { readonly since: number }>, context: SlotContext): readonly Fact[] {
@@ -63,8 +65,8 @@ function stateFacts(task: Task, context: SlotContext): readonly Fact[] {
   })
   const isCauseKnown = hasExhaustedNetwork(context)
   return [
-    ...(causes === '' || isCauseKnown ? [] : [{ id: 'cause', label: 'cause', pieces: [piece(`Usually ${causes}`)] }]),
-    ...(next === '' ? [] : [{ id: 'what to do', label: 'what to do', pieces: [piece(next)] }]),
+    ...(causes === '' || isCauseKnown ? [] : [{ id: 'cause', label: 'cause', parts: [span(`Usually ${causes}`)] }]),
+    ...(next === '' ? [] : [{ id: 'what to do', label: 'what to do', parts: [span(next)] }]),
     ...(command === undefined ? [] : [{ id: 'what to do command', label: '', ...commandLine('', command) }]),
   ]
 }
@@ -199,9 +201,9 @@ export const networkFacts = (context: SlotContext): readonly Fact[] =>
       const opens = { kind: 'inspect', ref: { kind: 'network', id: network?.id ?? target } } as const
       if (network === null) {
         // The list has no entry for a node's own networks, such as host.
-        return { name: target, pieces: [piece(`${target} was removed, or is the network host`, 'warning')] }
+        return { name: target, parts: [span(`${target} was removed, or is the network host`, WARNING)] }
       }
-      return { name: target, pieces: [use === null ? piece(network.name) : addressUsePiece(use)], opens }
+      return { name: target, parts: [use === null ? span(network.name) : addressUsePiece(use)], opens }
     }),
   )
 
@@ -228,9 +230,9 @@ function findNetworks({ service, slot, networks, cluster }: SlotContext): readon
 
 function addressUsePiece({ name, subnets, total, free, isEstimated }: AddressUse) {
   const where = `${name} (${subnets.join(', ')})`
-  if (free === 0) return piece(`${where} has no free address`, 'danger')
-  if (free === Number.POSITIVE_INFINITY) return piece(`${where} has free addresses`)
-  return piece(`${where}: ${isEstimated ? 'about ' : ''}${free} of ${total} addresses free`)
+  if (free === 0) return span(`${where} has no free address`, DANGER)
+  if (free === Number.POSITIVE_INFINITY) return span(`${where} has free addresses`)
+  return span(`${where}: ${isEstimated ? 'about ' : ''}${free} of ${total} addresses free`)
 }
 
 /**
@@ -253,10 +255,10 @@ export function updateFacts({ service: entry, slot, cluster, now }: SlotContext)
     {
       id: 'update',
       label: 'update',
-      pieces: [
-        piece(described.text, isStopped ? 'danger' : 'warning'),
-        piece(reason && `: ${reason}`),
-        piece(`; ${explainUpdateEffect(entry, isStopped)}`, 'quiet'),
+      parts: [
+        span(described.text, isStopped ? DANGER : WARNING),
+        span(reason && `: ${reason}`),
+        span(`; ${explainUpdateEffect(entry, isStopped)}`, QUIET),
       ],
       opens: screenOf({ kind: 'service', id: serviceId }),
     },

@@ -27,12 +27,14 @@ import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import { commandLine, type Fact, factList } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import { commandLine, type Fact, factList, piece, stateSign } from '../fact.ts'
 import { findShownService } from '../shown-service.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
 import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
@@ -106,17 +108,17 @@ function currentStateFact(context: SlotContext): Fact {
   const live = findCurrentTask(slot)
   const nodeId = live?.nodeId || (downReason !== null && 'nodeId' in downReason ? downReason.nodeId : '')
   const explainingTask = downReason === null ? live : findMostRelevantTask(slot)
-  const sign = explainingTask === null ? [] : [stateSign(explainingTask.state)]
+  const sign = explainingTask === null ? [] : [{ state: explainingTask.state }]
   const opens = nodeId !== '' && cluster.nodeById.has(nodeId) ? { opens: screenOf({ kind: 'node', id: nodeId }) } : {}
   if (downReason !== null) {
-    const weight = rateSlotUrgency(slot) > 2 ? 'danger' : 'warning'
+    const look = rateSlotUrgency(slot) > 2 ? DANGER : WARNING
     return {
       id: 'now',
       label: 'now',
-      pieces: [
+      parts: [
         ...sign,
-        piece(`${slot.name} is not running. `, 'strong'),
-        piece(formatDownReason(downReason, nodeName, now), weight),
+        span(`${slot.name} is not running. `, STRONG),
+        span(formatDownReason(downReason, nodeName, now), look),
       ],
       ...opens,
     }
@@ -125,14 +127,14 @@ function currentStateFact(context: SlotContext): Fact {
     return {
       id: 'now',
       label: 'now',
-      pieces: [...sign, piece(`${slot.name} finished on ${nodeName(live.nodeId)}`, 'good')],
+      parts: [...sign, span(`${slot.name} finished on ${nodeName(live.nodeId)}`, GOOD)],
       ...opens,
     }
   }
   const absent = slot.isRunning && live !== null ? findAbsentNodeState(live, cluster) : null
   if (absent !== null && live !== null) {
     const text = `${slot.name} was running on ${nodeName(live.nodeId)}, which does not report`
-    return { id: 'now', label: 'now', pieces: [...sign, piece(text, 'warning')], ...opens }
+    return { id: 'now', label: 'now', parts: [...sign, span(text, WARNING)], ...opens }
   }
   const text = slot.isRunning
     ? `${slot.name} is running on ${nodeName(live?.nodeId ?? '')}${hasFailedRecently(context) ? ', but failed recently' : ''}`
@@ -140,7 +142,7 @@ function currentStateFact(context: SlotContext): Fact {
   return {
     id: 'now',
     label: 'now',
-    pieces: [...sign, piece(text, slot.isRunning && !hasFailedRecently(context) ? 'good' : 'quiet')],
+    parts: [...sign, span(text, slot.isRunning && !hasFailedRecently(context) ? GOOD : QUIET)],
     ...opens,
   }
 }
@@ -151,7 +153,7 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
   if (downReason === null) return []
   const text = explainDownReason(downReason, id => formatNodeName(id, context.cluster), context.now)
   return [
-    { id: 'new-task', label: 'new task', pieces: [piece(text, 'warning')] },
+    { id: 'new-task', label: 'new task', parts: [span(text, WARNING)] },
     ...slotPlacementFacts({ ...context, slot: { ...context.slot, downReason } }),
   ]
 }
@@ -170,7 +172,7 @@ function formatDownReason(reason: DownReason, nodeName: (id: string) => string, 
 
 function missingSlotFact({ service }: ClusterService, tasks: number): Fact {
   const text = tasks === 0 ? `${service.name} doesn't have this slot` : `${service.name} no longer has this slot`
-  return { id: 'now', label: 'now', pieces: [piece(text, 'quiet')] }
+  return { id: 'now', label: 'now', parts: [span(text, QUIET)] }
 }
 
 /** The state of the whole service, and its other slots with the same problem. */
@@ -188,12 +190,12 @@ function serviceFact({ service, slot, cluster }: SlotContext): Fact {
   return {
     id: 'service',
     label: 'service',
-    pieces: [
+    parts: [
       isJob(service.service)
-        ? piece(`${dockerCounts.completed} of ${desired} completed`)
-        : piece(`${running} of ${desired} running`, running < desired ? 'warning' : 'plain'),
-      piece(replicas && `; ${replicas}`, 'quiet'),
-      ...(others.length === 0 ? [] : [piece(`; same problem in ${named}${more}`, 'quiet')]),
+        ? span(`${dockerCounts.completed} of ${desired} completed`)
+        : span(`${running} of ${desired} running`, running < desired ? WARNING : PLAIN),
+      span(replicas && `; ${replicas}`, QUIET),
+      ...(others.length === 0 ? [] : [span(`; same problem in ${named}${more}`, QUIET)]),
     ],
     opens: { kind: 'lanes', ref: { kind: 'service', id: service.service.id } },
   }
@@ -243,12 +245,12 @@ function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
   const missing = findMissingData(slot, cluster)
   if (missing === null) return []
   return [
-    { id: 'data', label: 'data', pieces: [piece(explainMissingData(missing), 'warning')] },
+    { id: 'data', label: 'data', parts: [span(explainMissingData(missing), WARNING)] },
     ...factList(
       'get it back',
       listDataRecoverySteps(missing, cluster).map(({ instruction, command }) => ({
         name: instruction,
-        ...(command === '' ? { pieces: [piece(instruction)] } : commandLine(`${instruction}: `, command)),
+        ...(command === '' ? { parts: [span(instruction)] } : commandLine(`${instruction}: `, command)),
       })),
     ),
   ]
@@ -270,13 +272,13 @@ function slotPlacementFacts({ service, slot, cluster }: SlotContext): readonly F
     return {
       id: `nodes-${text}`,
       label: text === '' ? 'may fit' : 'unsuitable',
-      pieces:
+      parts:
         text === ''
           ? [
-              piece(`${names.join(', ')}${more}`, 'strong'),
-              piece(' (plugins, cluster volumes and generic resources are not checked)', 'quiet'),
+              span(`${names.join(', ')}${more}`, STRONG),
+              span(' (plugins, cluster volumes and generic resources are not checked)', QUIET),
             ]
-          : [piece(`${names.join(', ')}${more}`, 'strong'), piece(`: ${text}`, 'warning')],
+          : [span(`${names.join(', ')}${more}`, STRONG), span(`: ${text}`, WARNING)],
       ...(first === undefined ? {} : { opens: screenOf({ kind: 'node', id: first.node.node.id }) }),
     }
   })

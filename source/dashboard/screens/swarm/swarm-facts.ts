@@ -6,13 +6,16 @@ import { findJoinAddress, formatJoinCommand } from '../../../operations/membersh
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import { type RootCertificate, readSwarmSettings, type SwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
+import type { FactPart } from '../../components/facts/fact.ts'
+import { commandLine, type Fact, heading } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { TerminalSize } from '../../state/terminal-size.ts'
-import { commandLine, type Fact, type Piece, piece } from '../fact.ts'
 import { isRevealed, objectOf } from '../inspect/inspected-document.ts'
 
 /** The page about the swarm's settings and the commands to join it. Empty before the settings were read. */
@@ -39,35 +42,31 @@ export function swarmFacts(state: State): readonly Fact[] {
 
 const settingsOf = memoize(readSwarmSettings)
 
-const fact = (id: string, label: string, ...pieces: readonly Piece[]): Fact => ({ id, label, pieces })
-
-const heading = (text: string): Fact => fact(`heading ${text}`, '', piece(text, 'heading'))
+const fact = (id: string, label: string, ...parts: readonly FactPart[]): Fact => ({ id, label, parts })
 
 /** These settings are always positive. 0 means that the engine did not report the value. */
-const knownPieces = (setting: number, ...pieces: readonly Piece[]): readonly Piece[] =>
-  setting > 0 ? pieces : [piece('unknown', 'quiet')]
+const knownParts = (setting: number, ...parts: readonly FactPart[]): readonly FactPart[] =>
+  setting > 0 ? parts : [span('unknown', QUIET)]
 
 function identityFacts({ id, createdAt, updatedAt, labels }: SwarmSettings, now: number): readonly Fact[] {
   const entries = Object.entries(labels)
   return [
     heading('Swarm'),
-    fact('id', 'ID', piece(id)),
-    fact('created', 'created', ...datePieces(createdAt, now)),
-    fact('updated', 'last change', ...datePieces(updatedAt, now)),
+    fact('id', 'ID', span(id)),
+    fact('created', 'created', ...dateParts(createdAt, now)),
+    fact('updated', 'last change', ...dateParts(updatedAt, now)),
     ...entries.map(([name, value], index) =>
       fact(
         `label ${name}`,
         index === 0 ? 'labels' : '',
-        piece(value === '' ? name : `${name}=${maskSetting(name, value)}`),
+        span(value === '' ? name : `${name}=${maskSetting(name, value)}`),
       ),
     ),
   ]
 }
 
-const datePieces = (at: number, now: number): readonly Piece[] =>
-  at === 0
-    ? [piece('unknown', 'quiet')]
-    : [piece(formatDate(at)), piece(`, ${formatDockerDuration(now - at)} ago`, 'quiet')]
+const dateParts = (at: number, now: number): readonly FactPart[] =>
+  at === 0 ? [span('unknown', QUIET)] : [span(formatDate(at)), span(`, ${formatDockerDuration(now - at)} ago`, QUIET)]
 
 const formatDate = (at: number): string => new Date(at).toISOString().slice(0, 10)
 
@@ -77,15 +76,15 @@ function managerFacts(cluster: Cluster): readonly Fact[] {
   const connectedNode = cluster.nodeById.get(cluster.snapshot.self.nodeId)
   return [
     heading('Managers'),
-    fact('quorum', 'quorum', piece(quorumText, hasQuorum ? (toleratedLosses > 0 ? 'good' : 'warning') : 'danger')),
+    fact('quorum', 'quorum', span(quorumText, hasQuorum ? (toleratedLosses > 0 ? GOOD : WARNING) : DANGER)),
     ...members.map(({ nodeId, name, address, isLeader, isReachable }) => ({
       ...fact(
         `manager ${nodeId}`,
         name,
-        piece(address),
+        span(address),
         isReachable
-          ? piece(isLeader ? '  leader' : '  reachable', isLeader ? 'strong' : 'quiet')
-          : piece('  unreachable', 'danger'),
+          ? span(isLeader ? '  leader' : '  reachable', isLeader ? STRONG : QUIET)
+          : span('  unreachable', DANGER),
       ),
       opens: screenOf({ kind: 'node', id: nodeId }),
       copies: address,
@@ -95,7 +94,7 @@ function managerFacts(cluster: Cluster): readonly Fact[] {
 }
 
 const connectedNodeFact = ({ name, node }: ClusterNode): Fact => ({
-  ...fact('self', 'connected to', piece(name), piece(`  ${node.address}`, 'quiet')),
+  ...fact('self', 'connected to', span(name), span(`  ${node.address}`, QUIET)),
   opens: screenOf({ kind: 'node', id: node.id }),
   copies: name,
 })
@@ -105,36 +104,34 @@ function certificateFacts({ certificates }: SwarmSettings, now: number): readonl
   return [
     heading('Certificates'),
     ...roots.map((root, index) =>
-      fact(`root ${index}`, index === 0 ? 'root CA' : '', ...rootCertificatePieces(root, now)),
+      fact(`root ${index}`, index === 0 ? 'root CA' : '', ...rootCertificateParts(root, now)),
     ),
-    ...(roots.length === 0 ? [fact('root 0', 'root CA', piece('unknown', 'quiet'))] : []),
-    ...(isRotating
-      ? [fact('rotation', 'rotation', piece('running: nodes are moving to a new root CA', 'warning'))]
-      : []),
+    ...(roots.length === 0 ? [fact('root 0', 'root CA', span('unknown', QUIET))] : []),
+    ...(isRotating ? [fact('rotation', 'rotation', span('running: nodes are moving to a new root CA', WARNING))] : []),
     fact(
       'validity',
       'node certificates',
-      ...knownPieces(
+      ...knownParts(
         nodeValidityMs,
-        piece(`valid for ${formatDays(nodeValidityMs)}`),
-        piece(`, renewed automatically after ${formatRenewalAge(nodeValidityMs)}`, 'quiet'),
+        span(`valid for ${formatDays(nodeValidityMs)}`),
+        span(`, renewed automatically after ${formatRenewalAge(nodeValidityMs)}`, QUIET),
       ),
     ),
-    ...external.map((url, index) => fact(`external ${index}`, index === 0 ? 'external CA' : '', piece(url))),
+    ...external.map((url, index) => fact(`external ${index}`, index === 0 ? 'external CA' : '', span(url))),
   ]
 }
 
-function rootCertificatePieces(root: RootCertificate, now: number): readonly Piece[] {
-  if (root === null) return [piece("can't be read: unknown kind of certificate", 'warning')]
+function rootCertificateParts(root: RootCertificate, now: number): readonly FactPart[] {
+  if (root === null) return [span("can't be read: unknown kind of certificate", WARNING)]
   const remainingMs = root.validUntil - now
   const date = formatDate(root.validUntil)
-  if (remainingMs < 0) return [piece(`${root.subject}  expired on ${date}`, 'danger')]
-  const weight = remainingMs < ROOT_DANGER_MS ? 'danger' : remainingMs < ROOT_WARNING_MS ? 'warning' : 'plain'
+  if (remainingMs < 0) return [span(`${root.subject}  expired on ${date}`, DANGER)]
+  const look = remainingMs < ROOT_DANGER_MS ? DANGER : remainingMs < ROOT_WARNING_MS ? WARNING : PLAIN
   const text =
-    weight === 'plain'
+    look === PLAIN
       ? `valid until ${date}, ${formatDays(remainingMs)} left`
       : `${formatDays(remainingMs)} left: docker swarm ca --rotate renews it (valid until ${date})`
-  return [piece(`${root.subject}  ${text}`, weight)]
+  return [span(`${root.subject}  ${text}`, look)]
 }
 
 const DAY_MS = 86_400_000
@@ -168,29 +165,29 @@ function raftFacts({ raft, heartbeatMs, historyLimit, isAutolocked }: SwarmSetti
       'autolock',
       'autolock',
       ...(isAutolocked
-        ? [piece('on', 'strong'), piece(': a restarted manager waits for docker swarm unlock', 'quiet')]
-        : [piece('off'), piece(': managers restart without a key', 'quiet')]),
+        ? [span('on', STRONG), span(': a restarted manager waits for docker swarm unlock', QUIET)]
+        : [span('off'), span(': managers restart without a key', QUIET)]),
     ),
     fact(
       'election',
       'election',
-      ...knownPieces(
+      ...knownParts(
         electionTick,
-        piece(`after ${electionTick} s without a heartbeat`),
-        piece(` (one every ${heartbeatTick} s)`, 'quiet'),
+        span(`after ${electionTick} s without a heartbeat`),
+        span(` (one every ${heartbeatTick} s)`, QUIET),
       ),
     ),
     fact(
       'snapshots',
       'snapshots',
-      ...knownPieces(
+      ...knownParts(
         snapshotInterval,
-        piece(`every ${snapshotInterval} log entries`),
-        piece(`, ${entriesForSlowFollowers} kept for slow followers, ${keptSnapshots} old snapshots kept`, 'quiet'),
+        span(`every ${snapshotInterval} log entries`),
+        span(`, ${entriesForSlowFollowers} kept for slow followers, ${keptSnapshots} old snapshots kept`, QUIET),
       ),
     ),
-    fact('heartbeat', 'node heartbeat', ...knownPieces(heartbeatMs, piece(`every ${heartbeatMs / 1000} s`))),
-    fact('history', 'history', piece(`${formatCount(historyLimit, 'task')} kept per slot`)),
+    fact('heartbeat', 'node heartbeat', ...knownParts(heartbeatMs, span(`every ${heartbeatMs / 1000} s`))),
+    fact('history', 'history', span(`${formatCount(historyLimit, 'task')} kept per slot`)),
   ]
 }
 
@@ -199,20 +196,15 @@ function networkFacts({ addressPools, subnetSize, dataPathPort }: SwarmSettings)
   const pools = addressPools.length === 0 ? ['10.0.0.0/8'] : addressPools
   return [
     heading('Networks'),
-    fact(
-      'pools',
-      'address pools',
-      piece(pools.join(' ')),
-      piece(addressPools.length === 0 ? ' (default)' : '', 'quiet'),
-    ),
-    fact('subnets', 'subnet size', piece(`/${subnetSize || 24} per network`)),
-    fact('port', 'data path port', piece(`${dataPathPort || 4789}/udp`)),
+    fact('pools', 'address pools', span(pools.join(' ')), span(addressPools.length === 0 ? ' (default)' : '', QUIET)),
+    fact('subnets', 'subnet size', span(`/${subnetSize || 24} per network`)),
+    fact('port', 'data path port', span(`${dataPathPort || 4789}/udp`)),
   ]
 }
 
 const UNRECORDED_JOIN_FACTS: readonly Fact[] = [
   heading('Join commands'),
-  fact('hint', '', piece('tokens are not recorded', 'quiet')),
+  fact('hint', '', span('tokens are not recorded', QUIET)),
 ]
 
 /**
@@ -231,13 +223,13 @@ function joinFacts({ tokens }: SwarmSettings, cluster: Cluster, columns: number 
 function joinHintFact(state: State): Fact {
   if (isRevealed(state)) {
     const hide = keyHint(state, 'reveal-tokens', key => `. ${key} hides the tokens.`)
-    return fact('hint', '', piece(`Anyone with a token can join${hide}`, 'warning'))
+    return fact('hint', '', span(`Anyone with a token can join${hide}`, WARNING))
   }
   const keys = [
     keyHint(state, 'reveal-tokens', key => `${key} show tokens`),
     keyHint(state, 'copy', key => `${key} copy a command`),
   ]
-  return fact('hint', '', piece(keys.filter(Boolean).join('  '), 'quiet'))
+  return fact('hint', '', span(keys.filter(Boolean).join('  '), QUIET))
 }
 
 /**
@@ -245,12 +237,12 @@ function joinHintFact(state: State): Fact {
  */
 function joinFact(role: 'worker' | 'manager', token: string, address: string, columns: number | null): readonly Fact[] {
   const label = `as a ${role}`
-  if (token === '') return [fact(`join ${role}`, label, piece('token unknown', 'quiet'))]
+  if (token === '') return [fact(`join ${role}`, label, span('token unknown', QUIET))]
   const command = formatJoinCommand(columns === null ? { maskedAfter: '' } : token, address)
   if (columns === null) return [{ id: `join ${role} 0`, label, ...commandLine('', command) }]
   const lines = wrapCommand(command, { width: columns, cellsOf: text => text.length, breaksWords: true })
   return lines.map((text, index) => ({
-    ...fact(`join ${role} ${index}`, index === 0 ? label : '', piece(text)),
+    ...fact(`join ${role} ${index}`, index === 0 ? label : '', span(text)),
     copies: command,
   }))
 }

@@ -8,7 +8,7 @@ import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { servicesByStack } from '../services/services.ts'
+import { servicesByStack } from '../services/services.tsx'
 
 /** A task as `docker service ps` lists it. `isHistory`: a newer task of the slot is above it. */
 export type TaskRow = {

@@ -29,7 +29,7 @@ type TrendsContent = {
 const SIDE_BY_SIDE_COLUMNS = 100
 const WIDE_COLUMNS = 150
 
-const GAP = 3
+export const CHART_GAP = 3
 
 export function layoutTrends({ width, height }: Area, content: TrendsContent): TrendsLayout {
   const { gauges, usageRows, hasRequests } = content
@@ -44,10 +44,10 @@ export function layoutTrends({ width, height }: Area, content: TrendsContent): T
   const wantedRows = Math.max(gauges, hasRings ? MAX_RING_ROWS : 0) + 1
   const reservedRows = Math.min(wantedRows, maxReservedRows, Math.max(0, sharedRows - MIN_CHART_ROWS))
   const chartHeight = sharedRows - reservedRows
-  const halfWidth = Math.floor((width - GAP) / 2)
+  const halfWidth = halveWidth(width)
   return {
     running: { width: second === null ? width : halfWidth, height: chartHeight },
-    second: second && { name: second, area: { width: width - halfWidth - GAP, height: chartHeight } },
+    second: second && { name: second, area: { width: width - halfWidth - CHART_GAP, height: chartHeight } },
     hasRequestBars,
     barsWidth: hasBarsSideBySide ? halfWidth : width,
     hasBarsSideBySide,
@@ -65,4 +65,5 @@ const MIN_CHART_ROWS = 6
 const MIN_RING_ROWS = 7
 const MAX_RING_ROWS = 12
 
-export const CHART_GAP = ' '.repeat(GAP)
+/** The width of each of two parts side by side. */
+export const halveWidth = (width: number): number => Math.floor((width - CHART_GAP) / 2)

@@ -2,9 +2,11 @@ import { formatMemory } from '../../../basics/amounts.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import { drawBars } from '../../components/chart/bars.ts'
+import { formatBars } from '../../components/chart/bars.tsx'
+import type { Passage } from '../../components/text/passage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
-import { type Looks, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findTaskUsage, readTaskUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
@@ -28,7 +30,7 @@ export function drawTaskUsage(state: State, task: Task, name: keyof Usage): Span
 }
 
 /** One row with the CPU and memory of the last minutes. The top of the bars is the limit, or else the peak. */
-export function drawTaskTrend(state: State, task: Task, width: number, looks: Looks): readonly Row[] {
+export function describeTaskTrend(state: State, task: Task, width: number): readonly Passage[] {
   const { nodeReports, nodeRequests } = state.swarm
   const isShown = state.past !== null || nodeRequests.needs.usage.includes(task.nodeId)
   const all = (isShown && nodeReports.usage.get(task.nodeId)) || []
@@ -47,10 +49,10 @@ export function drawTaskTrend(state: State, task: Task, width: number, looks: Lo
     const peak = Math.max(0, ...known)
     const top = Math.max(peak, task.limit[name], name === 'nanoCpus' ? MIN_CPU_TOP : 0)
     const text = known.length === 0 ? '?' : ` peak ${FORMATS[name](peak)}`
-    return [span(`${label} `, QUIET), span(drawBars(values, top, looks)), span(`${text}   `)]
+    return [span(`${label} `, QUIET), span(formatBars(values, top, typesetterOf(state).isCoarse)), span(`${text}   `)]
   }
   const during = last.at === first.at ? '' : `in ${formatShortDuration(last.at - first.at)}`
-  return [[...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)]]
+  return [{ line: [...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)] }]
 }
 
 const TEXT_COLUMNS = 46

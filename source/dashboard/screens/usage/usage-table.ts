@@ -1,15 +1,15 @@
-import { BORDER_ROWS } from '../../components/drawn-panel.ts'
-import { visibleWindow } from '../../components/table/list.ts'
-import { commandRows } from '../../components/text/command-rows.ts'
-import { type Row, span, wrapText } from '../../components/text/row.ts'
-import { type Looks, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
+import { visibleWindow } from '../../components/table/list-size.ts'
+import type { Passage } from '../../components/text/passage.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { adviseOnNode, findNodeProblem } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { placeTableColumns } from '../draw-table.ts'
-import type { PanelDefinition, PanelPlace } from '../panel.ts'
-import { findSelectedId, listRows } from '../rows.ts'
+import type { PanelDefinition, PanelPlace } from '../panels/panel.ts'
+import { findSelectedId, listRows } from '../panels/rows.ts'
+import { listVisibleColumns } from '../panels/table-columns.ts'
 
 /**
  * The nodes to measure for a table: those of the visible rows, if a column with CPU or memory has room. An order by
@@ -24,7 +24,7 @@ export function listMeasuredNodes<T>(
   const { state, area } = place
   const isSorted = isSortedByUsage(state, panel)
   const isUsage = (name: string) => panel.columns?.some(column => column.name === name && column.isUsage)
-  if (!isSorted && !placeTableColumns(panel, place).some(({ column }) => isUsage(column.name))) return []
+  if (!isSorted && !listVisibleColumns(state, panel, area).some(isUsage)) return []
   const rows = listRows(state, panel)
   const selectedId = findSelectedId(state, panel)
   const selected = Math.max(
@@ -49,7 +49,7 @@ export function isSortedByUsage<T>(state: State, { name, columns = [] }: PanelDe
 }
 
 /** Says why the selected row has no numbers. If it has some, says it for the first node that has none. */
-export function drawNodeProblem(state: State, selectedNodeId: string, width: number, looks: Looks): readonly Row[] {
+export function explainMissingUsage(state: State, selectedNodeId: string): readonly Passage[] {
   const { usage: measured } = state.swarm.nodeRequests.needs
   const failing = measured.filter(id => findNodeProblem(state, id, 'usage') !== null)
   const nodeId = failing.includes(selectedNodeId) ? selectedNodeId : (failing[0] ?? '')
@@ -58,16 +58,11 @@ export function drawNodeProblem(state: State, selectedNodeId: string, width: num
   if (problem === null || name === undefined) return []
   const { text, command } = adviseOnNode(state.settings.bindings, name, problem)
   const look = problem.kind === 'no-rule' || problem.kind === 'off' ? QUIET : WARNING
-  return [
-    ...wrapText(text, width, looks)
-      .slice(0, 3)
-      .map(line => [span(line, look)]),
-    ...(command === '' ? [] : commandRows(command, width, looks, PLAIN)),
-  ]
+  return [{ text, look, maxRows: 3 }, ...(command === '' ? [] : [{ command, look: PLAIN }])]
 }
 
 /** Warns that an order by CPU or memory covers only a part of a large swarm. */
-export function drawPartialNote<T>(state: State, panel: PanelDefinition<T>): Row {
+export function notePartialOrder<T>(state: State, panel: PanelDefinition<T>): Row {
   const isPartial = state.swarm.nodeRequests.needs.usage.length >= MAX_READ_NODES && isSortedByUsage(state, panel)
   return isPartial ? [span(`only ${MAX_READ_NODES} nodes are measured`, WARNING)] : []
 }

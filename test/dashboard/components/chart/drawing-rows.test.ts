@@ -9,7 +9,7 @@ test('cells with the same look become one span', () => {
   const rows = drawingRows(
     [[...cells('⡇ ⣀', 'axis'), ...cells('⠉⠉', 'first')], cells('48', 'text')],
     ink => (ink === 'first' ? { look: DANGER, sign: '·' } : { look: ink === 'axis' ? QUIET : PLAIN }),
-    { theme: 'safe', depth: 16, isAscii: false },
+    false,
   )
   assert.deepEqual(rows, [
     [

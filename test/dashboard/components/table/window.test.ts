@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { visibleWindow } from '../../../../source/dashboard/components/table/list.ts'
+import { visibleWindow } from '../../../../source/dashboard/components/table/list-size.ts'
 
 test('a list that fits is shown completely', () => {
   assert.deepEqual(visibleWindow(5, 5, 4), { first: 0, end: 5 })

@@ -1,17 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { span } from '../../../../source/dashboard/components/text/row.ts'
-import { nodeDomain, removeNodeDomain, shortenNames } from '../../../../source/dashboard/components/text/short-names.ts'
-import type { Looks } from '../../../../source/dashboard/components/theme/theme.ts'
+import { nodeDomain } from '../../../../source/dashboard/components/text/short-names.ts'
+import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { apiNode } from '../../../helpers/api-builders.ts'
 import { clusterOf } from '../../../helpers/cluster-builders.ts'
 
-const LOOKS: Looks = { theme: 'safe', depth: 1, isAscii: false }
 const DOMAIN = '.eu-central-1.compute.internal'
-
-const shortened = (names: readonly string[], width: number, looks: Partial<Looks> = {}): readonly string[] => {
-  return names.map(shortenNames(names, width, { ...LOOKS, ...looks }))
-}
 
 const CASES: readonly {
   readonly rule: string
@@ -62,7 +57,7 @@ const CASES: readonly {
 
 for (const { rule, names, width, nodeDomain = '', short } of CASES) {
   test(`${rule}: ${names[0]} in ${width} cells`, () => {
-    const result = shortened(names, width, { nodeDomain })
+    const result = names.map(createTypesetter('unicode', nodeDomain).shorten(names, width))
     assert.deepEqual(result, short)
     assert.equal(new Set(result).size, names.length)
   })
@@ -84,8 +79,8 @@ for (const [hostnames, domain] of DOMAINS) {
 }
 
 test('node names lose their domain in a text that does not fit', () => {
-  const looks = { ...LOOKS, nodeDomain: DOMAIN }
+  const { fitDomain } = createTypesetter('unicode', DOMAIN)
   const row = [span(`web.1 moved from a${DOMAIN} to b${DOMAIN}`)]
-  assert.deepEqual(removeNodeDomain(row, 40, looks), [span('web.1 moved from a to b')])
-  assert.equal(removeNodeDomain(row, 100, looks), row)
+  assert.deepEqual(fitDomain(row, 40), [span('web.1 moved from a to b')])
+  assert.equal(fitDomain(row, 100), row)
 })

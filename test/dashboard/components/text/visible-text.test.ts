@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { splitGraphemes, textWidth } from '../../../../source/dashboard/components/text/row.ts'
+import { splitGraphemes, textWidth } from '../../../../source/dashboard/components/text/cells.ts'
 import { visibleJson, visibleText } from '../../../../source/dashboard/components/text/visible-text.ts'
 import { anyCharacter, hostileText } from '../../../helpers/hostile-text.ts'
 

@@ -1,12 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { textWidth } from '../../../../source/dashboard/components/text/row.ts'
-import {
-  ASCII_GLYPHS,
-  CONSOLE_GLYPHS,
-  type Glyphs,
-  UNICODE_GLYPHS,
-} from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { textWidth } from '../../../../source/dashboard/components/text/cells.ts'
+import { visibleText } from '../../../../source/dashboard/components/text/visible-text.ts'
+import type { Glyphs } from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
 
 const charactersOf = (glyphs: Glyphs): readonly string[] =>
   Object.values(glyphs).flatMap(glyph => (typeof glyph === 'string' ? [glyph] : Object.values(glyph)))
@@ -18,7 +15,7 @@ const CODE_PAGE_437 = new Set(
 )
 
 test('every glyph of every set is one cell wide', () => {
-  for (const glyphs of [UNICODE_GLYPHS, CONSOLE_GLYPHS, ASCII_GLYPHS]) {
+  for (const glyphs of Object.values(GLYPHS)) {
     assert.deepEqual(
       charactersOf(glyphs).filter(character => textWidth(character) !== 1),
       [],
@@ -28,14 +25,19 @@ test('every glyph of every set is one cell wide', () => {
 
 test('the ASCII glyphs are ASCII', () => {
   assert.deepEqual(
-    charactersOf(ASCII_GLYPHS).filter(character => !/^[ -~]$/.test(character)),
+    charactersOf(GLYPHS.ascii).filter(character => !/^[ -~]$/.test(character)),
     [],
   )
 })
 
 test('the glyphs for the Linux console are in its font', () => {
   assert.deepEqual(
-    charactersOf(CONSOLE_GLYPHS).filter(character => !/^[ -~]$/.test(character) && !CODE_PAGE_437.has(character)),
+    charactersOf(GLYPHS.console).filter(character => !/^[ -~]$/.test(character) && !CODE_PAGE_437.has(character)),
     [],
   )
+})
+
+test('the signs that texts contain directly are one cell wide on every terminal', () => {
+  assert.ok(CODE_PAGE_437.has('▲') && CODE_PAGE_437.has('·'))
+  assert.equal(visibleText('▲·', true), '!-')
 })

@@ -1,16 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { paint } from '../../../../source/dashboard/components/text/paint.ts'
-import {
-  DANGER,
-  type Looks,
-  PLAIN,
-  QUIET,
-  selectedLook,
-  styleOf,
-} from '../../../../source/dashboard/components/theme/theme.ts'
+import type { Palette } from '../../../../source/dashboard/components/theme/theme.ts'
+import { DANGER, PLAIN, QUIET, selectedLook, styleOf } from '../../../../source/dashboard/components/theme/theme.ts'
 
-const colourful: Looks = { theme: 'safe', depth: 256, isAscii: false }
+const colourful: Palette = { theme: 'safe', depth: 256 }
 
 test('the look of a danger has no style on a terminal without colours', () => {
   assert.deepEqual(styleOf(DANGER, { ...colourful, depth: 1 }), {})

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { textOfFact } from '../../../../source/dashboard/components/facts/fact.ts'
 import { textOfLine } from '../../../../source/dashboard/screens/inspect/document.ts'
 import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
@@ -165,10 +166,7 @@ describe('a document', () => {
 describe('join tokens', () => {
   const swarm = { ID: 'cluster', Spec: {}, JoinTokens: { Worker: 'SWMTKN-1-w-x', Manager: 'SWMTKN-1-m-y' } }
   const onSwarm = () => answerFetch(appWith(wellReading).press('6').pass(0), swarm)
-  const pageText = (app: App) =>
-    rowsOf(app.state, 'swarm-facts')
-      .flatMap(({ pieces }) => pieces.map(({ text }) => text))
-      .join('\n')
+  const pageText = (app: App) => rowsOf(app.state, 'swarm-facts').map(textOfFact).join('\n')
 
   test('are shown on request, and copied as a complete command', () => {
     const app = onSwarm()

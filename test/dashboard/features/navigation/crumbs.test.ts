@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { rowWidth } from '../../../../source/dashboard/components/text/row.ts'
-import type { Looks } from '../../../../source/dashboard/components/theme/theme.ts'
+import { textWidth } from '../../../../source/dashboard/components/text/cells.ts'
+import { typesetterOf } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { listCrumbs } from '../../../../source/dashboard/features/navigation/crumbs.ts'
 import { push } from '../../../../source/dashboard/features/navigation/views.ts'
 import { crumbsRow, layoutCrumbs } from '../../../../source/dashboard/frame/crumbs-row.ts'
@@ -10,12 +10,10 @@ import type { State } from '../../../../source/dashboard/state/state.ts'
 import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { frameOf, withTerminal } from '../../../helpers/frame.tsx'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
 process.env.TZ = 'UTC'
-
-const PLAIN_LOOKS: Looks = { theme: 'safe', depth: 1, isAscii: false }
 
 const long = `very-${'long-'.repeat(40)}name`
 const nameWithEscape = 'a\u001b[31mred'
@@ -33,8 +31,8 @@ const service = (name: string): ScreenRef => ({ kind: 'service', ref: { kind: 's
 const logs = (name: string): ScreenRef => ({ kind: 'logs', ref: { kind: 'service', id: serviceIdOf(name) } })
 const slot: ScreenRef = { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } }
 
-const drawCrumbs = (state: State, width: number, looks: Looks = PLAIN_LOOKS): string =>
-  crumbsRow(layoutCrumbs(state, width, looks), looks)
+const drawCrumbs = (state: State, width: number): string =>
+  crumbsRow(layoutCrumbs(state, width), typesetterOf(state).glyphs)
     .map(({ text }) => text)
     .join('')
 
@@ -68,13 +66,13 @@ for (const [screens, width, text] of DRAWN) {
   test(`breadcrumbs in a terminal of ${width} columns: "${text}"`, () => {
     const state = openScreens(screens)
     assert.equal(drawCrumbs(state, width), text)
-    assert.ok(rowWidth(crumbsRow(layoutCrumbs(state, width, PLAIN_LOOKS), PLAIN_LOOKS), PLAIN_LOOKS) <= width / 2)
+    assert.ok(textWidth(drawCrumbs(state, width)) <= width / 2)
   })
 }
 
 test('breadcrumbs in ASCII mode are separated by >', () => {
   const state = openScreens([{ kind: 'services' }, service('api')])
-  assert.equal(drawCrumbs(state, 120, { ...PLAIN_LOOKS, isAscii: true }), 'overview > services > api')
+  assert.equal(drawCrumbs(withTerminal(state, { isAscii: true }), 120), 'overview > services > api')
 })
 
 for (const [columns, rows] of [

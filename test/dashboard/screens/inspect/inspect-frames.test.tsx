@@ -23,10 +23,10 @@ const SIZES = [
 
 type StateFields = Parameters<typeof stateOf>[0]
 
-function testFrames(name: string, fields: StateFields, looks: Parameters<typeof frameOf>[1] = {}): void {
+function testFrames(name: string, fields: StateFields, options: Parameters<typeof frameOf>[1] = {}): void {
   for (const [columns, rows] of SIZES) {
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(stateOf({ columns, rows, reading, ...fields }), looks))
+      expectFrame(`${name}.${columns}x${rows}`, frameOf(stateOf({ columns, rows, reading, ...fields }), options))
     })
   }
 }

@@ -145,7 +145,7 @@ test('the health check shows its interval during the start if the engine support
         view: { screen: { kind: 'service', ref: { kind: 'service', id: serviceIdOf('api') } }, focus: 'service-facts' },
       }),
     )
-    return facts.find(({ id }) => id === 'health check pace')?.pieces[0]?.text.split(', timeout')[0]
+    return facts.find(({ id }) => id === 'health check pace')?.parts[0]?.text.split(', timeout')[0]
   }
   const check = { Test: ['CMD', 'true'], Interval: 45e9, StartPeriod: 20e9, StartInterval: 2e9 }
   assert.equal(paceOf(check), 'every 2 s while starting, then every 45 s')

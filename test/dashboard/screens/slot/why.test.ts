@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { textOfFact } from '../../../../source/dashboard/screens/fact.ts'
+import { textOfFact } from '../../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
@@ -308,7 +308,7 @@ test('a slot whose task was rejected and not restarted has the state "rejected"'
     screen: { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } },
     focus: 'story',
   } as const
-  assert.equal(slotFacts(stateOf({ reading, view }))[0]?.pieces[0]?.state, 'rejected')
+  assert.deepEqual(slotFacts(stateOf({ reading, view }))[0]?.parts[0], { state: 'rejected' })
 })
 
 test('the explanation follows a new reading even if the time has not changed', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findStack } from '../../../../source/dashboard/screens/stacks/stacks.ts'
+import { findStack } from '../../../../source/dashboard/screens/stacks/stacks.tsx'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { apiService, apiTasks, timeAgo } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'

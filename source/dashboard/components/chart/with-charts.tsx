@@ -1,0 +1,22 @@
+import type { ReactNode } from 'react'
+import { createContext, use } from 'react'
+import { Line } from '../line.tsx'
+import { DANGER, QUIET } from '../theme/theme.ts'
+import type { Charts } from './load-charts.ts'
+import { loadedCharts } from './load-charts.ts'
+
+/** Shows its children when blessed-contrib is loaded, which all charts need. */
+export function WithCharts({ children }: { readonly children: ReactNode }): ReactNode {
+  const loaded = loadedCharts()
+  if (loaded === null) return <Line look={QUIET}>Loading charts…</Line>
+  if ('problem' in loaded) return <Line look={DANGER}>{`Can't load the charts: ${loaded.problem}`}</Line>
+  return <ChartsContext value={loaded.charts}>{children}</ChartsContext>
+}
+
+const ChartsContext = createContext<Charts | null>(null)
+
+export function useCharts(): Charts {
+  const charts = use(ChartsContext)
+  if (charts === null) throw new Error('The chart is outside <WithCharts>')
+  return charts
+}

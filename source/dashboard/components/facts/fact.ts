@@ -1,0 +1,79 @@
+import type { TaskState } from '../../../swarm/rules/task-states.ts'
+import type { ScreenRef } from '../../state/screen.ts'
+import type { Row, Span } from '../text/row.ts'
+import { span, textOfRow } from '../text/row.ts'
+import type { Glyphs } from '../theme/glyphs.ts'
+import type { Look } from '../theme/theme.ts'
+import { KEY, PLAIN, QUIET, taskStateLook } from '../theme/theme.ts'
+
+/** A line on a page about one object. Texts may be untrusted. */
+export type Fact = {
+  /** Unique within its page, and the same for the same fact in the next reading. */
+  readonly id: string
+  /** `''` if the line continues the one above, or has no label. */
+  readonly label: string
+  readonly parts: readonly FactPart[]
+  /** A shell command after the parts. `c` copies only the command. */
+  readonly command?: string
+  /** The line begins in the column of the labels. */
+  readonly isHeading?: true
+  /** The screen that Enter opens. */
+  readonly opens?: ScreenRef
+  /** What `c` copies, if that is not the text. */
+  readonly copies?: string
+}
+
+/** Text, a meter, or the sign of a task state. */
+export type FactPart = Span | Meter | { readonly state: TaskState }
+
+/** A bar that is filled to a share from 0 to 1. */
+export type Meter = { readonly share: number; readonly look: Look }
+
+export const meter = (share: number, look: Look = PLAIN): Meter => ({ share: Math.min(1, Math.max(0, share)), look })
+
+/** A heading within a page. */
+export const heading = (text: string, ...more: Row): Fact => ({
+  id: `heading ${text}`,
+  label: '',
+  parts: [span(text, KEY), ...more],
+  isHeading: true,
+})
+
+/** A fact in one line, identified by its label. */
+export const fact = (label: string, ...parts: readonly FactPart[]): Fact => ({ id: label, label, parts })
+
+/** A text that ends with a shell command. */
+export const commandLine = (text: string, command: string): Pick<Fact, 'parts' | 'command'> => ({
+  parts: text === '' ? [] : [span(text)],
+  command,
+})
+
+/** Facts of one kind, one line each. Only the first line has the label. */
+export const factList = (label: string, lines: readonly FactLine[]): readonly Fact[] =>
+  lines.map(({ name, ...line }, index) => ({ id: `${label} ${name}`, label: index === 0 ? label : '', ...line }))
+
+/** `name`: unique in its list. */
+export type FactLine = Omit<Fact, 'id' | 'label'> & { readonly name: string }
+
+/** The text of a fact as it is searched and copied. */
+export const textOfFact = ({ parts, command = '' }: Pick<Fact, 'parts' | 'command'>): string =>
+  textOfRow(parts.filter(part => 'text' in part)) + command
+
+/** The parts as text. */
+export function partsRow(parts: readonly FactPart[], glyphs: Glyphs): Row {
+  return parts.flatMap(part => {
+    if ('text' in part) return part
+    if ('state' in part) return span(`${glyphs.states[part.state]} `, taskStateLook(part.state))
+    const { share, look } = part
+    const cells = Math.round(share * METER_CELLS)
+    // Only 0 and 1 look empty and full.
+    const full = share > 0 && share < 1 ? Math.min(METER_CELLS - 1, Math.max(1, cells)) : cells
+    return [
+      span(glyphs.barStart, QUIET),
+      span(glyphs.running.repeat(full), look),
+      span(`${glyphs.waiting.repeat(METER_CELLS - full)}${glyphs.barEnd} `, QUIET),
+    ]
+  })
+}
+
+const METER_CELLS = 16

@@ -1,0 +1,97 @@
+import { lazy, memoize } from '../../../basics/memoize.ts'
+import { textWidth } from '../text/cells.ts'
+import type { Row, Span } from '../text/row.ts'
+import { joinRows, span } from '../text/row.ts'
+import type { ShortName } from '../text/short-names.ts'
+import type { Typesetter } from '../text/typesetter.ts'
+import { QUIET } from '../theme/theme.ts'
+import type { PlacedColumn, TableColumn } from './place-columns.ts'
+import { COLUMN_GAP, MEASURED_ROWS, measureColumns, placeColumns } from './place-columns.ts'
+
+type TableContent<T> = {
+  readonly columns: readonly TableColumn<T>[]
+  readonly rows: readonly T[]
+  /** Omitted: `rows`. */
+  readonly allRows?: readonly T[] | undefined
+}
+
+export type TableCells<T> = { readonly heading: Row; readonly rowOf: (row: T) => Row }
+
+/** Lays out the cells of a table with `width` cells. A row is text, because a `<Box>` for each cell is too slow. */
+export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>, width: number): TableCells<T> {
+  const { columns, rows, allRows = rows } = content
+  const { measure, fit, fitDomain, keepEnd, keepEnds, shorten, toVisible, glyphs } = typesetter
+  const placed = placeColumns(measureColumns(typesetter, columns, rows), width).map(place => ({
+    ...place,
+    shortName: lazy(() => createShortName(place)),
+  }))
+  type Placed = (typeof placed)[number]
+  const joinCells = (cellOf: (place: Placed) => Span): Row =>
+    joinRows(
+      placed.map(place => alignCell(cellOf(place), place)),
+      GAP,
+    )
+  return {
+    heading: joinCells(({ column }) => span(column.title, QUIET)),
+    rowOf: row => joinCells(place => shortenCell(place, row)),
+  }
+
+  function createShortName({ column: { name, cell, nameOf, among }, width }: PlacedColumn<T>): ShortName {
+    if (nameOf === undefined) return whole => whole
+    const widthsBesideName = rows.slice(0, MEASURED_ROWS).map(row => measure(cell(row).text) - measure(nameOf(row)))
+    return shorten(among ?? listNames(allRows, name, nameOf), width - Math.max(0, ...widthsBesideName))
+  }
+
+  function shortenCell({ column, width, shortName }: Placed, row: T): Span {
+    const { nameOf, hasNodeNames = false, separator } = column
+    const cell = column.cell(row)
+    if (nameOf === undefined && !hasNodeNames && separator === undefined) return cell
+    if (measure(cell.text) <= width) return cell
+    if (nameOf !== undefined) {
+      const name = nameOf(row)
+      return { ...cell, text: cell.text.replace(name, () => shortName()(name)) }
+    }
+    const [short = cell] = hasNodeNames ? fitDomain([cell], width) : [cell]
+    if (separator === undefined || measure(short.text) <= width) return short
+    return { ...short, text: cutNameList(toVisible(short.text), separator, width, glyphs.cut) }
+  }
+
+  function alignCell(cell: Span, { column, width }: PlacedColumn<T>): Row {
+    const indent = column.isRight ? width - measure(cell.text) : 0
+    const kept = { ...cell, text: cutCell(cell.text, column, width) }
+    return indent > 0 ? [span(' '.repeat(indent)), kept] : fit([kept], width)
+  }
+
+  function cutCell(text: string, column: TableColumn<T>, width: number): string {
+    if (!column.isImage) return column.keepsEnds ? keepEnds(text, width) : text
+    const name = text.slice(text.lastIndexOf('/') + 1)
+    return measure(name) < width ? keepEnd(text, width) : keepEnds(name, width)
+  }
+}
+
+const GAP = span(' '.repeat(COLUMN_GAP))
+
+/**
+ * Returns the same list for each frame, so that the names are compared only once. Many tables create new columns for each
+ * frame, so the list is cached by the name of the column.
+ */
+function listNames<T>(items: readonly T[], column: string, nameOf: (item: T) => string): readonly string[] {
+  const byColumn = namesByColumn(items)
+  const names = byColumn.get(column) ?? items.map(nameOf)
+  byColumn.set(column, names)
+  return names
+}
+
+const namesByColumn = memoize((_: readonly unknown[]) => new Map<string, readonly string[]>())
+
+/** Keeps the first names that fit. Names are never cut, because a part of a name can be another name. */
+function cutNameList(text: string, separator: string, width: number, cutSign: string): string {
+  const end = `${separator.trimEnd() || ' '}${cutSign}`
+  const names = text.split(separator)
+  let left = width - textWidth(end)
+  const tooMany = names.findIndex((name, index) => {
+    left -= textWidth(name) + (index === 0 ? 0 : separator.length)
+    return left < 0
+  })
+  return tooMany <= 0 ? text : names.slice(0, tooMany).join(separator) + end
+}

@@ -1,0 +1,69 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { createContext, use } from 'react'
+import { useGlyphs, useWidth } from '../contexts.ts'
+import { Line } from '../line.tsx'
+import type { Row } from '../text/row.ts'
+import { span } from '../text/row.ts'
+import { KEY, QUIET, selectedLook } from '../theme/theme.ts'
+import type { Window } from './list-size.ts'
+import { MARKER_COLUMNS } from './list-size.ts'
+
+export type ListProps<T> = {
+  readonly rows: readonly T[]
+  readonly idOf: (row: T) => string
+  /** The visible rows. Omitted: all. */
+  readonly window?: Window
+  /** Keeps the lines after the list at the bottom of the panel. */
+  readonly height?: number
+  readonly selectedId?: string | null
+  /** The identities of the marked rows. */
+  readonly marks?: readonly string[]
+  readonly isFocused?: boolean
+  /** Shown if there are no rows. */
+  readonly emptyText?: string
+}
+
+/** Renders only the visible rows, however long the list is. `children` returns a `<ListRow>`. */
+export function List<T>(props: ListProps<T> & { readonly children: (row: T) => ReactNode }): ReactNode {
+  const { rows, idOf, window, height, selectedId, marks = [], isFocused = false, emptyText = '', children } = props
+  return (
+    <Box flexDirection="column" flexShrink={0} minHeight={height}>
+      {rows.length === 0 && <ListRow>{[span(emptyText, QUIET)]}</ListRow>}
+      {rows.slice(window?.first, window?.end).map((row, index) => (
+        // A key by position lets a scrolled list reuse its lines.
+        <MarkerContext
+          key={index}
+          value={{ isSelected: idOf(row) === selectedId, isMarked: marks.includes(idOf(row)), isFocused }}
+        >
+          {children(row)}
+        </MarkerContext>
+      ))}
+    </Box>
+  )
+}
+
+const MarkerContext = createContext({ isSelected: false, isMarked: false, isFocused: false })
+
+/**
+ * A row of a list, or a line beside the list with the same indent. The pointer shows the selection on terminals without
+ * colours and reverse video.
+ */
+export function ListRow({ children }: { readonly children: Row }): ReactNode {
+  const { isSelected, isMarked, isFocused } = use(MarkerContext)
+  const { pointer, faintPointer, mark } = useGlyphs()
+  if (!isSelected) return <Line isTableRow>{[isMarked ? span(` ${mark}`, KEY) : UNMARKED, ...children]}</Line>
+  const marker = span(`${isFocused ? pointer : faintPointer}${isMarked ? mark : ' '}`)
+  return (
+    <Line isTableRow>{[marker, ...children].map(({ text, look }) => span(text, selectedLook(look, isFocused)))}</Line>
+  )
+}
+
+const UNMARKED = span(' '.repeat(MARKER_COLUMNS))
+
+export function ListRows({ rows }: { readonly rows: readonly Row[] }): ReactNode {
+  return rows.map((row, index) => <ListRow key={index}>{row}</ListRow>)
+}
+
+/** The width of the rows of a list inside a panel. */
+export const useListWidth = (): number => useWidth() - MARKER_COLUMNS

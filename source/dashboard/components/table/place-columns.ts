@@ -1,0 +1,129 @@
+import { memoizeLast } from '../../../basics/memoize.ts'
+import { textWidth } from '../text/cells.ts'
+import type { Span } from '../text/row.ts'
+import type { Typesetter } from '../text/typesetter.ts'
+
+/** A column of a table. */
+export type TableColumn<T> = {
+  /** Used in the user's configuration and for the order of the rows. */
+  readonly name: string
+  readonly title: string
+  readonly cell: (item: T) => Span
+  /** If there is no room for all columns, those with the highest rank are left out first. */
+  readonly rank: number
+  /** Cells are cut to this width before another column is left out. Omitted: the width of the widest cell. */
+  readonly minWidth?: number
+  readonly isRight?: boolean
+  /** For cells that change by themselves, such as ages: the column is never narrower, so the next ones do not move. */
+  readonly reservedWidth?: number
+  /** Long cells lose their registry and path first, then the middle of the rest. */
+  readonly isImage?: boolean
+  /** Cuts long cells in the middle, because both ends are important. */
+  readonly keepsEnds?: boolean
+  /** The name in the cell. It is cut so that no two rows look the same. The text beside it is never cut. */
+  readonly nameOf?: (item: T) => string
+  /** The names from which shortened names must differ. Omitted: the names of all rows. */
+  readonly among?: readonly string[]
+  /** The text contains node names. They lose their domain before anything else is cut. */
+  readonly hasNodeNames?: boolean
+  /** The separator of a list of names. */
+  readonly separator?: string
+  /** The column is left out if all cells are empty. */
+  readonly isOptional?: boolean
+  /** The column is left out before a name or an image is cut. */
+  readonly isMinor?: boolean
+}
+
+export type PlacedColumn<T> = { readonly column: TableColumn<T>; readonly width: number }
+
+/** `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, although domains may be left out. */
+export type MeasuredColumn<T> = { readonly column: TableColumn<T> } & Readonly<Record<WidthKind, number>>
+type WidthKind = 'minWidth' | 'wholeWidth' | 'fullWidth'
+
+/** Further rows are not measured, because a list can be long. Their cells are cut if they are wider. */
+export const MEASURED_ROWS = 300
+
+/**
+ * The columns that fit into `width` cells, with their widths. Each column gets its minimum width. The rest goes to names
+ * and images, then to the other columns, those with the lowest rank first.
+ */
+export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly PlacedColumn<T>[] {
+  const kept = dropUntilFitting(dropMinorColumns(columns, width), width)
+  const widths = new Map(kept.map(({ column, minWidth }) => [column, minWidth]))
+  const byRank = kept.toSorted((a, b) => a.column.rank - b.column.rank)
+  let left = width - sumWidths(kept, 'minWidth')
+  for (const target of ['wholeWidth', 'fullWidth'] as const) {
+    for (const { column, ...measured } of byRank) {
+      const now = widths.get(column) ?? 0
+      const missing = measured[target] - now
+      // A part of the domain is not shown, so it needs no room.
+      const more = target === 'fullWidth' && column.nameOf !== undefined && missing > left ? 0 : Math.min(left, missing)
+      widths.set(column, now + more)
+      left -= more
+    }
+  }
+  return kept.map(({ column }) => ({ column, width: widths.get(column) ?? 0 }))
+}
+
+export const COLUMN_GAP = 2
+
+export function measureColumns<T>(
+  { measure, domain }: Typesetter,
+  columns: readonly TableColumn<T>[],
+  items: readonly T[],
+): readonly MeasuredColumn<T>[] {
+  return columns.flatMap(column => {
+    const isName = column.nameOf !== undefined
+    const { widest, withoutDomain } = measureCells(column.cell, items, measure, isName ? domain : '')
+    if (column.isOptional && widest === 0) return []
+    const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
+    const fullWidth = Math.max(narrowest, widest)
+    const wholeWidth = Math.max(narrowest, withoutDomain)
+    const minWidth = Math.min(wholeWidth, column.minWidth ?? fullWidth)
+    return { column, minWidth, wholeWidth: isName || column.isImage ? wholeWidth : minWidth, fullWidth }
+  })
+}
+
+/** Cached, because most columns have the same cells in every frame. */
+const measureCells = memoizeLast(
+  (cell: TableColumn<never>['cell'], items: readonly unknown[], measure: Typesetter['measure'], domain: string) => {
+    const texts = items.slice(0, MEASURED_ROWS).map(item => cell(item as never).text)
+    const widestOf = (all: readonly string[]) => all.reduce((widest, text) => Math.max(widest, measure(text)), 0)
+    const widest = widestOf(texts)
+    return { widest, withoutDomain: domain === '' ? widest : widestOf(texts.map(text => text.replace(domain, ''))) }
+  },
+)
+
+function dropMinorColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly MeasuredColumn<T>[] {
+  const dropped = findHighestRank(columns.filter(({ column }) => column.isMinor))
+  if (dropped === undefined || sumWidths(columns, 'wholeWidth') <= width) return columns
+  return dropMinorColumns(
+    columns.filter(column => column !== dropped),
+    width,
+  )
+}
+
+function findHighestRank<T>(columns: readonly MeasuredColumn<T>[]): MeasuredColumn<T> | undefined {
+  const highest = Math.max(...columns.map(({ column }) => column.rank))
+  return columns.findLast(({ column }) => column.rank === highest)
+}
+
+/**
+ * Leaves out the column with the highest rank, the last one of several, until the others fit. The last remaining column
+ * is cut instead.
+ */
+function dropUntilFitting<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly MeasuredColumn<T>[] {
+  const [first] = columns
+  if (first === undefined) return []
+  if (columns.length === 1) return [{ ...first, minWidth: Math.min(first.minWidth, width) }]
+  if (sumWidths(columns, 'minWidth') <= width) return columns
+  const dropped = findHighestRank(columns)
+  return dropUntilFitting(
+    columns.filter(column => column !== dropped),
+    width,
+  )
+}
+
+export function sumWidths<T>(columns: readonly MeasuredColumn<T>[], kind: WidthKind): number {
+  return columns.reduce((sum, column) => sum + column[kind], 0) + COLUMN_GAP * Math.max(0, columns.length - 1)
+}

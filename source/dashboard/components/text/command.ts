@@ -1,0 +1,46 @@
+import { convertCommandToAscii, MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../../../basics/shell-command.ts'
+import { KEY, type Look, QUIET } from '../theme/theme.ts'
+import { textWidth } from './cells.ts'
+import { type Row, span } from './row.ts'
+import { visibleText } from './visible-text.ts'
+import { wrapRow } from './wrap.ts'
+
+/**
+ * A printable command after a prompt sign, in rows that can be selected as a block and pasted. A note below it explains
+ * how to replace a masked value.
+ */
+export function commandRows(command: string, width: number, look: Look = KEY): readonly Row[] {
+  const room = width - PROMPT.length
+  const lines = wrapCommand(command, { width: room, cellsOf: textWidth, breaksWords: true })
+  const note = command.includes(MASKED_VALUE) ? wrapRow([span(MASKED_NOTE, QUIET)], room) : []
+  return [
+    ...lines.map((line, index) => [span((index === 0 ? PROMPT : INDENT) + line, look)]),
+    ...note.map(row => [span(INDENT), ...row]),
+  ]
+}
+
+const PROMPT = '$ '
+const INDENT = ' '.repeat(PROMPT.length)
+
+/**
+ * The first rows that fit. A command is shown whole or not at all: without its second row, `docker node promote a \`
+ * promotes one node instead of two.
+ */
+export function cutRows(rows: readonly Row[], height: number): readonly Row[] {
+  if (rows.length <= height) return rows
+  const kept = rows.slice(0, Math.max(0, height))
+  const end = kept.findLastIndex(row => !row.at(-1)?.text.endsWith('\\')) + 1
+  return end === kept.length ? kept : [...kept.slice(0, end), [span(TOO_LONG, QUIET)]]
+}
+
+const TOO_LONG = 'make the window taller to see the command'
+
+/** The command in characters that the terminal shows unchanged. Others would be pasted in their visible form. */
+export const toPrintableCommand = (command: string, isAscii: boolean): string =>
+  visibleText(command, isAscii) === command ? command : convertCommandToAscii(command)
+
+/** `docker service update --force …`: has no target, so pasting it changes nothing. */
+export function commandStart(command: string, cutSign: string): string {
+  const [start] = /^docker [a-z]+ [a-z]+(?: --[a-z-]+)*(?= )/.exec(command) ?? []
+  return [start, cutSign].filter(Boolean).join(' ')
+}

@@ -1,0 +1,20 @@
+import { formatOperation } from '../../../operations/operation.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { QUIET, weightLook } from '../../components/theme/theme.ts'
+import { formatClockTime } from '../../state/calendar.ts'
+import { describeEntry } from '../../state/journal-text.ts'
+import type { JournalEntry } from '../../state/observations.ts'
+import type { State } from '../../state/state.ts'
+
+/** If a command does not fit, the name of its operation replaces it: a part of a command would be another command. */
+export function entryRow(state: State, entry: JournalEntry, gap: string, width: number): Row {
+  const { measure, fitDomain, toPrintable } = typesetterOf(state)
+  const { text, weight } = describeEntry(entry)
+  const time = span(`${formatClockTime(entry.at, state.ui.preferences.timeZone)}${gap}`, QUIET)
+  const room = width - measure(time.text)
+  const look = weightLook(weight)
+  if (entry.kind !== 'operation' || entry.result.kind !== 'asked') return [time, ...fitDomain([span(text, look)], room)]
+  const command = toPrintable(text)
+  return [time, span(measure(command) <= room ? command : formatOperation(entry.operation), look)]
+}

@@ -1,0 +1,138 @@
+import type { ReactNode } from 'react'
+import { formatShortDuration } from '../../../basics/durations.ts'
+import { capitalise } from '../../../basics/text.ts'
+import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
+import { formatImage } from '../../../swarm/cluster/docker-format.ts'
+import {
+  createFailureKey,
+  type EndedTaskGroup,
+  formatFailureCount,
+  formatFailureReason,
+  formatFailureTiming,
+} from '../../../swarm/cluster/failures.ts'
+import { hasFailedOrWasLost, measureRuntime, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
+import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
+import { BORDER_COLUMNS } from '../../components/area.ts'
+import { useDashboardState, useTypesetter, useWidth } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
+import { Panel } from '../../components/panel.tsx'
+import { Passages } from '../../components/passages.tsx'
+import type { Passage } from '../../components/text/passage.ts'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import { DANGER, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../components/theme/theme.ts'
+import { formatClockTime } from '../../state/calendar.ts'
+import { swarmNow } from '../../state/clock.ts'
+import type { State } from '../../state/state.ts'
+
+import { findShownService } from '../shown-service.ts'
+import { groupRecentFailures } from '../tasks/failure-groups.ts'
+
+type TaskPanelProps = {
+  readonly height: number
+  /** The slot of the task. */
+  readonly label: string
+  readonly observed: ObservedTask | null
+}
+
+/**
+ * Everything about a task: its state and node, its history, its full error with the meaning of the exit code, and how
+ * often the service's tasks failed within the window of the time lines.
+ */
+export function TaskPanel({ height, label, observed }: TaskPanelProps): ReactNode {
+  const state = useDashboardState()
+  const { fitDomain } = useTypesetter()
+  const width = useWidth()
+  const service = findShownService(state)
+  if (service === null || observed === null) {
+    return (
+      <Panel width={width} height={height} title="Task">
+        <Line look={QUIET}>No tasks in this slot yet</Line>
+      </Panel>
+    )
+  }
+  const title = [
+    span(`${service.service.name}.${label} `, STRONG),
+    span(observed.removedAt === null ? '' : 'no longer in Swarm', QUIET),
+  ]
+  return (
+    <Panel width={width} height={height} title={title}>
+      <Line>{fitDomain(statusRow(observed, state), width - BORDER_COLUMNS)}</Line>
+      <Line>{historyRow(observed, state)}</Line>
+      <Passages passages={describeFailures(observed, groupRecentFailures(state, service))} maxRows={height} />
+    </Panel>
+  )
+}
+
+function describeFailures(observed: ObservedTask, groups: readonly EndedTaskGroup[]): readonly Passage[] {
+  const { task } = observed
+  const hasFailed = hasFailedOrWasLost(task)
+  const same = hasFailed ? groups.find(({ key }) => key === createFailureKey(observed)) : undefined
+  const hasError = task.error !== '' || task.exitCode !== null
+  return [
+    ...(hasError ? [{ text: formatFailureReason(task), look: hasFailed ? DANGER : WARNING }] : []),
+    ...(same === undefined ? [] : [{ line: sameFailureRow(same) }]),
+    ...groups
+      .filter(group => group !== same)
+      .map(group => ({
+        text: `other tasks failed ${formatFailureCount(group)}: ${formatFailureReason(group)}`,
+        look: DANGER,
+      })),
+  ]
+}
+
+/** `Failed 12 s ago on w2 · ran 2 s · api:1.9 · 8ub2k…`. */
+function statusRow(observed: ObservedTask, state: State): Row {
+  const { task, removedAt } = observed
+  const isStopping = !isTerminal(task.state) && (task.desired === 'shutdown' || task.desired === 'remove')
+  const runtime = measureRuntime(observed)
+  const cluster = state.swarm.reading?.cluster
+  const absence = cluster === undefined ? null : explainAbsence(observed, cluster, swarmNow(state))
+  return joinRows([
+    ...(absence === null
+      ? [
+          [span(formatStateAndNode(task, state), taskStateLook(task.state))],
+          ...(isStopping ? [[span('stopping', WARNING)]] : []),
+        ]
+      : [[span(absence, isLive(task.desired) ? DANGER : QUIET)], [span(`last known state: ${task.state}`)]]),
+    ...(runtime === null ? [] : [[span(formatRuntime(runtime))]]),
+    [span(formatImage(task.image))],
+    [span(task.id, STRONG)],
+    ...(removedAt === null ? [] : [[span('no longer in Swarm', QUIET)]]),
+  ])
+}
+
+const formatRuntime = ({ precision, ms }: NonNullable<ReturnType<typeof measureRuntime>>): string =>
+  `ran ${precision === 'exact' ? '' : `${precision} `}${formatShortDuration(ms)}`
+
+function formatStateAndNode(task: Task, state: State): string {
+  const cluster = state.swarm.reading?.cluster
+  const node = task.nodeId === '' || cluster === undefined ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
+  const age = formatShortDuration(swarmNow(state) - task.stateAt)
+  return `${capitalise(task.state)} ${age}${isTerminal(task.state) ? ' ago' : ''}${node}`
+}
+
+/** `created 12:03:11 · running 12:03:13 · node lost 12:04:10 · failed 12:09:40`. */
+function historyRow({ task, earlierStates, nodeLostAt }: ObservedTask, { ui: { preferences } }: State): Row {
+  const time = (at: number) => span(formatClockTime(at, preferences.timeZone), QUIET)
+  const observed = earlierStates.filter(({ state }) => state !== 'new')
+  const isCurrentKnown = observed.at(-1)?.state === task.state
+  const states = isCurrentKnown ? observed : [...observed, { state: task.state, at: task.stateAt }]
+  const nodeLoss = nodeLostAt === null || nodeLostAt === 0 ? [] : [{ state: 'node lost', at: nodeLostAt }]
+  const steps = isTerminal(task.state)
+    ? [...states.slice(0, -1), ...nodeLoss, ...states.slice(-1)]
+    : [...states, ...nodeLoss]
+  return joinRows([
+    [span('created '), time(task.createdAt)],
+    ...steps.map(({ state, at }) => [span(`${state} `), time(at)]),
+  ])
+}
+
+function sameFailureRow(group: EndedTaskGroup): Row {
+  const timing = formatFailureTiming(group)
+  return [
+    span('same failure ', QUIET),
+    span(formatFailureCount(group), STRONG),
+    span(timing === '' ? '' : `, ${timing}`, PLAIN),
+  ]
+}

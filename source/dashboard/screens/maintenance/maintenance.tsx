@@ -1,0 +1,235 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { capitalise } from '../../../basics/text.ts'
+import {
+  type CheckKind,
+  findCurrentNode,
+  isNodeUp,
+  type NodeCheck,
+} from '../../../operations/maintenance/maintenance.ts'
+import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Panel } from '../../components/panel.tsx'
+import { Passages } from '../../components/passages.tsx'
+import { Table } from '../../components/table/table.tsx'
+import type { Passage } from '../../components/text/passage.ts'
+import { BLANK_LINE } from '../../components/text/passage.ts'
+import { type Row, type Span, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import type { Glyphs } from '../../components/theme/glyphs.ts'
+import {
+  availabilityLook,
+  DANGER,
+  GOOD,
+  KEY,
+  type Look,
+  nodeStateLook,
+  PLAIN,
+  QUIET,
+  STRONG,
+  WARNING,
+} from '../../components/theme/theme.ts'
+import { screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { CellContext } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findSelectedRow, listRows } from '../panels/rows.ts'
+import { useTable } from '../panels/use-list.ts'
+import { listNodesToCheck } from './maintenance-inputs.ts'
+import { listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
+import {
+  findMaintenanceChecks,
+  formatMaintenanceStep,
+  LINE_LOOKS,
+  listMaintenanceSteps,
+  maintenanceLines,
+} from './maintenance-text.ts'
+
+/** The nodes of a maintenance, and below them what the user has to do and the checks of the selected node. */
+export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
+  name: 'maintenance',
+  title: 'Maintenance',
+  isCounted: true,
+  hasFixedColumns: true,
+  command: { aliases: ['maint'], argument: ['node'], description: 'maintenance of a node or of the marked nodes' },
+  keys: ['maintenance'],
+  rows: listMaintainedNodes,
+  idOf: ({ nodeId }) => nodeId,
+  preselected: findNodeInTurn,
+  fieldsOf: ({ name, entry, node }) => ({
+    name,
+    node: name,
+    state: entry?.node.state ?? '',
+    availability: entry?.node.availability ?? '',
+    step: node?.step ?? '',
+  }),
+  columns: [
+    {
+      name: 'node',
+      title: 'NODE',
+      rank: 0,
+      minWidth: 12,
+      sortBy: ({ name }) => name,
+      nameOf: ({ name }) => name,
+      cell: ({ name, entry }) => span(`${name}${entry?.isSelf ? ' *' : ''}`, STRONG),
+    },
+    { name: 'role', title: 'ROLE', rank: 4, sortBy: ({ entry }) => entry?.node.role ?? '', cell: drawRole },
+    {
+      name: 'status',
+      title: 'STATUS',
+      rank: 2,
+      sortBy: ({ entry }) => entry?.node.state ?? '',
+      cell: ({ entry }) =>
+        entry === null ? span('removed', DANGER) : span(capitalise(entry.node.state), nodeStateLook(entry.node.state)),
+    },
+    {
+      name: 'avail',
+      title: 'AVAIL',
+      rank: 3,
+      sortBy: ({ entry }) => entry?.node.availability ?? '',
+      cell: ({ entry }) =>
+        entry === null
+          ? span('')
+          : span(capitalise(entry.node.availability), availabilityLook(entry.node.availability)),
+    },
+    {
+      name: 'tasks',
+      title: 'TASKS',
+      rank: 5,
+      isRight: true,
+      sortBy: ({ entry }) => entry?.running ?? 0,
+      cell: ({ entry }) => span(String(entry?.running ?? '')),
+    },
+    {
+      name: 'step',
+      title: 'STEP',
+      rank: 1,
+      minWidth: 14,
+      hasNodeNames: true,
+      sortBy: ({ node }) => node?.step ?? '',
+      cell: (row, { state }) => span(formatMaintenanceStep(state, row), stepLook(row)),
+    },
+    {
+      name: 'checks',
+      title: 'CHECKS',
+      rank: 6,
+      minWidth: 12,
+      isOptional: true,
+      sortBy: () => 0,
+      cell: drawChecks,
+    },
+  ],
+  opens: ({ nodeId }) => screenOf({ kind: 'node', id: nodeId }),
+  inspects: ({ nodeId }) => ({ kind: 'node', id: nodeId }),
+  nodeNeeds: ({ state }) => ({ health: listNodesToCheck(state) }),
+  empty: 'No maintenance running',
+  Component: Maintenance,
+}
+
+function findNodeInTurn({ swarm: { reading, maintenance } }: State): string | null {
+  const { run } = maintenance
+  return reading === null || run === null ? null : (findCurrentNode(run.maintenance, reading.cluster)?.nodeId ?? null)
+}
+
+/** The table is as high as its rows need, up to half of the screen. */
+function Maintenance(pane: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const { run } = state.swarm.maintenance
+  const wantedHeight = Math.max(3, listRows(state, MAINTENANCE).length + 1) + BORDER_ROWS
+  const lowerHeight = pane.height - Math.min(wantedHeight, Math.floor(pane.height / 2))
+  const table = useTable(MAINTENANCE, pane, { below: lowerHeight })
+  const manner = run?.maintenance.manner === 'graceful' ? 'graceful' : 'plain'
+  const note = run === null ? table.position : `${manner} drain, by ${run.maintenance.by}`
+  return (
+    <Box flexDirection="column">
+      <Panel {...pane} height={pane.height - lowerHeight} note={note}>
+        <Table {...table} />
+      </Panel>
+      <Panel width={pane.width} height={lowerHeight} title="Now">
+        <Passages passages={describeNow(state)} maxRows={lowerHeight - BORDER_ROWS} />
+      </Panel>
+    </Box>
+  )
+}
+
+function drawRole({ entry }: MaintenanceRow): Span {
+  if (entry === null) return span('')
+  const status = formatManagerStatus(entry.node)
+  return status === ''
+    ? span('Worker')
+    : span(status, entry.node.manager?.reachability === 'reachable' ? PLAIN : DANGER)
+}
+
+function stepLook({ node }: MaintenanceRow): Look {
+  if (node === null) return WARNING
+  if (node.step === 'waiting') return QUIET
+  if (node.step === 'over') return node.outcome === 'done' ? GOOD : QUIET
+  return node.step === 'in-hand' ? KEY : PLAIN
+}
+
+/** The names of the checks that are not good. If a node is off, only the other nodes are checked. */
+function drawChecks(row: MaintenanceRow, { state }: CellContext): Span {
+  const checks = findMaintenanceChecks(state, row)
+  const isOnline = row.entry !== null && isNodeUp(row.entry)
+  const open = checks.filter(({ verdict }) => verdict !== 'good')
+  if (open.length === 0) return span(checks.length === 0 || !isOnline ? '' : 'all good', GOOD)
+  return span(
+    open.map(({ kind }) => formatCheckName(kind)).join(', '),
+    open.some(({ verdict }) => verdict === 'refused') ? DANGER : WARNING,
+  )
+}
+
+/** `way`: another way into the swarm, by `--host`. */
+const formatCheckName = (kind: CheckKind): string => (kind === 'way' ? 'hosts' : kind)
+
+/** The instructions for the user come first, then as many checks as fit. */
+function describeNow(state: State): readonly Passage[] {
+  const { glyphs } = typesetterOf(state)
+  const row = findSelectedRow(state, MAINTENANCE)
+  const lines = maintenanceLines(state).filter(({ text }) => text !== '')
+  const held = state.swarm.maintenance.run?.maintenance.held?.reason
+  const checks = (row === null ? [] : findMaintenanceChecks(state, row)).map(check =>
+    check.text === held ? { ...check, text: 'as above' } : check,
+  )
+  return [
+    ...lines.map(({ weight, text }) => ({ text, look: LINE_LOOKS[weight] })),
+    ...(row === null
+      ? []
+      : [
+          BLANK_LINE,
+          ...describeSteps(state, row),
+          ...openFirst(checks).flatMap(check => describeCheck(check, glyphs)),
+        ]),
+  ]
+}
+
+/** Open checks come first, so that their remedies are visible. */
+const openFirst = (checks: readonly NodeCheck[]): readonly NodeCheck[] =>
+  checks.toSorted((one, other) => Number(one.verdict === 'good') - Number(other.verdict === 'good'))
+
+/** Finished, current and later steps: `√ checks  › drain  empty  your turn`. */
+function describeSteps(state: State, { node, name }: MaintenanceRow): readonly Passage[] {
+  const { run } = state.swarm.maintenance
+  if (run === null || node === null) return []
+  const { done, pointer } = typesetterOf(state).glyphs
+  const { steps, at } = listMaintenanceSteps(run, node)
+  const parts = steps.flatMap((step, index): Row => {
+    const look = index < at ? GOOD : index === at ? { ...KEY, bold: true } : QUIET
+    const sign = index < at ? `${done} ` : index === at ? `${pointer} ` : ''
+    return [...(index === 0 ? [] : [span('  ')]), span(`${sign}${step}`, look)]
+  })
+  return [{ line: [span(`${name}: `, STRONG), ...parts] }]
+}
+
+function describeCheck(
+  { kind, verdict, text, isUnchecked, remedies = [] }: NodeCheck,
+  { done, waiting }: Glyphs,
+): readonly Passage[] {
+  const sign = isUnchecked ? '?' : verdict === 'good' ? done : verdict === 'waits' ? waiting : '▲'
+  const look = { good: isUnchecked ? QUIET : PLAIN, waits: WARNING, bad: WARNING, refused: DANGER }[verdict]
+  return [
+    { text, look, sign: `${sign} ${formatCheckName(kind).padEnd(9)} ` },
+    ...remedies.flatMap(remedy => [{ text: remedy.text, sign: '  ' }, { command: remedy.command }]),
+  ]
+}

@@ -1,0 +1,100 @@
+import type { ReactNode } from 'react'
+import { memoize } from '../../../basics/memoize.ts'
+import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
+import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
+import { Panel } from '../../components/panel.tsx'
+import { List, ListRow, ListRows } from '../../components/table/list.tsx'
+import { listWidth } from '../../components/table/list-size.ts'
+import { textWidth } from '../../components/text/cells.ts'
+import { joinRows, mergeSpans, type Row, span, textOfRow } from '../../components/text/row.ts'
+import { PLAIN } from '../../components/theme/theme.ts'
+import { screenOf } from '../../state/screen.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { useList } from '../panels/use-list.ts'
+import { SERVICES } from '../services/services.tsx'
+import { matrixColumns } from './matrix.ts'
+import { type MatrixLayout, NO_NODE_WIDTH, SUM_WIDTH } from './matrix-layout.ts'
+import type { MatrixLine, MatrixView } from './matrix-lines.ts'
+import { serviceLine, sumLines, useHeading, useLegend } from './matrix-lines.ts'
+
+/** A row for each service, a column for each node, a sign for each task. */
+export const MATRIX: PanelDefinition<ClusterService, 'matrix'> = {
+  name: 'matrix',
+  title: 'Matrix',
+  isCounted: true,
+  hasFixedColumns: true,
+  command: { aliases: ['mx'], argument: null, description: 'matrix of services and nodes' },
+  keys: ['service'],
+  rows: SERVICES.rows,
+  idOf: SERVICES.idOf,
+  fieldsOf: SERVICES.fieldsOf,
+  columns: SERVICES.columns ?? [],
+  opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
+  inspects: ({ service }) => ({ kind: 'service', id: service.id }),
+  empty: 'No services yet: docker service create makes one',
+  Component: MatrixPanel,
+}
+
+function MatrixPanel(pane: PaneProps): ReactNode {
+  const cluster = useDashboardState().swarm.reading?.cluster
+  return cluster === undefined ? null : <TaskMatrix pane={pane} cluster={cluster} />
+}
+
+function TaskMatrix({ pane, cluster }: { readonly pane: PaneProps; readonly cluster: Cluster }): ReactNode {
+  const { shorten, glyphs } = useTypesetter()
+  const { first, ...layout } = matrixColumns(useDashboardState())
+  const view: MatrixView = {
+    cluster,
+    layout,
+    first,
+    nodes: cluster.nodes.slice(first, first + layout.visibleNodes),
+    glyphs,
+  }
+  const heading = useHeading(view, pane.height - BORDER_ROWS)
+  const sums = sumLines(view)
+  const legend = useLegend(view, listWidth(pane))
+  const list = useList(MATRIX, pane, { above: heading.length, below: sums.length + legend.length })
+  const shortName = shorten(serviceNames(cluster), layout.nameWidth)
+  const rowOf = useMatrixRows(layout)
+  return (
+    <Panel {...pane} position={list.position}>
+      <ListRows rows={heading.map(rowOf)} />
+      <List {...list}>
+        {entry => <ListRow>{rowOf(serviceLine(view, entry, shortName(entry.service.name)))}</ListRow>}
+      </List>
+      <ListRows rows={[...sums.map(rowOf), ...legend]} />
+    </Panel>
+  )
+}
+
+const serviceNames = memoize((cluster: Cluster) => cluster.services.map(({ service }) => service.name))
+
+/** Returns a line with its parts in their columns. */
+function useMatrixRows({ nameWidth, columnWidth }: MatrixLayout): (line: MatrixLine) => Row {
+  const { fit } = useTypesetter()
+  // Nearly every cell is empty or has one sign. These need no measuring.
+  function fitCell(cell: Row): Row {
+    const { length } = textOfRow(cell)
+    const isShort = length <= 1 && textWidth(textOfRow(cell)) < columnWidth
+    return isShort ? [...cell, span(' '.repeat(columnWidth - length))] : fit(cell, columnWidth)
+  }
+  return ({ name = [], cells, withoutNode = [], sum = [] }) =>
+    mergeBlanks(
+      joinRows(
+        [fit(name, nameWidth), cells.flatMap(fitCell), fit(withoutNode, NO_NODE_WIDTH), fit(sum, SUM_WIDTH)],
+        span('  '),
+      ),
+    )
+}
+
+/** Blanks take the look of the span before them, so that a row has few spans. */
+function mergeBlanks(row: Row): Row {
+  let look = PLAIN
+  return mergeSpans(
+    row.map(part => {
+      if (part.text.trim() !== '') look = part.look
+      return span(part.text, look)
+    }),
+  )
+}

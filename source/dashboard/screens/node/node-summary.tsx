@@ -1,0 +1,82 @@
+import type { ReactNode } from 'react'
+import { formatCores, formatMemory } from '../../../basics/amounts.ts'
+import { formatShortDuration } from '../../../basics/durations.ts'
+import { capitalise, formatCount } from '../../../basics/text.ts'
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import {
+  formatLabels,
+  formatManagerStatus,
+  formatPlatform,
+  formatRunningTasks,
+} from '../../../swarm/cluster/docker-format.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import { availabilityLook, nodeStateLook, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { displayNow } from '../../state/clock.ts'
+import type { State } from '../../state/state.ts'
+import { formatMachineState } from '../nodes/nodes.tsx'
+import { Summary } from '../panels/panes.tsx'
+import { drawReservedAndUsed } from '../usage/node-usage.ts'
+import { measureNodeStateAgeMs } from './node-state-age.ts'
+
+/** The status, the machine and the labels of a node, one row each. */
+export function NodeSummary({ entry, height }: { readonly entry: ClusterNode; readonly height: number }): ReactNode {
+  const state = useDashboardState()
+  const title = `Node ${entry.name}${formatMachineState(state, entry)}`
+  return (
+    <Summary height={height} title={title} note={drawReservedAndUsed(state, entry)}>
+      <Line>{statusRow(entry, state)}</Line>
+      <Line>{machineRow(entry)}</Line>
+      <Line>{[span('labels ', QUIET), span(formatLabels(entry.node.labels) || 'none')]}</Line>
+    </Summary>
+  )
+}
+
+function statusRow(entry: ClusterNode, state: State): Row {
+  const { node } = entry
+  const statusTimes = state.swarm.statusTimes.nodes[node.id]
+  const message = node.stateMessage === '' ? '' : ` (${node.stateMessage})`
+  const manager = formatManagerStatus(node)
+  return joinRows([
+    [
+      span(`${capitalise(node.state)}${message}`, nodeStateLook(node.state)),
+      span(formatMinAge(measureNodeStateAgeMs(state, node.id)), QUIET),
+    ],
+    [
+      span(capitalise(node.availability), availabilityLook(node.availability)),
+      span(formatMinAge(statusTimes === undefined ? null : displayNow(state) - statusTimes.availabilitySince), QUIET),
+    ],
+    [span(manager === '' ? node.role : `${node.role}, ${manager}`, STRONG)],
+    [span(formatTaskCount(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0))],
+    [span(formatReservation(entry))],
+  ])
+}
+
+function machineRow({ node }: ClusterNode): Row {
+  const isDescribed = node.engineVersion !== '' || formatPlatform(node) !== ''
+  return joinRows([
+    ...(node.address === '' ? [] : [[span(node.address)]]),
+    ...(isDescribed
+      ? [
+          [span(`Engine ${node.engineVersion}`)],
+          [span(formatPlatform(node))],
+          [span(`${formatCores(node.capacity.nanoCpus)} CPU, ${formatMemory(node.capacity.memoryBytes)}`)],
+        ]
+      : [[span('engine and platform not known yet', QUIET)]]),
+    [span(node.id, QUIET)],
+  ])
+}
+
+/** Ages count from when swarmtop first saw a state: the API does not report when the state began. */
+const formatMinAge = (ageMs: number | null): string => (ageMs === null ? '' : ` ≥ ${formatShortDuration(ageMs)}`)
+
+function formatTaskCount(entry: ClusterNode, now: number): string {
+  const running = formatRunningTasks(entry, now)
+  return running === '?' ? `${formatCount(entry.running, 'task')} in an unknown state` : `${running} running`
+}
+
+function formatReservation({ reserved, reservedShare }: ClusterNode): string {
+  if (reservedShare === null) return 'reserved ?'
+  return `reserved ${formatCores(reserved.nanoCpus)} CPU, ${formatMemory(reserved.memoryBytes)} (${Math.round(reservedShare * 100)}%)`
+}

@@ -1,0 +1,256 @@
+import type { ReactNode } from 'react'
+import { memoize } from '../../../basics/memoize.ts'
+import { capitalise } from '../../../basics/text.ts'
+import { readLock } from '../../../operations/maintenance/lock.ts'
+import type { ApiSimulation } from '../../../swarm/api/simulation.ts'
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import {
+  formatLabels,
+  formatManagerStatus,
+  formatPlatform,
+  formatRunningTasks,
+} from '../../../swarm/cluster/docker-format.ts'
+import type { Usage } from '../../../swarm/nodes/usage.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Panel, useFooter } from '../../components/panel.tsx'
+import { MEASURED_ROWS } from '../../components/table/place-columns.ts'
+import { Table } from '../../components/table/table.tsx'
+import type { Passage } from '../../components/text/passage.ts'
+import { type Span, span } from '../../components/text/row.ts'
+import { availabilityLook, DANGER, nodeStateLook, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { lacksTasks } from '../../state/live-state.ts'
+import { currentView, screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { CellContext, Column } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findSelectedRow, labelField, listRows } from '../panels/rows.ts'
+import { useTable } from '../panels/use-list.ts'
+import { formatProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
+import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node-usage.ts'
+import { explainMissingUsage, isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
+
+/** The nodes as `docker node ls` lists them. */
+export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
+  name: 'nodes',
+  worksWithoutTasks: true,
+  title: 'Nodes',
+  isCounted: true,
+  command: { aliases: ['node', 'no'], argument: ['node'], description: 'nodes, or one by name' },
+  keys: ['node'],
+  rows: listNodes,
+  idOf: idOfNode,
+  fieldsOf: ({ node, name }, state) => ({
+    name,
+    node: name,
+    state: node.state,
+    availability: node.availability,
+    role: node.role,
+    image: node.engineVersion,
+    label: labelField(node.labels),
+    problem: formatProblem(state, node.id),
+  }),
+  columns: [
+    {
+      name: 'hostname',
+      title: 'HOSTNAME',
+      rank: 0,
+      minWidth: hostnameMinWidth,
+      sortBy: ({ name }) => name,
+      nameOf: ({ name }) => name,
+      cell: (entry, { state }) => drawNodeName(state, entry),
+    },
+    {
+      name: 'status',
+      title: 'STATUS',
+      rank: 1,
+      sortBy: ({ node }) => node.state,
+      cell: ({ node }) => span(capitalise(node.state), nodeStateLook(node.state)),
+    },
+    {
+      name: 'avail',
+      title: 'AVAIL',
+      rank: 2,
+      sortBy: ({ node }) => node.availability,
+      cell: ({ node }) => span(capitalise(node.availability), availabilityLook(node.availability)),
+    },
+    {
+      name: 'manager',
+      title: 'MANAGER',
+      rank: 3,
+      reservedWidth: 'Unreachable'.length,
+      sortBy: ({ node }) => (node.manager?.isLeader ? '0' : (node.manager?.reachability ?? '~')),
+      cell: drawManagerStatus,
+    },
+    {
+      name: 'maintenance',
+      title: 'MAINTENANCE BY',
+      rank: 4,
+      minWidth: 14,
+      isOptional: true,
+      sortBy: ({ node }) => readLock(node)?.by ?? '~',
+      cell: ({ node }) => span(readLock(node)?.by ?? '', WARNING),
+    },
+    {
+      name: 'tasks',
+      title: 'TASKS',
+      rank: 4,
+      isRight: true,
+      sortBy: ({ running }) => running,
+      cell: (entry, { state }) => span(formatTaskCount(state, entry)),
+    },
+    {
+      name: 'rsvd',
+      title: 'RSVD',
+      rank: 5,
+      isMinor: true,
+      isRight: true,
+      sortBy: ({ reservedShare }) => reservedShare ?? -1,
+      cell: drawReserved,
+    },
+    usageColumn('cpu', 'nanoCpus'),
+    usageColumn('mem', 'memoryBytes'),
+    {
+      name: 'engine',
+      title: 'ENGINE',
+      rank: 6,
+      isMinor: true,
+      sortBy: ({ node }) => node.engineVersion,
+      cell: ({ node }) => span(node.engineVersion),
+    },
+    {
+      name: 'address',
+      title: 'ADDRESS',
+      rank: 7,
+      isMinor: true,
+      sortBy: ({ node }) => node.address,
+      cell: ({ node }) => span(node.address),
+    },
+    {
+      name: 'platform',
+      title: 'PLATFORM',
+      rank: 9,
+      isMinor: true,
+      isShown: isOwnScreen,
+      sortBy: ({ node }) => formatPlatform(node),
+      cell: ({ node }) => span(formatPlatform(node), QUIET),
+    },
+    {
+      name: 'labels',
+      title: 'LABELS',
+      rank: 8,
+      isMinor: true,
+      minWidth: 12,
+      isOptional: true,
+      sortBy: ({ node }) => labelField(node.labels),
+      cell: ({ node }) => span(formatLabels(node.labels), QUIET),
+    },
+  ],
+  opens: ({ node }) => screenOf({ kind: 'node', id: node.id }),
+  inspects: ({ node }) => ({ kind: 'node', id: node.id }),
+  nodeNeeds: place => ({
+    usage: listMeasuredNodes(NODES, place, ({ node }) => (node.state === 'down' ? '' : node.id)),
+  }),
+  empty: 'No nodes yet',
+  Component: Nodes,
+}
+
+function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
+  return {
+    name,
+    title: `${name.toUpperCase()} USED`,
+    narrowTitle: name.toUpperCase(),
+    rank: state => (isSortedByUsage(state, NODES) ? 0.5 : 5.5),
+    isUsage: true,
+    isRight: true,
+    isShown: isOwnScreen,
+    sortBy: (entry, state) => findUsedShare(state, entry, resource) ?? -1,
+    cell: (entry, { state }) => drawUsedShare(state, entry, resource),
+  }
+}
+
+function Nodes(pane: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const selected = isOwnScreen(state) && pane.height >= MIN_HEIGHT_WITH_USAGE ? findSelectedRow(state, NODES) : null
+  const footer = useFooter(selected === null ? [] : describeUsage(state, selected), MAX_USAGE_ROWS)
+  const table = useTable(NODES, pane, { below: footer.length })
+  return (
+    <Panel {...pane} note={notePartialOrder(state, NODES)} position={table.position} footer={footer}>
+      <Table {...table} />
+    </Panel>
+  )
+}
+
+/** The resources that a node reserves and uses, and why a node reports nothing. */
+function describeUsage(state: State, entry: ClusterNode): readonly Passage[] {
+  const used = drawReservedAndUsed(state, entry)
+  return [
+    ...(used.length === 0 ? [] : [{ line: [span(`${entry.name}  `, STRONG), ...used] }]),
+    ...explainMissingUsage(state, entry.node.id),
+  ]
+}
+
+const MIN_HEIGHT_WITH_USAGE = 10
+const MAX_USAGE_ROWS = 5
+
+/** A few nodes are all visible on the overview, so they keep their places. */
+function listNodes(state: State): readonly ClusterNode[] {
+  const nodes = state.swarm.reading?.cluster.nodes ?? NONE
+  return isOwnScreen(state) || nodes.length <= MAX_FIXED_NODES ? nodes : putProblemsFirst(nodes, idOfNode, state)
+}
+
+const MAX_FIXED_NODES = 6
+const NONE: readonly ClusterNode[] = []
+
+function idOfNode({ node }: ClusterNode): string {
+  return node.id
+}
+
+/** `*` marks the connected node, as in the docker CLI. */
+export function drawNodeName(state: State, entry: ClusterNode): Span {
+  const problem = problemsOf(state).get(entry.node.id)
+  const text = `${entry.name}${entry.isSelf ? ' *' : ''}${formatMachineState(state, entry)}`
+  return span(text, problem === undefined ? PLAIN : problemLook(problem))
+}
+
+function isOwnScreen(state: State): boolean {
+  return currentView(state).screen.kind === 'nodes'
+}
+
+/** The name is shortened, but never the state of the machine after it: ` (booting)`. */
+function hostnameMinWidth(state: State): number {
+  const measured = listRows(state, NODES).slice(0, MEASURED_ROWS)
+  return measured.some(entry => formatMachineState(state, entry) !== '') ? 20 : 12
+}
+
+/** The state of a simulated node's machine: ` (off)`. `''` if the machine runs, and on a real swarm. */
+export function formatMachineState({ swarm: { simulation } }: State, { node }: ClusterNode): string {
+  const status = simulation?.status
+  return status == null ? '' : (machineStates(status).get(node.hostname) ?? '')
+}
+
+const machineStates = memoize(
+  ({ machines }: ApiSimulation): ReadonlyMap<string, string> =>
+    new Map(
+      machines.flatMap(({ name, power, isCut, swarm }) => {
+        if (power !== 'on') return [[name, ` (${power})`]]
+        return isCut || swarm === 'locked' ? [[name, isCut ? ' (cut)' : ' (locked)']] : []
+      }),
+    ),
+)
+
+function drawManagerStatus({ node }: ClusterNode): Span {
+  const { manager } = node
+  if (manager === null) return span('')
+  const isReachable = manager.reachability === 'reachable'
+  return span(formatManagerStatus(node), isReachable ? PLAIN : DANGER)
+}
+
+/** The number of running tasks. */
+export const formatTaskCount = (state: State, entry: ClusterNode): string =>
+  lacksTasks(state) ? '?' : formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
+
+function drawReserved({ node, reservedShare }: ClusterNode, { state }: CellContext): Span {
+  if (reservedShare === null || node.state === 'down' || lacksTasks(state)) return span('?', QUIET)
+  return span(`${Math.round(reservedShare * 100)}%`, reservedShare > 0.9 ? WARNING : PLAIN)
+}

@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react'
+import { useDashboardState } from '../../components/contexts.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { textOfFact } from '../../components/facts/fact.ts'
+import { Facts, useWholeFact } from '../../components/facts/facts.tsx'
+import { Panel, useFooter } from '../../components/panel.tsx'
+import type { Row } from '../../components/text/row.ts'
+import type { State } from '../../state/state.ts'
+import type { PanelDefinition, PaneProps } from './panel.ts'
+import { findSelectedRow, listRows } from './rows.ts'
+import { useList } from './use-list.ts'
+
+type PageOptions<Name extends string> = Pick<PanelDefinition<Fact, Name>, 'name' | 'title' | 'empty'> &
+  Partial<
+    Pick<
+      PanelDefinition<Fact, Name>,
+      'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'Component'
+    >
+  > & {
+    readonly facts: (state: State) => readonly Fact[]
+    /** Shortens the names of nodes. Not for settings, where the domain is part of a value. */
+    readonly hasNodeNames?: boolean
+  }
+
+/** Defines a page of facts, each a label and a text. */
+export function factsPanel<Name extends string>(options: PageOptions<Name>): PanelDefinition<Fact, Name> {
+  const { facts, hasNodeNames = false, ...rest } = options
+  const panel: PanelDefinition<Fact, Name> = {
+    rows: facts,
+    idOf: ({ id }) => id,
+    fieldsOf: fact => ({ name: `${fact.label} ${textOfFact(fact)}` }),
+    opens: ({ opens }) => opens ?? null,
+    copies: fact => fact.copies ?? fact.command ?? textOfFact(fact),
+    Component: pane => <FactsPage panel={panel} pane={pane} hasNodeNames={hasNodeNames} />,
+    ...rest,
+  }
+  return panel
+}
+
+type FactsPageProps = {
+  readonly panel: PanelDefinition<Fact>
+  readonly pane: PaneProps
+  readonly hasNodeNames?: boolean
+  readonly note?: Row
+  /** Follows the selected fact, which is shown in full below the border. */
+  readonly footer?: readonly Row[]
+}
+
+export function FactsPage({ panel, pane, hasNodeNames = false, note = [], footer = [] }: FactsPageProps): ReactNode {
+  const state = useDashboardState()
+  const height = pane.height - footer.length
+  const selected = pane.isFocused && height >= MIN_HEIGHT_WITH_WHOLE ? findSelectedRow(state, panel) : null
+  const whole = useFooter(useWholeFact(listRows(state, panel), selected), Math.floor(height / 2))
+  const list = useList(panel, pane, { below: whole.length + footer.length })
+  return (
+    <Panel {...pane} note={note.length > 0 ? note : list.position} footer={[...whole, ...footer]}>
+      <Facts {...list} marks={[]} hasNodeNames={hasNodeNames} />
+    </Panel>
+  )
+}
+
+const MIN_HEIGHT_WITH_WHOLE = 9

@@ -1,0 +1,125 @@
+import type { ComponentType } from 'react'
+import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import type { Area } from '../../components/area.ts'
+import type { Row } from '../../components/text/row.ts'
+import type { CommandObjectKind } from '../../state/action.ts'
+import type { SearchableFields } from '../../state/filter.ts'
+import type { KeyGroup } from '../../state/key-groups.ts'
+import type { NodeNeeds } from '../../state/node-requests.ts'
+import type { ScreenRef, View } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { Column } from './column.ts'
+
+/** `area`: with the border. */
+export type PanelPlace = { readonly state: State; readonly area: Area }
+
+/** The props of a panel's component, which it passes on to its `<Panel>`. */
+export type PaneProps = Area & { readonly title: Row; readonly isFocused: boolean }
+
+/**
+ * A part of a screen, with everything that belongs to it. `T`: one of its rows.
+ * Functions of rows are methods, so that a panel of services can be used where the type of the rows is unknown.
+ */
+export type PanelDefinition<T = unknown, Name extends string = string> = {
+  /** Unique. For tables, this is also the name in the user's configuration. */
+  readonly name: Name
+  readonly title: string | ((state: State) => string)
+  /** Instead of `title` and the number of rows, if no other panel takes turns in the same place. */
+  readonly longTitle?: (state: State) => string
+  /** The title shows the number of rows: `Services 12`. Omitted for pages, whose rows are lines of text. */
+  readonly isCounted?: boolean
+  /** In the default order. Returns the same array for the same data, because caches use it as their key. */
+  readonly rows: (state: State) => readonly T[]
+  idOf(row: T): string
+  /** The texts that a filter searches, by the names that it accepts: `node:w1`. */
+  fieldsOf(row: T, state: State): SearchableFields
+  readonly columns?: readonly Column<T>[]
+  /** The configuration cannot choose the columns. */
+  readonly hasFixedColumns?: boolean
+  /** The row that is selected until the user selects another one. Omitted: the first. */
+  readonly preselected?: (state: State) => string | null
+  /** The screen that Enter opens. */
+  opens?(row: T, state: State): ScreenRef | null
+  /** The object that `i` shows as YAML. Omitted: the task of the row, or the object of the screen. */
+  inspects?(row: T, state: State): Ref<ObjectKind> | null
+  /** The task of this row, for its log and for inspect. */
+  taskOf?(row: T, state: State): Task | null
+  /** The text that `c` copies. Omitted: the name. */
+  copies?(row: T): string
+  /** The keys that work here in addition to those that work everywhere. */
+  readonly keys?: readonly KeyGroup[] | ((state: State) => readonly KeyGroup[])
+  /** Names of the screen with only this panel, for `:`. Omitted if there is no such screen. */
+  readonly command?: ScreenCommand
+  /** Requested while that screen is open, in addition to readings. */
+  readonly needs?: readonly ResourceRef[]
+  /** The nodes whose own engines are read while the panel is visible. */
+  readonly nodeNeeds?: (place: PanelPlace) => Partial<NodeNeeds>
+  /** The panel is shown while the tasks of a large swarm are still being read. Others only say that. */
+  readonly worksWithoutTasks?: true
+  /** Loads the charts when the panel is shown. */
+  readonly hasCharts?: boolean
+  /** Shown if there are no rows. */
+  readonly empty: string | ((state: State) => string)
+  readonly Component: ComponentType<PaneProps>
+}
+
+/** The part of a panel that draws something other than a list. */
+export const WITHOUT_ROWS: Pick<PanelDefinition<never>, 'rows' | 'idOf' | 'fieldsOf' | 'empty'> = {
+  rows: () => NO_ROWS,
+  idOf: () => '',
+  fieldsOf: () => ({}),
+  empty: '',
+}
+
+const NO_ROWS: readonly never[] = []
+
+/** `argument`: the kind of object that the command can open instead: `:services api`. */
+export type ScreenCommand = {
+  readonly aliases: readonly string[]
+  readonly argument: readonly CommandObjectKind[] | null
+  readonly description: string
+}
+
+/** A panel with its size. `tabs`: the panels that take turns here, as the border shows. */
+export type PlacedPanel = {
+  readonly panel: PanelDefinition
+  readonly area: Area
+  readonly tabs: readonly PanelDefinition[]
+}
+
+/** Panels side by side, all of one height. Bands follow each other from top to bottom. */
+export type Band = readonly PlacedPanel[]
+
+/** Drawing, clicks and the requests to nodes use the same layout. `top`: the rows above the panels, for a summary. */
+export type ScreenLayout = { readonly top: number; readonly bands: readonly Band[] }
+
+export type ScreenProps = { readonly body: Area }
+
+export type ScreenDefinition = {
+  readonly name: string
+  readonly command?: ScreenCommand
+  /** The panels that can have the focus, in the order of Tab. */
+  readonly panels: readonly [PanelDefinition, ...PanelDefinition[]]
+  /** The keys for the object of the screen. They work in all panels. */
+  readonly keys?: readonly KeyGroup[]
+  /** The name of the panel that has the focus first. Omitted: the first one. */
+  readonly firstFocus?: string
+  readonly needs?: (view: View) => readonly ResourceRef[]
+  /** Whether the object of the screen is in this reading. If not, a message replaces the screen. */
+  readonly exists?: (screen: ScreenRef, cluster: Cluster) => boolean
+  /** Omitted: the first panel fills the body. */
+  readonly layout?: (state: State, body: Area) => ScreenLayout
+  /** Renders `layout`, and the parts above its panels. */
+  readonly Component?: ComponentType<ScreenProps>
+}
+
+/** The screen that shows one panel. */
+export function screenWith<P extends PanelDefinition>(panel: P) {
+  const { name, command, needs = [] } = panel
+  return { name, ...(command === undefined ? {} : { command }), panels: [panel], needs: () => needs } as const
+}
+
+/** Whether the rows have visible columns. The other panels only sort by theirs. */
+export const isTable = ({ columns = [] }: PanelDefinition): boolean => columns.some(({ cell }) => cell !== undefined)

@@ -1,0 +1,62 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { titleWidth } from '../../components/area.ts'
+import { useDashboardState, useWidth, WidthContext } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
+import { Panel } from '../../components/panel.tsx'
+import type { Row } from '../../components/text/row.ts'
+import { QUIET } from '../../components/theme/theme.ts'
+import { lacksTasks } from '../../state/live-state.ts'
+import { currentView } from '../../state/screen.ts'
+import type { Band, PlacedPanel } from './panel.ts'
+import { panelTitle } from './panel-title.ts'
+
+/** The panels of a layout. */
+export function Panes({ bands }: { readonly bands: readonly Band[] }): ReactNode {
+  return bands.map(band => (
+    <Box key={band[0]?.panel.name} flexShrink={0}>
+      {band.map(placed => (
+        <Pane key={placed.panel.name} {...placed} />
+      ))}
+    </Box>
+  ))
+}
+
+/** Renders the component of a panel with its size, its title and its focus. */
+function Pane({ panel, area, tabs }: PlacedPanel): ReactNode {
+  const state = useDashboardState()
+  const isFocused = currentView(state).focus === panel.name
+  if (lacksTasks(state) && panel.worksWithoutTasks !== true) {
+    // The count in the title would be 0.
+    const title = panelTitle(state, { panel: { ...panel, isCounted: false }, tabs: [] }, titleWidth(area))
+    return (
+      <Panel {...area} title={title} isFocused={isFocused}>
+        <WaitingForTasks />
+      </Panel>
+    )
+  }
+  return (
+    <WidthContext value={area.width}>
+      <panel.Component {...area} title={panelTitle(state, { panel, tabs }, titleWidth(area))} isFocused={isFocused} />
+    </WidthContext>
+  )
+}
+
+type SummaryProps = {
+  readonly height: number
+  readonly title: string
+  readonly note?: Row
+  readonly children: ReactNode
+}
+
+/** A few lines about the object of a screen, above its panels. It cannot have the focus. */
+export function Summary({ children, ...panel }: SummaryProps): ReactNode {
+  const isWaiting = lacksTasks(useDashboardState())
+  return (
+    <Panel {...panel} width={useWidth()}>
+      {isWaiting ? <WaitingForTasks /> : children}
+    </Panel>
+  )
+}
+
+const WaitingForTasks = (): ReactNode => <Line look={QUIET}>Tasks are still being read…</Line>

@@ -1,0 +1,99 @@
+import { memoizeLast } from '../../../basics/memoize.ts'
+import { compareNaturally } from '../../../basics/text.ts'
+import { type Filter, NO_FILTER, passesFilter, searchesProblems } from '../../state/filter.ts'
+import { currentView, type Sort } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { problemsOf } from '../problems/problems.ts'
+import type { PanelDefinition } from './panel.ts'
+
+/** The rows as on the screen. */
+export function listRows<T>(state: State, panel: PanelDefinition<T>): readonly T[] {
+  const sort = currentView(state).sorts[panel.name]
+  return arrangeRows(panel, panel.rows(state), { filter: findFilter(state, panel.name), sort }, state)
+}
+
+/** The filter applies to the panel that has the focus. On the overview, problems are searched in both lists. */
+export function findFilter(state: State, panel: string): Filter {
+  const { screen, focus, filter } = currentView(state)
+  const isShared =
+    screen.kind === 'overview' && LISTS.includes(focus) && LISTS.includes(panel) && searchesProblems(filter)
+  return focus === panel || isShared ? filter : NO_FILTER
+}
+
+const LISTS: readonly string[] = ['nodes', 'services']
+
+/** The ID of the selected row: the user's selection if it is still there, otherwise usually the first. */
+export function findSelectedId<T>(state: State, panel: PanelDefinition<T>): string | null {
+  const rows = listRows(state, panel)
+  const chosen = currentView(state).selection[panel.name] ?? panel.preselected?.(state) ?? null
+  if (chosen !== null && findRow(rows, panel, chosen) !== undefined) return chosen
+  const [first] = rows
+  return first === undefined ? null : panel.idOf(first)
+}
+
+export function findSelectedRow<T>(state: State, panel: PanelDefinition<T>): T | null {
+  const id = findSelectedId(state, panel)
+  return id === null ? null : ((findRow(listRows(state, panel), panel, id) as T | undefined) ?? null)
+}
+
+/** One frame asks for the selected row many times, and a list can have 100,000 rows. */
+const findRow = memoizeLast((rows: readonly unknown[], panel: PanelDefinition, id: string) =>
+  rows.find(row => panel.idOf(row) === id),
+)
+
+/** An empty list says if that is because of the filter. */
+export function emptyText<T>(state: State, { name, empty }: PanelDefinition<T>): string {
+  const filter = findFilter(state, name)
+  if (filter.text !== '') return `Nothing matches </${filter.text}>: Esc clears the filter`
+  return typeof empty === 'string' ? empty : empty(state)
+}
+
+function arrangeRows<T>(
+  panel: PanelDefinition<T>,
+  all: readonly T[],
+  { filter, sort }: { readonly filter: Filter; readonly sort: Sort | undefined },
+  state: State,
+): readonly T[] {
+  if (filter.terms.length === 0 && sort === undefined) return all
+  const isByUsage = panel.columns?.some(({ name, isUsage }) => isUsage && name === sort?.column)
+  const { reading, nodeReports } = state.swarm
+  // The texts of problems and the validity of usage depend on time. Other fields can contain the names of nodes.
+  const source = isByUsage || searchesProblems(filter) ? reading : reading?.cluster.snapshot.nodes
+  const cached = arrangedRowsOf(all, problemsOf(state), source, isByUsage ? nodeReports : null)
+  const key = JSON.stringify([filter.terms, sort])
+  const known = cached.get(key) as readonly T[] | undefined
+  if (known !== undefined) return known
+  const passing = all.filter(row => passesFilter(filter, panel.fieldsOf(row, state)))
+  const arranged = sort === undefined ? passing : sortRows(panel, passing, sort, state)
+  if (cached.size >= MAX_CACHED) cached.clear()
+  cached.set(key, arranged)
+  return arranged
+}
+
+/** Keys are pressed more often than rows change. Filter and order can also depend on the other arguments. */
+const arrangedRowsOf = memoizeLast(
+  (_rows: readonly unknown[], _problems: object, _source: unknown, _usage: unknown) =>
+    new Map<string, readonly unknown[]>(),
+)
+const MAX_CACHED = 8
+
+function sortRows<T>({ columns = [] }: PanelDefinition<T>, rows: readonly T[], sort: Sort, state: State): readonly T[] {
+  const column = columns.find(({ name }) => name === sort.column)
+  if (column?.sortBy === undefined) return rows
+  const direction = sort.isDescending ? -1 : 1
+  return rows
+    .map(row => ({ row, value: column.sortBy?.(row, state) ?? '' }))
+    .toSorted((one, other) => direction * compareValues(one.value, other.value))
+    .map(({ row }) => row)
+}
+
+function compareValues(one: string | number, other: string | number): number {
+  if (typeof one === 'number' && typeof other === 'number') return one - other
+  return compareNaturally(String(one).toLowerCase(), String(other).toLowerCase())
+}
+
+/** Labels as a filter searches them: `zone=a rack=7`. */
+export const labelField = (labels: Readonly<Record<string, string>>): string =>
+  Object.entries(labels)
+    .map(([key, value]) => `${key}=${value}`)
+    .join(' ')

@@ -1,0 +1,29 @@
+import type { Area } from '../../components/area.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { findPanelNamed, MIN_ROWS_FOR_TWO, placeAlone } from '../panels/layout.ts'
+import type { Band, ScreenDefinition } from '../panels/panel.ts'
+import { REBALANCE } from './rebalance.tsx'
+import { PLACEMENT } from './rebalance-facts.ts'
+
+const PANELS = [REBALANCE, PLACEMENT] as const
+
+export const REBALANCE_SCREEN = {
+  name: 'rebalance',
+  command: { aliases: ['rb', 'spread'], argument: null, description: 'rebalance tasks across nodes' },
+  panels: PANELS,
+  layout: (state, body) => ({ top: 0, bands: layoutRebalance(state, body) }),
+} as const satisfies ScreenDefinition
+
+/** The services, and below them the placement of the selected one. With few rows, they take turns. */
+function layoutRebalance(state: State, { width, height }: Area): readonly Band[] {
+  const { focus } = currentView(state)
+  if (height < MIN_ROWS_FOR_TWO)
+    return [[{ panel: findPanelNamed(focus, PANELS) ?? REBALANCE, area: { width, height }, tabs: PANELS }]]
+  const share = focus === 'rebalance' ? 0.6 : 0.4
+  const upper = Math.min(REBALANCE.rows(state).length + ROWS_AROUND_LIST, Math.floor(height * share))
+  return [[placeAlone(REBALANCE, { width, height: upper })], [placeAlone(PLACEMENT, { width, height: height - upper })]]
+}
+
+/** The border, the summary and the headings. */
+const ROWS_AROUND_LIST = 4

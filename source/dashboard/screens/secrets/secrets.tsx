@@ -1,0 +1,127 @@
+import type { ReactNode } from 'react'
+import { compareNaturally } from '../../../basics/text.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { AGE_WIDTH, formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
+import { readStackLabel } from '../../../swarm/snapshot/service.ts'
+import { span } from '../../components/text/row.ts'
+import { QUIET, STRONG } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
+import type { Column } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { labelField } from '../panels/rows.ts'
+import { ResourceTable } from '../resources/resource-panel.tsx'
+import { createResourceRows } from '../resources/resource-rows.ts'
+import { usersOfConfig, usersOfSecret } from '../resources/used-by.ts'
+import { usedByColumn } from '../resources/used-by-column.ts'
+
+/** A secret or a config, and the services that use it. */
+type SecretRow = { readonly secret: Secret; readonly usedBy: readonly string[] }
+
+const COLUMNS: readonly Column<SecretRow>[] = [
+  {
+    name: 'name',
+    title: 'NAME',
+    rank: 0,
+    minWidth: 16,
+    sortBy: ({ secret }) => secret.name,
+    nameOf: ({ secret }) => secret.name,
+    cell: ({ secret }) => span(secret.name, STRONG),
+  },
+  {
+    name: 'created',
+    title: 'CREATED',
+    rank: 2,
+    sortBy: ({ secret }) => -secret.createdAt,
+    reservedWidth: AGE_WIDTH,
+    cell: ({ secret }, { state }) => span(formatAge(secret.createdAt, swarmNow(state))),
+  },
+  {
+    name: 'updated',
+    title: 'UPDATED',
+    rank: 3,
+    sortBy: ({ secret }) => -secret.updatedAt,
+    reservedWidth: AGE_WIDTH,
+    cell: ({ secret }, { state }) => span(formatAge(secret.updatedAt, swarmNow(state))),
+  },
+  {
+    name: 'driver',
+    title: 'DRIVER',
+    rank: 4,
+    minWidth: 8,
+    isOptional: true,
+    sortBy: ({ secret }) => secret.driver,
+    cell: ({ secret }) => span(secret.driver),
+  },
+  usedByColumn(1),
+  {
+    name: 'id',
+    title: 'ID',
+    rank: 6,
+    minWidth: 12,
+    sortBy: ({ secret }) => secret.id,
+    cell: ({ secret }) => span(secret.id, QUIET),
+  },
+  {
+    name: 'labels',
+    title: 'LABELS',
+    rank: 5,
+    minWidth: 12,
+    isOptional: true,
+    sortBy: ({ secret }) => labelField(secret.labels),
+    cell: ({ secret }) => span(formatLabels(secret.labels), QUIET),
+  },
+]
+
+export const SECRETS: PanelDefinition<SecretRow, 'secrets'> = {
+  name: 'secrets',
+  title: 'Secrets',
+  command: { aliases: ['secret', 'sec'], argument: ['secret'], description: 'secrets, or one by name' },
+  empty: 'No secrets yet: docker secret create makes one',
+  opens: ({ secret }) => ({ kind: 'inspect', ref: { kind: 'secret', id: secret.id } }),
+  inspects: ({ secret }) => ({ kind: 'secret', id: secret.id }),
+  Component: Secrets,
+  ...listLikeSecrets('secrets', usersOfSecret),
+}
+
+export const CONFIGS: PanelDefinition<SecretRow, 'configs'> = {
+  name: 'configs',
+  title: 'Configs',
+  command: { aliases: ['config', 'cfg'], argument: ['config'], description: 'configs, or one by name' },
+  empty: 'No configs yet: docker config create makes one',
+  opens: ({ secret }) => ({ kind: 'inspect', ref: { kind: 'config', id: secret.id } }),
+  inspects: ({ secret }) => ({ kind: 'config', id: secret.id }),
+  Component: Configs,
+  ...listLikeSecrets('configs', usersOfConfig),
+}
+
+function Secrets(pane: PaneProps): ReactNode {
+  return <ResourceTable panel={SECRETS} pane={pane} resource={{ kind: 'secrets' }} />
+}
+
+function Configs(pane: PaneProps): ReactNode {
+  return <ResourceTable panel={CONFIGS} pane={pane} resource={{ kind: 'configs' }} />
+}
+
+/** The API describes secrets and configs in the same way. */
+function listLikeSecrets(kind: 'secrets' | 'configs', usersOf: (id: string, cluster: Cluster) => readonly string[]) {
+  return {
+    isCounted: true,
+    needs: [{ kind }],
+    rows: createResourceRows({ kind }, (answer, cluster) =>
+      readSecretList(answer)
+        .map(secret => ({ secret, usedBy: usersOf(secret.id, cluster) }))
+        .toSorted((one, other) => compareNaturally(one.secret.name, other.secret.name)),
+    ),
+    idOf: ({ secret }: SecretRow) => secret.id,
+    fieldsOf: ({ secret, usedBy }: SecretRow) => ({
+      name: secret.name,
+      id: secret.id,
+      driver: secret.driver,
+      stack: readStackLabel(secret.labels),
+      used: usedBy.join(' '),
+      label: labelField(secret.labels),
+    }),
+    columns: COLUMNS,
+  }
+}

@@ -1,0 +1,105 @@
+import type { ReactNode } from 'react'
+import { formatDockerDuration } from '../../../basics/durations.ts'
+import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import {
+  explainDockerCounts,
+  formatImage,
+  formatLabels,
+  formatReplicas,
+  formatServiceMode,
+  formatServicePorts,
+} from '../../../swarm/cluster/docker-format.ts'
+import { formatShortageCause } from '../../../swarm/cluster/problems.ts'
+import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import {
+  describeUpdate,
+  findStalledUpdate,
+  formatNoProgress,
+  type UpdateDescription,
+} from '../../../swarm/cluster/updates.ts'
+import { type ServiceUpdate, STACK_LABEL, stackOf } from '../../../swarm/snapshot/service.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
+import { joinRows, type Row, span } from '../../components/text/row.ts'
+import { DANGER, KEY, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
+import { listChangeBindings } from '../../state/key-hints.ts'
+import type { State } from '../../state/state.ts'
+import { Summary } from '../panels/panes.tsx'
+import { findShownService } from '../shown-service.ts'
+import { findWaysToFinish, formatWaysToFinish } from './finish-update.ts'
+import { findLoad, loadRow } from './service-load.ts'
+
+/** The state, the last update, the settings and the simulated load of the shown service, one row each. */
+export function ServiceSummary({ height }: { readonly height: number }): ReactNode {
+  const state = useDashboardState()
+  const cluster = state.swarm.reading?.cluster
+  const entry = findShownService(state)
+  if (cluster === undefined || entry === null) return null
+  const load = findLoad(state, entry.service.name)
+  return (
+    <Summary height={height} title={`Service ${entry.service.name}`}>
+      <Line>{statusRow(entry, cluster)}</Line>
+      <Line>{updateRow(entry, cluster, state)}</Line>
+      <Line>{settingsRow(entry)}</Line>
+      {load !== null && <Line>{loadRow(load)}</Line>}
+    </Summary>
+  )
+}
+
+function statusRow(entry: ClusterService, cluster: Cluster): Row {
+  const { service, running, isBelowTarget } = entry
+  const ports = formatServicePorts(service)
+  const replicas = explainDockerCounts(entry, cluster)
+  const look = isBelowTarget ? (running === 0 ? DANGER : WARNING) : STRONG
+  return joinRows([
+    [span(`${formatServiceMode(service)} ${formatReplicas(entry)}`, look)],
+    [span(formatImage(service.image))],
+    ...(ports === '' ? [] : [[span(ports)]]),
+    ...(replicas === '' ? [] : [[span(replicas, QUIET)]]),
+  ])
+}
+
+function settingsRow({ service }: ClusterService): Row {
+  const stack = stackOf(service)
+  const { [STACK_LABEL]: _, ...others } = service.labels
+  const labels = formatLabels(others)
+  return joinRows([
+    ...(service.constraints.length === 0 ? [] : [[span(service.constraints.join(', '))]]),
+    [span(`restart ${service.restartCondition}`)],
+    [span(`update ${service.settings.updateConfig.order}`)],
+    ...(stack === '' ? [] : [[span(`stack ${stack}`)]]),
+    ...(labels === '' ? [] : [[span(labels, QUIET)]]),
+  ])
+}
+
+/**
+ * The state of the update, its age and Swarm's message. For a stopped update, the reason and the keys that finish it.
+ */
+function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
+  const { update, hasPreviousSpec } = entry.service
+  const described = describeUpdate(entry, cluster)
+  if (update === null || described === null)
+    return [span(hasPreviousSpec ? 'No update running' : 'Never updated', QUIET)]
+  const { text, counts, problem } = described
+  const keys = formatWaysToFinish(findWaysToFinish(entry, cluster), listChangeBindings(state))
+  const reason = explainUpdate(entry, cluster, problem)
+  return [
+    span(`${text}${counts}`, updateLook(update.state, problem)),
+    ...(keys === ''
+      ? [span(ageOfUpdate(update, counts, swarmNow(state)), QUIET)]
+      : [span(' (', QUIET), span(keys, KEY), span(')', QUIET)]),
+    span(reason && `: ${reason}`, PLAIN),
+  ]
+}
+
+function ageOfUpdate({ startedAt, completedAt }: ServiceUpdate, counts: string, now: number): string {
+  if (completedAt !== null) return `${counts && ','} ${formatDockerDuration(now - completedAt)} ago`
+  return startedAt === null ? '' : `, started ${formatDockerDuration(now - startedAt)} ago`
+}
+
+function explainUpdate(entry: ClusterService, cluster: Cluster, problem: UpdateDescription['problem']): string {
+  if (problem === 'failing') return formatShortageCause(entry.slots, cluster)
+  const stalled = problem === 'stalled' ? findStalledUpdate(entry, cluster) : null
+  return stalled === null ? explainStoppedUpdate(entry, cluster) : formatNoProgress(stalled, cluster.snapshot.takenAt)
+}

@@ -1,0 +1,233 @@
+import type { ReactNode } from 'react'
+import { memoize } from '../../../basics/memoize.ts'
+import { formatCount } from '../../../basics/text.ts'
+import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
+import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
+import {
+  formatImage,
+  formatLabels,
+  formatPublishedPorts,
+  formatReplicas,
+  formatServiceMode,
+  formatServicePorts,
+  formatShortReplicas,
+} from '../../../swarm/cluster/docker-format.ts'
+import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { describeUpdate } from '../../../swarm/cluster/updates.ts'
+import { isJob, stackOf } from '../../../swarm/snapshot/service.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Panel } from '../../components/panel.tsx'
+import { Table } from '../../components/table/table.tsx'
+import { type Row, type Span, span } from '../../components/text/row.ts'
+import { GOOD, type Look, PLAIN, QUIET, updateLook, WARNING } from '../../components/theme/theme.ts'
+import { keyHint } from '../../state/key-hints.ts'
+import { lacksTasks } from '../../state/live-state.ts'
+import { canChangeSwarm } from '../../state/read-only-reason.ts'
+import { currentView, screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { CellContext } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { labelField } from '../panels/rows.ts'
+import { useTable } from '../panels/use-list.ts'
+import { formatProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
+
+/** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
+export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
+  name: 'services',
+  worksWithoutTasks: true,
+  title: 'Services',
+  isCounted: true,
+  command: { aliases: ['service', 'svc'], argument: ['service'], description: 'services, or one by name' },
+  keys: ['service'],
+  rows: listServices,
+  idOf: idOfService,
+  fieldsOf: ({ service }, state) => ({
+    name: service.name,
+    service: service.name,
+    stack: stackOf(service),
+    mode: service.mode.kind,
+    image: service.image,
+    state: service.update?.state ?? '',
+    label: labelField(service.labels),
+    problem: formatProblem(state, service.id),
+  }),
+  columns: [
+    {
+      name: 'name',
+      title: 'NAME',
+      rank: 0,
+      minWidth: 12,
+      sortBy: ({ service }) => service.name,
+      nameOf: ({ service }) => service.name,
+      cell: ({ service }, { state }) => span(service.name, lookOfService(state, service.id)),
+    },
+    {
+      name: 'mode',
+      title: 'MODE',
+      rank: 4,
+      minWidth: 10,
+      isMinor: true,
+      isShown: hasModeColumn,
+      sortBy: ({ service }) => service.mode.kind,
+      cell: ({ service }) => span(formatServiceMode(service)),
+    },
+    {
+      name: 'replicas',
+      title: '  REPLICAS',
+      rank: 1,
+      sortBy: ({ running, desired }) => (desired === 0 ? 1 : running / desired),
+      cell: drawReplicas,
+    },
+    {
+      name: 'image',
+      title: 'IMAGE',
+      rank: 3,
+      minWidth: 10,
+      isImage: true,
+      sortBy: ({ service }) => service.image,
+      cell: ({ service }) => span(formatImage(service.image)),
+    },
+    {
+      name: 'ports',
+      title: 'PORTS',
+      rank: 5,
+      minWidth: 14,
+      isOptional: true,
+      isMinor: true,
+      sortBy: ({ service }) => service.ports[0]?.published ?? 0,
+      cell: ({ service }, { state }) =>
+        span(isOwnScreen(state) ? formatServicePorts(service) : formatPublishedPorts(service)),
+    },
+    {
+      name: 'update',
+      title: 'UPDATE',
+      rank: 2,
+      isOptional: true,
+      isMinor: state =>
+        isOwnScreen(state) &&
+        listServices(state).every(({ service }) => (service.update?.state ?? 'completed') === 'completed'),
+      sortBy: ({ service }) => service.update?.state ?? '~',
+      cell: drawUpdate,
+    },
+    {
+      name: 'changing',
+      title: 'CHANGING',
+      rank: 4,
+      isOptional: true,
+      isMinor: true,
+      sortBy: (entry, state) => formatChangingTasks(entry, state) || '~',
+      cell: (entry, { state }) => span(formatChangingTasks(entry, state), GOOD),
+    },
+    {
+      name: 'labels',
+      title: 'LABELS',
+      rank: 6,
+      minWidth: 12,
+      isOptional: true,
+      isMinor: true,
+      isShown: isOwnScreen,
+      sortBy: ({ service }) => labelField(service.labels),
+      cell: ({ service }) => span(formatLabels(service.labels)),
+    },
+  ],
+  opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
+  inspects: ({ service }) => ({ kind: 'service', id: service.id }),
+  empty: state =>
+    `No services yet${canChangeSwarm(state) ? keyHint(state, 'create-service', key => `: ${key} creates one`) : ''}`,
+  Component: Services,
+}
+
+function Services(pane: PaneProps): ReactNode {
+  const note = noteProblems(useDashboardState())
+  const table = useTable(SERVICES, pane)
+  return (
+    <Panel {...pane} note={note.length > 0 ? note : table.position}>
+      <Table {...table} />
+    </Panel>
+  )
+}
+
+function listServices(state: State): readonly ClusterService[] {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return NONE
+  const { screen } = currentView(state)
+  if (screen.ref?.kind === 'stack') return servicesByStack(cluster).get(screen.ref.id) ?? NONE
+  return screen.kind === 'overview' ? putProblemsFirst(cluster.services, idOfService, state) : cluster.services
+}
+
+function idOfService({ service }: ClusterService): string {
+  return service.id
+}
+
+const NONE: readonly ClusterService[] = []
+
+/** `''` holds the services that are in no stack. */
+export const servicesByStack = memoizeUntilChanged(
+  (cluster): ReadonlyMap<string, readonly ClusterService[]> =>
+    Map.groupBy(cluster.services, ({ service }) => stackOf(service)),
+)
+
+function isOwnScreen(state: State): boolean {
+  return currentView(state).screen.kind === 'services'
+}
+
+/** Almost all services are replicated. Without the column, the others have their mode beside their replicas. */
+function hasModeColumn(state: State): boolean {
+  const isSortedByMode = currentView(state).sorts.services?.column === 'mode'
+  return isSortedByMode || (state.ui.preferences.columns.services?.includes('mode') ?? false)
+}
+
+/** The overview has a panel for problems. */
+function noteProblems(state: State): Row {
+  const problems = problemsOf(state)
+  if (problems.size === 0 || currentView(state).screen.kind === 'overview') return []
+  const count = SERVICES.rows(state).filter(({ service }) => problems.has(service.id)).length
+  const hint = keyHint(state, 'filter', key => `  ${key}problem`)
+  return count === 0 ? [] : [span(`▲ ${formatCount(count, 'problem')}`, WARNING), span(hint, QUIET)]
+}
+
+function lookOfService(state: State, id: string): Look {
+  const problem = problemsOf(state).get(id)
+  return problem === undefined ? PLAIN : problemLook(problem)
+}
+
+/** A service whose tasks are only starting gets no warning. */
+function drawReplicas(entry: ClusterService, { state }: CellContext): Span {
+  const { service } = entry
+  const counts = isOwnScreen(state) ? formatReplicas(entry) : formatShortReplicas(entry)
+  const mode = hasModeColumn(state) || service.mode.kind === 'replicated' ? '' : isJob(service) ? ' job' : ' global'
+  const mark = problemsOf(state).has(service.id) ? '▲' : ' '
+  return span(`${mark} ${counts}${mode}`, lookOfService(state, service.id))
+}
+
+/** The overview shows a completed update only for some minutes. */
+function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
+  const { update } = entry.service
+  const cluster = state.swarm.reading?.cluster
+  const described = cluster === undefined || lacksTasks(state) ? null : describeUpdate(entry, cluster)
+  if (cluster === undefined || update === null || described === null) return span('')
+  const isOld =
+    !isUpdating(entry.service) &&
+    described.problem === null &&
+    cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS
+  if (isOld) return span(update.state === 'completed' && !isOwnScreen(state) ? '' : described.text, QUIET)
+  return span(`${described.text}${described.counts}`, updateLook(update.state, described.problem))
+}
+
+const RECENT_UPDATE_MS = 15 * 60_000
+
+/** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
+function formatChangingTasks(entry: ClusterService, state: State): string {
+  const { service, running, desired, isBelowTarget } = entry
+  if (isJob(service) || isUpdating(service) || problemsOf(state).has(service.id)) return ''
+  if (isBelowTarget) return `${desired - running} starting`
+  const stopping = countRemovedTasks(entry)
+  return stopping === 0 ? '' : `${stopping} stopping`
+}
+
+const countRemovedTasks = memoize(({ slots, dockerCounts, running }: ClusterService): number =>
+  dockerCounts.running <= running
+    ? 0
+    : slots.filter(({ tasks: [task] }) => task?.desired === 'remove' && task.state === 'running').length,
+)

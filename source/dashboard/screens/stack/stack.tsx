@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react'
+import { formatCount } from '../../../basics/text.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { formatImage } from '../../../swarm/cluster/docker-format.ts'
+import { describeUpdate } from '../../../swarm/cluster/updates.ts'
+import type { Area } from '../../components/area.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
+import type { Row } from '../../components/text/row.ts'
+import { joinRows, span } from '../../components/text/row.ts'
+import { DANGER, GOOD, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../components/theme/theme.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { NETWORKS } from '../networks/networks.tsx'
+import { layoutTwo } from '../panels/layout.ts'
+import type { ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
+import { Panes, Summary } from '../panels/panes.tsx'
+import { SERVICES, servicesByStack } from '../services/services.tsx'
+import type { StackRow } from '../stacks/stacks.tsx'
+import { findStack } from '../stacks/stacks.tsx'
+import { TASKS } from '../tasks/tasks.tsx'
+
+/** The page of a stack. */
+export const STACK_SCREEN = {
+  name: 'stack',
+  panels: [SERVICES, TASKS, NETWORKS],
+  needs: () => [{ kind: 'networks' }],
+  exists: ({ ref }, cluster) => ref?.kind === 'stack' && servicesByStack(cluster).has(ref.id),
+  layout: layoutStack,
+  Component: StackScreen,
+} as const satisfies ScreenDefinition
+
+function StackScreen({ body }: ScreenProps): ReactNode {
+  const state = useDashboardState()
+  const { ref } = currentView(state).screen
+  const cluster = state.swarm.reading?.cluster
+  const stack = ref?.kind === 'stack' ? findStack(state, ref.id) : null
+  if (stack === null || cluster === undefined) return null
+  const { top, bands } = layoutStack(state, body)
+  const images = new Set(stack.services.map(({ service }) => formatImage(service.image)))
+  return (
+    <>
+      <Summary height={top} title={stack.id === '' ? 'Services without a stack' : `Stack ${stack.id}`}>
+        <Line>{countsRow(stack)}</Line>
+        <Line>{problemRow(stack, cluster)}</Line>
+        <Line>{[span('images ', QUIET), span([...images].join(', '))]}</Line>
+      </Summary>
+      <Panes bands={bands} />
+    </>
+  )
+}
+
+function layoutStack(state: State, body: Area): ScreenLayout {
+  return layoutTwo(body, currentView(state).focus, {
+    upper: SERVICES,
+    rows: SERVICES.rows(state).length + 1,
+    lower: [TASKS],
+    beside: [NETWORKS],
+    shownBeside: NETWORKS,
+  })
+}
+
+function countsRow({ services, running, desired, tasks, networks }: StackRow): Row {
+  return joinRows([
+    [span(formatCount(services.length, 'service'), STRONG)],
+    [span(`${running} of ${desired} running`, running < desired ? WARNING : GOOD)],
+    [span(formatCount(tasks, 'task'))],
+    ...(networks === null ? [] : [[span(formatCount(networks, 'network'))]]),
+  ])
+}
+
+/** The services below their target, then the running updates. */
+function problemRow({ belowTarget, updating }: StackRow, cluster: Cluster): Row {
+  const parts: readonly Row[] = [
+    ...belowTarget.map(
+      (entry): Row => [
+        span(`${entry.service.name} ${entry.running}/${entry.desired}`, entry.running === 0 ? DANGER : WARNING),
+      ],
+    ),
+    ...updating.flatMap((entry): readonly Row[] => {
+      const { name, update } = entry.service
+      const described = describeUpdate(entry, cluster)
+      return update === null || described === null
+        ? []
+        : [[span(`${name} `, PLAIN), span(described.text, updateLook(update.state, described.problem))]]
+    }),
+  ]
+  return parts.length === 0
+    ? [span('nothing below target', GOOD)]
+    : [...(belowTarget.length > 0 ? [span('below target: ', QUIET)] : []), ...joinRows(parts)]
+}

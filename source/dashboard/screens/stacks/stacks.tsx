@@ -1,0 +1,197 @@
+import type { ReactNode } from 'react'
+import { sum } from '../../../basics/amounts.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
+import { compareNaturally } from '../../../basics/text.ts'
+import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { describeUpdate } from '../../../swarm/cluster/updates.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { readNetworkList } from '../../../swarm/snapshot/network.ts'
+import { isJob, readStackLabel } from '../../../swarm/snapshot/service.ts'
+import { Panel } from '../../components/panel.tsx'
+import { Table } from '../../components/table/table.tsx'
+import { type Span, span } from '../../components/text/row.ts'
+import { DANGER, GOOD, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import type { Resource } from '../../state/observations.ts'
+import { findResource } from '../../state/resource.ts'
+import { screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { useTable } from '../panels/use-list.ts'
+import { formatProblem } from '../problems/explain-problem.ts'
+import { servicesByStack } from '../services/services.tsx'
+
+/** The services with the same stack label. Swarm itself has no stacks. */
+export type StackRow = {
+  /** The name of the stack. `''` for the services that are in no stack. */
+  readonly id: string
+  readonly services: readonly ClusterService[]
+  /** Without jobs, like `Cluster.running` and `.desired`. */
+  readonly running: number
+  readonly desired: number
+  /** Tasks that have not ended. */
+  readonly tasks: number
+  readonly belowTarget: readonly ClusterService[]
+  /** Services with an unfinished update or rollback. */
+  readonly updating: readonly ClusterService[]
+  /** `null` until the networks have been read. */
+  readonly networks: number | null
+}
+
+/** The stacks by name, then the services that are in no stack. */
+export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
+  name: 'stacks',
+  title: 'Stacks',
+  isCounted: true,
+  command: { aliases: ['stack', 'st'], argument: ['stack'], description: 'stacks, or one by name' },
+  keys: ['stack'],
+  needs: [{ kind: 'networks' }],
+  rows: listStacks,
+  idOf: ({ id }) => id,
+  fieldsOf: ({ id, services }, state) => ({
+    name: id,
+    stack: id,
+    service: services.map(({ service }) => service.name).join(' '),
+    image: services.map(({ service }) => service.image).join(' '),
+    problem: services
+      .map(({ service }) => formatProblem(state, service.id))
+      .join(' ')
+      .trim(),
+  }),
+  columns: [
+    {
+      name: 'name',
+      title: 'NAME',
+      rank: 0,
+      minWidth: 12,
+      sortBy: ({ id }) => id,
+      nameOf: ({ id }) => id,
+      cell: ({ id }) => (id === '' ? span('(no stack)', QUIET) : span(id, STRONG)),
+    },
+    {
+      name: 'services',
+      title: 'SERVICES',
+      rank: 2,
+      isRight: true,
+      sortBy: ({ services }) => services.length,
+      cell: ({ services }) => span(String(services.length)),
+    },
+    {
+      name: 'running',
+      title: 'RUNNING',
+      rank: 1,
+      isRight: true,
+      sortBy: ({ running, desired }) => (desired === 0 ? 1 : running / desired),
+      cell: drawRunning,
+    },
+    {
+      name: 'tasks',
+      title: 'TASKS',
+      rank: 5,
+      isRight: true,
+      sortBy: ({ tasks }) => tasks,
+      cell: ({ tasks }) => span(String(tasks)),
+    },
+    {
+      name: 'networks',
+      title: 'NETWORKS',
+      rank: 6,
+      isRight: true,
+      sortBy: ({ networks }) => networks ?? -1,
+      cell: ({ networks }) => (networks === null ? span('…', QUIET) : span(String(networks))),
+    },
+    {
+      name: 'short',
+      title: 'BELOW TARGET',
+      rank: 3,
+      minWidth: 10,
+      separator: ', ',
+      isOptional: true,
+      sortBy: ({ belowTarget }) => belowTarget.length,
+      cell: ({ id, belowTarget }) => span(belowTarget.map(entry => formatShortage(entry, id)).join(', '), WARNING),
+    },
+    {
+      name: 'updating',
+      title: 'UPDATES',
+      rank: 4,
+      minWidth: 10,
+      separator: ', ',
+      isOptional: true,
+      sortBy: ({ updating }) => updating.length,
+      cell: ({ id, updating }, { state }) =>
+        span(updating.map(entry => formatUpdate(entry, id, state.swarm.reading?.cluster)).join(', '), WARNING),
+    },
+  ],
+  opens: ({ id }) => screenOf({ kind: 'stack', id }),
+  empty: 'No stacks yet: docker stack deploy makes one',
+  Component: Stacks,
+}
+
+function Stacks(pane: PaneProps): ReactNode {
+  const table = useTable(STACKS, pane)
+  const count = table.rows.filter(({ belowTarget }) => belowTarget.length > 0).length
+  return (
+    <Panel {...pane} note={count === 0 ? [] : [span(`▲ ${count} below target`, WARNING)]} position={table.position}>
+      <Table {...table} />
+    </Panel>
+  )
+}
+
+/** Also finds stacks that a filter hides. */
+export const findStack = (state: State, stack: string): StackRow | null =>
+  allStacks(state).find(({ id }) => id === stack) ?? null
+
+function listStacks(state: State): readonly StackRow[] {
+  const rows = allStacks(state)
+  return rows.length === 1 && rows[0]?.id === '' ? NONE : rows
+}
+
+const NONE: readonly StackRow[] = []
+
+function allStacks(state: State): readonly StackRow[] {
+  const cluster = state.swarm.reading?.cluster
+  return cluster === undefined ? NONE : groupByStack(cluster, findResource(state, { kind: 'networks' }))
+}
+
+const groupByStack = memoizeLast((cluster: Cluster, resource: Resource | null): readonly StackRow[] => {
+  const networks =
+    resource === null || resource.receivedAt === null
+      ? null
+      : Map.groupBy(readNetworkList(resource.value), ({ labels }) => readStackLabel(labels))
+  return [...servicesByStack(cluster)]
+    .map(([id, services]) => createStackRow(id, services, networks === null ? null : (networks.get(id)?.length ?? 0)))
+    .toSorted((one, other) => Number(one.id === '') - Number(other.id === '') || compareNaturally(one.id, other.id))
+})
+
+function createStackRow(id: string, services: readonly ClusterService[], networks: number | null): StackRow {
+  const withoutJobs = services.filter(({ service }) => !isJob(service))
+  return {
+    id,
+    services,
+    running: sum(withoutJobs.map(({ running }) => running)),
+    desired: sum(withoutJobs.map(({ desired }) => desired)),
+    tasks: sum(services.map(countTasks)),
+    belowTarget: services.filter(({ isBelowTarget }) => isBelowTarget),
+    updating: services.filter(({ service }) => isUpdating(service)),
+    networks,
+  }
+}
+
+const countTasks = ({ slots }: ClusterService): number =>
+  sum(slots.map(({ tasks }) => tasks.filter(({ state }) => !isTerminal(state)).length))
+
+const formatShortage = ({ service, running, desired }: ClusterService, stack: string): string =>
+  `${dropStackName(service.name, stack)} ${running}/${desired}`
+
+const formatUpdate = (entry: ClusterService, stack: string, cluster: Cluster | undefined): string =>
+  `${dropStackName(entry.service.name, stack)} ${(cluster && describeUpdate(entry, cluster)?.text) ?? ''}`
+
+/** Drops the name of the stack, with which the names of all its services begin. */
+const dropStackName = (name: string, stack: string): string =>
+  stack !== '' && name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name
+
+function drawRunning({ running, desired, belowTarget }: StackRow): Span {
+  const text = `${running}/${desired}`
+  if (belowTarget.length === 0) return span(text, GOOD)
+  return span(`▲ ${text}`, running === 0 ? DANGER : WARNING)
+}

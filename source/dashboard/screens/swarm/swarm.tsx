@@ -1,0 +1,24 @@
+import type { ReactNode } from 'react'
+import type { Fact } from '../../components/facts/fact.ts'
+import { FactsPage, factsPanel } from '../panels/facts-panel.tsx'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { useResourceStatus } from '../resources/resource-status.ts'
+import { swarmFacts } from './swarm-facts.ts'
+
+/** The settings of the swarm. If they cannot be read, the last known ones stay, with their age. */
+export const SWARM: PanelDefinition<Fact, 'swarm-facts'> = factsPanel({
+  name: 'swarm-facts',
+  title: 'Swarm',
+  command: { aliases: ['sw'], argument: null, description: 'swarm settings: CA, raft, autolock' },
+  needs: [{ kind: 'swarm' }],
+  keys: ['swarm'],
+  facts: swarmFacts,
+  empty: 'The engine sent something that is not a swarm',
+  Component: Swarm,
+})
+
+function Swarm(pane: PaneProps): ReactNode {
+  const { placeholder, age, footer } = useResourceStatus({ kind: 'swarm' })
+  const panel = placeholder === null ? SWARM : { ...SWARM, empty: placeholder }
+  return <FactsPage panel={panel} pane={pane} note={age} footer={footer} />
+}

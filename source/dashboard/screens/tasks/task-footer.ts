@@ -1,0 +1,116 @@
+import { capitalise } from '../../../basics/text.ts'
+import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
+import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
+import {
+  createFailureKey,
+  formatFailureCount,
+  formatFailureReason,
+  formatFailureTiming,
+} from '../../../swarm/cluster/failures.ts'
+import { hasFailedOrWasLost, toObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { isLive } from '../../../swarm/rules/task-states.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import type { Area } from '../../components/area.ts'
+import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
+import { FOOTER_MARGINS } from '../../components/panel.tsx'
+import { cutRows } from '../../components/text/command.ts'
+import type { Prose } from '../../components/text/passage.ts'
+import type { Row } from '../../components/text/row.ts'
+import { DANGER, downReasonLook, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
+import { describeTaskTrend } from '../usage/task-usage.ts'
+import { explainMissingUsage } from '../usage/usage-table.ts'
+import { groupRecentFailures } from './failure-groups.ts'
+import type { TaskRow } from './task-rows.ts'
+
+/** The rows below a table of tasks: the problems of the selected task, or else its CPU and memory. */
+export function useTaskFooter(selected: TaskRow | null, area: Area): readonly Row[] {
+  const state = useDashboardState()
+  const { layOut } = useTypesetter()
+  if (selected === null || area.height < MIN_HEIGHT_WITH_REASONS) return []
+  const { task } = selected
+  const width = area.width - FOOTER_MARGINS
+  const reasons = listReasons(state, selected).map(reason => layOut([reason], width))
+  if (reasons.length === 0) {
+    const usage = [...describeTaskTrend(state, task, width), ...explainMissingUsage(state, task.nodeId)]
+    return cutRows(layOut(usage, width), MAX_REASON_ROWS + 1)
+  }
+  // Reasons are shown in full or not at all, except the first one.
+  const room = area.height >= HEIGHT_FOR_MORE ? MAX_REASON_ROWS + 2 : MAX_REASON_ROWS
+  return reasons
+    .filter((rows, index) => index === 0 || reasons.slice(0, index).flat().length + rows.length <= room)
+    .flat()
+    .slice(0, room)
+}
+
+const MIN_HEIGHT_WITH_REASONS = 9
+const MAX_REASON_ROWS = 4
+const HEIGHT_FOR_MORE = 12
+
+/** Explains why a task failed, how often that happened, and why its slot is not running. */
+function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
+  const cluster = state.swarm.reading?.cluster
+  const service = cluster?.serviceById.get(task.serviceId)
+  if (cluster === undefined) return []
+  const key = createFailureKey(toObservedTask(task))
+  const group =
+    service && hasFailedOrWasLost(task)
+      ? groupRecentFailures(state, service).find(other => other.key === key)
+      : undefined
+  const slotKey = slotKeyOf(task, cluster)
+  const slot = service?.slots.find(other => other.key === slotKey)
+  const why = slot?.downReason ?? null
+  const now = swarmNow(state)
+  const absence = explainAbsence(withObservedHistory(state.swarm.taskHistory, task), cluster, now)
+  if (absence !== null) {
+    const text = `${name}: ${absence}. Its last known state: ${formatTaskState(task, now)} ago`
+    return [{ text, look: isLive(task.desired) ? DANGER : PLAIN }]
+  }
+  const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
+  return [
+    ...(hasFailedOrWasLost(task) || task.error !== ''
+      ? [{ text: `${name}: ${formatFailureReason(task)}`, look: hasFailedOrWasLost(task) ? DANGER : WARNING }]
+      : []),
+    ...(group === undefined || group.count < 2
+      ? []
+      : [
+          { text: `same failure ${formatFailureCount(group)}${prependComma(formatFailureTiming(group))}`, look: PLAIN },
+        ]),
+    ...(task.id === slot?.liveTask?.id || currentView(state).screen.kind !== 'slot'
+      ? []
+      : explainEnded(task, service?.service ?? null, cluster)),
+    ...(isExplained
+      ? []
+      : [
+          {
+            text: `${name}: ${explainDownReason(why, id => formatNodeName(id, cluster), now)}`,
+            look: downReasonLook(why),
+          },
+        ]),
+    ...(service === undefined ? [{ text: explainRemovedService(task), look: QUIET }] : []),
+  ]
+}
+
+/** The meaning of the state in which a task ended. */
+function explainEnded(task: Task, service: Service | null, cluster: Cluster): readonly Prose[] {
+  const { meaning, causes } = explainTaskState(task, { service, node: formatNodeName(task.nodeId, cluster) })
+  if (meaning === '') return []
+  const text = `${capitalise(task.state)}: ${meaning}${causes === '' ? '' : `; usually ${causes}`}`
+  return [{ text, look: PLAIN }]
+}
+
+/** Source: moby/swarmkit manager/orchestrator/taskinit/init.go (CheckTasks) */
+const explainRemovedService = ({ serviceId }: Task): string =>
+  serviceId === ''
+    ? 'A container that docker run attached to a network of the swarm'
+    : 'Its service was removed. Swarm deletes this task when it has stopped, at the latest when the leader changes'
+
+const prependComma = (text: string): string => (text === '' ? '' : `, ${text}`)

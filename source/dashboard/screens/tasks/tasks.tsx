@@ -1,0 +1,197 @@
+import type { ReactNode } from 'react'
+import { capitalise } from '../../../basics/text.ts'
+import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
+import {
+  formatImage,
+  formatTaskPorts,
+  formatTaskState,
+  TASK_STATE_WIDTH,
+} from '../../../swarm/cluster/docker-format.ts'
+import type { Usage } from '../../../swarm/nodes/usage.ts'
+import { isLive } from '../../../swarm/rules/task-states.ts'
+import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Panel } from '../../components/panel.tsx'
+import { Table } from '../../components/table/table.tsx'
+import { type Span, span } from '../../components/text/row.ts'
+import { nodeNames } from '../../components/text/short-names.ts'
+import { DANGER, PLAIN, QUIET, taskStateLook } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
+import { findTaskUsage } from '../../state/node-reports.ts'
+import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { slotKeyOf } from '../../state/task-history.ts'
+import type { CellContext, Column } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findSelectedRow } from '../panels/rows.ts'
+import { useTable } from '../panels/use-list.ts'
+import { formatTaskProblem } from '../problems/explain-problem.ts'
+import { drawTaskUsage } from '../usage/task-usage.ts'
+import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
+import { useTaskFooter } from './task-footer.ts'
+import { listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
+
+const IMAGE_RANK = 5
+
+/** Tasks as `docker service ps` and `docker node ps` list them. */
+export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
+  name: 'tasks',
+  title: 'Tasks',
+  isCounted: true,
+  command: {
+    aliases: ['task', 'ta', 'ps'],
+    argument: ['task'],
+    description: 'all tasks, or one by name or ID: ping.3',
+  },
+  keys: ['task'],
+  rows: listTaskRows,
+  idOf: ({ task }) => task.id,
+  fieldsOf: ({ task, name }, state) => {
+    const cluster = state.swarm.reading?.cluster
+    return cluster === undefined
+      ? { name }
+      : { ...taskFields(cluster, task, name), problem: formatTaskProblem(state, task) }
+  },
+  columns: [
+    {
+      name: 'name',
+      title: 'NAME',
+      rank: 0,
+      minWidth: 12,
+      sortBy: ({ name }) => name,
+      nameOf: ({ name }) => name,
+      cell: ({ name, isHistory }) => span(isHistory ? ` \\_ ${name}` : name, isHistory ? QUIET : PLAIN),
+    },
+    {
+      name: 'image',
+      title: 'IMAGE',
+      rank: IMAGE_RANK,
+      minWidth: 12,
+      isImage: true,
+      sortBy: ({ task }) => task.image,
+      cell: ({ task, isHistory }) => span(formatImage(task.image), isHistory ? QUIET : PLAIN),
+    },
+    {
+      name: 'node',
+      title: 'NODE',
+      rank: 2,
+      minWidth: 8,
+      isShown: state => currentView(state).screen.kind !== 'node',
+      among: ({ swarm: { reading } }) => (reading === null ? [] : nodeNames(reading.cluster)),
+      sortBy: ({ task }, state) => formatNode(task, state),
+      nameOf: ({ task }, state) => formatNode(task, state),
+      cell: ({ task, isHistory }, { state }) => span(formatNode(task, state), isHistory ? QUIET : PLAIN),
+    },
+    {
+      name: 'desired',
+      title: 'DESIRED STATE',
+      narrowTitle: 'DESIRED',
+      rank: 4,
+      sortBy: ({ task }) => task.desired,
+      cell: ({ task, isHistory }) => span(capitalise(task.desired), isHistory ? QUIET : PLAIN),
+    },
+    {
+      name: 'current',
+      title: 'CURRENT STATE',
+      rank: 1,
+      reservedWidth: TASK_STATE_WIDTH,
+      sortBy: ({ task }) => task.state,
+      cell: drawCurrentState,
+    },
+    { name: 'age', sortBy: ({ task }) => -task.stateAt },
+    usageColumn('cpu', 'nanoCpus'),
+    usageColumn('mem', 'memoryBytes'),
+    // 13 columns fit `exit code 137`. The lines below the table have the error of the selected task in full.
+    {
+      name: 'error',
+      title: 'ERROR',
+      rank: 3,
+      minWidth: 13,
+      isOptional: true,
+      sortBy: ({ task }) => task.error || '~',
+      cell: drawError,
+    },
+    {
+      name: 'ports',
+      title: 'PORTS',
+      rank: 6,
+      isOptional: true,
+      isMinor: true,
+      sortBy: ({ task }) => task.ports[0]?.published ?? 0,
+      cell: ({ task }) => span(formatTaskPorts(task)),
+    },
+  ],
+  opens: openTask,
+  taskOf: ({ task }) => task,
+  nodeNeeds: place => ({
+    usage: listMeasuredNodes(TASKS, place, ({ task }) => (task.state === 'running' ? task.nodeId : '')),
+  }),
+  empty: 'No tasks',
+  Component: Tasks,
+}
+
+function Tasks(pane: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const footer = useTaskFooter(findSelectedRow(state, TASKS), pane)
+  const table = useTable(TASKS, pane, { below: footer.length })
+  return (
+    <Panel {...pane} note={notePartialOrder(state, TASKS)} position={table.position} footer={footer}>
+      <Table {...table} />
+    </Panel>
+  )
+}
+
+function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
+  return {
+    name,
+    title: name.toUpperCase(),
+    rank: rankUsage,
+    isMinor: state => rankUsage(state) > IMAGE_RANK,
+    isUsage: true,
+    isRight: true,
+    sortBy: ({ task }, state) => findTaskUsage(state, task)[resource] ?? -1,
+    cell: ({ task }, { state }) => drawTaskUsage(state, task, resource),
+  }
+}
+
+/** On the pages of a service, the image shows how far an update is, so it comes first. */
+function rankUsage(state: State): number {
+  if (isSortedByUsage(state, TASKS)) return 0.5
+  return ['tasks', 'node'].includes(currentView(state).screen.kind) ? 3.5 : 5.5
+}
+
+/** The slot of a task. Tasks without a service have no slot, and are inspected. */
+function openTask({ task }: TaskRow, state: State): ScreenRef | null {
+  if (currentView(state).screen.kind === 'slot') return null
+  if (explainNoService(state, task) !== null) return { kind: 'inspect', ref: { kind: 'task', id: task.id } }
+  const slot = slotKeyOf(task, state.swarm.reading?.cluster ?? null)
+  return screenOf({ kind: 'slot', serviceId: task.serviceId, slot })
+}
+
+/** Returns `null` if the task has a service that can be opened. */
+export function explainNoService({ swarm: { reading } }: State, { serviceId }: Task): string | null {
+  if (reading === null || reading.cluster.serviceById.has(serviceId)) return null
+  return serviceId === ''
+    ? 'This task has no service: docker run attached a container to a network of the swarm'
+    : 'The service of this task was removed'
+}
+
+function formatNode({ nodeId }: Task, { swarm: { reading } }: State): string {
+  return reading === null || nodeId === '' ? nodeId : formatNodeName(nodeId, reading.cluster)
+}
+
+function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
+  const cluster = state.swarm.reading?.cluster
+  const absentState = cluster === undefined ? null : findAbsentNodeState(task, cluster)
+  if (absentState !== null) return span(`Node ${absentState}`, isLive(task.desired) ? DANGER : QUIET)
+  return span(formatTaskState(task, swarmNow(state)), task.state === 'running' ? PLAIN : taskStateLook(task.state))
+}
+
+function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {
+  const hasService = state.swarm.reading?.cluster.serviceById.has(task.serviceId) ?? true
+  if (task.error === '' && task.serviceId !== '' && !hasService) return span('service removed', QUIET)
+  return span(isNarrow ? shortenError(task) : task.error, DANGER)
+}
+
+/** Returns `exit code 137`. If `task: non-zero exit (137)` were cut at its end, the code would be lost. */
+const shortenError = ({ error }: Task): string => error.replace(/^task: non-zero exit \((\d+)\)/, 'exit code $1')

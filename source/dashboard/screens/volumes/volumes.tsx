@@ -1,0 +1,109 @@
+import type { ReactNode } from 'react'
+import { compareNaturally } from '../../../basics/text.ts'
+import { AGE_WIDTH, formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { readStackLabel } from '../../../swarm/snapshot/service.ts'
+import { readVolumeList, type Volume } from '../../../swarm/snapshot/volume.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { span } from '../../components/text/row.ts'
+import { QUIET, STRONG } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
+import type { State } from '../../state/state.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { labelField } from '../panels/rows.ts'
+import { ResourceTable } from '../resources/resource-panel.tsx'
+import { createResourceRows } from '../resources/resource-rows.ts'
+import { usersOfVolume } from '../resources/used-by.ts'
+import { usedByColumn } from '../resources/used-by-column.ts'
+
+type VolumeRow = { readonly volume: Volume; readonly usedBy: readonly string[] }
+
+/** The volumes of the current engine. Other nodes' volumes cannot be read through it, so the border names the engine. */
+export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
+  name: 'volumes',
+  title: 'Volumes',
+  isCounted: true,
+  command: { aliases: ['volume', 'vol'], argument: ['volume'], description: 'volumes of this engine, or one by name' },
+  needs: [{ kind: 'volumes' }],
+  rows: createResourceRows({ kind: 'volumes' }, (answer, cluster) =>
+    readVolumeList(answer)
+      .map(volume => ({ volume, usedBy: usersOfVolume(volume.name, cluster) }))
+      .toSorted((one, other) => compareNaturally(one.volume.name, other.volume.name)),
+  ),
+  idOf: ({ volume }) => volume.name,
+  fieldsOf: ({ volume, usedBy }) => ({
+    name: volume.name,
+    driver: volume.driver,
+    scope: volume.scope,
+    mount: volume.mountPoint,
+    stack: readStackLabel(volume.labels),
+    used: usedBy.join(' '),
+    label: labelField(volume.labels),
+  }),
+  columns: [
+    {
+      name: 'name',
+      title: 'NAME',
+      rank: 0,
+      minWidth: 16,
+      sortBy: ({ volume }) => volume.name,
+      nameOf: ({ volume }) => volume.name,
+      cell: ({ volume }) => span(volume.name, STRONG),
+    },
+    {
+      name: 'driver',
+      title: 'DRIVER',
+      rank: 2,
+      minWidth: 8,
+      sortBy: ({ volume }) => volume.driver,
+      cell: ({ volume }) => span(volume.driver),
+    },
+    {
+      name: 'scope',
+      title: 'SCOPE',
+      rank: 6,
+      isOptional: true,
+      sortBy: ({ volume }) => volume.scope,
+      // Nearly all volumes are local.
+      cell: ({ volume }) => span(volume.scope === 'local' ? '' : volume.scope),
+    },
+    usedByColumn(1),
+    {
+      name: 'created',
+      title: 'CREATED',
+      rank: 4,
+      isOptional: true,
+      sortBy: ({ volume }) => -volume.createdAt,
+      reservedWidth: AGE_WIDTH,
+      cell: ({ volume }, { state }) => span(formatAge(volume.createdAt, swarmNow(state))),
+    },
+    {
+      name: 'mount',
+      title: 'MOUNT POINT',
+      rank: 3,
+      minWidth: 16,
+      keepsEnds: true,
+      sortBy: ({ volume }) => volume.mountPoint,
+      cell: ({ volume }) => span(volume.mountPoint, QUIET),
+    },
+    {
+      name: 'labels',
+      title: 'LABELS',
+      rank: 5,
+      minWidth: 12,
+      isOptional: true,
+      sortBy: ({ volume }) => labelField(volume.labels),
+      cell: ({ volume }) => span(formatLabels(volume.labels), QUIET),
+    },
+  ],
+  opens: ({ volume }) => ({ kind: 'inspect', ref: { kind: 'volume', id: volume.name } }),
+  inspects: ({ volume }) => ({ kind: 'volume', id: volume.name }),
+  empty: state => `No volumes on ${engineName(state)}: docker volume create makes one`,
+  Component: Volumes,
+}
+
+function Volumes(pane: PaneProps): ReactNode {
+  const note = `on ${engineName(useDashboardState())} only`
+  return <ResourceTable panel={VOLUMES} pane={pane} resource={{ kind: 'volumes' }} note={note} />
+}
+
+const engineName = ({ swarm: { reading } }: State): string => reading?.cluster.snapshot.self.name ?? ''
