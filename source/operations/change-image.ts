@@ -1,6 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { repositoryOf } from '../swarm/rules/images.ts'
+import { isImageReference, repositoryOf } from '../swarm/rules/images.ts'
 import { isJob, type Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -8,15 +8,23 @@ import { type Consequence, info, warning } from './consequences/consequence.ts'
 import { explainRenewal, mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
-import type { OperationDefinition } from './definition.ts'
+import type { ValueOperationDefinition } from './definition.ts'
 import { followUpdate, hasBegun } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { acceptValue, type InitialText, type Parsed, rejectValue } from './values/typed-value.ts'
 
 /** The image is sent as it is. The docker CLI would first ask the registry for the present digest of the tag. */
 export type ChangeImage = { readonly kind: 'change-image'; readonly image: string } & OnService
 
-export const changeImage: OperationDefinition<ChangeImage> = {
+export const changeImage: ValueOperationDefinition<ChangeImage> = {
   fields: { serviceId: 'service-id', name: 'service', image: 'image' },
+  value: {
+    label: targets => `Image of ${targets}`,
+    initialText: selectTag,
+    parse: parseImage,
+    probe: { image: '' },
+    whyOnlyOne: 'You can change the image of one service at a time. Clear the marks first.',
+  },
   title: ({ name }) => `Change the image of ${name}?`,
   guard: ({ image }, { service }) =>
     service.image === image ? `${service.name} already has the image ${image}` : null,
@@ -34,6 +42,28 @@ export const changeImage: OperationDefinition<ChangeImage> = {
   replaces: 'service',
   follow: (operation, watch) => followService(operation, watch, entry => followImage(operation, entry, watch)),
 }
+
+/** The present image without its digest. The tag is selected, because it is what usually changes. */
+function selectTag({ service }: ClusterService): InitialText {
+  const text = service.image.replace(/@.*$/, '')
+  return { text, selectionStart: Math.min(text.length, repositoryOf(text).length + 1) }
+}
+
+/** `:1.9` alone is another tag of the present image. */
+function parseImage(text: string, entry: ClusterService | undefined): Parsed<{ readonly image: string }> {
+  const typed = text.trim()
+  if (typed === '') return rejectValue('Enter an image with its tag, for example nginx:1.27')
+  const image = withTag(typed.startsWith(':') ? repositoryOf(entry?.service.image ?? '') + typed : typed)
+  return isImageReference(image)
+    ? acceptValue({ image })
+    : rejectValue(`"${image}" is not a valid image: write nginx:1.27 or registry:5000/team/api:1.9`)
+}
+
+/**
+ * Adds `latest` to an image without a tag, as the CLI does.
+ * Source: docker/cli, moby client/service_create.go (imageWithTagString)
+ */
+const withTag = (image: string): string => (/[@]|:[^/]*$/.test(image) ? image : `${image}:latest`)
 
 /**
  * Source: docker/cli cli/command/service/update.go, which asks the registry for the digest unless `--no-resolve-image`.

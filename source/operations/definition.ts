@@ -6,6 +6,7 @@ import type { Consequence } from './consequences/consequence.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import type { Progress, WatchedOperation } from './progress/progress.ts'
 import type { RecordedFields } from './progress/recorded-fields.ts'
+import type { TypedValue } from './values/typed-value.ts'
 
 /**
  * Defines one kind of operation. Each kind has a file with one such object, and `operation.ts` lists them. `subject`:
@@ -52,6 +53,11 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   readonly closesNode?: true
   /** Returns the cluster after the operation, for the guard of the next one. Left out if no guard depends on it. */
   readonly applyTo?: (operation: Operation, cluster: Cluster) => Cluster
+}
+
+/** Defines an operation on nodes, services or the swarm, for which the user types a value. */
+export type ValueOperationDefinition<Operation> = OperationDefinition<Operation> & {
+  readonly value: TypedValue<Omit<Operation, 'kind' | keyof OnNode | keyof OnService>, SubjectOf<Operation>>
 }
 
 type SubjectOf<Operation> = Operation extends OnNode ? ClusterNode : Operation extends OnService ? ClusterService : null

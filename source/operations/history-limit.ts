@@ -4,14 +4,21 @@ import type { ApiCluster } from '../swarm/api/info.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { type Calls, updateSpec } from './changes/calls.ts'
 import { type Consequence, info, warning } from './consequences/consequence.ts'
-import type { OperationDefinition } from './definition.ts'
+import type { ValueOperationDefinition } from './definition.ts'
 import { AWAITING_READING, converged, failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `limit`: how many tasks Swarm keeps for each slot. The current one counts. */
 export type SetHistoryLimit = { readonly kind: 'set-history-limit'; readonly limit: number; readonly name: string }
 
-export const setHistoryLimit: OperationDefinition<SetHistoryLimit> = {
+export const setHistoryLimit: ValueOperationDefinition<SetHistoryLimit> = {
   fields: { limit: 'count', name: 'swarm' },
+  value: {
+    label: () => 'Tasks to keep per slot',
+    hint: (_, { snapshot }) => formatPresentValues([snapshot.swarm.historyLimit]),
+    parse: text => parseCount(text, 'tasks', limit => ({ limit })),
+    probe: { limit: -1 },
+  },
   format: ({ limit }) => `set the history limit to ${limit}`,
   title: ({ limit }) => (limit === 0 ? 'Keep no old tasks?' : `Keep ${formatCount(limit, 'task')} per slot?`),
   guard: ({ limit }, _, { snapshot }) =>

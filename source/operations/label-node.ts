@@ -8,14 +8,19 @@ import { followNode, type OnNode, updateNode } from './changes/node-operation.ts
 import { type Consequence, info } from './consequences/consequence.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
-import type { OperationDefinition } from './definition.ts'
+import type { ValueOperationDefinition } from './definition.ts'
 import { converged, failed } from './progress/progress.ts'
 import type { LabelChange } from './progress/recorded-fields.ts'
+import { createLabelValue } from './values/label-value.ts'
 
 export type LabelNode = { readonly kind: 'label-node' } & OnNode & LabelChange
 
-export const labelNode: OperationDefinition<LabelNode> = {
+export const labelNode: ValueOperationDefinition<LabelNode> = {
   fields: { nodeId: 'node-id', name: 'node', set: 'labels', unset: 'label-names' },
+  value: createLabelValue(
+    ({ node }) => node.labels,
+    ({ nodes }) => nodes,
+  ),
   title: ({ name }) => `Change the labels of ${name}?`,
   guard: (operation, { node, name }) => guardLabels(operation, name, node.labels),
   isDone: (operation, { node }) => areLabelsSet(operation, node.labels),

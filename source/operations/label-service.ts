@@ -3,15 +3,20 @@ import { areLabelsSet, changeLabels, explainLabelChange, formatLabelOptions, gua
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { info } from './consequences/consequence.ts'
 import { explainRunningUpdate, resumesUpdate } from './consequences/renewal.ts'
-import type { OperationDefinition } from './definition.ts'
+import type { ValueOperationDefinition } from './definition.ts'
 import { converged, failed } from './progress/progress.ts'
 import type { LabelChange } from './progress/recorded-fields.ts'
+import { createLabelValue } from './values/label-value.ts'
 
 /** Changes the labels of the service, not those of its containers. */
 export type LabelService = { readonly kind: 'label-service' } & OnService & LabelChange
 
-export const labelService: OperationDefinition<LabelService> = {
+export const labelService: ValueOperationDefinition<LabelService> = {
   fields: { serviceId: 'service-id', name: 'service', set: 'labels', unset: 'label-names' },
+  value: createLabelValue(
+    ({ service }) => service.labels,
+    ({ services }) => services,
+  ),
   title: ({ name }) => `Change the labels of the service ${name}?`,
   guard: (operation, { service }) => guardLabels(operation, service.name, service.labels),
   isDone: (operation, { service }) => areLabelsSet(operation, service.labels),

@@ -51,7 +51,7 @@ export type OperationOf<Kind extends OperationKind> = Extract<Operation, { reado
 /** Operations that only need a node. */
 export type NodeSwitch = OperationOf<'drain' | 'activate' | 'pause' | 'promote' | 'demote'>
 
-export const OPERATIONS: { readonly [Kind in OperationKind]: OperationDefinition<OperationOf<Kind>> } = {
+export const OPERATIONS = {
   drain,
   activate,
   pause,
@@ -72,7 +72,7 @@ export const OPERATIONS: { readonly [Kind in OperationKind]: OperationDefinition
   'set-history-limit': setHistoryLimit,
   deploy,
   'run-command': runCommand,
-}
+} as const satisfies { readonly [Kind in OperationKind]: OperationDefinition<OperationOf<Kind>> }
 
 export type OperationSubject = ClusterNode | ClusterService | null
 

@@ -15,23 +15,27 @@ import { explainRunningUpdate, mayReplaceTasks, resumesUpdate } from './conseque
 import type { DataEffect } from './data/data-effect.ts'
 import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
-import type { OperationDefinition } from './definition.ts'
+import type { ValueOperationDefinition } from './definition.ts'
 import { followJob } from './progress/follow-update.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress/progress.ts'
 import { describeSlot, formatSlotState, isStuck } from './progress/slot-state.ts'
+import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `replicas`: for a job, the number of completions. */
 export type Scale = { readonly kind: 'scale'; readonly replicas: number } & OnService
 
-export const scale: OperationDefinition<Scale> = {
+export const scale: ValueOperationDefinition<Scale> = {
   fields: { serviceId: 'service-id', name: 'service', replicas: 'count' },
+  value: {
+    label: targets => `Replicas of ${targets}`,
+    hint: services => formatPresentValues(services.flatMap(entry => replicasOf(entry) ?? [])),
+    parse: text => parseCount(text, 'replicas', replicas => ({ replicas })),
+    probe: { replicas: -1 },
+  },
   format: ({ name, replicas }) => `scale ${name} to ${replicas}`,
   title: ({ name, replicas }) => `Scale ${name} to ${replicas}?`,
   guard: guardScale,
-  isDone: ({ replicas }, { service: { mode } }) =>
-    mode.kind === 'replicated-job'
-      ? mode.totalCompletions === replicas
-      : mode.kind === 'replicated' && mode.replicas === replicas,
+  isDone: ({ replicas }, entry) => replicasOf(entry) === replicas,
   consequences: explainScale,
   data: ({ replicas }, entry, { cluster }) => explainDataOfScaled(replicas, entry, cluster),
   mayStopTasks: ({ replicas }, service) => mayReplaceTasks(service, replicas) || resumesUpdate(service),
@@ -40,6 +44,12 @@ export const scale: OperationDefinition<Scale> = {
   calls: operation => updateService(operation, spec => changeReplicas(operation.replicas, spec)),
   replaces: 'service',
   follow: (operation, watch) => followService(operation, watch, entry => followScale(operation, entry, watch)),
+}
+
+/** `null` for a global service. */
+function replicasOf({ service: { mode } }: ClusterService): number | null {
+  if (mode.kind === 'replicated') return mode.replicas
+  return mode.kind === 'replicated-job' ? mode.totalCompletions : null
 }
 
 /** Source: docker/cli cli/command/service/scale.go (runServiceScale) */

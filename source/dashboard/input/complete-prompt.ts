@@ -1,10 +1,9 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { listValueCompletions, type ValueRequest } from '../../operations/values/value-request.ts'
 import { listNamed } from '../features/navigation/find-by-name.ts'
-import { valueCandidates } from '../features/operations/value-text.ts'
 import { fieldNames, focusedPanel, sortableColumns } from '../screens/registry.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { findUnknownKeys, splitTerms } from '../state/filter.ts'
-import type { ValueRequest } from '../state/operations.ts'
 import { currentView } from '../state/screen.ts'
 import { type Prompt, type State, THEME_NAMES } from '../state/state.ts'
 import { findCommands, findNamesWithPrefix, PROMPT_COMMANDS, splitCommandLine } from './commands.ts'
@@ -61,10 +60,10 @@ function completeValueAfterName(state: State, { valueRequest }: PromptCommand, a
   return request === null || !/\s/.test(argument) ? null : completeValue(state, request, argument)
 }
 
-/** Completes labels by the word before the caret. Other values have no completions. */
+/** Completes a value by the word before the caret. */
 function completeValue({ swarm: { reading } }: State, request: ValueRequest, text: string): Completion {
   const start = text.search(/\S*$/)
-  const candidates = reading === null ? [] : valueCandidates(request, reading.cluster)
+  const candidates = reading === null ? [] : listValueCompletions(request, reading.cluster)
   return { start, candidates: candidates.filter(word => word.startsWith(text.slice(start))), suffix: '' }
 }
 

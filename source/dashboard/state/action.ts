@@ -1,7 +1,7 @@
+import type { ValueRequest } from '../../operations/values/value-request.ts'
 import type { Ref, RefKind } from '../../swarm/api/references.ts'
 import type { Step } from './effect.ts'
 import type { KeyBinding } from './key-bindings.ts'
-import type { ValueRequest } from './operations.ts'
 import type { State } from './state.ts'
 
 /**

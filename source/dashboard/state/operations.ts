@@ -3,7 +3,7 @@ import type { CommandPlanResult } from '../../operations/commands/ask-command.ts
 import type { UserCommand } from '../../operations/commands/user-command.ts'
 import type { Consequence } from '../../operations/consequences/consequence.ts'
 import type { InitSwarm, LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
-import type { Operation, OperationKind, OperationOf } from '../../operations/operation.ts'
+import type { Operation, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
 import type { Fault, NewCluster, Question } from '../../operations/questions/question.ts'
@@ -175,16 +175,3 @@ export type RunningOperation = {
  * target.
  */
 export type SpecFingerprints = Readonly<Record<string, string>>
-
-/** Operations that need a value in addition to their targets. */
-export type ValueOperationKind = Extract<
-  OperationKind,
-  'scale' | 'change-image' | 'label-service' | 'label-node' | 'set-history-limit'
->
-
-/** An operation whose value the user is typing. Its targets stay the same even if the list on the screen changes. */
-export type ValueRequest = { readonly kind: ValueOperationKind; readonly targets: readonly OperationTarget[] }
-
-export type OperationTarget = { readonly id: string; readonly name: string }
-
-export const SWARM_TARGET: OperationTarget = { id: '', name: 'the swarm' }

@@ -1,3 +1,4 @@
+import type { ValueRequest } from '../../operations/values/value-request.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
@@ -18,7 +19,7 @@ import type {
   StatusTimes,
   TrendSample,
 } from './observations.ts'
-import type { OperationsState, ValueRequest } from './operations.ts'
+import type { OperationsState } from './operations.ts'
 import type { Polling } from './polling.ts'
 import type { View } from './screen.ts'
 import type { TaskHistory } from './task-history.ts'

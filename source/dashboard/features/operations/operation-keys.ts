@@ -1,6 +1,7 @@
 import type { OnNode } from '../../../operations/changes/node-operation.ts'
 import type { OnService } from '../../../operations/changes/service-operation.ts'
 import type { Operation } from '../../../operations/operation.ts'
+import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
@@ -10,7 +11,6 @@ import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { findKeyName, keyHint } from '../../state/key-hints.ts'
-import type { ValueOperationKind } from '../../state/operations.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { toggleMasks } from '../inspect/inspect-keys.ts'
@@ -19,13 +19,15 @@ import { askForGracefulDrain, askForOperations } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
-import { historyCommand, valueCommand } from './value-commands.ts'
+import { type CommandTexts, historyCommand, namedValueCommand, valueCommand } from './value-commands.ts'
 
 /** An operation that needs nothing but its targets: the marked, selected or shown objects. */
 type OperationKey = Omit<Action, 'group' | 'run' | 'whyNot' | 'command'> & {
   /** Omitted: the name of the key. */
   readonly command?: Omit<PromptCommand, 'name'> & { readonly name?: string }
 }
+
+type ValueKey = Omit<OperationKey, 'command'> & { readonly command?: CommandTexts }
 
 export const NODE_STATE_KEYS: readonly Action[] = [
   nodeKey(target => ({ kind: 'drain', ...target }), {
@@ -71,14 +73,12 @@ export const NODE_STATE_KEYS: readonly Action[] = [
 ]
 
 export const NODE_EDIT_KEYS: readonly Action[] = [
-  {
+  valueKey('label-node', {
     name: 'label-node',
     keys: ['L'],
-    group: 'node',
     description: 'change labels: zone=a sets one, zone- removes it',
     effect: 'changes the labels of a node',
-    ...valueKey('label-node'),
-  },
+  }),
   nodeKey(removeNode, {
     name: 'remove-node',
     keys: ['ctrl+d'],
@@ -99,29 +99,22 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     effect: 'force-updates a service',
     command: { name: 'force', aliases: ['force-update', 'restart'], description: 'force update a service' },
   }),
-  {
+  valueKey('scale', {
     name: 'scale',
     keys: ['s'],
-    group: 'service',
     description: 'scale: set the number of replicas',
     barLabel: 'scale',
     effect: 'scales a service',
-    ...valueKey('scale'),
-    command: valueCommand({ service: 'scale' }, { name: 'scale', description: 'scale a service: scale api 5' }),
-  },
-  {
+    command: { name: 'scale', description: 'scale a service: scale api 5' },
+  }),
+  valueKey('change-image', {
     name: 'change-image',
     keys: ['e'],
-    group: 'service',
     description: 'change the image tag',
     barLabel: 'image',
     effect: 'changes the image of a service',
-    ...valueKey('change-image'),
-    command: valueCommand(
-      { service: 'change-image' },
-      { name: 'image', aliases: ['img'], description: 'change an image: image api :1.9' },
-    ),
-  },
+    command: { name: 'image', aliases: ['img'], description: 'change an image: image api :1.9' },
+  }),
   serviceKey(target => ({ kind: 'roll-back', ...target }), {
     name: 'roll-back',
     keys: ['u'],
@@ -140,13 +133,11 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     isUrgent: () => true,
     command: { name: 'resume', aliases: ['continue'], description: 'resume a paused update' },
   }),
-  {
+  valueKey('label-service', {
     name: 'label-service',
     keys: ['L'],
-    group: 'service',
     description: 'change labels: tier=web sets one, tier- removes it',
-    ...valueKey('label-service'),
-  },
+  }),
 ]
 
 const REMOVE_SERVICE: Action = {
@@ -180,12 +171,12 @@ export const SWARM_KEYS: readonly Action[] = [
     isUseful: state => state.swarm.reading !== null,
   },
   {
-    name: 'history-limit',
-    keys: ['H'],
-    group: 'swarm',
-    description: 'history limit: tasks to keep per slot',
-    barLabel: 'history limit',
-    ...valueKey('set-history-limit'),
+    ...valueKey('set-history-limit', {
+      name: 'history-limit',
+      keys: ['H'],
+      description: 'history limit: tasks to keep per slot',
+      barLabel: 'history limit',
+    }),
     command: historyCommand,
   },
 ]
@@ -201,7 +192,7 @@ export const OPERATION_COMMANDS: readonly PromptCommand[] = [
     runOn: (state, { id }) => drainGracefully(state, id),
     whyNot: explainNoChangeNow,
   },
-  valueCommand(
+  namedValueCommand(
     { node: 'label-node', service: 'label-service' },
     { name: 'label', aliases: ['labels'], description: 'change labels: label w1 zone=a disk-' },
   ),
@@ -254,11 +245,14 @@ function hasStoppedUpdate(state: State): boolean {
 }
 
 /** An operation that asks for a value first. It is possible if its prompt would open. */
-function valueKey(kind: ValueOperationKind): Pick<Action, 'run' | 'whyNot' | 'isUseful'> {
+function valueKey(kind: ValueOperationKind, { command, ...key }: ValueKey): Action {
   return {
+    ...key,
+    group: targetKindOf(kind),
     run: state => stay(askForValueOfTargets(state, kind)),
     whyNot: explainNoChangeNow,
     isUseful: state => askForValueOfTargets(state, kind).ui.navigation.prompt !== null,
+    ...(command !== undefined && { command: valueCommand(kind, command) }),
   }
 }
 

@@ -1,28 +1,42 @@
+import {
+  parseValue,
+  targetKindOf,
+  type ValueOperationKind,
+  type ValueRequest,
+} from '../../../operations/values/value-request.ts'
 import type { CommandObjectKind, NamedRef, PromptCommand } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import { SWARM_TARGET, type ValueOperationKind, type ValueRequest } from '../../state/operations.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-name.ts'
 import { push } from '../navigation/views.ts'
 import { askForValue, askForValueOfTargets, createValueRequest, enterValue } from './ask-value.ts'
-import { parseValue } from './parse-value.ts'
 import { NO_DATA_YET } from './send-operation.ts'
 
 /** The operation that a command performs on each kind of object. */
 type OperationByKind = { readonly node?: ValueOperationKind; readonly service?: ValueOperationKind }
 
+export type CommandTexts = Pick<PromptCommand, 'name' | 'aliases' | 'description'>
+
+/** The command of an operation with a value. For a setting of the swarm, its argument is the value. */
+export function valueCommand(kind: ValueOperationKind, texts: CommandTexts): PromptCommand {
+  const targetKind = targetKindOf(kind)
+  if (targetKind !== 'swarm') return namedValueCommand({ [targetKind]: kind }, texts)
+  return {
+    ...texts,
+    argument: 'text',
+    runWith: (state, argument) => submitValue(state, createValueRequest(state, kind), argument),
+  }
+}
+
 /**
- * A command for an operation with a value. Its argument is a name and a value (`api 5`), a name only (`api`: asks for the
+ * A command for nodes or services. Its argument is a name and a value (`api 5`), a name only (`api`: asks for the
  * value), or a value only (`5`: for the marked or selected items). Without an argument, it asks for the value, as the key
  * does.
  */
-export function valueCommand(
-  operations: OperationByKind,
-  texts: Pick<PromptCommand, 'name' | 'aliases' | 'description'>,
-): PromptCommand {
+export function namedValueCommand(operations: OperationByKind, texts: CommandTexts): PromptCommand {
   const kinds = (['node', 'service'] as const).filter(kind => operations[kind] !== undefined)
   return {
     ...texts,
@@ -44,7 +58,7 @@ export const historyCommand: PromptCommand = {
     const services = findNamedServices(state, argument)
     const [service] = services
     if (service === undefined) {
-      return submitValue(state, { kind: 'set-history-limit', targets: [SWARM_TARGET] }, argument)
+      return submitValue(state, createValueRequest(state, 'set-history-limit'), argument)
     }
     const problem = explainAmbiguity(services, argument)
     if (problem !== null) return stay(notify(state, 'warning', problem))
