@@ -40,6 +40,7 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
       return { body: { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: container } } }
     }),
   replaces: 'service',
+  followsUpdate: true,
   follow: (operation, watch) => followService(operation, watch, entry => followImage(operation, entry, watch)),
 }
 

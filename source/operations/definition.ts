@@ -45,6 +45,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   /** The kind of spec that the operation sends back as a whole. Left out if it sends none. */
   readonly replaces?: 'service' | 'other'
   readonly follow: (operation: Operation, watch: WatchedOperation) => Progress
+  /** The result says how the update of the service has ended, so it replaces that event in the journal. */
+  readonly followsUpdate?: true
   /** Returns the operation for the journal and recordings. Left out if it has no secrets. */
   readonly removeSecrets?: (operation: Operation) => Operation
   /** The removed object can't be restored, so the user has to type its name. */

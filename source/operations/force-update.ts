@@ -37,6 +37,7 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
       return { body: { ...spec, TaskTemplate: { ...spec.TaskTemplate, ForceUpdate: counter } }, forceUpdate: counter }
     }),
   replaces: 'service',
+  followsUpdate: true,
   follow: (operation, watch) =>
     followService(operation, watch, entry => {
       const counter = watch.forceUpdate ?? entry.service.forceUpdate

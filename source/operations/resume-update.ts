@@ -26,6 +26,7 @@ export const resumeUpdate: OperationDefinition<ResumeUpdate> = {
   command: ({ serviceId }, cluster) => formatServiceCommand(['update'], serviceId, cluster),
   calls,
   replaces: 'service',
+  followsUpdate: true,
   follow: (operation, watch) => followService(operation, watch, entry => followResumed(entry, watch)),
 }
 

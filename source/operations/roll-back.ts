@@ -28,6 +28,7 @@ export const rollBack: OperationDefinition<RollBack> = {
   command: ({ serviceId }, cluster) => formatServiceCommand(['rollback'], serviceId, cluster),
   // The engine ignores the spec and uses its own copy of the previous one.
   calls: operation => updateService(operation, spec => ({ body: spec, query: { rollback: 'previous' } })),
+  followsUpdate: true,
   follow: (operation, watch) =>
     followService(operation, watch, entry =>
       followUpdate(entry, watch.after, {

@@ -1,6 +1,6 @@
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { compareNaturally } from '../../basics/text.ts'
-import type { Operation } from '../../operations/operation.ts'
+import { definitionOf } from '../../operations/operation.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { normaliseError } from '../../swarm/cluster/failures.ts'
@@ -173,7 +173,7 @@ function serviceOfEvent(happening: SwarmEvent): string | null {
 
 /** The entry about the end of an update, if the new entry is the result of the operation that started this update. */
 function findOutdatedEntry(recent: readonly JournalEntry[], entry: RecordedEntry): JournalEntry | null {
-  if (entry.kind !== 'operation' || !UPDATE_OPERATIONS.has(entry.operation.kind)) return null
+  if (entry.kind !== 'operation' || definitionOf(entry.operation).followsUpdate !== true) return null
   if (entry.result.kind !== 'converged' && entry.result.kind !== 'failed') return null
   const { name } = entry.operation
   return (
@@ -183,10 +183,3 @@ function findOutdatedEntry(recent: readonly JournalEntry[], entry: RecordedEntry
     ) ?? null
   )
 }
-
-const UPDATE_OPERATIONS: ReadonlySet<Operation['kind']> = new Set([
-  'change-image',
-  'force-update',
-  'roll-back',
-  'resume-update',
-])
