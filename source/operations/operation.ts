@@ -118,6 +118,9 @@ export const formatDockerCommand = (operation: Operation, cluster: Cluster): str
 export const updatesService = (operation: Operation): boolean =>
   'serviceId' in operation && definitionOf(operation).isRemoval !== true
 
+/** Whether the operation changes a setting of the swarm itself. */
+export const updatesSwarm = (operation: Operation): boolean => definitionOf(operation).fields.name === 'swarm'
+
 /** Whether a docker CLI carries the operation out, instead of API calls of swarmtop. */
 export const isCommandOperation = (operation: Operation): operation is Deploy | RunCommand =>
   definitionOf(operation).calls === undefined

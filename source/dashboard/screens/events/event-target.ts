@@ -1,4 +1,4 @@
-import type { Operation } from '../../../operations/operation.ts'
+import { type Operation, updatesSwarm } from '../../../operations/operation.ts'
 import type { ObjectKind, Ref } from '../../../swarm/api/references.ts'
 import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
@@ -29,9 +29,9 @@ export function findOperationScreen(operation: Operation, cluster: Cluster): Scr
     const { serviceId } = operation
     return cluster.serviceById.has(serviceId) ? screenOf({ kind: 'service', id: serviceId }) : null
   }
-  if (operation.kind === 'set-history-limit') return { kind: 'swarm' }
-  if (operation.kind === 'run-command') return null
+  if (updatesSwarm(operation)) return { kind: 'swarm' }
   if (operation.kind === 'create-service') return findServiceScreen(operation.name, cluster)
+  if (!('stack' in operation)) return null
   const { stack } = operation
   return cluster.services.some(({ service }) => stackOf(service) === stack)
     ? screenOf({ kind: 'stack', id: stack })
@@ -68,7 +68,7 @@ export function findEventObject(entry: JournalEntry, cluster: Cluster): Ref<Obje
     const { operation } = entry
     if ('nodeId' in operation) return { kind: 'node', id: operation.nodeId }
     if ('serviceId' in operation) return { kind: 'service', id: operation.serviceId }
-    return operation.kind === 'set-history-limit' ? { kind: 'swarm', id: '' } : null
+    return updatesSwarm(operation) ? { kind: 'swarm', id: '' } : null
   }
   return entry.kind === 'happening' ? findSwarmEventObject(entry.happening, cluster) : null
 }
