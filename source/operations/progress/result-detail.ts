@@ -22,6 +22,8 @@ export const RESULT_DETAILS = {
   removed: detail({ name: 'name' }, ({ name }) => `${name} is removed`),
   'gets-tasks': detail({ node: 'node' }, ({ node }) => `${node} gets new tasks`),
   'gets-no-tasks': detail({ node: 'node' }, ({ node }) => `${node} gets no new tasks`),
+  /** For an operation whose name already has its value. Such an operation needs no result of its own. */
+  'value-set': detail({}, () => 'done'),
   'labels-changed': detail({}, () => 'labels changed'),
   'images-deleted': detail({ images: 'count' }, ({ images }) => `${formatCount(images, 'image')} deleted`),
   'history-limit': detail({ limit: 'count' }, ({ limit }) => `${formatCount(limit, 'task')} kept per slot`),
@@ -64,6 +66,8 @@ export const RESULT_DETAILS = {
   'history-limit-changed': detail({ limit: 'count' }, ({ limit }) => `set to ${limit} by someone else`),
   'replicas-changed': detail({ replicas: 'count' }, ({ replicas }) => `scaled to ${replicas} by someone else`),
   'image-changed': detail({ image: 'image' }, ({ image }) => `the image was changed to ${image} by someone else`),
+  /** The counterpart of `value-set`. */
+  'value-changed': detail({}, () => 'set to another value by someone else'),
   'update-replaced': detail({}, () => 'replaced by another update'),
   'update-paused': detail(
     { stop: 'update-stop' },
