@@ -10,6 +10,7 @@ import type { Preferences } from '../dashboard/state/state.ts'
 import { createPlanMessageHandler, type PlanWorkerMessage } from '../planning/worker-messages.ts'
 import { createMemorySockets } from '../simulator/server/memory-sockets.ts'
 import { serveSimulation } from '../simulator/server/serve.ts'
+import type { Simulator } from '../simulator/simulator.ts'
 import type { Scenario } from '../simulator/state/scenario.ts'
 import { withDemoDeploys } from './deploy-on-simulator.ts'
 import { createVirtualClock } from './virtual-clock.ts'
@@ -33,7 +34,7 @@ export async function startProgramOnSimulator(options: {
   /** Whether `observe` writes a recording. The dashboard then also reads data that only recordings need. */
   readonly isRecorded?: boolean
   readonly observe?: Observe
-}): Promise<VirtualTimeProgram> {
+}): Promise<VirtualTimeProgram & { readonly simulator: Simulator }> {
   const { scenario, seed, speed, startAt, columns, rows, observe } = options
   await preloadModules()
   const clock = createVirtualClock(startAt)
@@ -62,7 +63,7 @@ export async function startProgramOnSimulator(options: {
     environment: { PATH: process.env.PATH, HOME: '/nonexistent' },
     startPlanWorker: createSynchronousPlanWorker,
   }
-  return startVirtualTimeProgram({
+  const program = startVirtualTimeProgram({
     clock,
     state: createInitialState({
       settings: {
@@ -88,6 +89,7 @@ export async function startProgramOnSimulator(options: {
     whenObserverDone: history.whenDone,
     close: engines.close,
   })
+  return { ...program, simulator }
 }
 
 /** The path of the simulated sockets. They exist only in memory. */

@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
-import { type Event, type Observe, type Perform, startProgram } from '../dashboard/runtime/program.ts'
+import type { Clock } from '../basics/clock.ts'
+import { type Event, type Observe, type Perform, type Program, startProgram } from '../dashboard/runtime/program.ts'
 import type { ProgramTerminal } from '../dashboard/runtime/terminal-port.ts'
 import type { Effect } from '../dashboard/state/effect.ts'
 import type { State } from '../dashboard/state/state.ts'
@@ -12,6 +13,9 @@ import type { VirtualClock } from './virtual-clock.ts'
  * depend on this machine: not on its clock, load, files or network.
  */
 export type VirtualTimeProgram = {
+  /** The running loop and its clock, for a view that draws its own frames. */
+  readonly loop: Program
+  readonly clock: Clock
   readonly state: () => State
   /** The virtual time, milliseconds since 1970. */
   readonly now: () => number
@@ -76,6 +80,8 @@ export function startVirtualTimeProgram(options: {
   }
 
   return {
+    loop: program,
+    clock,
     state: program.state,
     now: clock.now,
     dispatch: async event => {
