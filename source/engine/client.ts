@@ -1,5 +1,4 @@
-import { IncomingMessage } from 'node:http'
-import type { Socket } from 'node:net'
+import type { Agent, IncomingMessage } from 'node:http'
 import Docker from 'dockerode'
 import { diagnoseConnectionError } from './connection-problem.ts'
 import { type Endpoint, formatEndpointAddress } from './endpoint.ts'
@@ -7,7 +6,12 @@ import { type EngineResult, failedResult, okResult } from './engine.ts'
 import type { EngineAgent } from './engine-agent.ts'
 import { findProxy, type ProxyServer } from './proxy.ts'
 import { ProxyError } from './proxy-connection.ts'
+import { createHoldingAgent, type HeldAnswer, type TypedCall } from './typed-call.ts'
 
+/**
+ * A call on dockerode's modem. dockerode's typed methods round 64-bit numbers, so they only make calls whose answer is
+ * never sent back or copied. The polled lists, specs and changes stay on the modem, which returns the exact bytes.
+ */
 export type EngineCall = {
   readonly method: 'GET' | 'POST' | 'DELETE'
   /** The path without the API version, such as `/nodes`. */
@@ -16,8 +20,6 @@ export type EngineCall = {
   readonly version?: string
   readonly query?: Readonly<Record<string, string | number | boolean | object>>
   readonly body?: object
-  /** Asks for raw data in both directions. An answer with status 101 carries it on its `socket`. */
-  readonly isUpgrade?: boolean
   readonly signal: AbortSignal
 }
 
@@ -28,37 +30,54 @@ export type EngineClient = {
   readonly isNegotiated?: boolean
   /** Resolves when the headers of the answer have arrived. Every HTTP status counts as an answer. */
   readonly send: (call: EngineCall) => Promise<EngineResult<IncomingMessage>>
+  /** Like `send`. An upgraded connection has the status 101. */
+  readonly sendTyped: <T>(call: TypedCall<T>) => Promise<EngineResult<HeldAnswer<T>>>
 }
 
 export function createEngineClient(endpoint: Endpoint, agent: EngineAgent): EngineClient {
   const { basePath, headers, proxy } = buildRequestTarget(endpoint)
   const modemOptions = { ...MODEM_OVERRIDES, socketPath: endpoint.name, headers, agent }
   const { modem } = createDocker(modemOptions)
-  const send: EngineClient['send'] = ({ method, path, version = '', query, body, isUpgrade = false, signal }) =>
+  const formatPrefix = (version = '') => `${basePath}${version === '' ? '' : `/v${version}`}`
+  const callFailed = (error: Error, path: string) => diagnoseConnectionError(error, endpoint, path).then(failedResult)
+  const checkAnswer = <Answer extends IncomingMessage>(answer: Answer, path: string) => {
+    const error = proxy === null ? null : findProxyError(proxy, answer)
+    return error === null ? okResult(answer) : callFailed(error, path)
+  }
+
+  const send: EngineClient['send'] = ({ method, path, version, query, body, signal }) =>
     new Promise(resolve => {
       const options = {
         method,
-        path: `${basePath}${version === '' ? '' : `/v${version}`}${path}${query === undefined ? '' : '?'}`,
+        path: `${formatPrefix(version)}${path}${query === undefined ? '' : '?'}`,
         options: { _query: query, _body: body },
         allowEmpty: true,
         isStream: true,
-        hijack: isUpgrade,
         statusCodes: EVERY_STATUS,
         abortSignal: signal,
       }
-      modem.dial(options, (error, result) => {
-        const answer = isUpgrade && error === null ? toUpgradeAnswer(result) : (result as IncomingMessage)
-        const failure = error ?? (proxy === null ? null : findProxyError(proxy, answer))
-        if (failure === null) resolve(okResult(answer))
-        else resolve(diagnoseConnectionError(failure, endpoint, path).then(failedResult))
-      })
+      modem.dial(options, (error, answer) =>
+        resolve(error === null ? checkAnswer(answer as IncomingMessage, path) : callFailed(error, path)),
+      )
     })
-  return { address: formatEndpointAddress(endpoint), send }
-}
 
-/** After an upgrade, docker-modem returns only the connection. */
-const toUpgradeAnswer = (result: unknown): IncomingMessage =>
-  result instanceof IncomingMessage ? result : Object.assign(new IncomingMessage(result as Socket), { statusCode: 101 })
+  const sendTyped: EngineClient['sendTyped'] = ({ path, version, run, signal }) =>
+    new Promise(resolve => {
+      const onAnswer = (answer: IncomingMessage, passOn: (body?: Buffer) => void) => {
+        const release = (body?: Buffer) => {
+          passOn(body)
+          return result
+        }
+        resolve(checkAnswer(Object.assign(answer, { release }), path))
+      }
+      const holdingAgent = createHoldingAgent(agent, { prefix: formatPrefix(version), signal }, onAnswer)
+      const docker = createDocker({ ...modemOptions, agent: holdingAgent })
+      const result = run(docker).then(okResult, error => callFailed(error, path))
+      void result.then(ended => ended.ok || resolve(ended))
+    })
+
+  return { address: formatEndpointAddress(endpoint), send, sendTyped }
+}
 
 /** docker-modem reads the whole body of a status that is not listed here, without a size limit. */
 const EVERY_STATUS = Object.fromEntries(Array.from({ length: 500 }, (_, index) => [100 + index, true]))
@@ -88,7 +107,7 @@ function findProxyError(proxy: ProxyServer, answer: IncomingMessage): ProxyError
  * Hides `DOCKER_HOST` from docker-modem. It reads the variable before its options, and fails if the URL is malformed or
  * its certificates are missing.
  */
-function createDocker(options: Docker.DockerOptions): Docker {
+function createDocker(options: Docker.DockerOptions & { readonly agent: Agent }): Docker {
   const { DOCKER_HOST } = process.env
   delete process.env.DOCKER_HOST
   try {

@@ -1,14 +1,12 @@
-import type { IncomingMessage } from 'node:http'
-import { addAbortSignal } from 'node:stream'
+import { addAbortSignal, type Readable } from 'node:stream'
 import { LIMITS } from '../basics/limits.ts'
 import type { LogSource } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { createLineReader, createPartJoiner, type LogLine } from '../swarm/logs/line.ts'
-import { diagnoseErrorAnswer } from './answer-problem.ts'
 import type { EngineClient } from './client.ts'
 import type { LogListener, LogStart } from './engine.ts'
 import { type LogFrame, LogFrameParser } from './log-frames.ts'
-import { readAnswerBody } from './request.ts'
+import { requestStream } from './request.ts'
 
 /** Reads the log of a service or a task and follows new lines until `signal` aborts or the log ends. */
 export async function followLogs(
@@ -18,26 +16,23 @@ export async function followLogs(
   signal: AbortSignal,
   listener: LogListener,
 ): Promise<void> {
-  const path = pathOf(source)
-  const query = { follow: 1, stdout: 1, stderr: 1, timestamps: 1, details: 1, tail, ...(since === '' ? {} : { since }) }
-  const answer = await client.send({ method: 'GET', path, query, signal })
+  const id = encodeURIComponent(source.id)
+  const path = `/${source.kind}s/${id}/logs`
+  const options = { ...LOG_OPTIONS, ...(tail !== 'all' && { tail }), ...(since !== '' && { since }) }
+  const answer = await requestStream(client, {
+    path,
+    run: docker => (source.kind === 'service' ? docker.getService(id) : docker.getTask(id)).logs(options),
+    signal,
+  })
   if (signal.aborted) return
   if (!answer.ok) return listener.onEnd(answer.problem)
-  const { statusCode: status = 0 } = answer.value
-  if (status !== 200) {
-    const body = await readAnswerBody(answer.value, { path, signal })
-    if (!signal.aborted) {
-      listener.onEnd(
-        body.ok ? diagnoseErrorAnswer({ status, path, body: body.value.toString() }, client) : body.problem,
-      )
-    }
-    return
-  }
   listener.onOpen()
   readStream(answer.value, path, signal, listener)
 }
 
-function readStream(answer: IncomingMessage, path: string, signal: AbortSignal, listener: LogListener): void {
+const LOG_OPTIONS = { follow: true, stdout: true, stderr: true, timestamps: true, details: true }
+
+function readStream(answer: Readable, path: string, signal: AbortSignal, listener: LogListener): void {
   const parser = new LogFrameParser()
   const readFrame = createFrameReader(listener.onEngineError)
   let problem: EngineProblem | null = null
@@ -86,9 +81,3 @@ function createFrameReader(onEngineError: (text: string) => void): (frame: LogFr
 
 const STDERR = 2
 const SYSTEM_ERROR = 3
-
-function pathOf(source: LogSource): string {
-  return source.kind === 'service'
-    ? `/services/${encodeURIComponent(source.id)}/logs`
-    : `/tasks/${encodeURIComponent(source.id)}/logs`
-}

@@ -10,7 +10,7 @@ import { LoginGuard } from './login-guard.ts'
 import type { ConnectUnixSocket } from './open-socket.ts'
 import { performOperation } from './perform-operation.ts'
 import { createSwarmReader } from './read-swarm.ts'
-import { readAnswerBody, requestText } from './request.ts'
+import { readAnswerBody, requestTyped } from './request.ts'
 import { VersionNegotiation } from './version-negotiation.ts'
 import { watchEvents } from './watch-events.ts'
 
@@ -103,7 +103,7 @@ async function ping(
   const onHeaders = ({ swarm }: IncomingHttpHeaders): void => {
     isLocked = swarm === 'locked'
   }
-  const answer = await requestText(client, { method: 'GET', path: '/_ping', signal, onHeaders })
+  const answer = await requestTyped(client, { path: '/_ping', run: docker => docker.ping(), signal, onHeaders })
   // An answered ping counts as a sign of an election, which would never end here.
   if (isLocked) return failedResult({ kind: 'locked', node: '' })
   return answer.ok ? okResult({ roundTripMs: clock.monotonicNow() - startedAt }) : answer

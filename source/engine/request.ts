@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
-import { addAbortSignal } from 'node:stream'
+import { addAbortSignal, type Readable } from 'node:stream'
 import type { Clock } from '../basics/clock.ts'
 import { parseExactJson } from '../basics/exact-json.ts'
 import { LIMITS } from '../basics/limits.ts'
@@ -12,8 +12,11 @@ import { diagnoseErrorAnswer } from './answer-problem.ts'
 import type { EngineCall, EngineClient } from './client.ts'
 import { type EngineResult, failedResult, okResult } from './engine.ts'
 import type { ListParser } from './list-parser.ts'
+import type { TypedCall } from './typed-call.ts'
 
-type RequestCall = EngineCall & {
+type RequestCall = EngineCall & ReadOptions
+
+type ReadOptions = Pick<EngineCall, 'path' | 'signal'> & {
   readonly onHeaders?: (headers: IncomingHttpHeaders) => void
   /** Called for the headers, whatever the status, and for each piece of the body. */
   readonly onProgress?: () => void
@@ -29,12 +32,25 @@ export async function requestText(client: EngineClient, call: RequestCall): Prom
 
 async function requestBytes(client: EngineClient, call: RequestCall, last?: Buffer): Promise<EngineResult<Buffer>> {
   const answer = await client.send(call)
-  if (!answer.ok) return answer
-  call.onHeaders?.(answer.value.headers)
+  return answer.ok ? readSuccess(client, answer.value, call, last) : answer
+}
+
+async function readSuccess(
+  client: EngineClient,
+  answer: IncomingMessage,
+  call: ReadOptions,
+  last?: Buffer,
+): Promise<EngineResult<Buffer>> {
+  call.onHeaders?.(answer.headers)
   call.onProgress?.()
-  const { statusCode: status = 0 } = answer.value
-  const body = await readAnswerBody(answer.value, call, last)
-  if (!body.ok || (status >= 200 && status < 300)) return body
+  const { statusCode: status = 0 } = answer
+  return status >= 200 && status < 300 ? readAnswerBody(answer, call, last) : readRefusal(client, answer, call)
+}
+
+async function readRefusal(client: EngineClient, answer: IncomingMessage, call: ReadOptions) {
+  const body = await readAnswerBody(answer, call)
+  if (!body.ok) return body
+  const { statusCode: status = 0 } = answer
   return failedResult(diagnoseErrorAnswer({ status, path: call.path, body: body.value.toString() }, client))
 }
 
@@ -83,8 +99,50 @@ export async function requestJson(client: EngineClient, call: RequestCall): Prom
   return text.ok ? parseJson(text.value, call) : text
 }
 
-function parseJson(text: string, { path }: RequestCall): EngineResult<unknown> {
-  if (hasTooManyObjects(text)) return failedResult(createBadAnswer(path, 'too many objects for its size'))
+/** A check of the result of a typed method. dockerode returns any JSON, and a buffer for other text. */
+export type Shape<T = unknown> = { readonly name: string; readonly matches: (value: T) => boolean }
+
+export const AN_OBJECT: Shape = { name: 'an object', matches: value => isJsonObject(value) && !Buffer.isBuffer(value) }
+
+export const A_LIST: Shape = {
+  name: 'a list of objects',
+  matches: value => Array.isArray(value) && value.every(isJsonObject),
+}
+
+/** Calls a typed method of dockerode, with the limits and problems of `requestJson`. */
+export async function requestTyped<T>(
+  client: EngineClient,
+  call: TypedCall<T> & ReadOptions & { readonly shape?: Shape<NoInfer<T>> },
+): Promise<EngineResult<T>> {
+  const answer = await client.sendTyped(call)
+  if (!answer.ok) return answer
+  const body = await readSuccess(client, answer.value, call)
+  if (!body.ok) return body
+  const { path, shape } = call
+  const text = body.value.toString()
+  if (hasTooManyObjects(text)) return failedResult(createBadAnswer(path, TOO_MANY_OBJECTS))
+  const result = await answer.value.release(body.value)
+  if (!result.ok || shape === undefined || shape.matches(result.value)) return result
+  const json = parseJson(text, call)
+  return json.ok ? failedResult(createBadAnswer(path, `not ${shape.name}`)) : json
+}
+
+/** Calls a typed method that returns a stream. The caller limits it. Any other status than `status` is a problem. */
+export async function requestStream<T extends NodeJS.ReadableStream>(
+  client: EngineClient,
+  { status = 200, ...call }: TypedCall<T> & { readonly status?: 101 | 200 },
+): Promise<EngineResult<T & Readable>> {
+  const answer = await client.sendTyped(call)
+  if (!answer.ok) return answer
+  if (answer.value.statusCode !== status) return readRefusal(client, answer.value, call)
+  // dockerode's types declare only the methods of old streams.
+  return answer.value.release() as Promise<EngineResult<T & Readable>>
+}
+
+const TOO_MANY_OBJECTS = 'too many objects for its size'
+
+function parseJson(text: string, { path }: ReadOptions): EngineResult<unknown> {
+  if (hasTooManyObjects(text)) return failedResult(createBadAnswer(path, TOO_MANY_OBJECTS))
   try {
     return okResult(parseExactJson(text))
   } catch {
@@ -108,15 +166,13 @@ function describeInvalidJson(body: string): string {
   return body.trimStart().startsWith('<') ? 'a web page' : `incomplete or broken JSON, ${body.length} characters long`
 }
 
-type BodyOptions = Pick<RequestCall, 'path' | 'signal' | 'onProgress' | 'clock'>
-
 /**
  * Reads the whole body of an answer. A body that is incomplete, over its limit or aborted is a problem that contains
  * `path`. If the body is equal to `last`, the result is that buffer.
  */
 export function readAnswerBody(
   answer: IncomingMessage,
-  { path, signal, onProgress, clock }: BodyOptions,
+  { path, signal, onProgress, clock }: ReadOptions,
   last?: Buffer,
 ): Promise<EngineResult<Buffer>> {
   const body = new AnswerBuffer(last)

@@ -6,6 +6,11 @@ import type { EngineCall, EngineClient } from './client.ts'
 import { configurationFailed, type EngineResult, failedResult, okResult } from './engine.ts'
 import { readAnswerBody } from './request.ts'
 
+/** A call that can be sent in any API version. */
+type VersionedCall<Answer> = Pick<EngineCall, 'path' | 'signal'> & {
+  readonly sendIn: (version: string) => Promise<EngineResult<Answer>>
+}
+
 type VersionSearch = {
   readonly client: EngineClient
   /** The time limit for each call of the search, or `null`. */
@@ -37,13 +42,18 @@ export class VersionNegotiation {
 
   /** Returns the same client with the version in its paths. */
   addVersionTo(client: EngineClient): EngineClient {
-    return { address: client.address, isNegotiated: !this.#isFixed, send: call => this.#send(client, call) }
+    return {
+      address: client.address,
+      isNegotiated: !this.#isFixed,
+      send: call => this.#send({ ...call, sendIn: version => client.send({ ...call, version }) }),
+      sendTyped: call => this.#send({ ...call, sendIn: version => client.sendTyped({ ...call, version }) }),
+    }
   }
 
-  async #send(client: EngineClient, call: EngineCall): ReturnType<EngineClient['send']> {
+  async #send<Answer extends IncomingMessage>(call: VersionedCall<Answer>): Promise<EngineResult<Answer>> {
     const version = await this.#findVersion(call)
     if (!version.ok) return version
-    const answer = await client.send({ ...call, version: version.value })
+    const answer = await call.sendIn(version.value)
     if (this.#isFixed) return answer
     if (!answer.ok) {
       if (!call.signal.aborted) this.#version = null
@@ -53,11 +63,11 @@ export class VersionNegotiation {
     const engineVersion = readVersionHeader(headers)
     if (engineVersion === null) {
       if (version.value !== '')
-        return statusCode === 400 ? this.#searchAndResend(client, call, answer.value, version.value) : answer
+        return statusCode === 400 ? this.#searchAndResend(call, answer.value, version.value) : answer
       if (statusCode < 400) return answer
       // A proxy may refuse a path without a version. If a late answer has named the version, use it now. Otherwise
       // search again.
-      if (this.#version && statusCode < 500) return this.#resend(client, call, answer.value, this.#version)
+      if (this.#version && statusCode < 500) return this.#resend(call, answer.value, this.#version)
       this.#version = null
       return answer
     }
@@ -65,7 +75,7 @@ export class VersionNegotiation {
     // Behind a load balancer, engines of different versions may answer. If an older one refuses the call, repeat it in
     // its version.
     if (statusCode !== 400 || !isNewer(version.value, engineVersion)) return answer
-    return this.#resend(client, call, answer.value, engineVersion)
+    return this.#resend(call, answer.value, engineVersion)
   }
 
   /**
@@ -73,28 +83,26 @@ export class VersionNegotiation {
    * headers and an older engine takes over: it refuses calls with 400 without naming its version. A call that was
    * refused for another reason fails again and changes nothing.
    */
-  async #searchAndResend(
-    client: EngineClient,
-    call: EngineCall,
+  async #searchAndResend<Answer>(
+    call: VersionedCall<Answer>,
     refusal: IncomingMessage,
     refused: string,
-  ): ReturnType<EngineClient['send']> {
+  ): Promise<EngineResult<Answer>> {
     if (this.#version === refused) this.#version = null
     const version = await this.#findVersion(call)
-    return version.ok ? this.#resend(client, call, refusal, version.value) : version
+    return version.ok ? this.#resend(call, refusal, version.value) : version
   }
 
-  #resend(
-    client: EngineClient,
-    call: EngineCall,
+  #resend<Answer>(
+    call: VersionedCall<Answer>,
     refusal: IncomingMessage,
     version: string,
-  ): ReturnType<EngineClient['send']> {
+  ): Promise<EngineResult<Answer>> {
     void readAnswerBody(refusal, call)
-    return client.send({ ...call, version })
+    return call.sendIn(version)
   }
 
-  async #findVersion({ path, signal }: EngineCall): Promise<EngineResult<string>> {
+  async #findVersion({ path, signal }: VersionedCall<unknown>): Promise<EngineResult<string>> {
     while (this.#version === null && !signal.aborted) {
       this.#runningSearch ??= searchVersion(this.#search, signal, version => {
         if (this.#version === '') this.#version = version

@@ -2,20 +2,20 @@ import { addAbortSignal } from 'node:stream'
 import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import type { EngineClient } from './client.ts'
+import { requestStream } from './request.ts'
 
 /**
  * Follows the swarm's events about nodes, services, networks, secrets and configs. Swarm has no events about tasks.
  * `onEnd` is called once if the stream ends or can't be opened, but not after `signal` has aborted.
  */
 export async function watchEvents(client: EngineClient, signal: AbortSignal, onEvent: () => void, onEnd: () => void) {
-  const query = { filters: { scope: ['swarm'] } }
-  const answer = await client.send({ method: 'GET', path: '/events', query, signal })
+  const answer = await requestStream(client, {
+    path: '/events',
+    run: docker => docker.getEvents({ filters: { scope: ['swarm'] } }),
+    signal,
+  })
   if (signal.aborted) return
-  if (!answer.ok || answer.value.statusCode !== 200) {
-    if (answer.ok) answer.value.on('error', () => {}).destroy()
-    onEnd()
-    return
-  }
+  if (!answer.ok) return onEnd()
   const events = answer.value.setEncoding('utf8')
   let rest = ''
   events.on('data', (text: string) => {

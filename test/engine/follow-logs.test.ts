@@ -82,7 +82,10 @@ test('New lines are followed, with their times and origins', async t => {
     { time: TIME, origin: ORIGIN, text: 'two', isError: true },
   ])
   assert.deepEqual(received.messages, ['open'])
-  assert.equal(requests.at(-1), 'GET /services/s1/logs?follow=1&stdout=1&stderr=1&timestamps=1&details=1&tail=all')
+  assert.equal(
+    requests.at(-1),
+    'GET /services/s1/logs?follow=true&stdout=true&stderr=true&timestamps=true&details=true',
+  )
 })
 
 test('Characters that arrive in two chunks are complete', async t => {

@@ -1,13 +1,13 @@
 import type { Duplex } from 'node:stream'
+import type { ExecCreateOptions } from 'dockerode'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
-import { asCount, asText } from '../../swarm/snapshot/read-field.ts'
-import { diagnoseErrorAnswer } from '../answer-problem.ts'
+import { asCount } from '../../swarm/snapshot/read-field.ts'
 import type { EngineClient } from '../client.ts'
 import type { SshEndpoint } from '../endpoint.ts'
-import { type EngineResult, failedResult, okResult } from '../engine.ts'
-import { readAnswerBody, requestObject, requestText } from '../request.ts'
+import { type EngineResult, okResult } from '../engine.ts'
+import { requestStream, requestTyped } from '../request.ts'
 import { createLoginArguments, listDockerOptions } from '../ssh-connection.ts'
 import { NO_FORWARDING } from './node-session.ts'
 
@@ -31,12 +31,11 @@ export async function findShell(
   signal: AbortSignal,
 ): Promise<EngineResult<string | null>> {
   for (const shell of SHELLS) {
-    const path = await createExec(client, containerId, { Cmd: [shell, '-c', ':'] }, signal)
-    if (!path.ok) return path
-    const started = await requestText(client, {
-      method: 'POST',
-      path: `${path.value}/start`,
-      body: { Detach: true },
+    const id = await createExec(client, containerId, { Cmd: [shell, '-c', ':'] }, signal)
+    if (!id.ok) return id
+    const started = await requestTyped(client, {
+      path: `/exec/${id.value}/start`,
+      run: docker => docker.getExec(id.value).start({ Detach: true }),
       signal,
     })
     if (started.ok) return okResult(shell)
@@ -57,31 +56,32 @@ export async function startExec(
   clock: Clock,
   signal: AbortSignal,
 ): Promise<EngineResult<Exec>> {
-  const terminal = { Tty: true, ConsoleSize: [size.rows, size.columns] }
+  const terminal = { Tty: true, ConsoleSize: [size.rows, size.columns] } satisfies ExecCreateOptions
   const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true }
-  const created = await createExec(client, containerId, { Cmd: words, ...terminal, ...attached }, signal)
-  if (!created.ok) return created
-  const path = created.value
-  const call = { method: 'POST', path: `${path}/start`, body: terminal, isUpgrade: true, signal } as const
-  const answer = await client.send(call)
-  if (!answer.ok) return answer
-  const { statusCode: status = 0, socket } = answer.value
-  if (status === 101) return okResult({ stream: socket.on('error', () => {}), ...controlExec(client, path, clock) })
-  const body = await readAnswerBody(answer.value, call)
-  return body.ok
-    ? failedResult(diagnoseErrorAnswer({ status, path: call.path, body: body.value.toString() }, client))
-    : body
+  const id = await createExec(client, containerId, { Cmd: [...words], ...terminal, ...attached }, signal)
+  if (!id.ok) return id
+  const stream = await requestStream(client, {
+    path: `/exec/${id.value}/start`,
+    run: docker => docker.getExec(id.value).start({ ...terminal, hijack: true }),
+    status: 101,
+    signal,
+  })
+  return stream.ok ? okResult({ stream: stream.value, ...controlExec(client, id.value, clock) }) : stream
 }
 
-function controlExec(client: EngineClient, path: string, clock: Clock): Omit<Exec, 'stream'> {
+function controlExec(client: EngineClient, id: string, clock: Clock): Omit<Exec, 'stream'> {
   return {
     resize: ({ columns: w, rows: h }) =>
       withTimeout(clock, LIMITS.callsMs.shellControl, signal =>
-        requestText(client, { method: 'POST', path: `${path}/resize`, query: { h, w }, signal }),
+        requestTyped(client, {
+          path: `/exec/${id}/resize`,
+          run: docker => docker.getExec(id).resize({ h, w }),
+          signal,
+        }),
       ),
     readExitCode: async () => {
       const answer = await withTimeout(clock, LIMITS.callsMs.shellControl, signal =>
-        requestObject<{ readonly ExitCode?: number }>(client, { method: 'GET', path: `${path}/json`, signal }),
+        requestTyped(client, { path: `/exec/${id}/json`, run: docker => docker.getExec(id).inspect(), signal }),
       )
       const exitCode = answer.ok ? asCount(answer.value.ExitCode, -1) : -1
       return exitCode < 0 ? null : exitCode
@@ -89,16 +89,21 @@ function controlExec(client: EngineClient, path: string, clock: Clock): Omit<Exe
   }
 }
 
-/** Resolves with the path of the new exec. */
+/** Resolves with the ID of the new exec, encoded for paths. dockerode does not encode IDs. */
 async function createExec(
   client: EngineClient,
   containerId: string,
-  body: object,
+  options: ExecCreateOptions,
   signal: AbortSignal,
 ): Promise<EngineResult<string>> {
-  const path = `/containers/${encodeURIComponent(containerId)}/exec`
-  const created = await requestObject<{ readonly Id?: string }>(client, { method: 'POST', path, body, signal })
-  return created.ok ? okResult(`/exec/${encodeURIComponent(asText(created.value.Id))}`) : created
+  const container = encodeURIComponent(containerId)
+  const created = await requestTyped(client, {
+    path: `/containers/${container}/exec`,
+    run: docker => docker.getContainer(container).exec(options),
+    shape: { name: 'an object with an ID', matches: ({ id }) => typeof id === 'string' },
+    signal,
+  })
+  return created.ok ? okResult(encodeURIComponent(created.value.id)) : created
 }
 
 /** Over ssh, the node's docker CLI runs the process. ssh then passes keys and size, and ends a dead connection. */

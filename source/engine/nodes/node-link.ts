@@ -14,7 +14,7 @@ import { type EngineResult, failedResult, okResult } from '../engine.ts'
 import { EngineAgent } from '../engine-agent.ts'
 import type { LoginGuard } from '../login-guard.ts'
 import type { OpenEngine } from '../open-engine.ts'
-import { requestObject } from '../request.ts'
+import { AN_OBJECT, requestTyped } from '../request.ts'
 import { NodeSession } from './node-session.ts'
 import { createStatsReader, type TaskContainer } from './read-stats.ts'
 
@@ -103,7 +103,7 @@ export async function identifyEngine(client: EngineClient, signal: AbortSignal):
 type StorageInfo = ApiInfo & { readonly DockerRootDir?: string; readonly DriverStatus?: readonly unknown[] }
 
 const readInfo = (client: EngineClient, signal: AbortSignal) =>
-  requestObject<StorageInfo>(client, { method: 'GET', path: '/info', signal })
+  requestTyped<StorageInfo>(client, { path: '/info', run: docker => docker.info(), shape: AN_OBJECT, signal })
 
 /** Only the storage driver devicemapper and the simulator report their space. The units are powers of 1000. */
 function readDriverSpace({ DriverStatus }: StorageInfo): DiskSpace | null {

@@ -1,10 +1,9 @@
-import { isJsonObject } from '../../basics/objects.ts'
 import type { ClockDifference, NodeHealth } from '../../swarm/nodes/health.ts'
 import { findUnusedImages, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
-import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
-import type { EngineCall, EngineClient } from '../client.ts'
-import { type EngineResult, failedResult, okResult } from '../engine.ts'
-import { requestJson } from '../request.ts'
+import { asText } from '../../swarm/snapshot/read-field.ts'
+import type { EngineClient } from '../client.ts'
+import { type EngineResult, okResult } from '../engine.ts'
+import { A_LIST, requestTyped } from '../request.ts'
 import { identifyEngine, type NodeLink } from './node-link.ts'
 
 /** `manager`: the connected engine; `null` if it is this node. `neededImages`: as in `findUnusedImages`. */
@@ -45,28 +44,20 @@ export async function listUnusedImages(
   neededImages: readonly string[],
   signal: AbortSignal,
 ): Promise<EngineResult<readonly NodeImage[]>> {
-  const images = await requestArray(client, {
-    method: 'GET',
+  const images = await requestTyped<readonly object[]>(client, {
     path: '/images/json',
-    query: { 'shared-size': true },
+    run: docker => docker.listImages({ 'shared-size': true }),
+    shape: A_LIST,
     signal,
   })
   if (!images.ok) return images
-  const containers = await requestArray(client, {
-    method: 'GET',
+  const containers = await requestTyped(client, {
     path: '/containers/json',
-    query: { all: true },
+    run: docker => docker.listContainers({ all: true }),
+    shape: A_LIST,
     signal,
   })
   if (!containers.ok) return containers
-  const usedIds = containers.value.map(entry => asText(asObject(entry as { readonly ImageID?: string }).ImageID))
+  const usedIds = containers.value.map(({ ImageID }) => asText(ImageID))
   return okResult(findUnusedImages(images.value, usedIds, neededImages))
-}
-
-async function requestArray(client: EngineClient, call: EngineCall): Promise<EngineResult<readonly object[]>> {
-  const answer = await requestJson(client, call)
-  if (!answer.ok) return answer
-  return Array.isArray(answer.value) && answer.value.every(isJsonObject)
-    ? okResult(answer.value)
-    : failedResult({ kind: 'bad-answer', path: call.path, detail: 'not a list of objects' })
 }

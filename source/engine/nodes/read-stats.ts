@@ -2,7 +2,7 @@ import { type Clock, sleep } from '../../basics/clock.ts'
 import { type ApiCpuStats, type ApiStats, calculateUsage, readSystemTime, type Usage } from '../../swarm/nodes/usage.ts'
 import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { requestObject } from '../request.ts'
+import { AN_OBJECT, requestTyped } from '../request.ts'
 
 export type TaskContainer = { readonly taskId: string; readonly containerId: string }
 
@@ -26,9 +26,13 @@ export function createStatsReader(client: EngineClient, clock: Clock, { isShared
     const at = clock.monotonicNow()
     const known = earlier.get(containerId)
     const before = known !== undefined && at - known.at < MAX_AGE_MS ? known : undefined
-    const path = `/containers/${encodeURIComponent(containerId)}/stats`
-    const query = { stream: false, 'one-shot': isShared || before !== undefined }
-    const answer = await requestObject<ApiStats>(client, { method: 'GET', path, query, signal })
+    const id = encodeURIComponent(containerId)
+    const answer = await requestTyped<ApiStats>(client, {
+      path: `/containers/${id}/stats`,
+      run: docker => docker.getContainer(id).stats({ stream: false, 'one-shot': isShared || before !== undefined }),
+      shape: AN_OBJECT,
+      signal,
+    })
     if (isShared) await sleep(clock, clock.monotonicNow() - at, signal)
     if (!answer.ok) return answer
     const cpu = answer.value.cpu_stats
