@@ -25,11 +25,10 @@ export async function renderSimulatedDashboard(test: TestScope, scenario: string
     limits: { minGapMs: 1000, bytesPerSecond: null },
     onDrawn: () => {},
   })
-  const looks = { depth: 1, isAscii: false } as const
   // While another program has the terminal, the dashboard does not clear the real screen at its end.
   const externalPrograms = { ...createExternalPrograms(), isOpen: () => true }
   const { stdin, lastFrame, unmount } = render(
-    <LiveDashboard {...{ program, looks, frames, externalPrograms }} onResized={() => {}} />,
+    <LiveDashboard {...{ program, frames, externalPrograms }} onResized={() => {}} />,
   )
   atEnd(test, () => {
     frames.stop()
