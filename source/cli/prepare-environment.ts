@@ -3,6 +3,8 @@ import { homedir } from 'node:os'
 /** Sets variables that libraries read while they load. React is faster in production mode. */
 export function prepareEnvironment(environment: NodeJS.ProcessEnv): void {
   environment.NODE_ENV ??= 'production'
+  // docker-modem would print the engine's answers: unmasked, with their control characters, and across the screen.
+  delete environment.DEBUG
   if (!hasHome()) environment.HOME = '/'
 }
 

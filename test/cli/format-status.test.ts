@@ -5,7 +5,7 @@ import { formatStatus } from '../../source/cli/format-status.ts'
 import { reportAdvice } from '../../source/operations/remedies/report-advice.ts'
 import { apiInfo, apiManager, apiNode, nodeIdOf } from '../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { expectFrame } from '../helpers/expect-frame.ts'
+import { expectText } from '../helpers/expect-frame.ts'
 import { hostileText } from '../helpers/hostile-text.ts'
 import { strangeReading, troubledReading } from '../helpers/readings.ts'
 import { readingWithText } from '../helpers/state-with-text.ts'
@@ -13,13 +13,13 @@ import { readingWithText } from '../helpers/state-with-text.ts'
 const print = (reading: Parameters<typeof clusterOf>[0]) =>
   formatStatus(clusterOf(reading), reportAdvice(clusterOf(reading)), 'prod-eu').replace(/\n$/, '')
 
-test('the status of a healthy swarm shows its tables', () => expectFrame('status-healthy', print(wellReading)))
+test('the status of a healthy swarm shows its tables', () => expectText('status/status-healthy', print(wellReading)))
 
-test('the status lists problems above the tables', () => expectFrame('status-troubled', print(troubledReading)))
+test('the status lists problems above the tables', () => expectText('status/status-troubled', print(troubledReading)))
 
 test('names and errors cannot control the terminal', () => {
   const text = print(strangeReading)
-  expectFrame('status-strange-names', text)
+  expectText('status/status-strange-names', text)
   assert.doesNotMatch(text.replaceAll('\n', ''), /\p{Cc}/u)
 })
 

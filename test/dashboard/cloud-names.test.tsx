@@ -38,5 +38,5 @@ describe('host names that differ only in the middle', () => {
   }
 
   test('can be told apart in the nodes panel and next to their slots', () =>
-    expectFrame('cloud-names.120x36', frameOf(stateOf({ reading, columns: 120, rows: 36 }))))
+    expectFrame('cloud-names.120x36', stateOf({ reading, columns: 120, rows: 36 })))
 })

@@ -97,7 +97,7 @@ for (const [columns, rows] of SIZES) {
     change: (state: State) => State = same => same,
   ) =>
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(change(stateOf({ columns, rows, ...state }))))
+      expectFrame(`${name}.${columns}x${rows}`, change(stateOf({ columns, rows, ...state })))
     })
 
   testFrame('overview-healthy', {})
@@ -169,17 +169,14 @@ test('overview-degraded at 200x50', () => {
     view: withSelectedService('api'),
     change: { journal },
   })
-  expectFrame('overview-degraded.200x50', frameOf(state))
+  expectFrame('overview-degraded.200x50', state)
 })
 
 test('the overview in ASCII mode has only ASCII characters', () => {
   const options = { columns: 120, rows: 36, change: { journal } }
   const troubled = stateOf({ ...options, reading: troubledReading, view: withSelectedService('api') })
-  expectFrame('ascii-degraded.120x36', frameOf(troubled, { isAscii: true }))
-  expectFrame(
-    'ascii-strange-names.120x36',
-    frameOf(stateOf({ ...options, reading: strangeReading }), { isAscii: true }),
-  )
+  expectFrame('ascii-degraded.120x36', troubled, { isAscii: true })
+  expectFrame('ascii-strange-names.120x36', stateOf({ ...options, reading: strangeReading }), { isAscii: true })
 })
 
 test('the header shows a simulation, the read-only mode and a switch to another host', () => {
@@ -191,10 +188,7 @@ test('the header shows a simulation, the read-only mode and a switch to another 
     },
   })
   const failedHost = { host: 0, problem: { kind: 'refused', address: 'unix:///m1' } } as const
-  expectFrame(
-    'header-badges.120x36',
-    frameOf(withSwarm(state, { polling: { ...state.swarm.polling, host: 1, failedHost } })),
-  )
+  expectFrame('header-badges.120x36', withSwarm(state, { polling: { ...state.swarm.polling, host: 1, failedHost } }))
 })
 
 test('a simulation shows its speed and the machines that are off or disconnected', () => {
@@ -202,7 +196,7 @@ test('a simulation shows its speed and the machines that are off or disconnected
   const status = apiSimulation({ speed: 20, isPaused: true, machines })
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status }
   const view: Partial<View> = { screen: { kind: 'nodes' }, focus: 'nodes' }
-  expectFrame('simulation.120x36', frameOf(stateOf({ reading: simulatedReading, view, change: { simulation } })))
+  expectFrame('simulation.120x36', stateOf({ reading: simulatedReading, view, change: { simulation } }))
 })
 
 test('a simulation keeps its name, its time, its machine states and the pause key in a small terminal', () => {
@@ -223,8 +217,8 @@ test('a simulation keeps its name, its time, its machine states and the pause ke
     view: { focus: 'nodes' } as const,
     change: { simulation },
   }
-  expectFrame('simulation-marks.120x36', frameOf(stateOf(options)))
-  expectFrame('simulation-marks.80x24', frameOf(stateOf({ ...options, columns: 80, rows: 24 })))
+  expectFrame('simulation-marks.120x36', stateOf(options))
+  expectFrame('simulation-marks.80x24', stateOf({ ...options, columns: 80, rows: 24 }))
   const [header = ''] = frameOf(stateOf({ ...options, columns: 160 })).split('\n')
   assert.match(header, / ─ quiet-day ─ unix:\/\/\/tmp\/swarm\/aws-node1\.sock ─ Engine /)
 })
@@ -243,5 +237,5 @@ test('a service with a previous spec is not shown as never updated', () => {
 })
 
 test('a terminal that is too small shows the required size', () => {
-  expectFrame('too-small.59x16', frameOf(stateOf({ columns: 59, rows: 16 })))
+  expectFrame('too-small.59x16', stateOf({ columns: 59, rows: 16 }))
 })

@@ -172,7 +172,7 @@ for (const [name, { reading, replies = {}, service = 'shop', expectedTexts }] of
       )
       const frame = frameOf(state)
       for (const text of expectedTexts) assert.match(textOf(frame), text)
-      expectFrame(`trouble-${name}.${columns}x${rows}`, frame)
+      expectFrame(`trouble-${name}.${columns}x${rows}`, state)
     })
   }
 }

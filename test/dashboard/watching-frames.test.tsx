@@ -7,7 +7,6 @@ import type { Operation } from '../../source/operations/operation.ts'
 import { createSequence } from '../../source/operations/sequence.ts'
 import { NOW, nodeIdOf, serviceIdOf } from '../helpers/api-builders.ts'
 import { expectFrame } from '../helpers/expect-frame.ts'
-import { frameOf } from '../helpers/frame.tsx'
 import { onNode } from '../helpers/operation-builders.ts'
 import { stateOf } from '../helpers/state-builders.ts'
 
@@ -132,7 +131,7 @@ const withOneOperation = (state: State): State =>
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, state: State, isAscii = false) =>
     test(`operations-${name} at ${columns}x${rows}`, () => {
-      expectFrame(`operations-${name}.${columns}x${rows}`, frameOf(state, { isAscii }))
+      expectFrame(`operations-${name}.${columns}x${rows}`, state, { isAscii })
     })
 
   const size = { columns, rows }

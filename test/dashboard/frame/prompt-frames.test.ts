@@ -31,7 +31,7 @@ for (const [columns, rows] of SIZES) {
   for (const [name, openPrompt] of Object.entries(PROMPTS)) {
     test(`${name} at ${columns}x${rows}`, () => {
       const app = openPrompt(appWith(largeReading).happen({ kind: 'resized', columns, rows }))
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(app.state))
+      expectFrame(`${name}.${columns}x${rows}`, app.state)
     })
   }
 }

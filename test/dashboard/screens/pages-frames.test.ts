@@ -17,7 +17,6 @@ import {
 } from '../../helpers/api-builders.ts'
 import { expectFrame } from '../../helpers/expect-frame.ts'
 import { answered } from '../../helpers/fact-lines.ts'
-import { frameOf } from '../../helpers/frame.tsx'
 import { largeReading, strangeReading, troubledReading } from '../../helpers/readings.ts'
 import type { StateChange } from '../../helpers/state-builders.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
@@ -37,7 +36,7 @@ function testFrames(name: string, screen: ScreenRef, focus: string, { reading, c
   for (const [columns, rows] of SIZES) {
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, change, view: { screen, focus } })
-      expectFrame(`pages-${name}.${columns}x${rows}`, frameOf(state))
+      expectFrame(`pages-${name}.${columns}x${rows}`, state)
     })
   }
 }

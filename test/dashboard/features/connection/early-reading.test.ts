@@ -35,7 +35,7 @@ for (const [columns, rows] of [
 ] as const) {
   test(`nodes and services are shown while the tasks are read, at ${columns}x${rows}`, () => {
     const { state } = appWithEarlyReading().happen({ kind: 'resized', columns, rows })
-    expectFrame(`early-reading.${columns}x${rows}`, frameOf(state))
+    expectFrame(`early-reading.${columns}x${rows}`, state)
   })
 }
 

@@ -75,21 +75,21 @@ const lookBackInSize = (columns: number, rows: number) =>
 describe('the frame of the past', () => {
   for (const [columns, rows] of SIZES) {
     test(`in a replay, ${columns}×${rows}`, () => {
-      expectFrame(`past-replay-${columns}`, frameOf(replayInSize(columns, rows)))
+      expectFrame(`past-replay-${columns}`, replayInSize(columns, rows))
     })
     test(`while the user looks back, ${columns}×${rows}`, () => {
-      expectFrame(`past-looking-back-${columns}`, frameOf(lookBackInSize(columns, rows)))
+      expectFrame(`past-looking-back-${columns}`, lookBackInSize(columns, rows))
     })
   }
 
   test('with the help, which explains the signs of the bar', () => {
     const state = replayInSize(80, 24)
-    expectFrame('past-help-80', frameOf(withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true } })))
+    expectFrame('past-help-80', withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true } }))
   })
 
   test('in ASCII, during playback', () => {
     const state = withPast(replayInSize(80, 24), { isPlaying: true, speed: 10 })
-    expectFrame('past-ascii-80', frameOf(state, { isAscii: true }))
+    expectFrame('past-ascii-80', state, { isAscii: true })
   })
 
   test('shows that the swarm has no leader in the present', () => {
@@ -117,7 +117,7 @@ describe('the frame of the past', () => {
       ],
     ] as const) {
       const state = withSize(replay, 80, 24)
-      expectFrame(`past-${name}-80`, frameOf(withSwarm(state, { polling: { ...state.swarm.polling, link } })))
+      expectFrame(`past-${name}-80`, withSwarm(state, { polling: { ...state.swarm.polling, link } }))
     }
   })
 

@@ -10,7 +10,7 @@ import type { State } from '../../../../source/dashboard/state/state.ts'
 import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf, withTerminal } from '../../../helpers/frame.tsx'
+import { withTerminal } from '../../../helpers/frame.tsx'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
 process.env.TZ = 'UTC'
@@ -82,6 +82,6 @@ for (const [columns, rows] of [
 ] as const) {
   test(`the event strip starts with the breadcrumbs at ${columns}x${rows}`, () => {
     const state = openScreens([{ kind: 'services' }, service('api'), slot], { columns, rows })
-    expectFrame(`crumbs.${columns}x${rows}`, frameOf(state))
+    expectFrame(`crumbs.${columns}x${rows}`, state)
   })
 }

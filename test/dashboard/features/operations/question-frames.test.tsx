@@ -12,7 +12,6 @@ import { createSequence, type Sequence } from '../../../../source/operations/seq
 import { apiManager, apiNode, apiService, apiTasks, NOW, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
 import { onNode } from '../../../helpers/operation-builders.ts'
 import { gap, move, planOf, stop, update, wait } from '../../../helpers/plan-builders.ts'
 import { askedOf } from '../../../helpers/question-builders.ts'
@@ -44,7 +43,7 @@ function testFrame(
   for (const [columns, rows] of SIZES) {
     test(`question-${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, view: { screen: { kind: 'nodes' }, focus: 'nodes' } })
-      expectFrame(`question-${name}.${columns}x${rows}`, frameOf(withQuestion(state, question, change), { isAscii }))
+      expectFrame(`question-${name}.${columns}x${rows}`, withQuestion(state, question, change), { isAscii })
     })
   }
 }

@@ -5,7 +5,6 @@ import { findForcedCluster } from '../../../../source/swarm/cluster/recovery.ts'
 import { apiManager, apiNode, NOW, SECOND } from '../../../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
 import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -63,38 +62,32 @@ const forcedCluster = findForcedCluster(clusterOf(before), clusterOf(after))
 describe('the recovery card', () => {
   for (const [columns, rows] of SIZES) {
     test(`offers choices in a simulation at ${columns}×${rows}`, () => {
-      expectFrame(`recovery-choices-${columns}`, frameOf(stateWithoutQuorum(columns, rows)))
+      expectFrame(`recovery-choices-${columns}`, stateWithoutQuorum(columns, rows))
     })
     test(`lists the remaining steps after a new cluster at ${columns}×${rows}`, () => {
       const change = { recovery: { forcingOn: null, forcedCluster, selectedLine: null, isCardClosed: false } }
-      expectFrame(`recovery-remaining-${columns}`, frameOf(stateOf({ columns, rows, reading: after, change })))
+      expectFrame(`recovery-remaining-${columns}`, stateOf({ columns, rows, reading: after, change }))
     })
   }
 
   test('shows that a new cluster is being forced', () => {
     const change = { recovery: { forcingOn: 'm1', forcedCluster: null, selectedLine: null, isCardClosed: false } }
-    expectFrame('recovery-under-way', frameOf(stateWithoutQuorum(80, 24, { change })))
+    expectFrame('recovery-under-way', stateWithoutQuorum(80, 24, { change }))
   })
 
   test('is replaced by a hint in the banner after it was closed', () => {
     const closeCard = (state: ReturnType<typeof stateOf>) =>
       withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: true } })
-    expectFrame('recovery-closed-lost', frameOf(closeCard(stateWithoutQuorum(80, 24))))
+    expectFrame('recovery-closed-lost', closeCard(stateWithoutQuorum(80, 24)))
     const change = { recovery: { forcingOn: null, forcedCluster, selectedLine: null, isCardClosed: false } }
-    expectFrame(
-      'recovery-closed-remaining',
-      frameOf(closeCard(stateOf({ columns: 80, rows: 24, reading: after, change }))),
-    )
+    expectFrame('recovery-closed-remaining', closeCard(stateOf({ columns: 80, rows: 24, reading: after, change })))
   })
 
   test('has only ASCII characters in ASCII mode', () => {
-    expectFrame('recovery-ascii', frameOf(stateWithoutQuorum(80, 24), { isAscii: true }))
+    expectFrame('recovery-ascii', stateWithoutQuorum(80, 24), { isAscii: true })
   })
 
   test('offers no choices in a real swarm', () => {
-    expectFrame(
-      'recovery-real',
-      frameOf(stateWithoutQuorum(80, 24, { reading: wellReading, change: { simulation: null } })),
-    )
+    expectFrame('recovery-real', stateWithoutQuorum(80, 24, { reading: wellReading, change: { simulation: null } }))
   })
 })

@@ -1,7 +1,6 @@
 import { test } from 'node:test'
 import type { ListedContext } from '../../../../source/swarm/connection/docker-context.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
 process.env.TZ = 'UTC'
@@ -45,7 +44,7 @@ for (const [columns, rows] of [
         view: { screen: { kind: 'contexts' }, focus: 'contexts' },
         change: { contexts: { list, isRequesting: list === null, requestedAt: 0 } },
       })
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(state))
+      expectFrame(`${name}.${columns}x${rows}`, state)
     })
   }
 }

@@ -4,7 +4,6 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
 import { resourcesWith } from '../../../helpers/resource-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
@@ -62,12 +61,12 @@ for (const [columns, rows] of SIZES) {
     const view = { ...doctor, selectedParts: { doctor: 'few-addresses' } }
     const change = resourcesWith({ kind: 'networks' }, { value: networks })
     const state = stateOf({ columns, rows, reading: healthy, view, change })
-    expectFrame(`doctor-few-addresses.${columns}x${rows}`, frameOf(state))
+    expectFrame(`doctor-few-addresses.${columns}x${rows}`, state)
   })
   const testFrame = (name: string, reading: Partial<ApiReading>, view: Partial<View> = {}) =>
     test(`doctor-${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, view: { ...doctor, ...view } })
-      expectFrame(`doctor-${name}.${columns}x${rows}`, frameOf(state))
+      expectFrame(`doctor-${name}.${columns}x${rows}`, state)
     })
   testFrame('well', healthy)
   testFrame('neglected', neglected, {
@@ -81,5 +80,5 @@ for (const [columns, rows] of SIZES) {
 
 test('doctor-ascii at 80x24', () => {
   const state = stateOf({ columns: 80, rows: 24, reading: troubledReading, view: doctor })
-  expectFrame('doctor-ascii', frameOf(state, { isAscii: true }))
+  expectFrame('doctor-ascii', state, { isAscii: true })
 })

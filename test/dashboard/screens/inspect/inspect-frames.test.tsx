@@ -9,7 +9,7 @@ import type { EngineProblem } from '../../../../source/swarm/connection/engine-p
 import { apiService, apiTask, HOUR, NOW, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import type { frameOf } from '../../../helpers/frame.tsx'
 import { resourcesWith } from '../../../helpers/resource-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -26,7 +26,7 @@ type StateFields = Parameters<typeof stateOf>[0]
 function testFrames(name: string, fields: StateFields, options: Parameters<typeof frameOf>[1] = {}): void {
   for (const [columns, rows] of SIZES) {
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(stateOf({ columns, rows, reading, ...fields }), options))
+      expectFrame(`${name}.${columns}x${rows}`, stateOf({ columns, rows, reading, ...fields }), options)
     })
   }
 }
@@ -198,7 +198,7 @@ test('swarm-tokens at 80x24', () => {
   const selected = withSwarm(withUi(shown, { navigation: { ...change.navigation, stack } }), {
     resources: change.resources,
   })
-  expectFrame('swarm-tokens.80x24', frameOf(selected))
+  expectFrame('swarm-tokens.80x24', selected)
 })
 
 const api: Ref<'service'> = { kind: 'service', id: serviceIdOf('api') }
@@ -266,18 +266,12 @@ test('inspect-changed at 120x36', () => {
     openedAt: NOW - 60_000,
     value: before,
   }
-  expectFrame(
-    'inspect-changed.120x36',
-    frameOf(stateOf({ reading, ...fields, change: { ...fields?.change, inspectBaseline } })),
-  )
+  expectFrame('inspect-changed.120x36', stateOf({ reading, ...fields, change: { ...fields?.change, inspectBaseline } }))
 })
 
 test('inspect-revealed at 120x36', () => {
   const fields = inspectFields(api, { value: apiObject })
   const state = stateOf({ reading, ...fields })
   const revealedScreen = screenKey({ kind: 'inspect', ref: api })
-  expectFrame(
-    'inspect-revealed.120x36',
-    frameOf(withUi(state, { navigation: { ...state.ui.navigation, revealedScreen } })),
-  )
+  expectFrame('inspect-revealed.120x36', withUi(state, { navigation: { ...state.ui.navigation, revealedScreen } }))
 })

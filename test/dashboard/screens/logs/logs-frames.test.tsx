@@ -104,7 +104,7 @@ const manyLines: readonly LogLine[] = Array.from({ length: 200 }, (_, index) => 
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: LogFields) =>
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(logState({ columns, rows, ...fields })))
+      expectFrame(`${name}.${columns}x${rows}`, logState({ columns, rows, ...fields }))
     })
 
   testFrame('logs-followed', { lines: manyLines })
@@ -127,20 +127,20 @@ for (const [columns, rows] of SIZES) {
 test('logs-whole-screen at 80x24', () => {
   expectFrame(
     'logs-whole-screen.80x24',
-    frameOf(logState({ lines: manyLines, columns: 80, rows: 24, options: { isFullScreen: true, showsTimes: true } })),
+    logState({ lines: manyLines, columns: 80, rows: 24, options: { isFullScreen: true, showsTimes: true } }),
   )
 })
 
 test('logs-ascii at 120x36', () => {
   const state = logState({ lines: strangeLines(), reading, change: { topLine: 0, pausedAtLine: 3 } })
-  expectFrame('logs-ascii.120x36', frameOf(state, { isAscii: true }))
+  expectFrame('logs-ascii.120x36', state, { isAscii: true })
 })
 
 test('logs-of-a-task at 80x24', () => {
   const lines = manyLines.filter(({ origin }) => origin.taskId === 'a1')
   const change = { streams: [{ ...OPEN, source: { kind: 'task', id: 'a1' }, state: 'ended' } as const] }
   const subject = { kind: 'task', id: 'a1' } as const
-  expectFrame('logs-of-a-task.80x24', frameOf(logState({ lines, subject, change, columns: 80, rows: 24 })))
+  expectFrame('logs-of-a-task.80x24', logState({ lines, subject, change, columns: 80, rows: 24 }))
 })
 
 describe('a log without lines', () => {

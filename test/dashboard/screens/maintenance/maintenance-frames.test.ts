@@ -90,15 +90,13 @@ describe('the maintenance screen', () => {
     test(`shows a proposed maintenance at ${at}`, () =>
       expectFrame(
         `maintenance-proposed.${at}`,
-        frameOf(openMaintenance({ size, manner: 'graceful', run: { phase: 'proposed' } })),
+        openMaintenance({ size, manner: 'graceful', run: { phase: 'proposed' } }),
       ))
 
     test(`shows that it is the turn of the user, at ${at}`, () =>
       expectFrame(
         `maintenance-in-hand.${at}`,
-        frameOf(
-          openMaintenance({ size, nodes: nodesWith({ availability: 'drain', labels: OUR_LOCK }), first: inHand }),
-        ),
+        openMaintenance({ size, nodes: nodesWith({ availability: 'drain', labels: OUR_LOCK }), first: inHand }),
       ))
   }
 
@@ -194,7 +192,7 @@ describe('the maintenance screen', () => {
     ],
   ]
   for (const [title, frame, fields] of cases) {
-    test(title, () => expectFrame(`maintenance-${frame}.80x24`, frameOf(openMaintenance({ size, ...fields }))))
+    test(title, () => expectFrame(`maintenance-${frame}.80x24`, openMaintenance({ size, ...fields })))
   }
 
   test('shows a node that another user maintains, as does the list of nodes', () => {
@@ -206,8 +204,8 @@ describe('the maintenance screen', () => {
         nodes: nodesWith({ availability: 'drain', labels: { [LOCK_LABEL]: 'eve 2026-11-21T11:00:00Z' } }),
       },
     })
-    expectFrame('maintenance-of-others.80x24', frameOf(goTo(state, { kind: 'maintenance' })))
-    expectFrame('maintenance-in-nodes.80x24', frameOf(goTo(state, { kind: 'nodes' })))
+    expectFrame('maintenance-of-others.80x24', goTo(state, { kind: 'maintenance' }))
+    expectFrame('maintenance-in-nodes.80x24', goTo(state, { kind: 'nodes' }))
   })
 
   test('shows 300 nodes and unusual names', () => {
@@ -220,13 +218,11 @@ describe('the maintenance screen', () => {
     ]
     expectFrame(
       'maintenance-of-many.80x24',
-      frameOf(
-        openMaintenance({
-          size,
-          nodes: [apiManager('m1', { isLeader: true }), ...names.map(name => apiNode({ name }))],
-          names,
-        }),
-      ),
+      openMaintenance({
+        size,
+        nodes: [apiManager('m1', { isLeader: true }), ...names.map(name => apiNode({ name }))],
+        names,
+      }),
     )
   })
 })

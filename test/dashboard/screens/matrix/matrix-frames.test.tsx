@@ -77,7 +77,7 @@ for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: Parameters<typeof stateOf>[0], isAscii = false) =>
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, ...fields, view: { ...matrix, ...fields?.view } })
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(state, { isAscii }))
+      expectFrame(`${name}.${columns}x${rows}`, state, { isAscii })
     })
 
   testFrame('matrix-troubled', { reading: troubledReading, view: { selection: { matrix: serviceIdOf('backup') } } })
@@ -103,7 +103,7 @@ test('the legend explains the numbers and the sign of each node state', () => {
 
 test('the matrix shows that there are no services, or that none matches the filter', () => {
   const reading = { ...troubledReading, services: [], tasks: [] }
-  expectFrame('matrix-empty.80x24', frameOf(stateOf({ columns: 80, rows: 24, reading, view: matrix })))
+  expectFrame('matrix-empty.80x24', stateOf({ columns: 80, rows: 24, reading, view: matrix }))
   const view = { ...matrix, filter: parseFilter('nope') }
-  expectFrame('matrix-no-hit.80x24', frameOf(stateOf({ columns: 80, rows: 24, reading: troubledReading, view })))
+  expectFrame('matrix-no-hit.80x24', stateOf({ columns: 80, rows: 24, reading: troubledReading, view }))
 })

@@ -4,7 +4,6 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
 import { appWith } from '../../../helpers/app.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
 
 const repeat = (name: string, count: number): readonly string[] => Array.from({ length: count }, () => name)
 
@@ -62,26 +61,26 @@ describe('the rebalance planner', () => {
     [200, 50],
   ] as const) {
     test(`proposes moves to a node that has returned, ${columns}×${rows}`, () => {
-      expectFrame(`rebalance-returned-${columns}`, frameOf(openPlanner(returned, columns, rows)))
+      expectFrame(`rebalance-returned-${columns}`, openPlanner(returned, columns, rows))
     })
     test(`shows unusual names and 300 services, ${columns}×${rows}`, () => {
-      expectFrame(`rebalance-strange-${columns}`, frameOf(openPlanner(strange, columns, rows)))
+      expectFrame(`rebalance-strange-${columns}`, openPlanner(strange, columns, rows))
     })
   }
 
   test('can be drawn in ASCII', () => {
-    expectFrame('rebalance-ascii', frameOf(openPlanner(returned, 80, 24), { isAscii: true }))
+    expectFrame('rebalance-ascii', openPlanner(returned, 80, 24), { isAscii: true })
   })
 
   test('asks for confirmation', () => {
-    expectFrame('rebalance-asked', frameOf(openPlanner(returned, 80, 24, 'enter')))
+    expectFrame('rebalance-asked', openPlanner(returned, 80, 24, 'enter'))
   })
 
   test('shows one panel at a time on a small terminal', () => {
-    expectFrame('rebalance-small', frameOf(openPlanner(returned, 60, 16, 'tab')))
+    expectFrame('rebalance-small', openPlanner(returned, 60, 16, 'tab'))
   })
 
   test('shows a swarm without services', () => {
-    expectFrame('rebalance-empty', frameOf(openPlanner({}, 80, 24)))
+    expectFrame('rebalance-empty', openPlanner({}, 80, 24))
   })
 })

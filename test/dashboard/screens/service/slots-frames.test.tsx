@@ -133,7 +133,7 @@ for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, view: Partial<View>, change: Parameters<typeof stateOf>[0] = {}) =>
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, view, ...change, change: { taskHistory, ...change?.change } })
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(state))
+      expectFrame(`${name}.${columns}x${rows}`, state)
     })
 
   testFrame('lanes', { ...lanes, selection: { lanes: '2' } })

@@ -5,7 +5,6 @@ import type { View } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, MINUTE } from '../../../helpers/api-builders.ts'
 import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 import { eventfulTrends, trendSample } from '../../../helpers/trend-builders.ts'
@@ -57,7 +56,7 @@ for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: Parameters<typeof stateOf>[0], isAscii = false) =>
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, view: trends, ...fields })
-      expectFrame(`${name}.${columns}x${rows}`, frameOf(state, { isAscii }))
+      expectFrame(`${name}.${columns}x${rows}`, state, { isAscii })
     })
 
   testFrame('trends', { reading: reservedReading, change: { trends: eventfulTrends } })
@@ -70,10 +69,10 @@ for (const [columns, rows] of SIZES) {
 test('trends-strange-names at 120x36, with a range of one minute', () => {
   const state = stateOf({ reading: strangeReading, view: trends, change: { trends: eventfulTrends } })
   const ofMinute = withUi(state, { preferences: { ...state.ui.preferences, windowMs: MINUTE } })
-  expectFrame('trends-strange-names.120x36', frameOf(ofMinute))
+  expectFrame('trends-strange-names.120x36', ofMinute)
 })
 
 test('trends at 60x16', () => {
   const state = stateOf({ columns: 60, rows: 16, view: trends, change: { trends: eventfulTrends } })
-  expectFrame('trends.60x16', frameOf(state))
+  expectFrame('trends.60x16', state)
 })
