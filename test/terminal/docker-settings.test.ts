@@ -19,7 +19,7 @@ test('status and the dashboard warn about an invalid config.json of docker', asy
   await dashboard.waitForScreen(screen => dashboard.isAlternateScreen() && screen.includes(warning))
 })
 
-test('secret headers are not printed with DEBUG=*', async context => {
+test('neither secret headers nor answers are printed with DEBUG=*', async context => {
   const tokens: unknown[] = []
   const { endpoint } = await startFakeEngine(context, {
     '/info': ({ headers }, response) => {
@@ -30,6 +30,6 @@ test('secret headers are not printed with DEBUG=*', async context => {
   const env = { DEBUG: '*', DOCKER_CUSTOM_HEADERS: 'x-token=secret', DOCKER_HOST: endpoint.name }
   const { out, error } = await runProgramIn(env, 'status')
   assert.equal(tokens[0], 'secret')
-  assert.match(error, /\/info/)
+  assert.doesNotMatch(error, /modem/)
   assert.doesNotMatch(out + error, /secret/)
 })
