@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import type { Area } from './area.ts'
-import { cardWidth } from './card-text.ts'
+import { cardWidth } from './card-size.ts'
 import { Panel } from './panel.tsx'
 
 type CardProps = {

@@ -2,12 +2,13 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { Bar } from '../components/bar.tsx'
 import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
+import type { KeyHint } from '../components/key-hints.tsx'
 import { keyHintsRow } from '../components/key-hints.tsx'
 import { Line } from '../components/line.tsx'
 import { type Row, span } from '../components/text/row.ts'
 import { QUIET, weightLook } from '../components/theme/theme.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
-import { type BarKey, listBackKey, listBarKeys, listFixedKeys, listPastKeys } from '../input/bar-keys.ts'
+import { listBackKey, listBarKeys, listFixedKeys, listPastKeys } from '../input/bar-keys.ts'
 import { helpSearch, maxHelpOffset } from '../input/help-lines.ts'
 import type { Notice } from '../state/state.ts'
 
@@ -52,7 +53,7 @@ function UsefulKeys(): ReactNode {
   const state = useDashboardState()
   if (state.swarm.operations.question !== null) return null
   if (state.ui.navigation.isHelpOpen) {
-    const scroll: readonly BarKey[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
+    const scroll: readonly KeyHint[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
     return <Keys keys={scroll} back={[['Esc', helpSearch(state) === '' ? 'close' : 'clear']]} />
   }
   if (visibleRecoveryCard(state) === null) return <Keys keys={listBarKeys(state)} back={listBackKey(state)} />
@@ -60,7 +61,7 @@ function UsefulKeys(): ReactNode {
 }
 
 /** As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and are never left out. */
-function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back: readonly BarKey[] }): ReactNode {
+function Keys({ keys, back }: { readonly keys: readonly KeyHint[]; readonly back: readonly KeyHint[] }): ReactNode {
   const { measure, takeFitting } = useTypesetter()
   const width = useWidth() - 1
   const right = [GAP, ...keyHintsRow([...back, ...listFixedKeys(useDashboardState())])]

@@ -1,3 +1,4 @@
+import type { KeyHint } from '../components/key-hints.tsx'
 import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { findKeyBinding, type KeyBinding } from '../state/key-bindings.ts'
 import { formatKey } from '../state/key-groups.ts'
@@ -6,11 +7,8 @@ import type { State } from '../state/state.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 import { isEventSearch, isSearchPanel } from './search.ts'
 
-/** An entry of the key bar. `keys`: as shown to the user, such as `Ctrl+D` or `[ ]`. */
-export type BarKey = readonly [keys: string, label: string]
-
 /** The keys that have an effect at present, the most important first. A narrow bar drops them from the end. */
-export function listBarKeys(state: State): readonly BarKey[] {
+export function listBarKeys(state: State): readonly KeyHint[] {
   const groups = activeKeyGroups(state)
   const { bindings } = state.settings
   const isShown = (binding: KeyBinding) =>
@@ -23,7 +21,7 @@ export function listBarKeys(state: State): readonly BarKey[] {
     .filter(isShown)
     .map(binding => ({ binding, rank: rankInBar(state, binding) }))
     .toSorted((one, other) => one.rank - other.rank)
-    .map(({ binding }) => toBarKey(state, binding))
+    .map(({ binding }) => toKeyHint(state, binding))
   return [...listPastKeys(state), ...entries]
 }
 
@@ -39,26 +37,26 @@ const COMMON_ORDER: readonly string[] = [
   ...['pause', 'cut', 'shut-down', 'remove-node', 'sort', 'pause-time', 'step-back', 'slower', 'faster', 'step'],
 ]
 
-function toBarKey(state: State, binding: KeyBinding): BarKey {
+function toKeyHint(state: State, binding: KeyBinding): KeyHint {
   const { barKeys, formatBarLabel } = actionOf(binding)
   return [barKeys?.(state) ?? formatKey(binding.keys[0] ?? ''), formatBarLabel?.(state) ?? binding.barLabel ?? '']
 }
 
 /** Esc, if it leads somewhere. */
-export const listBackKey = (state: State): readonly BarKey[] =>
+export const listBackKey = (state: State): readonly KeyHint[] =>
   state.settings.bindings
     .filter(binding => binding.name === 'back' && binding.keys.length > 0 && isUseful(state, binding))
-    .map(binding => toBarKey(state, binding))
+    .map(binding => toKeyHint(state, binding))
 
 /** The right side of the bar. It has the same width on every screen, so that no key in it moves. */
-export function listFixedKeys(state: State): readonly BarKey[] {
+export function listFixedKeys(state: State): readonly KeyHint[] {
   const keys: readonly (readonly [name: string, label: string])[] = [
     ['filter', formatFilterLabel(state)],
     ['command', 'command'],
     ['help', 'help'],
   ]
   return keys
-    .map(([name, label]): BarKey => [findKeyName(state.settings.bindings, name), label])
+    .map(([name, label]): KeyHint => [findKeyName(state.settings.bindings, name), label])
     .filter(([key]) => key !== '')
 }
 
@@ -67,7 +65,7 @@ function formatFilterLabel(state: State): string {
 }
 
 /** The keys for the past, with related keys together. */
-export function listPastKeys(state: State): readonly BarKey[] {
+export function listPastKeys(state: State): readonly KeyHint[] {
   const { past } = state
   if (past === null) return []
   const parts: readonly (readonly [names: readonly string[], label: string])[] = [
@@ -83,5 +81,5 @@ export function listPastKeys(state: State): readonly BarKey[] {
       .map(name => findKeyName(state.settings.bindings, name))
       .filter(Boolean)
       .join(' ')
-  return parts.map(([names, label]): BarKey => [formatKeys(names), label]).filter(([keys]) => keys !== '')
+  return parts.map(([names, label]): KeyHint => [formatKeys(names), label]).filter(([keys]) => keys !== '')
 }

@@ -15,6 +15,8 @@ export type ScreenRef =
   | { readonly kind: 'lanes'; readonly ref: Ref<'service'> }
   | { readonly kind: 'logs'; readonly ref: LogSubject }
   | { readonly kind: 'inspect'; readonly ref: Ref<ObjectKind> }
+  /** Any other page about an object. The end of its name keeps the types of the screens above exact. */
+  | { readonly kind: `${string}-details`; readonly ref: Ref<ObjectKind> }
 
 /** The source of a log. `several`: marked rows, or the tasks of a node. */
 export type LogSubject =

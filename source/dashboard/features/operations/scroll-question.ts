@@ -1,6 +1,6 @@
 import { MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../../../basics/shell-command.ts'
 import type { Question } from '../../../operations/questions/question.ts'
-import { cardColumns } from '../../components/card-text.ts'
+import { cardColumns } from '../../components/card-size.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { bodySize, type TerminalSize } from '../../state/terminal-size.ts'

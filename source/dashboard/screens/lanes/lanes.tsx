@@ -25,7 +25,7 @@ import type { ConnectedList } from '../panels/use-list.ts'
 import { useList } from '../panels/use-list.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { type Lane, laneFields, lanesOf } from './lane-rows.ts'
-import { TaskPanel } from './task-pane.tsx'
+import { TaskPanel } from './task-panel.tsx'
 
 /** The slots of a service over time, and below them everything about the selected task. */
 export const LANES: PanelDefinition<Lane, 'lanes'> = {

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { placeAlone } from '../../../source/dashboard/screens/panels/layout.ts'
+import { Panes } from '../../../source/dashboard/screens/panels/panes.tsx'
+import { apiService } from '../../helpers/api-builders.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { renderLines } from '../../helpers/render-component.tsx'
+import { stateOf } from '../../helpers/state-builders.ts'
+import { PORTS } from './readme-example.tsx'
+
+const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
+
+test('source/readme.md shows the whole example, without its imports', () => {
+  const [, shown] = /```tsx\n([\s\S]*?)```/.exec(read('../../../source/readme.md')) ?? []
+  assert.equal(shown, read('readme-example.tsx').replace(/^import .*\n+/gm, ''))
+})
+
+test('the example lists the services with ports', () => {
+  const ports = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 8080, PublishMode: 'ingress' }]
+  const services = [{ ...apiService({ name: 'web' }), Endpoint: { Ports: ports } }, apiService({ name: 'worker' })]
+  const state = stateOf({ reading: { ...wellReading, services, tasks: [] } })
+  const screen = <Panes bands={[[placeAlone(PORTS, { width: 30, height: 5 })]]} />
+  assert.deepEqual(renderLines(screen, { state, columns: 30 }), [
+    '┌─ Ports ────────────────────┐',
+    '│   NAME  PORTS              │',
+    '│ · web   *:8080->80/tcp     │',
+    '│                            │',
+    '└────────────────────────────┘',
+  ])
+})
