@@ -89,6 +89,17 @@ describe('changing the context', () => {
     assert.deepEqual(app.pass(0).asked(), ['read 0'])
   })
 
+  test('keeps the colours and characters of the terminal', () => {
+    const terminal = { depth: 16, charset: 'ascii' } as const
+    const app = openContexts()
+      .happen({ kind: 'terminal-detected', terminal })
+      .press(':')
+      .type('ctx prod')
+      .press('enter')
+    app.happen({ kind: 'context-changed', requestId: changeRequestIdOf(app), connection: placeOfContext('prod') })
+    assert.equal(app.state.ui.terminal, terminal)
+  })
+
   test('ignores late answers from the old engines', () => {
     const app = openContexts().pass(1000)
     const late = app.state.swarm.polling.inFlight?.requestId ?? -1
