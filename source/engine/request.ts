@@ -100,11 +100,14 @@ export async function requestJson(client: EngineClient, call: RequestCall): Prom
 }
 
 /** A check of the result of a typed method. dockerode returns any JSON, and a buffer for other text. */
-export type Shape<T = unknown> = { readonly name: string; readonly matches: (value: T) => boolean }
+export type ResultShape<T = unknown> = { readonly name: string; readonly matches: (value: T) => boolean }
 
-export const AN_OBJECT: Shape = { name: 'an object', matches: value => isJsonObject(value) && !Buffer.isBuffer(value) }
+export const AN_OBJECT: ResultShape = {
+  name: 'an object',
+  matches: value => isJsonObject(value) && !Buffer.isBuffer(value),
+}
 
-export const A_LIST: Shape = {
+export const A_LIST: ResultShape = {
   name: 'a list of objects',
   matches: value => Array.isArray(value) && value.every(isJsonObject),
 }
@@ -112,7 +115,7 @@ export const A_LIST: Shape = {
 /** Calls a typed method of dockerode, with the limits and problems of `requestJson`. */
 export async function requestTyped<T>(
   client: EngineClient,
-  call: TypedCall<T> & ReadOptions & { readonly shape?: Shape<NoInfer<T>> },
+  call: TypedCall<T> & ReadOptions & { readonly shape?: ResultShape<NoInfer<T>> },
 ): Promise<EngineResult<T>> {
   const answer = await client.sendTyped(call)
   if (!answer.ok) return answer
@@ -127,14 +130,25 @@ export async function requestTyped<T>(
   return json.ok ? failedResult(createBadAnswer(path, `not ${shape.name}`)) : json
 }
 
+type StreamOptions = {
+  readonly status?: 101 | 200
+  /** The body of a refusal is not read. For a call without a time limit, because that body may never end. */
+  readonly dropsRefusal?: boolean
+}
+
 /** Calls a typed method that returns a stream. The caller limits it. Any other status than `status` is a problem. */
 export async function requestStream<T extends NodeJS.ReadableStream>(
   client: EngineClient,
-  { status = 200, ...call }: TypedCall<T> & { readonly status?: 101 | 200 },
+  { status = 200, dropsRefusal = false, ...call }: TypedCall<T> & StreamOptions,
 ): Promise<EngineResult<T & Readable>> {
   const answer = await client.sendTyped(call)
   if (!answer.ok) return answer
-  if (answer.value.statusCode !== status) return readRefusal(client, answer.value, call)
+  const { statusCode = 0 } = answer.value
+  if (statusCode !== status) {
+    if (!dropsRefusal) return readRefusal(client, answer.value, call)
+    answer.value.destroy()
+    return failedResult(diagnoseErrorAnswer({ status: statusCode, path: call.path, body: '' }, client))
+  }
   // dockerode's types declare only the methods of old streams.
   return answer.value.release() as Promise<EngineResult<T & Readable>>
 }

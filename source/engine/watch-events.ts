@@ -13,6 +13,7 @@ export async function watchEvents(client: EngineClient, signal: AbortSignal, onE
     path: '/events',
     run: docker => docker.getEvents({ filters: { scope: ['swarm'] } }),
     signal,
+    dropsRefusal: true,
   })
   if (signal.aborted) return
   if (!answer.ok) return onEnd()

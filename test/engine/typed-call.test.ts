@@ -139,6 +139,13 @@ test('an endless refusal of the events is reported as their end', async t => {
   await new Promise<void>(resolve => engine.watchEvents(NEVER_ABORTED, assert.fail, resolve))
 })
 
+test('a refusal of the events that stalls is reported as their end', async t => {
+  const { endpoint } = await startFakeEngine(t, { '/events': (_, response) => void response.writeHead(503).write('x') })
+  const engine = openEngine(endpoint)
+  atEnd(t, engine.close)
+  await new Promise<void>(resolve => engine.watchEvents(NEVER_ABORTED, assert.fail, resolve))
+})
+
 test('calls have the API version, and share one connection even after a refusal', async t => {
   const { client, versionedRequests, connections } = await startEngine(t, { '/containers/json': [] })
   assert.ok((await readStats(client)).ok && (await listImages(client)).ok)
