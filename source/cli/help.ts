@@ -1,3 +1,5 @@
+import { span, textOfRow } from '../dashboard/components/text/row.ts'
+import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
 import { ACTION_LINES, COMMANDS, type CommandName, type CommandRow, type ExitCodes } from './commands.ts'
 import { FLAGS, type FlagCommand, type FlagName, type FlagRow, formatCommands, spellFlag } from './flags.ts'
@@ -139,8 +141,8 @@ function formatExitCodes(name: string, { about, codes }: ExitCodes): string {
   return lines.map((line, index) => `  ${index === 0 ? name : ''}`.padEnd(column) + line).join('\n')
 }
 
-/** Breaks a text between words. */
+/** The lines of a text that is printed. */
 export const wrap = (text: string, columns: number): readonly string[] =>
-  (text.match(new RegExp(`.{1,${columns}}(?: |$)|\\S+ ?`, 'g')) ?? []).map(line => line.trimEnd())
+  wrapRow([span(text)], columns, { breaks: 'only-between-words' }).map(textOfRow)
 
 export const summarizeCommand = ({ summary, forms }: CommandRow): string => summary ?? forms[0]?.help ?? ''

@@ -11,7 +11,7 @@ import { joinRows, padRow, span, toRow } from './row.ts'
 import type { ShortName, Spelling } from './short-names.ts'
 import { dropDomain, nodeDomain, shortenNames } from './short-names.ts'
 import { visibleText } from './visible-text.ts'
-import type { WrapOptions } from './wrap.ts'
+import type { WrapRules } from './wrap.ts'
 import { wrapRow } from './wrap.ts'
 
 /**
@@ -48,7 +48,7 @@ export type Typesetter = {
   /** These rows, joined. */
   readonly takeFitting: (rows: readonly Row[], between: Span, width: number) => Row
   /** Breaks a row into rows of `width` cells. The last of `maxRows` rows is cut. */
-  readonly wrap: (row: Row, width: number, options?: WrapOptions) => readonly Row[]
+  readonly wrap: (row: Row, width: number, rules?: WrapRules) => readonly Row[]
   /** The rows of passages, one below the other. */
   readonly layOut: (passages: readonly Passage[], width: number) => readonly Row[]
 }
@@ -119,9 +119,9 @@ export function createTypesetter(charset: Charset, domain = ''): Typesetter {
     return firstTooMany < 0 ? rows.length : Math.max(1, firstTooMany)
   }
 
-  function wrap(row: Row, width: number, options: WrapOptions = {}): readonly Row[] {
-    const rows = wrapRow(toVisibleRow(row), Math.max(1, width), options)
-    return rows.length === options.maxRows ? rows.with(-1, truncate(rows.at(-1) ?? [], width)) : rows
+  function wrap(row: Row, width: number, rules: WrapRules = {}): readonly Row[] {
+    const rows = wrapRow(toVisibleRow(row), Math.max(1, width), rules)
+    return rows.length === rules.maxRows ? rows.with(-1, truncate(rows.at(-1) ?? [], width)) : rows
   }
 
   function layOutPassage(passage: Passage, width: number): readonly Row[] {

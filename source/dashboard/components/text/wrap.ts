@@ -2,15 +2,18 @@ import { splitGraphemes, takeCells, textWidth } from './cells.ts'
 import type { Row, Span } from './row.ts'
 import { mergeSpans, span } from './row.ts'
 
-export type WrapOptions = {
-  /** `anywhere` keeps all blanks, as a terminal does. Omitted: between words, and within words that are too long. */
-  readonly breaks?: 'anywhere'
+export type WrapRules = {
+  /**
+   * Omitted: between words, and within words that are too long. `only-between-words` is for printed text, which the
+   * terminal wraps so that a long word can still be copied. `anywhere` keeps all blanks.
+   */
+  readonly breaks?: 'only-between-words' | 'anywhere'
   /** The last row takes the rest of the text. */
   readonly maxRows?: number
 }
 
 /** Breaks a visible row into rows of `width` cells. An empty row stays one row. */
-export function wrapRow(row: Row, width: number, { breaks, maxRows }: WrapOptions = {}): readonly Row[] {
+export function wrapRow(row: Row, width: number, { breaks, maxRows }: WrapRules = {}): readonly Row[] {
   const isByWords = breaks !== 'anywhere'
   const lines: Span[][] = [[]]
   let left = width
@@ -21,7 +24,8 @@ export function wrapRow(row: Row, width: number, { breaks, maxRows }: WrapOption
     if (blanks === text.length && left === width) continue
     for (let rest = text; rest !== ''; ) {
       const fitting = takeCells(rest, Math.max(0, left))
-      const isLast = fitting.length >= rest.length - blanks || !canBreak()
+      const staysWhole = !canBreak() || (breaks === 'only-between-words' && left === width)
+      const isLast = staysWhole || fitting.length >= rest.length - blanks
       const part = isLast ? rest : left === width ? fitting || takeFirstGrapheme(rest) : isByWords ? '' : fitting
       if (part !== '') lines.at(-1)?.push(span(part, look))
       left -= isLast ? textWidth(part) : width

@@ -1,6 +1,9 @@
 import { MASKED_NOTE, MASKED_VALUE, wrapCommand } from '../../../basics/shell-command.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { cardColumns } from '../../components/card-size.ts'
+import { span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { wrapRow } from '../../components/text/wrap.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { bodySize, type TerminalSize } from '../../state/terminal-size.ts'
@@ -31,10 +34,14 @@ const SIGN = '! '
 /** The commands of many targets are alike. */
 const MAX_COMMANDS = 3
 
-function countVisibleRows({ ui: { size }, swarm: { polling } }: State, openQuestion: OpenQuestion): number {
+function countVisibleRows(state: State, openQuestion: OpenQuestion): number {
+  const { size } = state.ui
   const { question } = openQuestion
-  const banner = polling.link.kind === 'live' ? 0 : 1
-  const remarks = questionRemarks(openQuestion).reduce((sum, { text }) => sum + countLines(text, textColumns(size)), 0)
+  const banner = state.swarm.polling.link.kind === 'live' ? 0 : 1
+  const remarks = questionRemarks(openQuestion).reduce(
+    (sum, { text }) => sum + countLines(state, text, textColumns(size)),
+    0,
+  )
   const room = bodySize(size).rows - banner - FIXED_ROWS - remarks - countInputRows(question, textColumns(size))
   const shown = fitCommands(question.commands, textColumns(size), room)
   const more = question.commands.length > shown.length ? 1 : 0
@@ -66,15 +73,17 @@ export function fitCommands(commands: readonly string[], columns: number, rows: 
 
 const textColumns = ({ columns }: TerminalSize): number => Math.max(1, cardColumns(columns) - FIXED_COLUMNS)
 
-function countTextRows({ ui: { size } }: State, { question, planRequest }: OpenQuestion): number {
-  const columns = textColumns(size)
+function countTextRows(state: State, { question, planRequest }: OpenQuestion): number {
+  const columns = textColumns(state.ui.size)
   const unplanned =
-    planRequest?.result?.kind === 'failed' ? countLines(`${NO_PLAN_PREFIX}${planRequest.result.text}`, columns) : 0
+    planRequest?.result?.kind === 'failed'
+      ? countLines(state, `${NO_PLAN_PREFIX}${planRequest.result.text}`, columns)
+      : 0
   const planned = planRequest !== null && planRequest.result === null ? 1 : unplanned
   return question.consequences.reduce((sum, { text, label = SIGN, remedy }) => {
     const below =
-      remedy === undefined ? 0 : countLines(remedy.text, columns) + countCommandLines(remedy.command, columns)
-    return sum + countLines(text, Math.max(1, columns + SIGN.length - label.length)) + below
+      remedy === undefined ? 0 : countLines(state, remedy.text, columns) + countCommandLines(remedy.command, columns)
+    return sum + countLines(state, text, Math.max(1, columns + SIGN.length - label.length)) + below
   }, planned)
 }
 
@@ -84,24 +93,10 @@ export const NO_PLAN_PREFIX = 'no plan available: '
 /** The rows of a command on the screen, with the note below a masked value. */
 const countCommandLines = (command: string, width: number): number =>
   wrapCommand(command, { width, cellsOf: countCells, breaksWords: true }).length +
-  (command.includes(MASKED_VALUE) ? countLines(MASKED_NOTE, width) : 0)
+  (command.includes(MASKED_VALUE) ? wrapRow([span(MASKED_NOTE)], width).length : 0)
 
 /** Counts two cells for every character outside ASCII, which is the maximum. */
 const countCells = (text: string): number => [...text].reduce((sum, letter) => sum + (letter < '\u007f' ? 1 : 2), 0)
 
-/** The number of lines after wrapping, as on the screen. */
-function countLines(text: string, columns: number): number {
-  let lines = 1
-  let left = columns
-  for (const word of text.split(' ')) {
-    const cells = countCells(word)
-    const isFirst = left === columns
-    if (cells + (isFirst ? 0 : 1) <= left) {
-      left -= cells + (isFirst ? 0 : 1)
-      continue
-    }
-    lines += isFirst ? Math.ceil(cells / columns) - 1 : Math.ceil(cells / columns)
-    left = columns - (cells % columns)
-  }
-  return lines
-}
+const countLines = (state: State, text: string, columns: number): number =>
+  typesetterOf(state).wrap([span(text)], columns).length

@@ -28,7 +28,7 @@ import { type Lane, laneFields, lanesOf } from './lane-rows.ts'
 import { TaskPanel } from './task-panel.tsx'
 
 /** The slots of a service over time, and below them everything about the selected task. */
-export const LANES: PanelDefinition<Lane, 'lanes'> = {
+const LANES: PanelDefinition<Lane, 'lanes'> = {
   name: 'lanes',
   title: state => {
     const service = findShownService(state)?.service

@@ -59,7 +59,7 @@ const HEADING_ROWS = 1
 /** The identities of the visible rows of a list. The first is in row `top` of its panel. */
 type VisibleRows = { readonly top: number; readonly ids: readonly string[] }
 
-/** By the name of the panel. A click is meant for the row that the user sees, so the last frame provides them. */
+/** By the name of the panel. Each list reports its rows, because they depend on the height of its footer. */
 export type ClickableRows = Map<string, VisibleRows>
 
 /** Null in frames without a mouse. */

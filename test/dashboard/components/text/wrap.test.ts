@@ -18,6 +18,10 @@ test('a text is wrapped between words, and only a long word is split', () => {
   assert.deepEqual(byWords('', 4), [''])
 })
 
+test('printed text keeps a long word whole, in a row of its own', () => {
+  assert.deepEqual(byWords('a verylongword b c', 6, { breaks: 'only-between-words' }), ['a', 'verylongword', 'b c'])
+})
+
 test('blanks neither begin nor end a row, and stay between words', () => {
   assert.deepEqual(byWords('  a  b   cd  ', 4), ['a  b', 'cd'])
 })
