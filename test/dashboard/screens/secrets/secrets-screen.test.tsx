@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { HOUR, timeAgo } from '../../../helpers/api-builders.ts'
+import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { resourcesWith } from '../../../helpers/resource-builders.ts'
+
+const value = [{ ID: 'q4n8', CreatedAt: timeAgo(3 * HOUR), UpdatedAt: timeAgo(2 * HOUR), Spec: { Name: 'shop_tls' } }]
+
+for (const [kind, title, command, other] of [
+  ['secrets', 'Secrets', 'docker secret create', 'configs'],
+  ['configs', 'Configs', 'docker config create', 'secrets'],
+] as const) {
+  const linesWith = (change: ReturnType<typeof resourcesWith>) => renderScreen(stateOn({ kind }, { change }), 4)
+
+  test(`the ${kind} are listed with their ages`, () => {
+    const lines = linesWith(resourcesWith({ kind }, { value }))
+    assert.equal(lines[0], `┏━ ${title} 1 ━┓`)
+    assert.equal(lines[2], '┃ › shop_tls 3 h ago 2 h ago none q4n8 ┃')
+  })
+
+  test(`the ${kind} are still loading when only the ${other} have arrived`, () => {
+    assert.equal(linesWith(resourcesWith({ kind: other }, { value }))[2], '┃ Loading… ┃')
+  })
+
+  test(`an empty list of ${kind} names the command that creates one`, () => {
+    assert.equal(linesWith(resourcesWith({ kind }, { value: [] }))[2], `┃ No ${kind} yet: ${command} makes one ┃`)
+  })
+}

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { serviceIdOf } from '../../../helpers/api-builders.ts'
+import { troubledReading } from '../../../helpers/readings.ts'
+import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+
+const thirdSlot = (service: string, view: StateFields['view'] = {}) =>
+  stateOn(
+    { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf(service), slot: '3' } },
+    { reading: troubledReading, view },
+  )
+
+test('the explanation is between the service and the tasks of the slot, and has a faint pointer', () => {
+  const lines = renderScreen(thirdSlot('api'), 19)
+  assert.deepEqual(upperBorders(lines), ['┌─ Service api ─┐', '┌─ Why: api.3 ─ 1-3 of 8 ─┐', '┏━ Tasks 2 ━┓'])
+  assert.match(lines[6], /^│ · now ▂ api\.3 is not running\. /)
+})
+
+test('with the focus, the explanation is shown in full and has the pointer only in the first row of a fact', () => {
+  const lines = renderScreen(thirdSlot('api', { focus: 'story' }), 19)
+  assert.deepEqual(lines.slice(5, 8), [
+    '┏━ Why: api.3 ━┓',
+    '┃ › now ▂ api.3 is not running. Pending 40 s: no suitable node (insufficient resources on ┃',
+    '┃ 2 nodes; 1 node not available for new tasks) ┃',
+  ])
+})
+
+test('a slot of a removed service reports the service as not found', () => {
+  assert.equal(renderScreen(thirdSlot('mailer'), 3)[0], '┌─ This service was not found ─┐')
+})
