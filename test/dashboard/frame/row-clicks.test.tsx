@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { apiService, apiTask, apiTasks, serviceIdOf } from '../../helpers/api-builders.ts'
+import { clickTargetsOf } from '../../helpers/click-targets.tsx'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { frameOf } from '../../helpers/frame.tsx'
+import { troubledReading } from '../../helpers/readings.ts'
+import { stateOn } from '../../helpers/render-screen.tsx'
+import { resourcesWith } from '../../helpers/resource-builders.ts'
+
+/** Returns the target of a click on or near the first line that matches: the ID of a row, or `panel`. */
+function clicksOn(state: State): (pattern: RegExp, rowsBelow?: number) => string | undefined {
+  const lines = frameOf(state).split('\n')
+  const targetAt = clickTargetsOf(state)
+  return (pattern, rowsBelow = 0) => {
+    const row = lines.findIndex(line => pattern.test(line))
+    assert.notEqual(row, -1, `No line matches ${pattern}:\n${lines.join('\n')}`)
+    const target = targetAt(8, row + rowsBelow)
+    return target?.kind === 'row' ? target.id : target?.kind
+  }
+}
+
+const SIZE = { columns: 100, rows: 16 } as const
+const names = Array.from({ length: 20 }, (_, index) => `shop_${index + 1}`)
+
+test('in the matrix, the services are rows, but the nodes above them and the sums are not', () => {
+  const reading = { ...troubledReading, services: names.map(name => apiService({ name })), tasks: [] }
+  const click = clicksOn(stateOn({ kind: 'matrix' }, { ...SIZE, reading }))
+  assert.equal(click(/down +drained/), 'panel')
+  assert.equal(click(/› shop_1 /), serviceIdOf('shop_1'))
+  assert.equal(click(/^┃ +running /, -1), serviceIdOf('shop_7'))
+  assert.equal(click(/^┃ +running /), 'panel')
+})
+
+test('in a scrolled matrix, a click targets the service that is drawn there', () => {
+  const reading = { ...wellReading, services: names.map(name => apiService({ name })), tasks: [] }
+  const view = { selection: { matrix: serviceIdOf('shop_20') } }
+  const click = clicksOn(stateOn({ kind: 'matrix' }, { ...SIZE, reading, view }))
+  assert.equal(click(/^┃ +shop_19 /), serviceIdOf('shop_19'))
+  assert.equal(click(/› shop_20 /), serviceIdOf('shop_20'))
+})
+
+test('in the rebalance planner, the rows start below the summary and the headings', () => {
+  const click = clicksOn(stateOn({ kind: 'rebalance' }, SIZE))
+  assert.equal(click(/SERVICE +IMBALANCE/, -1), 'panel')
+  assert.equal(click(/SERVICE +IMBALANCE/), 'panel')
+  assert.equal(click(/›.api /), serviceIdOf('api'))
+  assert.equal(click(/›.api /, 1), 'panel')
+})
+
+test('in a document, the rows are between its users and the footer', () => {
+  const ref = { kind: 'secret', id: 'q4n8' } as const
+  const value = { ID: 'q4n8', Spec: { Name: 'shop_tls', Labels: Object.fromEntries(names.map(name => [name, 'on'])) } }
+  const problem = { kind: 'http', status: 404, message: 'secret q4n8 not found' } as const
+  const click = clicksOn(stateOn({ kind: 'inspect', ref }, { ...SIZE, change: resourcesWith(ref, { value, problem }) }))
+  assert.equal(click(/used by none/), 'panel')
+  assert.equal(click(/ID: q4n8/), '/ID')
+  assert.equal(click(/^┗/, -1), '/Spec/Labels/shop_4')
+  assert.equal(click(/^┗/), 'panel')
+  assert.equal(click(/Not found/), 'panel')
+})
+
+test('in the tasks, the rows end above the border and the footer', () => {
+  const tasks = names.map((_, index) =>
+    apiTask({ service: 'api', slot: index + 1, id: `task-${index + 1}`, state: 'pending', error: 'no suitable node' }),
+  )
+  const reading = { ...wellReading, services: [apiService({ name: 'api', replicas: 20 })], tasks }
+  const click = clicksOn(stateOn({ kind: 'tasks' }, { ...SIZE, reading }))
+  assert.equal(click(/NAME +IMAGE/), 'panel')
+  assert.equal(click(/› api\.1 /), 'task-1')
+  assert.equal(click(/^┗/, -1), 'task-9')
+  assert.equal(click(/^┗/), 'panel')
+  assert.equal(click(/^ api\.1: no suitable node/), 'panel')
+})
+
+test('in the history, the lanes are rows, but the time axis and the task are not', () => {
+  const tasks = apiTasks('api', Array(20).fill('w1'))
+  const reading = { ...wellReading, services: [apiService({ name: 'api', replicas: 20 })], tasks }
+  const screen = { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('api') } } as const
+  const click = clicksOn(stateOn(screen, { ...SIZE, rows: 20, reading }))
+  assert.equal(click(/› +1 +w1/), '1')
+  assert.equal(click(/┴/, -1), '7')
+  assert.equal(click(/┴/), 'panel')
+  assert.equal(click(/Running 60 min on w1/), 'panel')
+})
