@@ -84,3 +84,11 @@ test('in the history, the lanes are rows, but the time axis and the task are not
   assert.equal(click(/┴/), 'panel')
   assert.equal(click(/Running 60 min on w1/), 'panel')
 })
+
+test('in the explanation of a slot, each row of a fact selects it', () => {
+  const screen = { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '3' } } as const
+  const click = clicksOn(stateOn(screen, { ...SIZE, rows: 30, reading: troubledReading }))
+  assert.equal(click(/ now +\S/), 'now')
+  assert.equal(click(/ now +\S/, 1), 'now')
+  assert.notEqual(click(/ now +\S/, 2), 'now')
+})

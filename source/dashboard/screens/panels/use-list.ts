@@ -65,7 +65,7 @@ export type ClickableRows = Map<string, VisibleRows>
 /** Null in frames without a mouse. */
 export const ClickableRowsContext = createContext<ClickableRows | null>(null)
 
-function useClickableRows(panel: string, rows: VisibleRows): void {
+export function useClickableRows(panel: string, rows: VisibleRows): void {
   const clickable = use(ClickableRowsContext)
   useLayoutEffect(() => {
     clickable?.set(panel, rows)

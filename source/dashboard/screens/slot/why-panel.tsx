@@ -15,6 +15,7 @@ import type { State } from '../../state/state.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, listRows } from '../panels/rows.ts'
+import { useClickableRows } from '../panels/use-list.ts'
 import { findShownService } from '../shown-service.ts'
 import { slotFacts } from './why.ts'
 
@@ -54,6 +55,8 @@ function Why(pane: PaneProps): ReactNode {
   const marker = `${pane.isFocused ? pointer : faintPointer} `
   const rows = wrapped.flat().map((row, index) => [span(index === selectedRow ? marker : '  ', KEY), ...row])
   const window = visibleWindow(rows.length, pane.height - BORDER_ROWS, selectedRow)
+  const ids = facts.flatMap(({ id }, index) => wrapped[index]?.map(() => id) ?? [])
+  useClickableRows(WHY.name, { top: BORDER_ROWS / 2, ids: ids.slice(window.first, window.end) })
   return (
     <Panel {...pane} position={formatPosition(window, rows.length)}>
       {rows.length === 0 && <Line look={QUIET}>{emptyText(state, WHY)}</Line>}
