@@ -102,7 +102,7 @@ const countsIn = (header = ''): string => /\d+ nodes? .* tasks/.exec(header)?.[0
 
 function ownRowsOf(state: State): number {
   if (trackedOperations(state).length === 0) return 0
-  return layoutDashboard(state, { depth: 1, isAscii: false, theme: state.ui.preferences.theme }).stripRows
+  return layoutDashboard(state).stripRows
 }
 
 const rowsOf = (state: State, screen: ScreenRef): readonly string[] => {

@@ -38,6 +38,16 @@ test('the first frame needs only the code of the start and of Ink, and no answer
   assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'live-dashboard', 'app', 'pin-columns'])
 })
 
+test("the code that every command loads has Ink's components, but not yoga", () => {
+  const dist = new URL('../../dist/', import.meta.url)
+  const read = (name: string) =>
+    globSync(`${name}-*.js`, { cwd: dist })
+      .map(file => readFileSync(new URL(file, dist)))
+      .join('')
+  assert.deepEqual([read('main').includes('ink-box'), read('main').includes('WebAssembly')], [true, false])
+  assert.ok(read('app').includes('WebAssembly'))
+})
+
 test('the screen is opened and erased once', async context => {
   const { endpoint } = await startFakeEngine(context)
   const terminal = openProgram(context, ['--host', endpoint.name])

@@ -5,6 +5,7 @@ import { describe, test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
 import { splitShellCommand } from '../../source/basics/shell-command.ts'
 import { readCommandLine } from '../../source/cli/command-line.ts'
+import { GLYPHS } from '../../source/dashboard/components/theme/glyphs.ts'
 import { COPY_KEY } from '../../source/dashboard/features/forms/form-keys.ts'
 import { editLine } from '../../source/dashboard/features/navigation/line-edit.ts'
 import { findCommands, splitCommandLine } from '../../source/dashboard/input/commands.ts'
@@ -86,7 +87,7 @@ const editsText = (key: string) =>
   key.startsWith('Ctrl+') && editLine({ text: '', caret: 0 }, key.toLowerCase()) !== null
 
 /** Signs and names of one letter that the pages speak of, and the key by which every program is put aside. */
-const { states, unknown } = UNICODE_GLYPHS
+const { states, unknown } = GLYPHS.unicode
 const NO_KEYS: readonly string[] = ['…', 'Q', 'Ctrl+Z', ...'+~-=✗!≥▲─▒', unknown, ...Object.values(states)]
 
 function linksOf(text: string): readonly string[] {

@@ -38,8 +38,7 @@ const readingOfCluster = (clusterId: string) => ({
 const answerProbe = (app: App, clusterId = 'cluster') =>
   app.happen({ kind: 'probe-answered', requestId: app.state.swarm.polling.probe?.requestId ?? -1, clusterId })
 
-const banner = (app: App) =>
-  (bannerRow(app.state, { theme: 'safe', depth: 1, isAscii: false }) ?? []).map(({ text }) => text).join('')
+const banner = (app: App) => (bannerRow(app.state) ?? []).map(({ text }) => text).join('')
 
 describe('the name of the swarm in reports', () => {
   const nameAfterFailure = (connection: Partial<ConnectionSettings>) =>
