@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { render } from 'ink-testing-library'
+import { Dashboard } from '../../../source/dashboard/app.tsx'
+import type { ClickableRows } from '../../../source/dashboard/screens/panels/use-list.ts'
+import { ClickableRowsContext } from '../../../source/dashboard/screens/panels/use-list.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { apiService, apiTask, apiTasks, serviceIdOf } from '../../helpers/api-builders.ts'
 import { clickTargetsOf } from '../../helpers/click-targets.tsx'
@@ -8,6 +12,7 @@ import { frameOf } from '../../helpers/frame.tsx'
 import { troubledReading } from '../../helpers/readings.ts'
 import { stateOn } from '../../helpers/render-screen.tsx'
 import { resourcesWith } from '../../helpers/resource-builders.ts'
+import { stateOf } from '../../helpers/state-builders.ts'
 
 /** Returns the target of a click on or near the first line that matches: the ID of a row, or `panel`. */
 function clicksOn(state: State): (pattern: RegExp, rowsBelow?: number) => string | undefined {
@@ -91,4 +96,20 @@ test('in the explanation of a slot, each row of a fact selects it', () => {
   assert.equal(click(/ now +\S/), 'now')
   assert.equal(click(/ now +\S/, 1), 'now')
   assert.notEqual(click(/ now +\S/, 2), 'now')
+})
+
+test('a list that leaves the screen has no clickable rows', () => {
+  const rows: ClickableRows = new Map()
+  const dashboardWith = (focus: string) => (
+    <ClickableRowsContext value={rows}>
+      <Dashboard state={stateOf({ columns: 80, rows: 24, view: { focus } })} />
+    </ClickableRowsContext>
+  )
+  const { rerender, unmount } = render(dashboardWith('nodes'))
+  const hadRows = rows.has('nodes')
+  // Without the focus, a small overview shows the nodes as a grid.
+  rerender(dashboardWith('services'))
+  const hasRows = rows.has('nodes')
+  unmount()
+  assert.deepEqual([hadRows, hasRows], [true, false])
 })
