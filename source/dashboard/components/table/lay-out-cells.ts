@@ -72,8 +72,8 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
 const GAP = span(' '.repeat(COLUMN_GAP))
 
 /**
- * Returns the same list for each frame, so that the names are compared only once. Many tables create new columns for each
- * frame, so the list is cached by the name of the column.
+ * Returns the same list for each frame, so that the names are compared only once. Many tables create new columns for
+ * each frame, so the list is cached by the name of the column.
  */
 function listNames<T>(items: readonly T[], column: string, nameOf: (item: T) => string): readonly string[] {
   const byColumn = namesByColumn(items)

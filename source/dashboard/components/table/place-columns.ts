@@ -36,7 +36,7 @@ export type TableColumn<T> = {
 
 export type PlacedColumn<T> = { readonly column: TableColumn<T>; readonly width: number }
 
-/** `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, although domains may be left out. */
+/** `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, but domains may be left out. */
 export type MeasuredColumn<T> = { readonly column: TableColumn<T> } & Readonly<Record<WidthKind, number>>
 type WidthKind = 'minWidth' | 'wholeWidth' | 'fullWidth'
 
@@ -44,8 +44,8 @@ type WidthKind = 'minWidth' | 'wholeWidth' | 'fullWidth'
 export const MEASURED_ROWS = 300
 
 /**
- * The columns that fit into `width` cells, with their widths. Each column gets its minimum width. The rest goes to names
- * and images, then to the other columns, those with the lowest rank first.
+ * The columns that fit into `width` cells, with their widths. Each column gets its minimum width. The rest goes to
+ * names and images, then to the other columns, those with the lowest rank first.
  */
 export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly PlacedColumn<T>[] {
   const kept = dropUntilFitting(dropMinorColumns(columns, width), width)

@@ -2,8 +2,8 @@ import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { Charset } from '../../state/terminal.ts'
 
 /**
- * The characters that frames are drawn with. Each is one cell wide. `▲` and `·` need no entry: all fonts have them, and
- * `visibleText` spells them in ASCII.
+ * The characters that frames are drawn with. Each is one cell wide. `▲` and `·` need no entry: all fonts have them,
+ * and `visibleText` spells them in ASCII.
  */
 export type Glyphs = {
   /** Separates the parts of the header. */

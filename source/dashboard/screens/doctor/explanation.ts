@@ -29,8 +29,8 @@ export type DoctorRow = {
 }
 
 /**
- * The rows below a list of `count` findings: why the selected one matters, and its remedies. Their number is the same for
- * every finding, so that the list does not move with the selection.
+ * The rows below a list of `count` findings: why the selected one matters, and its remedies. Their number is the same
+ * for every finding, so that the list does not move with the selection.
  */
 export function useExplanation(selected: DoctorRow | null, count: number, area: Area): readonly Row[] {
   const state = useDashboardState()
@@ -67,10 +67,10 @@ function explainRow(state: State, cluster: Cluster, row: DoctorRow, width: numbe
   ]
 }
 
-/** Errors often end with a line break. It says nothing before a blank or at the end. */
+/** Errors often end with a line break, which would be shown as `␊`. */
 const LAST_LINE_ENDS = /[\n\r\u2028](?= |$)/g
 
-/** Puts the command into the same row if it fits. For several subjects, it is left out, because it names only the first. */
+/** Puts the command into the same row if it fits. Several subjects get none: it would name only the first. */
 function explainRemedy(state: State, remedy: Remedy, subject: Subject | null, width: number): readonly Passage[] {
   const { keyAction, instruction, command } = remedy
   const { measure, toPrintable } = typesetterOf(state)

@@ -20,7 +20,7 @@ import { type TimeRange, trendRange } from './trend-points.ts'
 import { CHART_GAP, layoutTrends, type TrendsLayout } from './trends-layout.ts'
 import { UsageBars } from './usage-bars.tsx'
 
-/** Charts of running tasks, simulated requests, failures and response times, and the used and the reserved resources. */
+/** Charts of running tasks, simulated requests, failures, response times, and used and reserved resources. */
 export const TRENDS: PanelDefinition<never, 'trends'> = {
   name: 'trends',
   title: 'Trends',
