@@ -1,9 +1,12 @@
-# A quiet swarm. Then an update fails, and the first screen says what is broken, since when and why.
+# A rolling update climbs down the slots while a task of another service fails.
 Output media/first-screen.svg
-Set Scenario media/broken-update.yaml
-Set Columns 80
-Set Rows 24
-Set LoopOffset 70%
+Set Scenario quiet-day
+Set Columns 120
+Set Rows 36
 
-Wait+Screen@30s /Problems/
-Sleep 11s
+Hide
+Down 5
+Wait+Screen@60s /updating 4\/6/
+Show
+Wait+Screen@60s /storefront update completed/
+Sleep 4s

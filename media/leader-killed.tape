@@ -12,10 +12,10 @@ Sleep 3s
 Type "K"
 Wait+Screen /electing a leader/
 Sleep 2s
-Wait+Screen@30s /m[23] .* Leader/
+Wait+Screen@30s /★ m[23]/
 Sleep 6s
 
 # It comes back, as one of the others.
 Type "S"
-Wait+Screen@30s /3 of 3 managers/
+Wait+Screen@30s /can lose 1/
 Sleep 5s

@@ -29,6 +29,6 @@ Sleep 9s
 Enter
 Sleep 4s
 Hide
-Wait+Screen@60s /m3 .* Leader/
+Wait+Screen@60s /★ m3/
 Show
 Sleep 6s

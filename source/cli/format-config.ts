@@ -7,7 +7,7 @@ import type { Options, SourceOptions } from '../dashboard/runtime/options.ts'
  * is shown.
  */
 export function formatConfig(options: Options, source: Source): string {
-  const { theme, timeZone, zoneLabel, hasBell, hasMouse, columns } = options.preferences
+  const { theme, timeZone, zoneLabel, hasBell, hasMouse, isMeasuring, columns } = options.preferences
   const config = {
     file: options.configurationFile,
     source: { kind: source.kind, name: source.name, ...formatSimulation(options.source) },
@@ -26,6 +26,7 @@ export function formatConfig(options: Options, source: Source): string {
     zoneLabel: zoneLabel === '' ? null : zoneLabel,
     bell: hasBell,
     mouse: hasMouse,
+    measure: isMeasuring,
     columns,
     keys: listChangedKeys(options),
     nodes: Object.fromEntries(options.nodeRules.map(({ pattern, url }) => [pattern, url])),

@@ -16,7 +16,7 @@ export function resolveOptions(
   defaults: Preferences,
   environment: NodeJS.ProcessEnv,
 ): Options {
-  const { theme, timeZone, zoneLabel, hasBell, hasMouse, columns } = configuration
+  const { theme, timeZone, zoneLabel, hasBell, hasMouse, isMeasuring, columns } = configuration
   return {
     source: given.source,
     intervalMs: given.intervalMs ?? configuration.intervalMs ?? given.defaultIntervalMs ?? DEFAULT_INTERVAL_MS,
@@ -38,6 +38,7 @@ export function resolveOptions(
       zoneLabel: zoneLabel ?? defaults.zoneLabel,
       hasBell: hasBell ?? defaults.hasBell,
       hasMouse: hasMouse ?? !isOverSsh(environment),
+      isMeasuring: isMeasuring ?? defaults.isMeasuring,
       columns: columns ?? defaults.columns,
     },
     bindings: configuration.bindings ?? KEY_ACTIONS,

@@ -26,6 +26,7 @@ import { KeyBar } from './frame/key-bar.tsx'
 import { layoutDashboard } from './frame/layout-dashboard.ts'
 import { PromptLine } from './frame/prompt.tsx'
 import { Screen } from './frame/screen.tsx'
+import { BannerContext } from './screens/overview/problems-panel.tsx'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from './state/terminal-size.ts'
@@ -65,14 +66,16 @@ export function DashboardProvider({ state, children }: ProviderProps): ReactNode
 
 function Frame(): ReactNode {
   const state = useDashboardState()
-  const { banner, isFullScreen, body, stripRows } = layoutDashboard(state)
+  const { banner, hasBannerRow, isFullScreen, body, stripRows } = layoutDashboard(state)
   const { prompt, isHelpOpen } = state.ui.navigation
   return (
     <>
       {!isFullScreen && <Header />}
-      {banner !== null && <Banner message={banner} />}
+      {banner !== null && hasBannerRow && <Banner message={banner} />}
       <Box flexDirection="column" flexShrink={0} height={body.height} overflowY="hidden">
-        {isHelpOpen && state.swarm.operations.question === null ? <Help body={body} /> : <Body body={body} />}
+        <BannerContext value={hasBannerRow ? null : banner}>
+          {isHelpOpen && state.swarm.operations.question === null ? <Help body={body} /> : <Body body={body} />}
+        </BannerContext>
       </Box>
       {!isFullScreen && <EventStrip height={stripRows} />}
       {state.past !== null && <PastBar past={state.past} />}

@@ -5,8 +5,8 @@ import { type Figure, median, type Report } from './figures.ts'
 import { installSen } from './install-sen.ts'
 import { lookAt, memoryOfAllMb, pause } from './processes.ts'
 import { onRealSwarm } from './real-swarm.ts'
-import { SECONDS } from './settings.ts'
-import { SCREEN, type Watched, watchLoop } from './watched.ts'
+import { SCREEN, SECONDS } from './settings.ts'
+import { type Watched, watchLoop } from './watched.ts'
 
 type Program = { readonly command: readonly string[]; readonly env?: Readonly<Record<string, string>> }
 

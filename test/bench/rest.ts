@@ -1,5 +1,5 @@
 import type { Terminal } from '../helpers/terminal.ts'
-import { median, type Report } from './figures.ts'
+import type { Report } from './figures.ts'
 import { lookAt, memoryMb, memoryOfAllMb, pause } from './processes.ts'
 import { promised } from './promises.ts'
 import { SECONDS } from './settings.ts'
@@ -41,7 +41,6 @@ export async function benchRest(report: Report, watched: Watched): Promise<void>
   const remark = `the \`watch\` loop at most: ${theirs.maxMb} MB`
   report({ what: 'memory at rest', value: restMb, unit: 'MB', remark, bar: promised(watched, 'memory') })
   report({ what: 'memory at most', value: peakMb, unit: 'MB', bar: promised(watched, 'peak') })
-  report({ what: 'a reading', value: median(ours.readings), unit: 'ms' })
 }
 
 /** In the first minute V8 still compiles code. That shows only on real engines, where the rest costs very little. */
@@ -51,18 +50,10 @@ async function measureRest(terminal: Terminal, { isReal }: Watched) {
   await pause(isReal ? 55_000 : 0)
   const startPercent = lookAtStart().cpuPercent
   const lookAtRest = lookAt(terminal)
-  const readings: number[] = []
   let maxMb = 0
   for (let look = 0; look < SECONDS * 10; look += 1) {
     await pause(100)
     maxMb = Math.max(maxMb, memoryOfAllMb(terminal.pid))
-    if (look % 10 === 0) readings.push(...readingMs(terminal.screen()))
   }
-  return { ...lookAtRest(), startPercent, maxMb, readings }
-}
-
-/** As the dashboard says it itself, at the end of its first line; nothing while it waits longer than usual. */
-function readingMs(screen: string): readonly number[] {
-  const [, value] = /live .* · +(\d+) ms\s*$/m.exec(screen) ?? []
-  return value === undefined ? [] : [Number(value)]
+  return { ...lookAtRest(), startPercent, maxMb }
 }

@@ -10,3 +10,7 @@ export const PRESSES = Number(process.env.BENCH_PRESSES ?? 100)
 /** How long the monkey has, and what it is led by. */
 export const MINUTES = Number(process.env.BENCH_MINUTES ?? 60)
 export const SEED = Number(process.env.BENCH_SEED ?? 1)
+
+/** The size of the terminal. The limits are for the default. */
+const [columns = 120, rows = 36] = process.env.BENCH_SIZE?.split('x').map(Number) ?? []
+export const SCREEN = { columns, rows }

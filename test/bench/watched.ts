@@ -1,6 +1,7 @@
 import { openTerminal, type Terminal } from '../helpers/terminal.ts'
 import { run } from '../lab/commands.ts'
 import type { World } from './figures.ts'
+import { SCREEN } from './settings.ts'
 
 /** A swarm that is looked at, real or simulated. */
 export type Watched = {
@@ -11,8 +12,6 @@ export type Watched = {
   /** A node that may be paused. */
   readonly worker: string
 }
-
-export const SCREEN = { columns: 120, rows: 36 }
 
 /** The first answer of a hundred thousand tasks takes its time. */
 export const LIMIT_MS = 300_000

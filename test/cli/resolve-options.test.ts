@@ -33,6 +33,11 @@ describe('the resolved options', () => {
     assert.deepEqual(options.preferences, { ...DEFAULT_PREFERENCES, hasMouse: true })
   })
 
+  test('measure the nodes as the configuration file says', () => {
+    for (const isMeasuring of [true, false])
+      assert.equal(resolve({}, { isMeasuring }).preferences.isMeasuring, isMeasuring)
+  })
+
   test('prefer the command line to the configuration file', () => {
     assert.equal(resolve({ intervalMs: 3000 }, { intervalMs: 5000 }).intervalMs, 3000)
     assert.equal(resolve({}, { intervalMs: 5000 }).intervalMs, 5000)

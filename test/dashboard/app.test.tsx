@@ -16,13 +16,22 @@ function linesOf(app: App, columns = 70, rows = 20): readonly string[] {
 test('the frame has the header, the screen, the event strip and the key bar', () => {
   const lines = linesOf(appWith(wellReading))
   assert.equal(lines.length, 20)
-  assert.match(lines.join('\n'), /^ test .* live .*\n┌─ Nodes[\s\S]*┘\n No events yet\n l logs .* \? help$/)
+  assert.match(
+    lines.join('\n'),
+    /^ \[1 Overview\] .* test .* live\n┌─ Problems[\s\S]*┘\n No events yet\n d drain .* \? help$/,
+  )
 })
 
 test('a problem of the connection takes a row from the screen', () => {
-  const lines = linesOf(appWith(wellReading).refuse(2))
+  const lines = linesOf(appWith(wellReading).press('2').refuse(2))
   assert.equal(lines.length, 20)
   assert.match(lines[1] ?? '', /^ ▲ Data is 2 s old/)
+})
+
+test('the overview has a problem of the connection among its problems, unless the help covers them', () => {
+  const app = appWith(wellReading).refuse(2)
+  assert.match(linesOf(app).slice(1, 3).join('\n'), /^┌─ Problems .*\n│ +▲ Data is 2 s old/)
+  assert.match(linesOf(app.press('?'))[1] ?? '', /^ ▲ Data is 2 s old/)
 })
 
 test('the help replaces the screen, and a prompt the key bar', () => {

@@ -219,8 +219,8 @@ test('a simulation keeps its name, its time, its machine states and the pause ke
   }
   expectFrame('simulation-marks.120x36', stateOf(options))
   expectFrame('simulation-marks.80x24', stateOf({ ...options, columns: 80, rows: 24 }))
-  const [header = ''] = frameOf(stateOf({ ...options, columns: 160 })).split('\n')
-  assert.match(header, / ─ quiet-day ─ unix:\/\/\/tmp\/swarm\/aws-node1\.sock ─ Engine /)
+  const [header = ''] = frameOf(stateOf({ ...options, columns: 200 })).split('\n')
+  assert.match(header, / Engine [\d.]+ {2}quiet-day {2}unix:\/\/\/tmp\/swarm\/aws-node1\.sock {2}SIMULATION ×20 /)
 })
 
 test('a service with a previous spec is not shown as never updated', () => {

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { loadCharts } from '../../source/dashboard/components/chart/load-charts.ts'
 import { splitGraphemes, textWidth } from '../../source/dashboard/components/text/cells.ts'
 import { visibleText } from '../../source/dashboard/components/text/visible-text.ts'
+import { hasSecretPart } from '../../source/swarm/masking/masking.ts'
 import { everyPlace } from '../helpers/every-screen.ts'
 import { hostileText } from '../helpers/hostile-text.ts'
 import { openScreen, type Screen } from '../helpers/memory-screen.tsx'
@@ -35,6 +36,9 @@ function fillText(text: string, isAscii: boolean): string {
   }).join('')
 }
 
+/** A filler can look like a secret although its text does not. */
+const isMasked = (text: string): boolean => hasSecretPart(text, text)
+
 /** The lines that have changed outside the cells of the text itself. */
 function listChangedLines(before: ReturnType<Screen['cells']>, after: ReturnType<Screen['cells']>): readonly string[] {
   return before.flatMap((line, row) => {
@@ -55,7 +59,9 @@ for (const [size, [columns, rows, isAscii]] of SIZES.entries()) {
   test(`hostile text from the swarm changes only its own cells at ${name}`, async () => {
     for (const [index, view] of everyPlace().entries()) {
       if (index % 2 !== size % 2) continue
-      const texts = hostileText.filter(text => view.screen.kind !== 'logs' || !text.includes('\t'))
+      const texts = hostileText
+        .filter(text => view.screen.kind !== 'logs' || !text.includes('\t'))
+        .filter(text => isMasked(text) === isMasked(fillText(text, isAscii)))
       const property = fc.asyncProperty(texts, async text => {
         const harmless = stateWithText(fillText(text, isAscii), { columns, rows, view })
         const hostile = stateWithText(text, { columns, rows, view })

@@ -65,7 +65,7 @@ test('a name with emoji does not shift the columns in any terminal', async t => 
   )
   const inPanels = cells.filter(([first]) => first === '┃' || first === '│')
   assert.ok(inPanels.length > 3)
-  for (const [first, last] of inPanels) assert.equal(last, first)
+  for (const [, last] of inPanels) assert.match(last ?? '', /^[┃│]$/)
 })
 
 test('frames in quick succession are skipped, except for the last one', async t => {

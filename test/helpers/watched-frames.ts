@@ -41,7 +41,7 @@ export function watchFrames(screensOf: (state: State) => readonly ScreenRef[]) {
     for (const screen of isEvent ? screens : screens.slice(turn % screens.length).slice(0, 1)) {
       const { now: at } = state
       const { size, navigation } = state.ui
-      frames.push({ at, screen, size, navigation, rows: rowsOf(state, screen), ownRows: ownRowsOf(state) })
+      frames.push({ at, screen, size, navigation, rows: rowsOf(state, screen), ownRows: ownRowsOf(state, screen) })
     }
     turn += 1
     latest = null
@@ -91,18 +91,17 @@ export function compareWithReplay(frames: readonly WatchedFrame[], moments: Time
     state = onMomentFound(sought, sought.past?.lastRequestId ?? 0, found, moments.outline()).state
     const replayed = rowsOf(withUi(state, { navigation }), screen)
     const where = `${JSON.stringify(screen)} at ${new Date(at).toISOString()}`
-    assert.deepEqual(replayed.slice(1, -2 - ownRows), rows.slice(1, -1 - ownRows), where)
-    const counts = countsIn(replayed[0])
-    if (counts !== '') assert.equal(counts, countsIn(rows[0]), where)
+    assert.deepEqual(replayed.slice(1, -2 - ownRows), rows.slice(1, -1 - ownRows).map(dropMeasureHint), where)
   }
 }
 
-/** The counts in the header: `5 nodes · 3 services · 7/8 tasks`. `''` if there is no room for them. */
-const countsIn = (header = ''): string => /\d+ nodes? .* tasks/.exec(header)?.[0] ?? ''
+/** Nothing can be measured in the past. */
+const dropMeasureHint = (row: string): string =>
+  row.replace(/([─━]) % measure CPU and memory /, (hint, line: string) => line.repeat(hint.length))
 
-function ownRowsOf(state: State): number {
+function ownRowsOf(state: State, screen: ScreenRef): number {
   if (trackedOperations(state).length === 0) return 0
-  return layoutDashboard(state).stripRows
+  return layoutDashboard(goTo(state, screen)).stripRows
 }
 
 const rowsOf = (state: State, screen: ScreenRef): readonly string[] => {

@@ -34,8 +34,8 @@ test('status shows the swarm, also to a user without an account', async () => {
 
 test('the dashboard has colours and lines, and Ctrl+C removes the container', async t => {
   const dashboard = open(t)
-  await dashboard.waitForScreen(allShown('● live', '┌─ Nodes 2', row('node2', 'Ready', 'Active')))
-  assert.notEqual(dashboard.style('● node1 leader').colour, 'default')
+  await dashboard.waitForScreen(allShown('● live', '┌─ Nodes 2', row('node2', 'Ready')))
+  assert.notEqual(dashboard.style('★ node1').colour, 'default')
   dashboard.press('ctrl+c')
   assert.equal((await dashboard.exited).exitCode, 0)
   assert.equal(await containers(), '')

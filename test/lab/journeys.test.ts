@@ -63,7 +63,7 @@ test('a followed log names the worker that was killed, and the rest goes on', as
   const say = 'i=0; while :; do i=$((i+1)); echo "line $i"; sleep 1; done'
   await create('talk', ['--mode', 'global'], 'swarmtop-lab:1', 'sh', '-c', say)
   const dashboard = open(t)
-  await shows(dashboard, '● live', /talk +3\/3 global/)
+  await shows(dashboard, '● live', /talk +3\/3/)
   dashboard.press('3 l')
   await shows(dashboard, /node1\s*\| line/, /node2\s*\| line/, /node3\s*\| line/)
   await lab.kill('node3')

@@ -65,7 +65,8 @@ describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
       startAt: START,
       columns: 120,
       rows: 36,
-      preferences: {},
+      // An overview that measures keeps its connections to the nodes open.
+      preferences: { isMeasuring: false },
     })
     const deeds = monkey(SEED, KEYS_OF_TIME)
     const counts: number[] = []

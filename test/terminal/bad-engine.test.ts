@@ -81,7 +81,7 @@ test('names with escape sequences do not control the terminal', async t => {
   setAnswer(response => response.end(JSON.stringify(names.map(name => apiNode({ name })))))
   const screen = await terminal.waitForScreen('数据库')
   assert.doesNotMatch(terminal.rawOutput(), /\u001b\]0;owned|\u009b31m|\u202e/)
-  const borders = screen.split('\n').filter(line => /evil|数据库|🚀/.test(line))
+  const borders = screen.split('\n').filter(line => /^│.*(evil|数据库|🚀).* Ready /.test(line))
   assert.equal(borders.length, 3)
 })
 

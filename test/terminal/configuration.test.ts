@@ -35,6 +35,7 @@ describe('the configuration', () => {
       zoneLabel: null,
       bell: true,
       mouse: true,
+      measure: null,
       columns: { nodes: ['hostname'] },
       keys: { drain: ['x'], shell: [] },
       nodes: {},

@@ -71,23 +71,23 @@ test('the terminal stays as it is if an update has deleted Ink', async context =
   assert.deepEqual(modes, [false, false, true])
 })
 
-/** Repeating the text fails. The header repeats `─` while React renders, and Ink repeats `━` while it paints a border. */
+/** A method of the text fails. The header slices `trends` while React renders, and Ink repeats `━` while it paints a border. */
 const CRASHES = [
-  ['a component of the first frame', '─', ''],
-  ['a component of a later frame', '─', '?'],
-  ['Ink in a later frame', '━', '?'],
+  ['a component of the first frame', 'slice', 'trends', ''],
+  ['a component of a later frame', 'slice', 'trends', '?'],
+  ['Ink in a later frame', 'repeat', '━', '?'],
 ] as const
 
-for (const [where, text, key] of CRASHES) {
+for (const [where, method, text, key] of CRASHES) {
   test(`a crash of ${where} is reported on the restored terminal`, async context => {
     const folder = temporaryFolder(context)
     const [hook, trigger] = [join(folder, 'break-drawing.cjs'), join(folder, 'break')]
     writeFileSync(
       hook,
-      `const { repeat } = String.prototype
-      String.prototype.repeat = function (count) {
-        if (this.includes('${text}') && require('node:fs').existsSync('${trigger}')) throw new Error('no lines')
-        return repeat.call(this, count)
+      `const original = String.prototype.${method}
+      String.prototype.${method} = function (...numbers) {
+        if (this.length < 30 && this.includes('${text}') && require('node:fs').existsSync('${trigger}')) throw new Error('no lines')
+        return original.apply(this, numbers)
       }`,
     )
     if (key === '') writeFileSync(trigger, '')

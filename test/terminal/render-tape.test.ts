@@ -183,7 +183,8 @@ describe('a rendered tape', () => {
   })
 
   test('can show the past, and return to the present', async () => {
-    const demo = 'Set Scenario quiet-day\nSleep 20s\nType ","\nSleep 1s\nScreenshot back.txt\nEnd\nSleep 1s'
+    const demo =
+      'Set Scenario quiet-day\nSet Columns 160\nSleep 20s\nType ","\nSleep 1s\nScreenshot back.txt\nEnd\nSleep 1s'
     const [now, back] = await renderFiles(write('demo.tape', demo), 'demo.txt')
     assert.match(back?.content ?? '', /PAST 12:00:19, 2 s ago/)
     assert.match(now?.content ?? '', /12:00:22 .* live/)
@@ -242,7 +243,7 @@ describe('a rendered tape', () => {
     )
     const [cast, last] = rendered.files.map(({ content }) => content)
     assert.match(cast ?? '', /> swarmtop --simulate lost-leader"/)
-    assert.match(last ?? '', /SIMULATION .* lost-leader/)
+    assert.match(last ?? '', /SIMULATION [\s\S]* cache .* redis:8/)
   })
 
   test('cannot press keys after the dashboard has quit', async () => {

@@ -92,13 +92,13 @@ describe('the dashboard on a simulation', () => {
   test('recognizes a simulation behind its host, and controls its time', async t => {
     const { directory } = await simulate(t)
     const terminal = openProgram(t, onSockets(`${directory}/node1.sock`))
-    await terminal.waitForScreen(/SIMULATION ×1 /)
+    await terminal.waitForScreen(/SIMULATION {2}.*● live/)
     terminal.press('\\')
-    await terminal.waitForScreen(/SIMULATION paused ×1 /)
+    await terminal.waitForScreen(/SIMULATION {2}.*● paused/)
     terminal.press('] ] ]')
-    await terminal.waitForScreen(/SIMULATION paused ×10 /)
+    await terminal.waitForScreen(/SIMULATION ×10 .*● paused/)
     terminal.press('\\ [')
-    await terminal.waitForScreen(/SIMULATION ×5 /)
+    await terminal.waitForScreen(/SIMULATION ×5 .*● live/)
   })
 
   test('kills a worker, shows it as Down, and starts it again', async t => {

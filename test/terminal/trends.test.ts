@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { cpSync, globSync, rmSync } from 'node:fs'
+import { cpSync, existsSync, globSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
@@ -58,6 +58,22 @@ test('the dashboard reports charts that an update has deleted, and continues', a
   await terminal.waitForScreen("Can't load the charts: ")
   terminal.press('esc')
   await terminal.waitForScreen('Quorum')
+})
+
+test('the overview draws its charts without blessed, which the trends load', async t => {
+  const home = temporaryFolder(t)
+  const [dist, marker] = [join(home, 'dist'), join(home, 'loaded')]
+  cpSync(join(ROOT, 'dist'), dist, { recursive: true })
+  const spy = `process.getBuiltinModule('node:fs').writeFileSync('${marker}', ''); throw new Error('a spy')`
+  for (const chunk of globSync('blessed-charts-*.js', { cwd: dist })) writeFileSync(join(dist, chunk), spy)
+  const command = [process.execPath, join(dist, 'cli.js'), '--simulate']
+  const terminal = openTerminal({ columns: 200, rows: 50, command, env: { HOME: home, TMPDIR: home } })
+  atEnd(t, terminal.close)
+  await terminal.waitForScreen(/CPU in use[\s\S]*[\u2801-\u28ff]/)
+  assert.equal(existsSync(marker), false)
+  terminal.press('9')
+  await terminal.waitForScreen("Can't load the charts: ")
+  assert.equal(existsSync(marker), true)
 })
 
 /** Sequences that blessed writes when it starts. */

@@ -34,7 +34,7 @@ describe('keys that are pressed before the first frame', () => {
     const terminal = openProgram(t, ['--simulate'])
     terminal.type('2\rjj')
     // Enter opens a node only if the first reading was there before the key.
-    const screen = await terminal.waitForScreen(/● live.*› nodes/s)
+    const screen = await terminal.waitForScreen(/● live\n[┌┏]. Nodes? /)
     const [header = '', border = ''] = screen.split('\n')
     assert.match(header, /^ swarmtop /)
     assert.match(border, /^[┌┏].*[┐┓]$/)

@@ -12,7 +12,7 @@ import { KEYS } from './key-words.ts'
 import { pageLine } from './page-line.ts'
 import type { Step } from './read-page.ts'
 import { openShell, type Shell } from './shell.ts'
-import { openTime, type Reader, type Time } from './time.ts'
+import { openTime, type Reader, SIZE, type Time } from './time.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../dist/cli.js', import.meta.url))
 /** Where the pages have their sockets. */
@@ -89,8 +89,7 @@ function openFollower(t: TestContext, reader: Reader): Follower {
       await time.pause()
       if (/^swarmtop -/.test(line)) {
         dashboard = openProgram(t, [...here.split(' ').slice(1), ...reader.flags], {
-          columns: 80,
-          rows: 24,
+          ...SIZE,
           env: { TZ: 'UTC' },
         })
         await dashboard.waitForScreen(/● live|is not in a swarm/)

@@ -88,7 +88,7 @@ const editsText = (key: string) =>
 
 /** Signs and names of one letter that the pages speak of, and the key by which every program is put aside. */
 const { states, unknown } = GLYPHS.unicode
-const NO_KEYS: readonly string[] = ['…', 'Q', 'Ctrl+Z', ...'+~-=✗!≥▲─▒', unknown, ...Object.values(states)]
+const NO_KEYS: readonly string[] = ['…', 'Q', 'Ctrl+Z', ...'+~-=✗!▲─━›★●◐○◆┄░', unknown, ...Object.values(states)]
 
 function linksOf(text: string): readonly string[] {
   return Array.from(withoutBlocks(text).matchAll(/\]\((?!https?:)([^)\s]+)\)/g), ([, link = '']) => link)

@@ -58,7 +58,7 @@ export function openTime(controlSocket: string, reader: Reader): Time {
       if (leftMs === 0 || (await look()).isPaused) return
       let now = ''
       for (; leftMs > 0; leftMs -= STEP_MS) now = (await change({ stepMs: Math.min(leftMs, STEP_MS) })).now
-      await dashboard?.waitForScreen(showsTime(Date.parse(now) + INTERVAL_MS + 100))
+      if (dashboard !== undefined) await waitForTime(dashboard, Date.parse(now) + INTERVAL_MS + 100)
     },
     whileWaiting: async (result, what) => {
       const { afterMs, speed } = HURRY[what]
@@ -77,6 +77,17 @@ export function openTime(controlSocket: string, reader: Reader): Time {
       }
     },
   }
+}
+
+/** The size of the reader's terminal. */
+export const SIZE = { columns: 80, rows: 24 } as const
+
+/** Only a wide header has room for the time, so the terminal is wider while this waits. */
+async function waitForTime(dashboard: Terminal, moment: number): Promise<void> {
+  dashboard.resize(200, SIZE.rows)
+  await dashboard.waitForScreen(showsTime(moment))
+  dashboard.resize(SIZE.columns, SIZE.rows)
+  await dashboard.waitForScreen(new RegExp(`^(?=.{0,${SIZE.columns}}\\n).*SIMULATION`))
 }
 
 /** The header has the simulated time of day. A day later it begins again. */

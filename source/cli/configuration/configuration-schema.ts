@@ -50,6 +50,7 @@ export const configurationSchema = mapWithKeys({
   'zone-label': nonEmptyText.optional(),
   bell: booleanText.optional(),
   mouse: booleanText.optional(),
+  measure: booleanText.optional(),
   /** By panel. The screens show the names in capitals. */
   columns: mapByName(columnNames).default({}),
   /** By `Binding.name`. */

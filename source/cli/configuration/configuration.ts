@@ -12,6 +12,7 @@ export type Configuration = {
   readonly zoneLabel?: string
   readonly hasBell?: boolean
   readonly hasMouse?: boolean
+  readonly isMeasuring?: boolean
   readonly columns?: Preferences['columns']
   /** All bindings, if the file changes any. */
   readonly bindings?: readonly KeyBinding[]

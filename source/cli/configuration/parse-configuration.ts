@@ -37,6 +37,7 @@ function toConfiguration({ keys, columns, nodes, ...text }: ConfigurationText): 
     zoneLabel: text['zone-label'],
     hasBell: text.bell,
     hasMouse: text.mouse,
+    isMeasuring: text.measure,
     columns: Object.keys(columns).length === 0 ? undefined : columns,
     bindings: Object.keys(keys).length === 0 ? undefined : rebindKeys(KEY_ACTIONS, keys),
     nodeRules: nodeRules.length === 0 ? undefined : nodeRules,

@@ -12,9 +12,12 @@ export function rebindKeys(
   const chosenKeys = new Set(bindings.flatMap(findNewKeys))
   return bindings.map(binding => {
     const newKeys = getField(keys, binding.name)
-    if (newKeys !== undefined) return { ...binding, keys: [...new Set(newKeys)] }
     const freeKeys = binding.keys.filter(key => !chosenKeys.has(key))
-    return binding.yieldsKeys && freeKeys.length < binding.keys.length ? { ...binding, keys: freeKeys } : binding
+    const canYield = binding.yieldsKeys || binding.overviewKeys !== undefined
+    if (newKeys === undefined && (!canYield || freeKeys.length === binding.keys.length)) return binding
+    const ownKeys = newKeys === undefined ? (binding.yieldsKeys ? freeKeys : binding.keys) : [...new Set(newKeys)]
+    const overviewKeys = ownKeys.filter(key => freeKeys.includes(key) || !binding.keys.includes(key))
+    return { ...binding, keys: ownKeys, ...(binding.overviewKeys !== undefined && { overviewKeys }) }
   })
 }
 

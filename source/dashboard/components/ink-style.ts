@@ -12,8 +12,14 @@ chalk.level = 2
 
 /** The props that give a `<Text>` this look. */
 export function toTextProps(look: Look, palette: Palette): TextProps {
-  const { colour, bold = false, dim = false, inverse = false } = styleOf(look, palette)
-  return { ...(colour !== undefined && { color: nameColour(colour) }), bold, dimColor: dim, inverse }
+  const { colour, background, bold = false, dim = false, inverse = false } = styleOf(look, palette)
+  return {
+    ...(colour !== undefined && { color: nameColour(colour) }),
+    ...(background !== undefined && { backgroundColor: nameColour(background) }),
+    bold,
+    dimColor: dim,
+    inverse,
+  }
 }
 
 /** The props that give a `<Box>` a border of these characters with this look. */

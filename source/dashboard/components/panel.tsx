@@ -21,6 +21,8 @@ type PanelProps = {
   readonly note?: string | Row | undefined
   /** The visible part of a list: `1-28 of 45`. It follows the note if both fit. */
   readonly position?: string
+  /** Lies over the lower border, in the columns of the children. */
+  readonly caption?: Row
   /** Rows below the border, which the mouse can select without it. They come from `useFooter`. */
   readonly footer?: readonly Row[]
   readonly isFocused?: boolean | undefined
@@ -30,7 +32,7 @@ type PanelProps = {
 }
 
 /** A box with a title in its border. Children that do not fit are cut off at the bottom. */
-export function Panel({ footer = [], height, ...props }: PanelProps): ReactNode {
+export function Panel({ footer = [], caption = [], height, ...props }: PanelProps): ReactNode {
   const { width, maxHeight = height, isFocused = false, isOpaque = false, children } = props
   const palette = usePalette()
   const { border, focusedBorder } = useGlyphs()
@@ -49,6 +51,11 @@ export function Panel({ footer = [], height, ...props }: PanelProps): ReactNode 
       >
         <WidthContext value={innerWidth}>
           <Heading {...props} />
+          {caption.length > 0 && (
+            <Box position="absolute" bottom={-1} left={1}>
+              <Line>{caption}</Line>
+            </Box>
+          )}
           <Box flexDirection="column" flexGrow={1} overflowY="hidden">
             <Box flexDirection="column" flexShrink={0}>
               {children}

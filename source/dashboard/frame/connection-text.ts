@@ -6,9 +6,9 @@ import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { explainEngineState } from '../../swarm/snapshot/snapshot.ts'
-import { joinRows, type Row, SEPARATOR, type Span, span } from '../components/text/row.ts'
+import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
-import { DANGER, GOOD, WARNING } from '../components/theme/theme.ts'
+import { DANGER, GOOD, QUIET, WARNING } from '../components/theme/theme.ts'
 import { explainFailure, formatRetry, hostName, waitsForRetryKey } from '../features/connection/explain-failure.ts'
 import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
 import { hasOlderTasks } from '../features/connection/tasks-to-read.ts'
@@ -21,14 +21,14 @@ import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 
-/** The connection status at the right end of the header: `● live 1 s · 12 ms`. */
+/** The connection status at the right end of the header: `● live`. */
 export function linkRow(state: State): Row {
   const { dot, circle } = typesetterOf(state).glyphs
   const { link } = state.swarm.polling
   switch (link.kind) {
     case 'live': {
       const isPaused = state.swarm.simulation?.status?.isPaused === true
-      return [span(`${dot} ${isPaused ? 'paused' : 'live'}`, GOOD), span(formatLive(state))]
+      return [span(`${dot} ${isPaused ? 'paused' : 'live'}`, GOOD), span(formatLive(state), QUIET)]
     }
     case 'connecting':
       return [
@@ -84,44 +84,17 @@ function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, sta
   return key === '' ? [] : [span(key)]
 }
 
-/**
- * The age of the reading, of rarely read tasks in a large swarm, and the round trip. Ages are rounded to seconds and
- * the round trip to one digit: if a reading changes nothing, the frame stays the same and costs no bytes. The last two
- * are padded, so that the text beside them does not move.
- */
+/** The age of data that is older than users expect: with a long interval, and for the tasks of a large swarm. */
 function formatLive(state: State): string {
-  if (state.swarm.reading === null) return ''
-  const parts = [
-    ` ${formatSecondsSince(state.swarm.reading.receivedAt, state)} s`,
-    ...(hasOlderTasks(state)
-      ? [`tasks ${formatSecondsSince(state.swarm.polling.allTasksReadAt, state).padStart(2)} s`]
-      : []),
-    `${roundToOneDigit(steadyRoundTripMs(state, state.swarm.reading.roundTripMs)).padStart(3)} ms`,
-  ]
-  return parts.join(SEPARATOR.text)
+  const { reading, polling } = state.swarm
+  if (reading === null) return ''
+  const formatAge = (at: number) => `${String(Math.round((state.now - at) / 1000)).padStart(2)} s old`
+  if (hasOlderTasks(state)) return `, tasks ${formatAge(polling.allTasksReadAt)}`
+  const isOld = state.now - reading.receivedAt >= OLD_MS
+  return isOld || state.settings.intervalMs > OLD_MS ? `, ${formatAge(reading.receivedAt)}` : ''
 }
 
-/**
- * The median of some readings, renewed every five seconds: the time of the last one would change the screen every
- * second. That time is shown if it is far from the median, and at first, because the first reading is the slowest.
- */
-function steadyRoundTripMs({ swarm: { trends } }: State, lastMs: number): number {
-  const renewedAt = Math.floor((trends.at(-1)?.at ?? 0) / ROUND_TRIP_EVERY_MS) * ROUND_TRIP_EVERY_MS
-  const end = trends.findLastIndex(({ at }) => at <= renewedAt) + 1
-  const times = trends.slice(Math.max(0, end - USUAL_OF_READINGS), end).map(({ roundTripMs }) => roundTripMs)
-  const usualMs = times.sort((one, other) => one - other)[Math.floor(times.length / 2)] ?? lastMs
-  return times.length < 3 || Math.abs(lastMs - usualMs) > Math.min(lastMs, usualMs) + JITTER_MS ? lastMs : usualMs
-}
-
-const ROUND_TRIP_EVERY_MS = 5_000
-const USUAL_OF_READINGS = 9
-const JITTER_MS = 50
-
-const formatSecondsSince = (at: number, { now }: State): string => String(Math.max(1, Math.round((now - at) / 1000)))
-
-function roundToOneDigit(ms: number): string {
-  return String(Math.max(1, Number(ms.toPrecision(1))))
-}
+const OLD_MS = 3_000
 
 const formatLeaderless = (link: ConnectionStatus & { readonly kind: 'no-leader' }): string =>
   link.phase === 'election' ? 'electing a leader' : 'no quorum'

@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
 import type { Area } from '../components/area.ts'
-import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
+import { useDashboardState, useWidth, WidthContext } from '../components/contexts.ts'
 import { Line, Lines } from '../components/line.tsx'
 import { joinRows, type Row, SEPARATOR, span } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
@@ -11,37 +11,32 @@ import { entryRow } from '../screens/events/entry-row.ts'
 import { LINE_LOOKS, maintenanceReminder } from '../screens/maintenance/maintenance-text.ts'
 import { progressRow } from '../screens/operations/progress-row.ts'
 import { trackedOperations } from '../screens/operations/tracked-operations.ts'
+import { placePanels } from '../screens/place-panels.ts'
 import { isRoutine } from '../state/journal.ts'
 import type { JournalEntry } from '../state/observations.ts'
-import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { crumbsRow, layoutCrumbs } from './crumbs-row.ts'
 import { noticeRow } from './key-bar.tsx'
+import { layoutDashboard } from './layout-dashboard.ts'
 import { candidatesRow } from './prompt.tsx'
 
 /**
- * Breadcrumbs, running operations and the latest events. A strip of one row joins several of them; a higher strip has
+ * Running operations and the latest events. A strip of one row joins several of them; a higher strip has
  * one in each row. While a prompt is open, the last row shows its completions. A notice is shown there if a prompt
  * or its command takes the key bar.
  */
 export function EventStrip({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
-  const { measure, glyphs } = useTypesetter()
   const width = useWidth() - 2
   const { notice, prompt } = state.ui.navigation
   const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
   const lastRow = hasNotice ? noticeRow(notice) : candidatesRow(state, width)
-  const crumbs = crumbsRow(layoutCrumbs(state, width), glyphs)
-  const start = crumbs.length === 0 ? [] : [...crumbs, GAP]
-  const firstWidth = width - measure(start)
-  const [first = [], ...others] =
-    height === 1 ? [singleRow(state, firstWidth)] : separateRows(state, { width, height }, firstWidth)
+  const rows = height === 1 ? [singleRow(state, width)] : separateRows(state, { width, height })
   return (
     <Box flexDirection="column" height={height} paddingLeft={1} justifyContent="space-between">
       {/* Only a text that is too long uses the last column. */}
       <WidthContext value={width + 1}>
         <Box flexDirection="column">
-          <Lines rows={[[...start, ...first], ...others].slice(0, lastRow === null ? height : height - 1)} />
+          <Lines rows={rows.slice(0, lastRow === null ? height : height - 1)} />
         </Box>
         {lastRow !== null && <Line>{lastRow}</Line>}
       </WidthContext>
@@ -49,14 +44,11 @@ export function EventStrip({ height }: { readonly height: number }): ReactNode {
   )
 }
 
-const GAP = span('   ')
-
-/** `firstWidth`: the columns beside the breadcrumbs. */
-function separateRows(state: State, { width, height }: Area, firstWidth: number): readonly Row[] {
+function separateRows(state: State, { width, height }: Area): readonly Row[] {
   const others = [...reminderRows(state), ...operationRows(state, height)]
   const events = stripEntries(state)
     .slice(0, height)
-    .map((entry, index) => entryRow(state, entry, ' ', others.length + index === 0 ? firstWidth : width))
+    .map(entry => entryRow(state, entry, ' ', width))
   return orPlaceholder([...others, ...events], state)
 }
 
@@ -108,7 +100,11 @@ function stripEntries(state: State): readonly JournalEntry[] {
 }
 
 /** The strip does not repeat the list above it. */
-const isEventListShown = (state: State): boolean => currentView(state).focus === 'events'
+const isEventListShown = memoize((state: State): boolean =>
+  placePanels(state, layoutDashboard(state).body)
+    .bands.flat()
+    .some(({ panel }) => panel.name === 'events'),
+)
 
 /** The result of the latest operation, until the next key. */
 const findNewResult = ({ swarm: { journal }, past, ui: { navigation } }: State): JournalEntry | null =>

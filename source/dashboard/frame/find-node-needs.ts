@@ -21,6 +21,7 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
     view.screen !== earlier.screen ||
     view.focus !== earlier.focus ||
     view.sorts !== earlier.sorts ||
+    state.ui.preferences !== before.ui.preferences ||
     state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
   return event.kind === 'ticked' || hasChanged ? readNodesIfDue(state, findNodeNeeds(state)) : stay(state)
 }
@@ -37,14 +38,14 @@ function findNodeNeeds(state: State): NodeNeeds {
 function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
   const { screen } = currentView(state)
   if (state.swarm.reading === null || isTerminalTooSmall(state.ui.size)) return []
-  if (screen.kind === 'overview') return findNeedsOfOverview(state)
   if (findScreen(screen).panels.every(({ nodeNeeds }) => nodeNeeds === undefined)) return []
   const placed = placePanels(state, layoutDashboard(state).body).bands.flat()
-  return placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area }) ?? [])
+  const ofPanels = placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area }) ?? [])
+  return screen.kind === 'overview' ? [...ofPanels, ...findDisksToCheck(state)] : ofPanels
 }
 
-/** The overview never logs in to a node. Simulated nodes need no login, so their disks are checked. */
-function findNeedsOfOverview(state: State): readonly Partial<NodeNeeds>[] {
+/** Simulated nodes need no login, so the overview checks their disks. */
+function findDisksToCheck(state: State): readonly Partial<NodeNeeds>[] {
   const nodes = state.swarm.reading?.cluster.nodes ?? []
   return isSimulated(state) && nodes.length <= MAX_READ_NODES ? [{ health: nodes.map(({ node }) => node.id) }] : []
 }

@@ -1,35 +1,53 @@
 import type { ReactNode } from 'react'
+import { sum } from '../../basics/amounts.ts'
 import { parseTime } from '../../basics/durations.ts'
-import { formatCount } from '../../basics/text.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { Bar } from '../components/bar.tsx'
-import { useDashboardState, useTypesetter, useWidth } from '../components/contexts.ts'
-import { addMargins, joinRows, type Row, type Span, span } from '../components/text/row.ts'
+import { useDashboardState } from '../components/contexts.ts'
+import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
-import { BADGE, DANGER, PLAIN, QUIET, STRONG, WARNING } from '../components/theme/theme.ts'
+import type { Look } from '../components/theme/theme.ts'
+import { BADGE, DANGER, QUIET, STRONG, WARNING } from '../components/theme/theme.ts'
 import { pastBadge } from '../features/history/past-text.ts'
-import { problemsOf } from '../screens/problems/problems.ts'
 import { formatClockTime } from '../state/calendar.ts'
 import { formatHostNumber } from '../state/hosts.ts'
 import { machineOfSocket } from '../state/journal-text.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 import { linkRow } from './connection-text.ts'
+import type { TabPart } from './tabs.ts'
+import { layoutTabs } from './tabs.ts'
 
-/**
- * The name and size of the swarm and the state of the connection. Parts with a high rank are left out if the terminal
- * is narrow.
- */
+/** The tabs, the name of the swarm and the state of the connection. */
 export function Header(): ReactNode {
-  const state = useDashboardState()
-  const { measure, glyphs } = useTypesetter()
-  const { rule } = glyphs
-  const status = addMargins(statusRow(state))
-  const between = span(` ${rule} `, QUIET)
-  const room = useWidth() - measure(status) - 2
-  const parts = useFittingParts(headerParts(state), between.text.length, room)
-  return <Bar left={addMargins(joinRows(parts, between))} filling={span(rule, QUIET)} right={status} />
+  const { tabs, right } = layoutHeader(useDashboardState())
+  return <Bar left={tabs.flatMap(({ row }) => row)} right={right} />
 }
+
+/** `tabs`: from the first column on. */
+type HeaderLayout = { readonly tabs: readonly TabPart[]; readonly right: Row }
+
+/** The parts up to `NEEDED_RANK` shorten the tabs. The others get the room that the tabs leave. */
+export function layoutHeader(state: State): HeaderLayout {
+  const { measure } = typesetterOf(state)
+  const status = [...statusRow(state), span(' ')]
+  const parts = headerParts(state)
+  const room = state.ui.size.columns - measure(status) - GAP.text.length
+  const neededWidth = sum(parts.filter(({ rank }) => rank <= NEEDED_RANK).map(part => measureLeast(state, part)))
+  const tabs = layoutTabs(state, Math.max(MIN_TABS_WIDTH, room - neededWidth))
+  const fitting = fitParts(state, parts, room - measure(tabs.flatMap(({ row }) => row)))
+  const [brand = [], ...others] = parts.map(part => fitting.get(part) ?? [])
+  return {
+    tabs: [{ row: [span(' '), ...brand, span(brand.length === 0 ? '' : ' ')], target: null }, ...tabs],
+    right: joinRows([...others.filter(({ length }) => length > 0), status], GAP),
+  }
+}
+
+const GAP = span('  ')
+const USUAL_COLUMNS = 80
+const NEEDED_RANK = 2
+/** Parts from this rank on are left out before a name is cut. */
+const SPARE_RANK = 6
+const MIN_TABS_WIDTH = 14
 
 /** The state of the connection. In history, a mark and the connection problem at that time. */
 function statusRow(state: State): Row {
@@ -43,19 +61,28 @@ function statusRow(state: State): Row {
 /** Parts with the highest rank are left out first. Parts with a `minWidth` are cut to that before. */
 type Part = { readonly rank: number; readonly row: Row; readonly minWidth?: number }
 
+/** The first part stands before the tabs. */
 function headerParts(state: State): readonly Part[] {
   const { settings } = state
   const { reading } = state.swarm
-  const { preferences } = state.ui
+  const time = parseTime(state.swarm.simulation?.status?.now)
+  // The user steps through a paused simulation, and needs its clock. At the speed of real time it adds nothing.
+  const { isPaused = false, speed = 1 } = state.swarm.simulation?.status ?? {}
+  const { timeZone } = state.ui.preferences
   return [
-    { rank: isSimulated(state) ? 3 : 5, row: [span('swarmtop', STRONG)] },
-    ...(isSimulated(state) ? [{ rank: 0, row: simulationRow(state) }] : []),
+    {
+      rank: isSimulated(state) && state.ui.size.columns >= USUAL_COLUMNS ? NEEDED_RANK : 4,
+      row: [span('swarmtop', STRONG)],
+    },
+    ...(reading === null ? [] : [{ rank: 6, row: [span(`Engine ${reading.cluster.snapshot.engineVersion}`, QUIET)] }]),
     ...nameParts(state),
-    ...(preferences.timeZone === 'utc' ? [{ rank: 4, row: [span('UTC')] }] : []),
+    ...(isSimulated(state) ? [{ rank: 0, row: simulationRow(state) }] : []),
+    ...(time === 0 || (speed === 1 && !isPaused)
+      ? []
+      : [{ rank: isPaused ? NEEDED_RANK : 5, row: [span(formatClockTime(time, timeZone), QUIET)] }]),
+    ...(timeZone === 'utc' ? [{ rank: NEEDED_RANK, row: [span('UTC')] }] : []),
     ...recordingParts(state),
     ...(settings.isReadOnly ? [{ rank: 1, row: [span(' read-only ', BADGE)] }] : []),
-    ...(reading === null ? [] : [{ rank: 6, row: [span(`Engine ${reading.cluster.snapshot.engineVersion}`)] }]),
-    ...(reading === null ? [] : [{ rank: 4, row: countsRow(reading.cluster, problemsOf(state).size > 0) }]),
   ]
 }
 
@@ -81,7 +108,7 @@ function nameParts(state: State): readonly Part[] {
   const host = settings.hosts[polling.host] ?? ''
   const other = span(`${machineOfSocket(host)} (${formatHostNumber(settings, polling.host)})`, WARNING)
   return [
-    { rank: 2, row: [span(scenario, STRONG)], minWidth: MIN_NAME_WIDTH },
+    { rank: 3, row: [span(scenario, STRONG)], minWidth: MIN_NAME_WIDTH },
     ...(polling.host === 0 ? [] : [{ rank: 2, row: [other], minWidth: MIN_NAME_WIDTH }]),
     ...(settings.source.kind === 'simulator' || polling.host > 0
       ? []
@@ -89,25 +116,16 @@ function nameParts(state: State): readonly Part[] {
   ]
 }
 
-/** The speed and time of a simulation and whether it is paused, as soon as they are known. */
+/** With the speed, unless it is that of real time. The state of a live connection says if the simulation is paused. */
 function simulationRow(state: State): Row {
-  const status = state.swarm.simulation?.status ?? null
-  if (status === null) return [span(' SIMULATION ', BADGE)]
-  const speed = `${typesetterOf(state).glyphs.times}${status.speed}`
-  const now = parseTime(status.now)
-  const time = now === 0 ? '' : `${formatClockTime(now, state.ui.preferences.timeZone)} `
-  return [span(` SIMULATION ${status.isPaused ? `paused ${speed}` : speed} ${time}`, BADGE)]
+  const { speed = 1, isPaused = false } = state.swarm.simulation?.status ?? {}
+  const paused = isPaused && state.swarm.polling.link.kind !== 'live' ? ' paused' : ''
+  return [
+    span(`SIMULATION${paused}${speed === 1 ? '' : ` ${typesetterOf(state).glyphs.times}${speed}`}`, SIMULATION_LOOK),
+  ]
 }
 
-function countsRow(cluster: Cluster, hasProblems: boolean): Row {
-  const { nodes, services, running, desired } = cluster
-  const counts: readonly Row[] = [
-    [span(formatCount(nodes.length, 'node'))],
-    [span(formatCount(services.length, 'service'))],
-    [span(`${running}/${desired} tasks`, hasProblems && running < desired ? WARNING : PLAIN)],
-  ]
-  return joinRows(counts)
-}
+const SIMULATION_LOOK: Look = { role: 'series-4' }
 
 /** The name from the command line or the context; the host while a fallback host answers. */
 function sourceNameSpan({ settings, swarm: { polling } }: State): Span {
@@ -116,24 +134,29 @@ function sourceNameSpan({ settings, swarm: { polling } }: State): Span {
 }
 
 /** Fits the start and end of a long path, which are enough to recognise a host. */
-const MIN_NAME_WIDTH = 24
+const MIN_NAME_WIDTH = 20
 
-/** The most important parts that fit, in their usual order. Names are cut to the remaining width. */
-function useFittingParts(parts: readonly Part[], gap: number, room: number): readonly Row[] {
-  const { measure, keepEnds } = useTypesetter()
-  const minWidthOf = ({ row, minWidth = Number.POSITIVE_INFINITY }: Part) => Math.min(measure(row), minWidth)
-  const kept = new Set<Part>()
-  let left = room + gap
+/** With the gap after it. */
+const measureLeast = (state: State, { row, minWidth = Number.POSITIVE_INFINITY }: Part): number =>
+  Math.min(typesetterOf(state).measure(row), minWidth) + GAP.text.length
+
+/** The rows of the most important parts that fit. Names are cut to the remaining width. */
+function fitParts(state: State, parts: readonly Part[], room: number): ReadonlyMap<Part, Row> {
+  const { measure, keepEnds } = typesetterOf(state)
+  const kept: Part[] = []
+  let left = room
   for (const part of parts.toSorted((one, other) => one.rank - other.rank)) {
-    const needed = minWidthOf(part) + gap
-    if (needed > left && kept.size > 0) continue
-    kept.add(part)
-    left -= needed
+    const cutWidth = sum(kept.map(other => measure(other.row) + GAP.text.length - measureLeast(state, other)))
+    if (measureLeast(state, part) + (part.rank >= SPARE_RANK ? cutWidth : 0) > left) continue
+    kept.push(part)
+    left -= measureLeast(state, part)
   }
-  return parts.flatMap(part => {
-    if (!kept.has(part)) return []
-    const width = Math.min(measure(part.row), minWidthOf(part) + Math.max(0, left))
-    left -= width - minWidthOf(part)
-    return [part.row.map(({ text, look }) => span(keepEnds(text, width), look))]
-  })
+  return new Map(
+    kept.map(part => {
+      const least = measureLeast(state, part) - GAP.text.length
+      const width = Math.min(measure(part.row), least + left)
+      left -= width - least
+      return [part, part.row.map(({ text, look }) => span(keepEnds(text, width), look))]
+    }),
+  )
 }

@@ -1,16 +1,20 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { formatCount } from '../../basics/text.ts'
 import { Bar } from '../components/bar.tsx'
 import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../components/contexts.ts'
 import type { KeyHint } from '../components/key-hints.tsx'
 import { keyHintsRow } from '../components/key-hints.tsx'
 import { Line } from '../components/line.tsx'
-import { type Row, span } from '../components/text/row.ts'
-import { QUIET, weightLook } from '../components/theme/theme.ts'
+import { joinRows, type Row, span, textOfRow } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
+import { QUIET, STRONG, weightLook } from '../components/theme/theme.ts'
+import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
-import { listBackKey, listBarKeys, listFixedKeys, listPastKeys } from '../input/bar-keys.ts'
+import type { BarKey } from '../input/bar-keys.ts'
+import { listBackKey, listBarKeys, listFixedKeys, listPastKeys, toBarKey } from '../input/bar-keys.ts'
 import { helpSearch, maxHelpOffset } from '../input/help-lines.ts'
-import type { Notice } from '../state/state.ts'
+import type { Notice, State } from '../state/state.ts'
 
 /** The last line of the screen while no prompt is open: the notice, else the keys that are useful here. */
 export function KeyBar(): ReactNode {
@@ -54,19 +58,67 @@ function UsefulKeys(): ReactNode {
   if (state.swarm.operations.question !== null) return null
   if (state.ui.navigation.isHelpOpen) {
     const scroll: readonly KeyHint[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
-    return <Keys keys={scroll} back={[['Esc', helpSearch(state) === '' ? 'close' : 'clear']]} />
+    return <Keys keys={scroll.map(toBarKey)} back={[['Esc', helpSearch(state) === '' ? 'close' : 'clear']]} />
   }
-  if (visibleRecoveryCard(state) === null) return <Keys keys={listBarKeys(state)} back={listBackKey(state)} />
-  return <Keys keys={state.past === null ? [['Ctrl+C', 'quit']] : listPastKeys(state)} back={[['Esc', 'close']]} />
+  if (visibleRecoveryCard(state) === null)
+    return <Keys keys={listBarKeys(state, state.ui.size.columns - MIN_RIGHT_WIDTH)} back={listBackKey(state)} />
+  const keys: readonly KeyHint[] = state.past === null ? [['Ctrl+C', 'quit']] : listPastKeys(state)
+  return <Keys keys={keys.map(toBarKey)} back={[['Esc', 'close']]} />
 }
 
-/** As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and are never left out. */
-function Keys({ keys, back }: { readonly keys: readonly KeyHint[]; readonly back: readonly KeyHint[] }): ReactNode {
-  const { measure, takeFitting } = useTypesetter()
+/**
+ * As many of `keys` as fit at the left. `back` and the fixed keys are at the right, and give way only to pinned keys.
+ * The overview acts on a node and on a service, so a wide bar names both before their keys.
+ */
+function Keys({ keys, back }: { readonly keys: readonly BarKey[]; readonly back: readonly KeyHint[] }): ReactNode {
+  const state = useDashboardState()
+  const { measure, countFitting } = useTypesetter()
   const width = useWidth() - 1
-  const right = [GAP, ...keyHintsRow([...back, ...listFixedKeys(useDashboardState())])]
-  const hints = keys.map(key => keyHintsRow([key]))
-  return <Bar left={takeFitting(hints, GAP, width - measure(right))} right={right} width={width} />
+  const pinned = keys.filter(({ isPinned }) => isPinned)
+  const fixed = [...back, ...listFixedKeys(state)]
+  const rights = fixed.map((_, dropped) => [GAP, ...keyHintsRow(fixed.slice(dropped))])
+  const right = rights.find(row => measure(row) + measure(joinRows(pinned.map(drawKey), GAP)) <= width) ?? []
+  const names = pinned.length > 0 && width >= MIN_WIDTH_WITH_NAMES ? nameSubjects(state) : { node: [], service: [] }
+  const room = width - measure(right) - measure([...names.node, ...names.service])
+  const shown = keys.slice(0, countFitting(keys.map(drawKey), GAP, room))
+  const drawGroup = (subject: BarKey['subject']): readonly Row[] => {
+    const own = shown.filter(key => (pinned.length === 0 ? null : key.subject) === subject).map(drawKey)
+    return own.length === 0 ? [] : [[...(subject === null ? [] : names[subject]), ...joinRows(own, GAP)]]
+  }
+  return (
+    <Bar
+      left={joinRows([...drawGroup('node'), ...drawGroup('service'), ...drawGroup(null)], GAP)}
+      right={right}
+      width={width}
+    />
+  )
+}
+
+/** Fits `: command  ? help`. */
+const MIN_RIGHT_WIDTH = 19
+
+const drawKey = ({ hint, isPossible }: BarKey): Row =>
+  isPossible ? keyHintsRow([hint]) : [span(hint.join(' '), QUIET)]
+
+const MIN_WIDTH_WITH_NAMES = 110
+const MAX_NAME_WIDTH = 18
+
+function nameSubjects(state: State): Readonly<Record<'node' | 'service', Row>> {
+  const { fitDomain, keepEnds } = typesetterOf(state)
+  const draw = (names: readonly string[], noun: string): Row => {
+    const name = names.length > 1 ? formatCount(names.length, noun) : textOfRow(fitDomain([span(names[0] ?? '')], 0))
+    return name === '' ? [] : [span(`${keepEnds(name, MAX_NAME_WIDTH)}: `, STRONG)]
+  }
+  return {
+    node: draw(
+      targetNodes(state).map(id => nodeTarget(state, id).name),
+      'node',
+    ),
+    service: draw(
+      targetServices(state).map(id => serviceTarget(state, id).name),
+      'service',
+    ),
+  }
 }
 
 const GAP = span('  ')

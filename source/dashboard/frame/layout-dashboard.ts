@@ -1,6 +1,9 @@
 import type { Area } from '../components/area.ts'
 import type { Row } from '../components/text/row.ts'
+import { isFormPrompt } from '../features/forms/form.ts'
+import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { isLogFullScreen } from '../screens/logs/log-options.ts'
+import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { bodySize } from '../state/terminal-size.ts'
 import { bannerRow } from './connection-text.ts'
@@ -8,6 +11,8 @@ import { bannerRow } from './connection-text.ts'
 /** The parts of a frame. `bodyTop`: the first row of the body. The event strip follows the body. */
 export type DashboardLayout = {
   readonly banner: Row | null
+  /** The overview has the banner among its problems, unless something covers them. */
+  readonly hasBannerRow: boolean
   /** A log fills the screen: there is no header and no event strip. */
   readonly isFullScreen: boolean
   readonly body: Area
@@ -19,15 +24,27 @@ export type DashboardLayout = {
 export function layoutDashboard(state: State): DashboardLayout {
   const banner = state.swarm.reading === null ? null : bannerRow(state)
   const isFullScreen = isLogFullScreen(state)
-  const bannerRows = banner === null ? 0 : 1
-  const { columns, rows, stripRows } = bodySize(state.ui.size, isFullScreen, bannerRows + countPastBarRows(state))
+  const hasBannerRow = banner !== null && (currentView(state).screen.kind !== 'overview' || isBodyCovered(state))
+  const bannerRows = Number(hasBannerRow)
+  const { columns, rows, stripRows } = bodySize(state, isFullScreen, bannerRows + countPastBarRows(state))
   return {
     banner,
+    hasBannerRow,
     isFullScreen,
     body: { width: columns, height: rows },
     stripRows,
     bodyTop: (isFullScreen ? 0 : 1) + bannerRows,
   }
+}
+
+function isBodyCovered(state: State): boolean {
+  const { isHelpOpen, prompt } = state.ui.navigation
+  return (
+    isHelpOpen ||
+    isFormPrompt(prompt) ||
+    state.swarm.operations.question !== null ||
+    visibleRecoveryCard(state) !== null
+  )
 }
 
 /** In history, the time bar takes one row above the keys. */

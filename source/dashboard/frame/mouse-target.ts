@@ -1,20 +1,22 @@
 import { TITLE_COLUMN, titleWidth } from '../components/area.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
 import type { PlacedPanel } from '../screens/panels/panel.ts'
 import { tabAt } from '../screens/panels/panel-title.ts'
 import type { ClickableRows } from '../screens/panels/use-list.ts'
 import { placePanels } from '../screens/place-panels.ts'
+import { panelNames } from '../screens/registry.ts'
 import type { MouseTarget } from '../state/event.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
-import { layoutCrumbs } from './crumbs-row.ts'
+import { layoutHeader } from './header.tsx'
 import { layoutDashboard } from './layout-dashboard.ts'
 
 /** The object of a click on this cell of the frame. Columns and rows start at 0. */
 export function targetAt(state: State, rows: ClickableRows, column: number, row: number): MouseTarget | null {
   if (isTerminalTooSmall(state.ui.size)) return null
   const { body, bodyTop, isFullScreen } = layoutDashboard(state)
-  if (!isFullScreen && row === bodyTop + body.height) return crumbAt(state, column)
+  if (!isFullScreen && row === 0) return findTabAt(state, column)
   if (state.swarm.reading === null && currentView(state).screen.kind !== 'contexts') return null
   const { top, bands } = placePanels(state, body)
   let y = row - bodyTop - top
@@ -30,8 +32,16 @@ export function targetAt(state: State, rows: ClickableRows, column: number, row:
   return null
 }
 
-function targetInPanel(state: State, rows: ClickableRows, placed: PlacedPanel, x: number, y: number): MouseTarget {
+function targetInPanel(
+  state: State,
+  rows: ClickableRows,
+  placed: PlacedPanel,
+  x: number,
+  y: number,
+): MouseTarget | null {
   const { panel, area } = placed
+  // The quorum and the charts cannot have the focus.
+  if (!panelNames(currentView(state).screen).includes(panel.name)) return null
   if (y === 0) {
     const tab = tabAt(state, placed, titleWidth(area), x - TITLE_COLUMN)
     return tab === null ? { kind: 'panel', panel: panel.name } : { kind: 'tab', panel: tab.name }
@@ -41,11 +51,11 @@ function targetInPanel(state: State, rows: ClickableRows, placed: PlacedPanel, x
   return id === undefined ? { kind: 'panel', panel: panel.name } : { kind: 'row', panel: panel.name, id }
 }
 
-function crumbAt(state: State, column: number): MouseTarget | null {
-  const at = column - STRIP_MARGIN
-  const crumbs = layoutCrumbs(state, state.ui.size.columns - 2 * STRIP_MARGIN)
-  const found = crumbs.find(({ from, width }) => at >= from && at < from + width)
-  return found?.depth == null ? null : { kind: 'crumb', depth: found.depth }
+function findTabAt(state: State, column: number): MouseTarget | null {
+  let left = column
+  for (const { row, target } of layoutHeader(state).tabs) {
+    left -= typesetterOf(state).measure(row)
+    if (left < 0) return target
+  }
+  return null
 }
-
-const STRIP_MARGIN = 1

@@ -95,7 +95,7 @@ function promptHint(state: State, { kind, text, valueRequest }: Prompt): string 
       : valueHint(valueRequest, state.swarm.reading.cluster)
   }
   if (kind === 'command') return commandHint(text)
-  if (state.ui.navigation.isHelpOpen) return 'a key, a command or a word: restart   Enter keep  Esc clear'
+  if (state.ui.navigation.isHelpOpen) return 'a key, a command or a word: drain   Enter keep  Esc clear'
   if (kind === 'filter') return filterHint(state) || HINTS.filter
   return HINTS[kind]
 }

@@ -1,28 +1,69 @@
 import type { KeyHint } from '../components/key-hints.tsx'
-import { activeKeyGroups } from '../features/navigation/active-keys.ts'
-import { findKeyBinding, type KeyBinding } from '../state/key-bindings.ts'
+import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import type { KeyBinding } from '../state/key-bindings.ts'
+import type { KeyGroup } from '../state/key-groups.ts'
 import { formatKey } from '../state/key-groups.ts'
-import { findKeyName } from '../state/key-hints.ts'
+import { findKeyName, listChangeBindings } from '../state/key-hints.ts'
+import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 import { isEventSearch, isSearchPanel } from './search.ts'
 
-/** The keys that have an effect at present, the most important first. A narrow bar drops them from the end. */
-export function listBarKeys(state: State): readonly KeyHint[] {
-  const groups = activeKeyGroups(state)
-  const { bindings } = state.settings
-  const isShown = (binding: KeyBinding) =>
-    binding.barLabel !== undefined &&
-    binding.name !== 'back' &&
-    !(state.past !== null && binding.group === 'time') &&
-    findKeyBinding(bindings, binding.keys[0] ?? '', groups) === binding &&
-    isUseful(state, binding)
-  const entries = bindings
-    .filter(isShown)
-    .map(binding => ({ binding, rank: rankInBar(state, binding) }))
+/** A key in the bar. `subject`: the kind of object that it acts on. `isPossible`: otherwise it only says why not. */
+export type BarKey = {
+  readonly hint: KeyHint
+  readonly subject: 'node' | 'service' | null
+  readonly isPinned: boolean
+  readonly isPossible: boolean
+}
+
+/**
+ * The keys that have an effect at present, the most important first. A narrow bar drops them from the end. The overview
+ * always has its pinned keys, unless nothing can be changed at all. The list ends with the first key beyond `maxWidth`.
+ */
+export function listBarKeys(state: State, maxWidth = Number.POSITIVE_INFINITY): readonly BarKey[] {
+  const keys = listPastKeys(state).map(toBarKey)
+  let width = 0
+  for (const { binding, key, isPinned } of listCandidates(state)) {
+    // Finding out whether a key is useful can take as long as running it.
+    if (width > maxWidth) break
+    const isPossible = isUseful(state, binding)
+    if (!isPossible && !isPinned) continue
+    const hint = toKeyHint(state, binding, key)
+    keys.push({ hint, subject: SUBJECTS[binding.group] ?? null, isPinned, isPossible })
+    width += `${hint[0]} ${hint[1]}  `.length
+  }
+  return keys
+}
+
+type Candidate = { readonly binding: KeyBinding; readonly key: string; readonly isPinned: boolean }
+
+/** The bindings with a label whose keys work here, in the order of the bar. */
+function listCandidates(state: State): readonly Candidate[] {
+  const isOverview = currentView(state).screen.kind === 'overview'
+  const canPin = isOverview && listChangeBindings(state).length > 0 && state.swarm.reading !== null
+  return state.settings.bindings
+    .filter(
+      ({ barLabel, name, group }) =>
+        barLabel !== undefined && name !== 'back' && !(state.past !== null && group === 'time'),
+    )
+    .flatMap(binding => {
+      const isPinned = canPin && binding.overviewKeys !== undefined
+      const key = binding.keys.slice(0, isPinned ? undefined : 1).find(own => findActiveBinding(state, own) === binding)
+      return key === undefined
+        ? []
+        : { binding, key, isPinned, rank: isPinned ? PINNED_RANK : rankInBar(state, binding) }
+    })
     .toSorted((one, other) => one.rank - other.rank)
-    .map(({ binding }) => toKeyHint(state, binding))
-  return [...listPastKeys(state), ...entries]
+}
+
+export const toBarKey = (hint: KeyHint): BarKey => ({ hint, subject: null, isPinned: false, isPossible: true })
+
+const PINNED_RANK = -3
+const SUBJECTS: Readonly<Partial<Record<KeyGroup, BarKey['subject']>>> = {
+  node: 'node',
+  machine: 'node',
+  service: 'service',
 }
 
 /** Urgent keys come first, then those of the screen or the node, then the keys of `COMMON_ORDER`. */
@@ -33,14 +74,14 @@ function rankInBar(state: State, binding: KeyBinding): number {
 const COMMON_ORDER: readonly string[] = [
   ...['skip', 'change-manner'],
   ...['logs', 'scale', 'force-update', 'shell', 'change-image', 'roll-back', 'open', 'why', 'remove-stack'],
-  ...['create-service', 'next-panel', 'overview', 'join', 'lanes', 'inspect', 'to-service', 'to-node'],
+  ...['create-service', 'next-panel', 'join', 'lanes', 'inspect', 'to-service', 'to-node'],
   ...['pause', 'cut', 'shut-down', 'remove-node', 'sort', 'pause-time', 'step-back', 'slower', 'faster', 'step'],
 ]
 
-function toKeyHint(state: State, binding: KeyBinding): KeyHint {
-  const { barKeys, formatBarLabel } = actionOf(binding)
-  return [barKeys?.(state) ?? formatKey(binding.keys[0] ?? ''), formatBarLabel?.(state) ?? binding.barLabel ?? '']
-}
+const toKeyHint = (state: State, binding: KeyBinding, key = binding.keys[0] ?? ''): KeyHint => [
+  formatKey(key),
+  actionOf(binding).formatBarLabel?.(state) ?? binding.barLabel ?? '',
+]
 
 /** Esc, if it leads somewhere. */
 export const listBackKey = (state: State): readonly KeyHint[] =>

@@ -2,6 +2,7 @@ import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { formatKey, formatKeyGroup, type KeyGroup } from '../state/key-groups.ts'
 import { keyHint } from '../state/key-hints.ts'
+import { currentView } from '../state/screen.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 import { explainForeignKey, explainForeignRefusal, explainTakenKey } from './foreign-keys.ts'
@@ -45,7 +46,11 @@ function explainMisplacedKey(state: State, key: string): string | null {
     return `${formatKey(key)} only works in simulations. This is a real swarm.`
   }
   if (first.effect !== undefined) {
-    return `${formatKey(key)} ${first.effect}. Select a ${first.group === 'machine' ? 'node' : first.group} first.`
+    const kind = first.group === 'machine' ? 'node' : first.group
+    // The overview has a selection in both of its lists.
+    const isListed = currentView(state).screen.kind === 'overview' && (kind === 'node' || kind === 'service')
+    const tab = isListed ? keyHint(state, 'next-panel', own => `Go to the ${kind}s with ${own}`) : ''
+    return `${formatKey(key)} ${first.effect}. ${tab || `Select a ${kind}`} first.`
   }
   const places = listPlaces(state, key)
   return `${formatKey(key)} only works ${places.join(' and ')}${places.length === 1 ? formatOpeningKey(state, first.group) : ''}`

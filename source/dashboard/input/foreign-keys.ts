@@ -1,6 +1,6 @@
-import { activeKeyGroups } from '../features/navigation/active-keys.ts'
+import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import type { Action } from '../state/action.ts'
-import { findKeyBinding, type KeyBinding } from '../state/key-bindings.ts'
+import type { KeyBinding } from '../state/key-bindings.ts'
 import { formatKey } from '../state/key-groups.ts'
 import type { State } from '../state/state.ts'
 import { actionOf, isUseful } from './key-actions.ts'
@@ -16,7 +16,7 @@ const PHRASES = {
   first: 'goes to the top',
   'flip-sort': 'reverses the sort',
   fold: 'folds',
-  'force-update': 'restarts the service',
+  'force-update': 'force-updates',
   full: 'fills the screen',
   inspect: 'shows the YAML',
   last: 'goes to the end',
@@ -116,12 +116,11 @@ type Hint = { readonly binding: KeyBinding; readonly text: string }
 function listHints(state: State, key: string): readonly Hint[] {
   const foreign = findForeignKey(key)
   const { bindings } = state.settings
-  const groups = activeKeyGroups(state)
   return (foreign !== undefined && 'names' in foreign ? foreign.names : []).flatMap(name => {
     const binding = bindings.find(other => other.name === name)
-    const own = binding?.keys.find(other => findKeyBinding(bindings, other, groups) === binding)
+    const own = binding?.keys.find(other => findActiveBinding(state, other) === binding)
     if (binding === undefined || own === undefined) return []
-    return { binding, text: `${actionOf(binding).barKeys?.(state) ?? formatKey(own)} ${PHRASES[name]}` }
+    return { binding, text: `${formatKey(own)} ${PHRASES[name]}` }
   })
 }
 

@@ -29,15 +29,14 @@ import { findLogSubject } from '../screens/logs/find-log-subject.ts'
 import { focusedPanel, panelNames, rowIds, sortableColumns } from '../screens/registry.ts'
 import { findInspectedObject, findSelectedTask } from '../screens/selection.ts'
 import type { Action, CommandObjectKind } from '../state/action.ts'
-import { notify, withNavigation, withUi } from '../state/change-state.ts'
+import { notify, withNavigation } from '../state/change-state.ts'
 import { andThen, type Step, stay } from '../state/effect.ts'
-import { formatKey } from '../state/key-groups.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { explainMissingTasks, explainReadOnlyPast } from '../state/read-only-reason.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { formatTimeWindow, MINUTE_MS } from '../state/time-window.ts'
 import { goToHit, move, moveSideways, openOrFold } from './move-in-panel.ts'
+import { changeWindow, switchMeasuring } from './preferences.ts'
 import { quit } from './quit.ts'
 import { openSearchOrFilter, searchHelp } from './search.ts'
 
@@ -58,12 +57,7 @@ export const GENERAL_KEYS: readonly Action[] = [
     run: state => stay(withNavigation(searchHelp(state, ''), { isHelpOpen: true })),
     command: { name: 'help', aliases: ['h'], description: 'all keys' },
   }),
-  {
-    ...screenKey('overview', '1', 'overview'),
-    barLabel: 'screens',
-    barKeys: formatScreenKeys,
-    isUseful: state => currentView(state).screen.kind === 'overview' && hasData(state),
-  },
+  screenKey('overview', '1', 'overview'),
   screenKey('nodes', '2', 'nodes'),
   screenKey('services', '3', 'services'),
   screenKey('tasks', '4', 'all tasks, problems first'),
@@ -141,6 +135,8 @@ export const GENERAL_KEYS: readonly Action[] = [
     barLabel: 'open',
     run: state => (currentView(state).focus === 'contexts' ? openSelectedContext(state) : openOrFold(state)),
     isUseful: canOpen,
+    formatBarLabel: state => (currentView(state).focus === 'problems' ? 'explain' : 'open'),
+    isUrgent: state => currentView(state).focus === 'problems',
   }),
   key('back', ['esc'], 'clear marks or filter, then go back', {
     barLabel: 'back',
@@ -161,8 +157,16 @@ export const GENERAL_KEYS: readonly Action[] = [
     isUseful: state => hasData(state) && panelNames(currentView(state).screen).length > 1,
   }),
   key('previous-panel', ['shift+tab'], 'previous panel', { run: state => stay(moveFocus(state, -1)) }),
-  key('shorter-window', ['<'], 'shorter time span', { run: state => stay(changeWindow(state, -1)) }),
+  key('shorter-window', ['<'], 'shorter time span; after the shortest, follow the latest events', {
+    run: state => stay(changeWindow(state, -1)),
+  }),
   key('longer-window', ['>'], 'longer time span', { run: state => stay(changeWindow(state, 1)) }),
+  key('measure', ['%'], 'measure CPU and memory on the overview, or stop; logs in to the nodes', {
+    yieldsKeys: true,
+    run: state => stay(switchMeasuring(state)),
+    whyNot: explainReadOnlyPast,
+    command: { name: 'measure', description: 'measure CPU and memory on the overview, or stop' },
+  }),
   key('rebalance', ['B'], 'rebalance tasks across nodes', { run: state => stay(openRebalance(state)) }),
   key('down', ['down', 'j'], 'down', { run: state => move(state, 'row', 1) }),
   key('up', ['up', 'k'], 'up', { run: state => move(state, 'row', -1) }),
@@ -213,14 +217,6 @@ function screenKey(screen: string, digit: string, description: string): Action {
   return key(screen, [digit], description, { run: state => stay(goTo(state, { kind: screen })) })
 }
 
-/** The first and last key of all screens: `1-9`. */
-function formatScreenKeys({ settings: { bindings } }: State): string {
-  const keys = SCREENS_WITH_KEYS.flatMap(name => bindings.find(binding => binding.name === name)?.keys[0] ?? [])
-  return [keys[0], keys.at(-1)].map(first => formatKey(first ?? '')).join('-')
-}
-
-const SCREENS_WITH_KEYS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']
-
 const hasData = (state: State): boolean => state.swarm.reading !== null
 
 const countRows = (state: State): number => rowIds(state, currentView(state).focus).length
@@ -232,7 +228,7 @@ function canOpen(state: State): boolean {
   return focus !== 'events' && findTarget(state, focus) !== null
 }
 
-const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor'])
+const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor', 'problems'])
 
 function hasSomethingToClear(state: State): boolean {
   const { focus, filter, marks, logOptions } = currentView(state)
@@ -260,18 +256,4 @@ function leaveHome(state: State): Step {
   if (state.past === null) return stopTrackingLast(state)
   if (state.past.live !== null) return goToNow(state)
   return stay(notify(state, 'info', `This is a recording${keyHint(state, 'leave', key => `: ${key} quits`)}`))
-}
-
-/** The lengths of time lines in milliseconds. `null`: everything that is known. */
-const WINDOWS: readonly (number | null)[] = [1, 5, 15, 30, 60, 180, 360, 720, 1440]
-  .map<number | null>(minutes => minutes * MINUTE_MS)
-  .concat(null)
-
-/** Makes all time lines longer or shorter. */
-function changeWindow(state: State, direction: 1 | -1): State {
-  const index = WINDOWS.indexOf(state.ui.preferences.windowMs)
-  const next = WINDOWS[Math.min(WINDOWS.length - 1, Math.max(0, index + direction))]
-  if (next === undefined) return state
-  const changed = withUi(state, { preferences: { ...state.ui.preferences, windowMs: next } })
-  return notify(changed, 'info', `Time span: ${formatTimeWindow(changed)}`)
 }

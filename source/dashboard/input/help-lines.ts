@@ -88,9 +88,9 @@ export function maxHelpOffset(state: State): number {
 }
 
 /** The number of visible lines. A connection problem takes a line above the help, and the past takes one below it. */
-export function helpHeight({ ui: { size }, swarm: { polling }, past }: State): number {
-  const otherRows = (polling.link.kind === 'live' ? 0 : 1) + (past === null ? 0 : 1)
-  return Math.max(1, bodySize(size, false, otherRows).rows - BORDER_ROWS)
+export function helpHeight(state: State): number {
+  const otherRows = (state.swarm.polling.link.kind === 'live' ? 0 : 1) + (state.past === null ? 0 : 1)
+  return Math.max(1, bodySize(state, false, otherRows).rows - BORDER_ROWS)
 }
 
 function isPossibleInPast(state: State, binding: KeyBinding): boolean {

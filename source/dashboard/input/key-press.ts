@@ -1,6 +1,6 @@
 import { pressSwitchKey } from '../features/deploy/plan-command.ts'
 import { withdrawAbort } from '../features/maintenance/maintenance-keys.ts'
-import { activeKeyGroups } from '../features/navigation/active-keys.ts'
+import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { OWN_ALT_KEYS } from '../features/navigation/line-edit.ts'
 import { pageStep } from '../features/navigation/page-step.ts'
 import { storeSelections } from '../features/navigation/views.ts'
@@ -125,7 +125,7 @@ export function onPasted(state: State, text: string): Step {
 }
 
 function pressBoundKey(before: State, key: string): Step {
-  const binding = findKeyBinding(before.settings.bindings, key, activeKeyGroups(before))
+  const binding = findActiveBinding(before, key)
   const state = binding?.group === 'maintenance' ? before : withdrawAbort(before)
   if (state !== before) return stay(notify(state, 'info', 'The maintenance was not aborted'))
   const action = binding === null ? findForeignAction(state, key) : actionOf(binding)

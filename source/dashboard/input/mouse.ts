@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { scrollLog } from '../features/logs/log-keys.ts'
 import {
   goBack,
+  goTo,
   goToDepth,
   isHome,
   moveSelectionByRows,
@@ -21,7 +22,7 @@ import { pressKey } from './key-press.ts'
 import { openOrFold } from './move-in-panel.ts'
 
 /**
- * A click selects a row, and opens it if it is already selected. A click on a title or a breadcrumb goes there. The
+ * A click selects a row, and opens it if it is already selected. A click on a title, a tab or a step of the path goes there. The
  * right button goes back. Clicks never answer a question or change the swarm, because they are often accidental.
  */
 export function onClicked(before: State, target: MouseTarget | null, button: 'left' | 'right'): Step {
@@ -52,6 +53,8 @@ function openTarget(state: State, target: MouseTarget): State {
       return selectRow(state, target.panel, null)
     case 'crumb':
       return goToDepth(state, target.depth)
+    case 'screen':
+      return goTo(state, { kind: target.name })
     default:
       return assertNever(target)
   }
@@ -68,7 +71,7 @@ export function onWheeled(state: State, target: MouseTarget | null, steps: numbe
   const rows = steps * WHEEL_ROWS
   if (state.ui.navigation.isHelpOpen)
     return repeat(state, rows, current => pressHelpKey(current, rows > 0 ? 'down' : 'up'))
-  if (target === null || target.kind === 'crumb' || isScreenCovered(state)) return state
+  if (target === null || !('panel' in target) || isScreenCovered(state)) return state
   if (target.panel === 'logs') return repeat(state, rows, current => scrollLog(current, 'row', rows > 0 ? 1 : -1))
   return moveSelectionByRows(storeSelections(state), target.panel, rows)
 }

@@ -1,7 +1,12 @@
+import { scaleStart } from '../components/slots/time-scale.ts'
+import { findShownScale } from '../screens/place-panels.ts'
 import type { PromptCommand } from '../state/action.ts'
 import { notify, withUi } from '../state/change-state.ts'
+import { swarmNow } from '../state/clock.ts'
 import { stay } from '../state/effect.ts'
+import { isMeasuring } from '../state/node-reports.ts'
 import { type Preferences, type State, THEME_NAMES } from '../state/state.ts'
+import { fixedWindowMs, formatTimeWindow, MINUTE_MS } from '../state/time-window.ts'
 
 export const PREFERENCE_COMMANDS: readonly PromptCommand[] = [
   {
@@ -44,3 +49,33 @@ function switchMouse(state: State, word: string): State {
 
 const withPreferences = (state: State, change: Partial<Preferences>): State =>
   withUi(state, { preferences: { ...state.ui.preferences, ...change } })
+
+export function switchMeasuring(state: State): State {
+  const isOn = !isMeasuring(state)
+  const text = isOn ? 'The overview reads CPU and memory from the nodes' : 'The overview has stopped measuring'
+  return notify(withPreferences(state, { isMeasuring: isOn }), 'info', text)
+}
+
+/**
+ * Makes all time lines longer or shorter than they are on the screen. Before the shortest span comes the one that
+ * follows the latest events.
+ */
+export function changeWindow(state: State, direction: 1 | -1): State {
+  const { windowMs } = state.ui.preferences
+  const shown = windowMs === 'latest' ? findShownScale(state) : null
+  const spanMs = shown === null ? (fixedWindowMs(state) ?? Number.POSITIVE_INFINITY) : shown.cells * shown.cellMs
+  const reachMs = shown === null ? spanMs : Math.max(spanMs, swarmNow(state) - scaleStart(shown))
+  const longer = WINDOWS_MS.find(ms => ms > reachMs * ROUNDING) ?? null
+  const shorter = WINDOWS_MS.findLast(ms => ms * ROUNDING < spanMs) ?? (windowMs === 'latest' ? MINUTE_MS : 'latest')
+  const next = direction === 1 ? longer : shorter
+  const changed = withPreferences(state, { windowMs: next })
+  return notify(
+    changed,
+    'info',
+    `Time span: ${next === 'latest' ? 'follows the latest events' : formatTimeWindow(changed)}`,
+  )
+}
+
+const WINDOWS_MS = [1, 5, 15, 30, 60, 180, 360, 720, 1440].map(minutes => minutes * MINUTE_MS)
+/** The span of a scale is a whole number of cells. */
+const ROUNDING = 1.02

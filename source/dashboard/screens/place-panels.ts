@@ -1,6 +1,8 @@
 import type { Area } from '../components/area.ts'
+import type { TimeScale } from '../components/slots/time-scale.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
+import { bodySize } from '../state/terminal-size.ts'
 import { placeAlone } from './panels/layout.ts'
 import type { ScreenLayout } from './panels/panel.ts'
 import { findScreen } from './registry.ts'
@@ -17,4 +19,11 @@ export function isObjectMissing(state: State): boolean {
   const { screen } = currentView(state)
   const cluster = state.swarm.reading?.cluster
   return cluster !== undefined && findScreen(screen).exists?.(screen, cluster) === false
+}
+
+/** The scale of the time lines on the screen. `null` if it has none. */
+export function findShownScale(state: State): TimeScale | null {
+  const { columns, rows } = bodySize(state)
+  const placed = placePanels(state, { width: columns, height: rows }).bands.flat()
+  return placed.flatMap(({ panel, area }) => panel.timeScale?.({ state, area }) ?? [])[0] ?? null
 }

@@ -18,8 +18,6 @@ export type Action = KeyBinding & {
   readonly isUseful?: (state: State) => boolean
   /** For the hint that a row must be selected first: `drains a node`. */
   readonly effect?: string
-  /** Replaces the key in the key bar: `1-9`. */
-  readonly barKeys?: (state: State) => string
   /** Replaces `barLabel` if the label depends on the state. */
   readonly formatBarLabel?: (state: State) => string
   /** Whether the user probably needs the action now. It then comes first in the key bar. */

@@ -162,3 +162,4 @@ export type MouseTarget =
   | { readonly kind: 'panel'; readonly panel: string }
   | { readonly kind: 'tab'; readonly panel: string }
   | { readonly kind: 'crumb'; readonly depth: number }
+  | { readonly kind: 'screen'; readonly name: string }

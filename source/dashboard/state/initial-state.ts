@@ -98,7 +98,8 @@ export const DEFAULT_PREFERENCES: Preferences = {
   hasBell: false,
   hasMouse: false,
   theme: 'safe',
-  windowMs: 15 * 60_000,
+  windowMs: 'latest',
+  isMeasuring: null,
 }
 
 /** If this program started the simulation, its control socket can be used before the first reading. */

@@ -16,6 +16,8 @@ export type KeyBinding = {
   readonly barLabel?: string
   /** The action loses a default key that the user's configuration gives to another one. Otherwise that is an error. */
   readonly yieldsKeys?: true
+  /** The keys that work on the overview whichever panel has the focus, unless they have another meaning there. */
+  readonly overviewKeys?: readonly string[]
 }
 
 /** The binding of a key in these groups. Earlier groups take precedence, and `group` does over `alsoIn`. */
@@ -23,6 +25,7 @@ export function findKeyBinding(
   bindings: readonly KeyBinding[],
   key: string,
   groups: readonly KeyGroup[],
+  isOverview = false,
 ): KeyBinding | null {
   const candidates = bindingsByKey(bindings).get(key) ?? []
   for (const field of ['group', 'alsoIn'] as const) {
@@ -31,7 +34,7 @@ export function findKeyBinding(
       if (found !== undefined) return found
     }
   }
-  return null
+  return (isOverview && candidates.find(({ overviewKeys }) => overviewKeys?.includes(key))) || null
 }
 
 /** The key bar looks up the key of every action for each frame. */

@@ -12,6 +12,7 @@ import type { Task } from '../../swarm/snapshot/task.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import { findKeyName } from './key-hints.ts'
 import type { NodeReports, Reported, TrendSample } from './observations.ts'
+import { isSimulated } from './simulation.ts'
 import type { State } from './state.ts'
 
 export const NO_NODE_REPORTS: NodeReports = { usage: new Map(), health: new Map() }
@@ -94,3 +95,14 @@ export function measureUsedShares({ usage }: NodeReports, now: number): Pick<Tre
   const [usedCpu, usedMemory] = [measureUsedShare(usages, 'nanoCpus'), measureUsedShare(usages, 'memoryBytes')]
   return { ...(usedCpu !== null && { usedCpu }), ...(usedMemory !== null && { usedMemory }) }
 }
+
+/**
+ * Whether the overview reads CPU and memory from the nodes. It logs in to real ones only if the user has asked.
+ * Simulated nodes need no login, but a request for each task, which only a small swarm makes cheap.
+ */
+export function isMeasuring(state: State): boolean {
+  const { nodes = [], services = [] } = state.swarm.reading?.cluster ?? {}
+  return state.ui.preferences.isMeasuring ?? (isSimulated(state) && nodes.length + services.length <= MAX_SMALL_SWARM)
+}
+
+const MAX_SMALL_SWARM = 20

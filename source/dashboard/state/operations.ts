@@ -53,6 +53,8 @@ export type OpenQuestion = {
   readonly question: Question
   /** The answer that Enter gives, unless a name must be typed. */
   readonly selectedAnswer: 'yes' | 'no'
+  /** No was preselected whatever the risks are. A question that replaces this one keeps that. */
+  readonly isNoPreselected?: true
   /** The user said yes, and the operation waits for its plan or for the next reading. */
   readonly isConfirmed: boolean
   /** The last key if it did not answer the question. */

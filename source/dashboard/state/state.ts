@@ -145,8 +145,10 @@ export type Preferences = {
   readonly hasBell: boolean
   readonly hasMouse: boolean
   readonly theme: ThemeName
-  /** The time span of time lines. `null`: everything that is known. */
-  readonly windowMs: number | null
+  /** The time span of time lines. `latest`: it follows the latest events. `null`: everything that is known. */
+  readonly windowMs: number | 'latest' | null
+  /** Whether the overview reads CPU and memory from the nodes. `null`: only in a small simulation. */
+  readonly isMeasuring: boolean | null
 }
 
 export type ThemeName = (typeof THEME_NAMES)[number]

@@ -1,3 +1,6 @@
+import type { StateWithViews } from './screen.ts'
+import { currentView } from './screen.ts'
+
 /** In cells. */
 export type TerminalSize = { readonly columns: number; readonly rows: number }
 
@@ -16,12 +19,15 @@ export function isTerminalTooSmall({ columns, rows }: TerminalSize): boolean {
  * the key bar is visible. `extraRows`: the height of temporary rows, such as an error.
  */
 export function bodySize(
-  { columns, rows }: TerminalSize,
+  state: StateWithViews & { readonly ui: { readonly size: TerminalSize } },
   isFullScreen = false,
   extraRows = 0,
 ): TerminalSize & { readonly stripRows: number } {
+  const { columns, rows } = state.ui.size
   if (isFullScreen) return { columns, rows: Math.max(0, rows - KEY_BAR_ROWS - extraRows), stripRows: 0 }
-  const stripRows = Math.min(6, Math.max(1, Math.floor((rows - 24) / 3)))
+  // The overview has a panel for events if there is room.
+  const stripRows =
+    currentView(state).screen.kind === 'overview' ? 1 : Math.min(6, Math.max(1, Math.floor((rows - 24) / 3)))
   return { columns, rows: Math.max(0, rows - HEADER_ROWS - stripRows - KEY_BAR_ROWS - extraRows), stripRows }
 }
 

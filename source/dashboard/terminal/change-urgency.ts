@@ -1,3 +1,4 @@
+import { isSameData } from '../../basics/objects.ts'
 import { isArmed } from '../features/operations/ask-question.ts'
 import { isPlanAwaited } from '../features/operations/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
@@ -7,8 +8,8 @@ import { lacksTasks } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
 
 /**
- * How soon a change must be drawn. `answer`: the user waits for it. `news`: visible data has changed. `time`: only ages,
- * charts and the round trip can have changed. `nothing`: the frame would look the same.
+ * How soon a change must be drawn. `answer`: the user waits for it. `news`: visible data has changed. `time`: only ages
+ * and charts can have changed. `nothing`: the frame would look the same.
  */
 export type Urgency = 'answer' | 'news' | 'time' | 'nothing'
 
@@ -81,7 +82,9 @@ function isVisible(drawn: State, state: State): boolean {
       'isRequesting',
       'nextRequestAt',
       'clock',
+      'status',
     ]) ||
+    hasOtherStatus(drawn, state) ||
     differs(drawn.past, state.past, ['realNow', 'momentShownAt', 'lastRequestId', 'live']) ||
     drawn.past?.live?.polling.link !== state.past?.live?.polling.link
   )
@@ -96,6 +99,14 @@ function hasOtherContent(drawn: State, state: State): boolean {
     diagnosisOf(drawn) !== diagnosisOf(state) ||
     problemsOf(drawn) !== problemsOf(state)
   )
+}
+
+/** Each status of a simulation is a new object. At the speed of real time, its clock is not on the screen. */
+function hasOtherStatus(drawn: State, state: State): boolean {
+  const [before, after] = [drawn.swarm.simulation?.status ?? null, state.swarm.simulation?.status ?? null]
+  if (before === after) return false
+  if (before === null || after === null || after.speed !== 1 || after.isPaused) return true
+  return !isSameData({ ...before, now: '' }, { ...after, now: '' })
 }
 
 /** The header shows that an engine is reachable while its reading takes long. */

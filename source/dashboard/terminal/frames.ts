@@ -24,7 +24,7 @@ export type Frames = {
 const DELAY_MS = { answer: 0, news: 40, time: 250 } as const satisfies Partial<Record<Urgency, number>>
 
 /**
- * Time alone changes ages, charts and the round trip. While the screen shows seconds, it changes within `TICKING_MS`,
+ * Time alone changes ages and charts. While the screen shows seconds, it changes within `TICKING_MS`,
  * and each second gets a frame. A screen that has been still for longer gets one only with every tenth tick.
  */
 const TICKING_MS = 2_500
@@ -66,7 +66,7 @@ export function drawOnChange(options: {
   }
 
   function onShown(lines: readonly string[]): void {
-    // A new round trip in the header is no sign that the screen shows seconds again.
+    // A change in the header is no sign that the screen shows seconds again.
     if (drawnAt - changedAt <= TICKING_MS || !isSameList(lines.slice(1), shownLines.slice(1))) changedAt = drawnAt
     shownLines = lines
   }
@@ -92,7 +92,7 @@ export function drawOnChange(options: {
   }
 }
 
-/** From this age of a reading on, the header counts its seconds. */
+/** Soon after this age of a reading, the header counts its seconds. */
 const FRESH_MS = 1_500
 
 const isFresh = ({ now, swarm: { reading } }: State): boolean => reading !== null && now - reading.receivedAt < FRESH_MS

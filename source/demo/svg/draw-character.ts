@@ -34,6 +34,13 @@ const OUTLINES: Readonly<Record<string, (left: number) => string>> = {
   '●': left => drawCircle(left, 3.2, 1),
   // The inner circle has the opposite direction, so that it becomes a hole.
   '○': left => drawCircle(left, 3.2, 1) + drawCircle(left, 2.1, 0),
+  '◐': left => `${drawCircle(left, 3.2, 1)}M${formatPoint(left + MIDDLE_X, MIDDLE_Y + 2.1)}a2.1 2.1 0 0 0 0-4.2z`,
+  '◆': left => `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 4)}l4 4-4 4-4-4z`,
+  '■': left => `M${formatPoint(left + MIDDLE_X - 3, MIDDLE_Y - 3)}h6v6h-6z`,
+  '★': left =>
+    `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 4.4)}l1.1 3h3.1l-2.4 2 .9 3.1-2.7-1.8-2.7 1.8 .9-3.1-2.4-2h3.1z`,
+  '✗': left =>
+    `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 1.2)}l2.4-2.4 1.2 1.2-2.4 2.4 2.4 2.4-1.2 1.2-2.4-2.4-2.4 2.4-1.2-1.2 2.4-2.4-2.4-2.4 1.2-1.2z`,
   '▲': left => `M${formatPoint(left + MIDDLE_X, MIDDLE_Y - 3.5)}l3.7 6.5h-7.4z`,
 }
 

@@ -47,7 +47,7 @@ export function formatShortReplicas(entry: ClusterService): string {
   return completed === null ? formatRatio(entry) : `${formatRatio(entry)} (${completed})`
 }
 
-const formatRatio = (entry: ClusterService): string =>
+export const formatRatio = (entry: ClusterService): string =>
   isJob(entry.service) ? formatDockerRatio(entry) : `${entry.running}/${entry.desired}`
 
 /** REPLICAS as in `docker service ls`, which also counts stopping tasks. */
@@ -55,7 +55,7 @@ export const formatDockerRatio = ({ dockerCounts }: ClusterService): string =>
   `${dockerCounts.running}/${dockerCounts.desired}`
 
 /** The completions of a job; `null` for other services. The desired count of a global job excludes completed tasks. */
-function formatCompletions({ service, dockerCounts }: ClusterService): string | null {
+export function formatCompletions({ service, dockerCounts }: ClusterService): string | null {
   switch (service.mode.kind) {
     case 'replicated-job':
       return `${dockerCounts.completed}/${service.mode.totalCompletions}`

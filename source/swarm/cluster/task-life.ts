@@ -34,7 +34,7 @@ export const toObservedTask = (task: Task): ObservedTask => ({
 /** A period in which a task did the same thing. Milliseconds since 1970; `to` is infinite while the period lasts. */
 export type TaskPhase = { readonly doing: Activity; readonly from: number; readonly to: number }
 
-/** `waiting`: for a node or for the restart delay. `lost`: on a node that does not report to Swarm. */
+/** `waiting`: for a node, for the restart delay or for the old task to stop. `lost`: on a node that does not report to Swarm. */
 type Activity = 'waiting' | 'starting' | 'running' | 'lost'
 
 /**
@@ -58,7 +58,8 @@ function findKnownPhases({ task, earlierStates }: ObservedTask, endsAt: number):
     at,
   }))
   const creation = {
-    doing: first.state === 'running' ? ('starting' as const) : (activities[0]?.doing ?? 'starting'),
+    doing:
+      first.state === 'running' ? guessBeforeRunning(first.at - task.createdAt) : (activities[0]?.doing ?? 'starting'),
     at: task.createdAt,
   }
   const all = [creation, ...activities]
@@ -69,18 +70,29 @@ function findKnownPhases({ task, earlierStates }: ObservedTask, endsAt: number):
       to: Math.min(all[index + 1]?.at ?? endsAt, endsAt),
     }))
     .filter(({ from, to }) => to > from)
+    .reduce(joinEqualPhases, [])
 }
+
+function joinEqualPhases(phases: readonly TaskPhase[], next: TaskPhase): readonly TaskPhase[] {
+  const last = phases.at(-1)
+  return last?.doing === next.doing ? phases.with(-1, { ...last, to: next.to }) : [...phases, next]
+}
+
+/** A node dates its running tasks again when it reconnects, so a much later time is no sign of a slow start. */
+const guessBeforeRunning = (ms: number): Activity => (ms > MAX_UNOBSERVED_START_MS ? 'running' : 'starting')
+
+const MAX_UNOBSERVED_START_MS = 5 * 60_000
 
 function activityDuring(state: TaskState): Activity {
   switch (state) {
     case 'new':
     case 'allocated':
     case 'pending':
+    case 'ready':
       return 'waiting'
     case 'assigned':
     case 'accepted':
     case 'preparing':
-    case 'ready':
     case 'starting':
       return 'starting'
     case 'running':

@@ -37,6 +37,7 @@ time: utc
 zone-label: example.com/hall
 bell: true
 mouse: false
+measure: true
 columns: { nodes: [hostname, status], services: name, tasks: 'name, image' }
 read-only: true
 ascii: false
@@ -50,6 +51,7 @@ color: false
       zoneLabel: 'example.com/hall',
       hasBell: true,
       hasMouse: false,
+      isMeasuring: true,
       columns: { nodes: ['hostname', 'status'], services: ['name'], tasks: ['name', 'image'] },
       isReadOnly: true,
       isAscii: false,
@@ -105,6 +107,11 @@ describe('keys', () => {
         ['shell', []],
       ],
     )
+  })
+
+  test('take % from measure without a clash', () => {
+    const { bindings = [] } = parse('keys: { why: "%" }')
+    assert.deepEqual(bindings.find(({ name }) => name === 'measure')?.keys, [])
   })
 
   test('take Z from revert-deploy without a clash', () => {

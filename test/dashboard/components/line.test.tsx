@@ -44,7 +44,7 @@ for (const isTableRow of [false, true]) {
   test(`${kind} has the colours of the theme for the terminal of the frame`, () => {
     const line = <Line isTableRow={isTableRow}>{[span('a', DANGER), span('b', QUIET)]}</Line>
     const stylesAt = depth => readCells(renderLines(line, { depth })[0] ?? '').map(({ style }) => style)
-    assert.deepEqual(stylesAt(256), ['1;38;5;208', '38;5;246'])
+    assert.deepEqual(stylesAt(256), ['1;38;5;202', '38;5;246'])
     assert.deepEqual(stylesAt(16), ['1;91', '2'])
     assert.deepEqual(stylesAt(1), ['', ''])
   })

@@ -37,13 +37,25 @@ test('the focus is visible without colours, also in ASCII', () => {
   assert.equal(renderLines(panel({}), { isAscii: true })[0], '+- Nodes ----------+')
 })
 
-test('the border has the colour of keys in focus, and is quiet otherwise', () => {
+test('the border has the colour of keys in focus, and is faint otherwise', () => {
   const stylesOf = (props, depth) => [
     ...new Set(readCells(renderLines(panel(props), { depth })[1] ?? '').map(({ style }) => style)),
   ]
-  assert.deepEqual(stylesOf({ isFocused: true }, 256), ['1;38;5;80'])
-  assert.deepEqual(stylesOf({}, 256), ['38;5;246'])
+  assert.deepEqual(stylesOf({ isFocused: true }, 256), ['1;38;5;117'])
+  assert.deepEqual(stylesOf({}, 256), ['38;5;240'])
   assert.deepEqual(stylesOf({}, 16), ['2'])
+})
+
+test('a caption lies over the lower border, and is cut before the corner', () => {
+  const linesWith = (text: string) => renderLines(panel({ height: 3, caption: [span(text)] }, 'm1')).slice(1)
+  assert.deepEqual(linesWith(' 2 more '), ['│ m1               │', '└─ 2 more ─────────┘'])
+  assert.equal(linesWith('1234567890123456')[1], '└─1234567890123456─┘')
+  assert.equal(linesWith('12345678901234567')[1], '└─123456789012345…─┘')
+})
+
+test('a caption stays in the border of a panel with a footer', () => {
+  const lines = renderLines(panel({ height: 3, caption: [span(' now ')], footer: [[span('exit code 1')]] }))
+  assert.deepEqual(lines.slice(1), ['└─ now ────────────┘', ' exit code 1'])
 })
 
 test('a panel never takes more rows than it is given', () => {

@@ -16,7 +16,7 @@ const since = NOW - 14 * SECOND
 const refused = { kind: 'refused', address: '10.0.0.1:2375' } as const
 
 const CASES: readonly (readonly [link: ConnectionStatus, header: string, banner: string | null])[] = [
-  [{ kind: 'live' }, '● live 1 s ·  10 ms', null],
+  [{ kind: 'live' }, '● live', null],
   [{ kind: 'connecting', since }, '○ connecting 14 s', 'Data is 16 s old · connecting to ssh://ops@m1'],
   [{ kind: 'late', since }, '○ no answer for 14 s', 'Data is 16 s old · checking if ssh://ops@m1 is still up'],
   [
@@ -71,18 +71,16 @@ test('the header shows "no swarm" for an engine that is not in a swarm', () => {
   assert.match(textOf(linkRow(stateOf({ link }))) ?? '', /^○ no swarm \d+ s$/)
 })
 
-test('the header rounds the age of the data and the round-trip time', () => {
-  const formatHeader = (readAgoMs: number, roundTripMs: number) => {
-    const state = stateOf({ readAgoMs })
-    return textOf(
-      linkRow(
-        withSwarm(state, { reading: state.swarm.reading === null ? null : { ...state.swarm.reading, roundTripMs } }),
-      ),
-    )
+test('the header shows the age of the data from three seconds on, and always if the interval is longer', () => {
+  for (const [readAgoMs, intervalMs, header] of [
+    [2999, 1000, '● live'],
+    [3000, 1000, '● live,  3 s old'],
+    [1400, 3000, '● live'],
+    [1400, 4000, '● live,  1 s old'],
+    [11_600, 15_000, '● live, 12 s old'],
+  ] as const) {
+    assert.equal(textOf(linkRow(stateOf({ readAgoMs, settings: { intervalMs } }))), header)
   }
-  assert.equal(formatHeader(0, 11.2), '● live 1 s ·  10 ms')
-  assert.equal(formatHeader(1400, 14.9), '● live 1 s ·  10 ms')
-  assert.equal(formatHeader(2600, 0.3), '● live 3 s ·   1 ms')
 })
 
 test('the banner names unreachable managers during an election, but not in a simulation', () => {
@@ -115,14 +113,14 @@ test('the banner explains a switch to another host in a real swarm, but not in a
 
 test('the header shows "paused" instead of "live" for a paused simulation', () => {
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status: apiSimulation({ isPaused: true }) }
-  assert.equal(textOf(linkRow(stateOf({ change: { simulation } }))), '● paused 1 s ·  10 ms')
+  assert.equal(textOf(linkRow(stateOf({ change: { simulation } }))), '● paused')
 })
 
 test('the header shows the age of the tasks in a large swarm', () => {
   const tasks = apiTasks('api', Array(1_001).fill('m1'))
   const state = stateOf({ reading: { ...wellReading, tasks } })
   const read = withSwarm(state, { polling: { ...state.swarm.polling, allTasksReadAt: NOW - 7 * SECOND } })
-  assert.equal(textOf(linkRow(read)), '● live 1 s · tasks  7 s ·  10 ms')
+  assert.equal(textOf(linkRow(read)), '● live, tasks  7 s old')
 })
 
 test('the banner names a manager in the swarm state "error" and how to fix it', () => {

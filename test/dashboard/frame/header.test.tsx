@@ -3,18 +3,27 @@ import { test } from 'node:test'
 import { Header } from '../../../source/dashboard/frame/header.tsx'
 import { appWith } from '../../helpers/app.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
+import { frameOf } from '../../helpers/frame.tsx'
 import { renderLines } from '../../helpers/render-component.tsx'
 
-test('the header names the swarm at the left, and the connection at the right', () => {
-  const [line, ...more] = renderLines(<Header />, { state: appWith(wellReading).state, columns: 90 })
-  assert.match(
-    line ?? '',
-    /^ swarmtop ─ test ─ Engine [\d.]+ ─ 5 nodes · 1 service · 3\/3 tasks ─+ ● live 1 s · {2}10 ms$/,
-  )
-  assert.deepEqual([line?.length, more], [89, []])
+test('the header has the tabs at the left, and the swarm and its connection at the right', () => {
+  const [line] = frameOf(appWith(wellReading).happen({ kind: 'resized', columns: 140, rows: 24 }).state).split('\n')
+  assert.match(line ?? '', /^ swarmtop \[1 Overview\] {2}2 Nodes .* 9 Trends +Engine [\d.]+ {2}test {2}● live$/)
+  assert.equal(line?.length, 139)
 })
 
 test('a narrow header drops the least important parts first', () => {
   const { state } = appWith(wellReading, { isReadOnly: true })
-  assert.match(renderLines(<Header />, { state, columns: 50 })[0] ?? '', /^ test ─ {2}read-only {2}─+ ● live/)
+  assert.match(
+    renderLines(<Header />, { state, columns: 60 })[0] ?? '',
+    /^ \[1 Overview\] .* 9 +test {3}read-only {3}● live$/,
+  )
+})
+
+test('the version of the engine is left out before the name of the swarm is cut', () => {
+  const app = appWith(wellReading, { source: { kind: 'engine', name: 'ssh://ops@manager-1.eu.example.com' } })
+  const headerAt = (columns: number) =>
+    frameOf(app.happen({ kind: 'resized', columns, rows: 24 }).state).split('\n')[0] ?? ''
+  assert.match(headerAt(150), /9 Trends +ssh:\/\/ops@manager-1\.eu\.example\.com {2}● live$/)
+  assert.match(headerAt(165), / Engine [\d.]+ {2}ssh:\/\/ops@manager-1\.eu\.example\.com {2}● live$/)
 })

@@ -9,9 +9,24 @@ import { renderLines } from '../../helpers/render-component.tsx'
 const bar = (state, columns = 70) => renderLines(<KeyBar />, { state, columns })
 
 test('the key bar has as many useful keys as fit, and always the fixed ones', () => {
+  const { state } = appWith(wellReading).press('3')
+  assert.deepEqual(bar(state, 85), [
+    ' l logs  s scale  f force update  e image      Esc back  / filter  : command  ? help',
+  ])
+  assert.deepEqual(bar(state, 60), [' l logs  s scale      Esc back  / filter  : command  ? help'])
+})
+
+test('on the overview, the fixed keys give way to drain, promote and force update', () => {
   const { state } = appWith(wellReading)
-  assert.deepEqual(bar(state), [' l logs  s scale  r restart  e image      / filter  : command  ? help'])
-  assert.deepEqual(bar(state, 50), [' l logs  s scale      / filter  : command  ? help'])
+  assert.deepEqual(bar(state), [' d drain  p promote  f force update       / filter  : command  ? help'])
+  assert.deepEqual(bar(state, 60), [' d drain  p promote  f force update       : command  ? help'])
+})
+
+test('a wide key bar names the node and the service that its keys act on', () => {
+  const app = appWith(wellReading)
+  assert.match(bar(app.state, 120)[0] ?? '', /^ m1: d drain {2}p promote {2}api: f force update /)
+  app.press('shift+tab', 'space', 'space')
+  assert.match(bar(app.state, 120)[0] ?? '', /^ 2 nodes: d drain .* api: f force update /)
 })
 
 test('a notice replaces the useful keys, and a long one the fixed keys too', () => {

@@ -97,13 +97,14 @@ test('panel titles and breadcrumbs are click targets, but the margins are not', 
     return clickTargetsOf(app.state)(lines(app.state)[row]?.indexOf(text) ?? -1, row)
   }
   assert.deepEqual(at('Nodes 30'), { kind: 'panel', panel: 'nodes' })
-  assert.deepEqual(at('HOSTNAME') ?? at('NAME'), { kind: 'panel', panel: 'services' })
-  assert.equal(clickTargetsOf(app.state)(3, 0), null)
+  assert.deepEqual(at('HOSTNAME'), { kind: 'panel', panel: 'nodes' })
+  assert.deepEqual(at(' NAME'), { kind: 'panel', panel: 'services' })
+  assert.equal(clickTargetsOf(app.state)(0, 0), null)
   assert.equal(clickTargetsOf(app.state)(3, 23), null)
   app.press(':').type('svc zq1').press('enter')
   assert.deepEqual(at('Progress'), { kind: 'tab', panel: 'progress' })
-  assert.deepEqual(at('services ›'), { kind: 'crumb', depth: 1 })
-  assert.deepEqual(at('overview ›'), { kind: 'crumb', depth: 0 })
+  assert.deepEqual(at('Services ›'), { kind: 'crumb', depth: 1 })
+  assert.deepEqual(at('zq1]'), { kind: 'crumb', depth: 2 })
   assert.equal(clickTargetsOf(withUi(app.state, { size: { columns: 20, rows: 5 } }))(3, 3), null)
 })
 

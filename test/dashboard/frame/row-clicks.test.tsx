@@ -79,13 +79,15 @@ test('in the tasks, the rows end above the border and the footer', () => {
   assert.equal(click(/^ api\.1: no suitable node/), 'panel')
 })
 
-test('in the history, the lanes are rows, but the time axis and the task are not', () => {
+test('in the history, the lanes are rows, but the legend, the time axis and the task are not', () => {
   const tasks = apiTasks('api', Array(20).fill('w1'))
   const reading = { ...wellReading, services: [apiService({ name: 'api', replicas: 20 })], tasks }
   const screen = { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('api') } } as const
   const click = clicksOn(stateOn(screen, { ...SIZE, rows: 20, reading }))
   assert.equal(click(/› +1 +w1/), '1')
-  assert.equal(click(/┴/, -1), '7')
+  assert.equal(click(/› +1 +w1/, 1), '1')
+  assert.equal(click(/┴/, -2), '4')
+  assert.equal(click(/current +── old/), 'panel')
   assert.equal(click(/┴/), 'panel')
   assert.equal(click(/Running 60 min on w1/), 'panel')
 })
@@ -100,14 +102,13 @@ test('in the explanation of a slot, each row of a fact selects it', () => {
 
 test('a list that leaves the screen has no clickable rows', () => {
   const rows: ClickableRows = new Map()
-  const dashboardWith = (focus: string) => (
+  const dashboardWith = (kind: string) => (
     <ClickableRowsContext value={rows}>
-      <Dashboard state={stateOf({ columns: 80, rows: 24, view: { focus } })} />
+      <Dashboard state={stateOf({ columns: 80, rows: 24, view: { screen: { kind }, focus: 'services' } })} />
     </ClickableRowsContext>
   )
-  const { rerender, unmount } = render(dashboardWith('nodes'))
+  const { rerender, unmount } = render(dashboardWith('overview'))
   const hadRows = rows.has('nodes')
-  // Without the focus, a small overview shows the nodes as a grid.
   rerender(dashboardWith('services'))
   const hasRows = rows.has('nodes')
   unmount()

@@ -13,7 +13,7 @@ test('the panels of a screen fill the body, side by side and one below the other
   const titles = linesAt(160)
     .filter(line => /^[┌┏]/.test(line))
     .map(line => line.match(/(?<=[┌┏]. )\w+/g))
-  assert.deepEqual(titles, [['Quorum'], ['Nodes', 'Services'], ['Slots']])
+  assert.deepEqual(titles, [['Quorum', 'Problems'], ['Nodes', 'Services'], ['Slots'], ['Running', 'Events']])
   assert.deepEqual(
     linesAt(100).map(({ length }) => length),
     Array(30).fill(100),
@@ -28,7 +28,11 @@ test('stale data has one style, whatever its severity is', () => {
       columns: 100,
       depth: 256,
     })
-    const cells = lines.flatMap(readCells).filter(({ character }) => character !== ' ')
+    // The problems keep their colours, because they explain why the data is stale.
+    const cells = lines
+      .slice(lines.findIndex(line => line.includes('Nodes')))
+      .flatMap(readCells)
+      .filter(({ character }) => character !== ' ')
     return [...new Set(cells.map(({ style }) => style))]
   }
   assert.ok(listStyles().length > 3)

@@ -20,7 +20,7 @@ const addPendingTask = (app: App, service: string) => {
 }
 
 test('the result of an operation stays above newer events until a key is pressed', () => {
-  const app = appWith(wellReading)
+  const app = appWith(wellReading).press('2')
   const operation = { kind: 'scale', serviceId: 'service-api', name: 'api', replicas: 3 } as const
   const result = { kind: 'converged', detail: { kind: 'text', text: '3 of 3 running' }, afterMs: 0 } as const
   app.state = addToJournal(app.state, [{ kind: 'operation', operation, command: '', result }])

@@ -43,13 +43,16 @@ function listPlaces(state: State): readonly (readonly State[])[] {
 }
 
 function checkKeys(state: State): void {
-  const entries = [...listBarKeys(state), ...listBackKey(state)]
+  const entries = [
+    ...listBarKeys(state).flatMap(({ hint, isPossible }) => (isPossible ? [hint] : [])),
+    ...listBackKey(state),
+  ]
   const { screen, focus } = currentView(state)
   const place = `${screen.kind} ${focus}: ${entries.map(entry => entry.join(' ')).join('  ')}`
   assert.equal(new Set(entries.map(([, label]) => label)).size, entries.length, place)
   // Of a pair such as `[ ]`, one key may be at its limit.
   for (const [shown] of entries) {
-    const keys = shown.replace('1-', '').split(' ')
+    const keys = shown.split(' ')
     assert.ok(
       keys.some(key => hasEffect(state, readKey(key) ?? '')),
       `${shown} does nothing on ${place}`,
@@ -116,10 +119,12 @@ describe('the key bar', () => {
     assert.match(barOf(program.state()), /^ w why {2}u roll back {2}U resume .* Esc clear /)
   })
 
-  test('begins with the key that resumes a paused simulation', async t => {
+  test('begins with the key that resumes a paused simulation, after the pinned keys of the overview', async t => {
     const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
     assert.doesNotMatch(barOf(program.state()), /time|Esc/)
     await program.press('\\ j')
+    assert.match(barOf(program.state()), /^ d drain {2}p promote {2}f force update {2}\\ resume time /)
+    await program.press('3')
     assert.match(barOf(program.state()), /^ \\ resume time /)
   })
 

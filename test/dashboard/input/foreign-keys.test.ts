@@ -34,7 +34,7 @@ describe('a key of k9s, lazygit or htop', () => {
       ['3', 'delete', 'Delete does nothing here. Ctrl+D removes the service.'],
       ['3', 'd', 'd only works on a node. Here, Ctrl+D removes the service, i shows the YAML.'],
       ['3', 'y', 'y only works in YAML. Here, i shows the YAML, c copies.'],
-      ['3', 'ctrl+k', 'Ctrl+K does nothing here. r restarts the service, Ctrl+D removes the service.'],
+      ['3', 'ctrl+k', 'Ctrl+K does nothing here. f force-updates, Ctrl+D removes the service.'],
       ['3', 'a', 'a only works on a node. Here, x opens a shell.'],
       ['3', 'S', 'S only works on a simulated node. Here, o sorts.'],
       ['3', 'N', 'n and N jump between search hits. Lists use / to filter. o sorts.'],
@@ -47,7 +47,7 @@ describe('a key of k9s, lazygit or htop', () => {
       ['2', '0', '0 only works in logs. Here, 3 lists all services.'],
       ['2', 'x', 'x does nothing here. Ctrl+D removes the node.'],
       ['2', 'f9', `${formatKey('f9')} does nothing here. d drains the node.`],
-      ['4', 'delete', "Swarm can't remove one task. r restarts its service. J goes to the service."],
+      ['4', 'delete', "Swarm can't remove one task. f force-updates its service. J goes to it."],
       ['3 l', '1', 'Log: from the beginning. For other screens, leave the log with Esc.'],
     ] as const) {
       await program.press(place)

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { App } from '../../helpers/app.ts'
+import { App, appWith } from '../../helpers/app.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { troubledReading } from '../../helpers/readings.ts'
 
 const enter = (app: App, line: string) => app.press(':').type(line).press('enter')
 
@@ -15,3 +17,28 @@ test('an unknown theme changes nothing, and the notice lists the themes', () => 
   assert.equal(app.state.ui.preferences.theme, 'safe')
   assert.equal(app.notice, 'There is no theme "solarised": use safe, dark, light, high-contrast')
 })
+
+const FOLLOWS = 'follows the latest events'
+
+for (const [shown, reading, screen, keys, spans] of [
+  ['the last 5 min', troubledReading, '1', '>>', ['last 15 min', 'last 30 min']],
+  ['the last 5 min', troubledReading, '1', '<<>', ['last 1 min', FOLLOWS, 'last 15 min']],
+  [
+    '1 min that ended 59 min ago',
+    wellReading,
+    '1',
+    '>>>>>',
+    ['last 3 h', 'last 6 h', 'last 12 h', 'last 24 h', 'all data'],
+  ],
+  ['1 min that ended 59 min ago', wellReading, '1', '<<', ['last 1 min', FOLLOWS]],
+  ['no slots', wellReading, '2', '<<<', ['last 5 min', 'last 1 min', FOLLOWS]],
+  ['no slots', wellReading, '2', '><', ['last 30 min', 'last 15 min']],
+] as const) {
+  test(`on a screen with ${shown}, ${keys} chooses the time span: ${spans.join(', ')}`, () => {
+    const app = appWith(reading).press(screen)
+    assert.deepEqual(
+      Array.from(keys, key => /^Time span: ([^.]*)/.exec(app.press(key).notice)?.[1]),
+      spans,
+    )
+  })
+}

@@ -25,13 +25,14 @@ const linesOf = (view: Partial<View>, word: string) =>
     .map(line => line.replace(/\s+/g, ' '))
 
 test('the bar and the text of a slot both show that its node is absent', () => {
-  const slots = linesOf({ focus: 'services' }, '▕')
+  const screen = { kind: 'service', ref: { kind: 'service', id: serviceIdOf('agent') } } as const
+  const slots = linesOf({ screen, focus: 'slots' }, '┃').filter(line => /[━░]/.test(line))
   const expected = [
-    /m1 ▕─+▏ Running 3 h/,
-    /w1 ▕\?+▏ Node w1 is down \(60 min\)/,
-    /w2 ▕─+\?+▏ Node w2 does not report \(5 min\)/,
-    /w3 ▕─+\?+▏ Node w3 is disconnected \(5 min\)/,
-    /node-removed ▕\?+▏ Node node-removed was removed/,
+    /m1 ━ 1 ━+ Running 3 h/,
+    /w1 ░░ w1 lost ░+ Node w1 is down \(60 min\)/,
+    /w2 ━ 1 ━+░░ w2 lost ░+ Node w2 does not report \(5 min\)/,
+    /w3 ━ 1 ━+░░ w3 lost ░+ Node w3 is disconnected \(5 min\)/,
+    /n… ░░ node-r lost ░+ Node node-removed was removed/,
   ]
   assert.equal(slots.length, expected.length)
   for (const [index, pattern] of expected.entries()) assert.match(slots[index] ?? '', pattern)

@@ -12,7 +12,7 @@ import { troubledReading } from '../../helpers/readings.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
 import { MOCK_CASES } from '../../mock-cases/cases.ts'
 
-const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events'] as const
+const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events', 'problems'] as const
 
 const bandsOf = (
   columns: number,
@@ -30,17 +30,24 @@ const overviewPanels = (columns: number, rows: number, focus: (typeof OVERVIEW_P
     band.map(({ panel }) => panel.name).join(' | '),
   )
 
-test('the overview stacks nodes and services if they fit, and puts them side by side in a wide terminal', () => {
-  assert.deepEqual(overviewPanels(120, 36, 'services'), ['nodes', 'services', 'slots'])
-  assert.deepEqual(overviewPanels(120, 24, 'services'), ['nodes | services', 'slots'])
-  assert.deepEqual(overviewPanels(160, 48, 'events'), ['nodes | services', 'events'])
+test('further rows of the overview go to the slots, then to charts, then to events', () => {
+  const top = ['quorum | problems', 'nodes | services', 'slots']
+  assert.deepEqual(overviewPanels(120, 20, 'services'), ['problems', ...top.slice(1)])
+  assert.deepEqual(overviewPanels(119, 28, 'services'), [...top, 'tasks-chart'])
+  assert.deepEqual(overviewPanels(120, 28, 'services'), [...top, 'tasks-chart | events'])
+  assert.deepEqual(overviewPanels(120, 36, 'services'), [...top, 'tasks-chart', 'events'])
 })
 
 test('a small terminal shows nodes and services together, whichever panel has the focus', () => {
-  assert.deepEqual(overviewPanels(80, 24, 'nodes'), ['nodes', 'services', 'slots'])
-  assert.deepEqual(overviewPanels(80, 24, 'services'), ['nodes', 'services', 'slots'])
-  assert.deepEqual(overviewPanels(80, 24, 'slots'), ['nodes', 'services', 'slots'])
-  assert.deepEqual(overviewPanels(80, 24, 'events'), ['nodes', 'services', 'events'])
+  for (const focus of OVERVIEW_PANELS) {
+    const last = focus === 'events' ? 'events' : 'tasks-chart'
+    assert.deepEqual(overviewPanels(80, 24, focus), ['problems', 'nodes | services', 'slots', last])
+  }
+})
+
+test('events with the focus replace the slots if there is no room for both', () => {
+  assert.deepEqual(overviewPanels(80, 18, 'slots'), ['problems', 'nodes | services', 'slots'])
+  assert.deepEqual(overviewPanels(80, 18, 'events'), ['problems', 'nodes | services', 'events'])
 })
 
 test('a terminal needs at least 60 columns and 16 rows', () => {
@@ -65,7 +72,7 @@ test('the panels of the overview fill the body, and each has room for a row', ()
         assert.equal(top + heightOf(bands), body.height)
         assert.ok(Math.min(...Object.values(heights)) >= 3 && (heights.services ?? 4) >= 4, JSON.stringify(heights))
         assert.ok((heights[focus] ?? 0) >= (focus === 'nodes' ? 4 : 3), JSON.stringify(heights))
-        if (rows >= 24) assert.ok('nodes' in heights && 'services' in heights, JSON.stringify(heights))
+        assert.ok('problems' in heights && 'nodes' in heights && 'services' in heights, JSON.stringify(heights))
       },
     ),
     { seed: 1, numRuns: 500 },

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { drawTimeLine, type TimeLineMoment, timeScale } from '../../../source/dashboard/components/slots/time-line.ts'
 import { findObservedTasks } from '../../../source/dashboard/state/slot-tasks.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
@@ -13,25 +12,14 @@ import {
   apiTask,
   HOUR,
   MINUTE,
-  NOW,
   SECOND,
   timeAgo,
 } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
 import { serviceNamed, wellReading } from '../../helpers/cluster-builders.ts'
+import { drawMoments } from '../../helpers/slot-pictures.ts'
 
 const LEADERSHIP_CHANGE = 'Node moved to "unknown" state due to leadership change in cluster'
-
-const SIGNS: Readonly<Record<TimeLineMoment, string>> = {
-  nothing: '_',
-  unknown: ' ',
-  over: ':',
-  waiting: '.',
-  starting: '+',
-  running: '#',
-  lost: '?',
-  failed: 'x',
-}
 
 const reading = (agoMs: number, w1: ApiNode | null, tasks: readonly ApiTask[], mode = {}): Partial<ApiReading> => ({
   ...wellReading,
@@ -44,14 +32,11 @@ const reading = (agoMs: number, w1: ApiNode | null, tasks: readonly ApiTask[], m
 const w1 = (state: 'ready' | 'down' | 'unknown', updatedAgoMs: number, message = ''): ApiNode =>
   apiNode({ name: 'w1', state, message, updatedAgoMs })
 
-/** Draws 15 cells of one minute each. The last one has just begun. */
 function draw(app: App, slot = '1'): string {
   const cluster = app.state.swarm.reading?.cluster
   assert.ok(cluster)
   const tasks = findObservedTasks(app.state, serviceNamed(cluster, 'api'), slot)
-  return drawTimeLine(tasks, timeScale(15, NOW, 15 * MINUTE), NOW)
-    .map(({ moment }) => SIGNS[moment])
-    .join('')
+  return drawMoments(tasks)
 }
 
 const oldTask = (fields: Partial<Parameters<typeof apiTask>[0]> = {}) =>
@@ -97,7 +82,7 @@ describe('the time line of a slot whose node goes down', () => {
   })
 
   test('has a gap from the last state change on if the node was removed before the first reading', () => {
-    assert.equal(draw(appWith(reading(0, null, [oldTask({ stateAgoMs: 5 * MINUTE })]))), '+++++++++??????')
+    assert.equal(draw(appWith(reading(0, null, [oldTask({ stateAgoMs: 5 * MINUTE })]))), '#########??????')
   })
 })
 
@@ -110,7 +95,7 @@ describe('after a leadership change', () => {
     app.readNext(
       reading(2 * MINUTE, w1('ready', 7.9 * MINUTE), [oldTask({ state: 'shutdown', stateAgoMs: 2.5 * MINUTE })]),
     )
-    assert.equal(draw(app), '############:::')
+    assert.equal(draw(app), '###########|   ')
   })
 
   test('a node that does not report leaves a gap from the change on', () => {
@@ -139,7 +124,7 @@ test('a task that stopped before its node went down leaves no gap', () => {
     reading(9 * MINUTE, w1('ready', HOUR), [oldTask({ state: 'shutdown', stateAgoMs: 9.5 * MINUTE })]),
   )
   app.readNext(reading(5 * MINUTE, w1('down', 5 * MINUTE), [oldTask({ state: 'shutdown', stateAgoMs: 9.5 * MINUTE })]))
-  assert.equal(draw(app), '#####::::::::::')
+  assert.equal(draw(app), '####|          ')
 })
 
 test('the task history stays the same object while no node or task changes', () => {

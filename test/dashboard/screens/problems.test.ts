@@ -8,6 +8,7 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/api-builders.ts'
 import { App, appWith } from '../../helpers/app.ts'
 import { frameOf } from '../../helpers/frame.tsx'
+import { readPanel } from '../../helpers/read-panels.ts'
 import { resourcesWith } from '../../helpers/resource-builders.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
@@ -15,18 +16,38 @@ import { MOCK_CASES } from '../../mock-cases/cases.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
-/** The rows of the panel, with wrapped lines joined: `web 2 h no suitable node`. */
+/** The problems in the panel, with wrapped lines joined: `web 2 h no suitable node`. Tips and advice are left out. */
 function readProblems(frame: string): readonly string[] {
-  const panel = /─ Problems \d+ .*\n([^└]*)└/.exec(frame)?.[1] ?? ''
-  return panel
+  const { heading, rows } = readPanel(frame, 'Problems')
+  return rows
+    .filter(row => !/^ *(√|Tip:|▲ Data is)/.test(row))
+    .join(' ')
     .split('▲')
-    .map(row => row.replace(/[│\s]+/g, ' ').trim())
+    .map(row => row.replace(/[›\s]+/g, ' ').trim())
     .filter(Boolean)
+    .slice(0, Number(/\d+/.exec(heading)))
 }
 
-function assertProblems(frame: string, expected: readonly RegExp[]): void {
-  const rows = readProblems(frame)
-  assert.equal(rows.length, expected.length, frame)
+/** The first two problems have rows. The others are named in the border, and get a row when they are selected. */
+function assertProblems(state: State, expected: readonly RegExp[]): void {
+  const frame = frameOf(state)
+  const rows = [...readProblems(frame)]
+  const { heading, caption } = readPanel(frame, 'Problems')
+  assert.match(heading, new RegExp(`^Problems ${expected.length} `), frame)
+  assert.equal(rows.length, Math.min(2, expected.length), frame)
+  const app = new App()
+  app.state = state
+  app.now = state.now
+  if (expected.length > 2) {
+    while (app.view.focus !== 'problems') app.press('tab')
+    app.press('down')
+    while (rows.length < expected.length) {
+      const problems = readProblems(frameOf(app.press('down').state))
+      rows.push(problems.find(row => !rows.includes(row)) ?? '')
+    }
+  }
+  const hidden = rows.slice(2).map(row => row.split(' ')[0])
+  assert.equal(caption, hidden.length === 0 ? '' : `and ${hidden.length} more: ${hidden.join(', ')}`)
   for (const [index, pattern] of expected.entries()) assert.match(rows[index] ?? '', pattern)
 }
 
@@ -48,8 +69,8 @@ type CaseWithData = Exclude<keyof typeof MOCK_CASES, 'expired-certificate' | 'pe
 const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'moved-network': [
     /^web 2 h no suitable node \(2 nodes not available/,
-    /^closet ≥ 60 min node is down: heartbeat failure$/,
-    /^office ≥ 60 min answers, but is listed as Down: its address changed from 192.168.0.46 to 192.168.1.46$/,
+    /^closet 60 min\+ node is down: heartbeat failure$/,
+    /^office 60 min\+ answers, but is listed as Down: its address changed fr…$/,
   ],
   'twelve-managers': [],
   'stuck-tasks': [
@@ -58,36 +79,36 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
     /^agent 3 h agent.w1 is still Assigned: w1 has not accepted it$/,
   ],
   'odd-nodes': [
-    /^node-fifth ≥ 60 min no reports, state unknown$/,
-    /^node-fourth ≥ 60 min no reports/,
-    /^third ≥ 2 min the other managers can't reach it$/,
-    /^win ≥ 60 min no reports, state disconnected$/,
+    /^node-fifth 60 min\+ no reports, state unknown$/,
+    /^node-fourth 60 min\+ no reports/,
+    /^third 2 min\+ the other managers can't reach it$/,
+    /^win 60 min\+ no reports, state disconnected$/,
   ],
   'ghost-tasks': [],
   'slow-and-old': [
-    /^auth ≥ 25 s No such image: reg.lan:5000\/auth:7, 2 failures$/,
+    /^auth 25 s\+ No such image: reg.lan:5000\/auth:7, 2 failures$/,
     /^shop 60 min update stalled at 1\/4/,
   ],
   'still-update': [/^shop 60 min update stalled at 1\/4: Swarm replaces no further task$/],
-  'global-on-dead-node': [/^dead ≥ 60 min node is down: heartbeat failure$/],
-  'cloud-names': [/^ip-10-20-130-12 ≥ 60 min node is down$/],
-  'manager-at-new-address': [/^m3 ≥ 2 min unreachable: its address is 10.0.0.53, but the others use 10.0.0.3:2377$/],
+  'global-on-dead-node': [/^dead 60 min\+ node is down: heartbeat failure$/],
+  'cloud-names': [/^ip-10-20-130-12 60 min\+ node is down$/],
+  'manager-at-new-address': [/^m3 2 min\+ unreachable: its address is 10.0.0.53, but the others use 10.0.0.3:2377$/],
   'swarm-error-on-worker': [
-    /^agent ≥ 30 s cannot create a swarm scoped network/,
-    /^w1 ≥ 30 s rejects tasks on overlay/,
+    /^agent 30 s\+ cannot create a swarm scoped network/,
+    /^w1 30 s\+ rejects tasks on overlay/,
   ],
-  'stuck-promotion': [/^m3 ≥ 60 min manager is down$/, /^w1 ≥ 60 min promoted, but has not joined the managers/],
+  'stuck-promotion': [/^m3 60 min\+ manager is down$/, /^w1 60 min\+ promoted, but has not joined the managers/],
   'data-on-nodes': [/^paused 60 min update paused: a new task failed$/],
   'stalled-update': [/^shop 2 d update stalled at 1\/4/],
-  'global-on-absent-nodes': [/^w1 ≥ 60 min node is down/, /^w2 ≥ 5 min no reports/, /^w3 ≥ 5 min no reports/],
-  'two-managers-off': [/^m2 ≥ 60 min manager is down$/, /^m3 ≥ 60 min manager is down$/, /^web 60 min update paused/],
+  'global-on-absent-nodes': [/^w1 60 min\+ node is down/, /^w2 5 min\+ no reports/, /^w3 5 min\+ no reports/],
+  'two-managers-off': [/^m2 60 min\+ manager is down$/, /^web 60 min update paused/, /^m3 60 min\+ manager is down$/],
 }
 
 for (const [name, expected] of Object.entries(MOCK_PROBLEMS)) {
   test(`${name}: the first screen has each problem with its age and cause, at 80x24 and among 40 healthy services`, () => {
     const { reading } = MOCK_CASES[name as CaseWithData]
     for (const one of [reading, withHealthyServices(reading)])
-      assertProblems(frameOf(stateOf({ ...SMALL, reading: one })), expected)
+      assertProblems(stateOf({ ...SMALL, reading: one }), expected)
   })
 }
 
@@ -108,7 +129,7 @@ for (const [scenario, seconds, expected] of [
     'stuck-update',
     90,
     [
-      /^api \d+ s rolled back: api.\d failed on node\d: task: non-zero exit \(1\)$/,
+      /^api \d+ s rolled back: api.\d failed on node\d: task: non-zero exit \(…$/,
       /^web 8\d s update paused; No such image: shop\/web:2.0, \d\d failures$/,
     ],
   ],
@@ -117,20 +138,28 @@ for (const [scenario, seconds, expected] of [
     70,
     [/^db 4\d s no suitable node/, /^b-manager1 \d+ s manager is down/, /^b-worker1 \d+ s node is down/, /^b-worker2 /],
   ],
-  ['full-disk', 150, [/^node4 ≥ 2 min low on disk: 1.9 GiB free/]],
+  ['full-disk', 150, [/^node4 2 min\+ low on disk: 1.9 GiB free/]],
 ] as const) {
   test(`${scenario} after ${seconds} s: the first screen has each problem with its age and cause`, async t => {
     const program = await startSimulatedProgram(t, scenario, SMALL)
     await program.pass((seconds - 1) * SECOND)
-    assertProblems(program.screen(), expected)
+    assertProblems(program.state(), expected)
   })
 }
 
-test('a network without free addresses is a problem of unknown age', () => {
+test('a long cause is whole on a wider terminal, and continues in a row that is left', () => {
+  const { reading } = MOCK_CASES['moved-network']
+  const wide = frameOf(stateOf({ columns: 200, rows: 50, reading }))
+  assert.match(readProblems(wide)[2], /its address changed from 192.168.0.46 to 192.168.1.46$/)
+  const small = frameOf(stateOf({ ...SMALL, reading: MOCK_CASES['manager-at-new-address'].reading }))
+  assert.match(readPanel(small, 'Problems').rows[1], /^ {10,}.*10.0.0.3:2377 /)
+})
+
+test('a network without free addresses is a problem without an age', () => {
   const { reading, replies } = MOCK_CASES['stuck-tasks']
   const change = resourcesWith({ kind: 'networks' }, { value: replies['/networks'] })
   const state = stateOf({ ...SMALL, reading, change })
-  assert.match(readProblems(frameOf(state)).join('\n'), /^tiny_default \? .*no free addresses$/m)
+  assert.match(readProblems(frameOf(state)).join('\n'), /^tiny_default Network tiny_default has no free addresses$/m)
 })
 
 test('an engine that responds and sends no lists is named before the first reading', () => {
@@ -143,10 +172,10 @@ test('an engine that responds and sends no lists is named before the first readi
 const failing = (name: string) =>
   apiTask({ service: name, slot: 1, node: 'm1', state: 'failed', error: 'oops', stateAgoMs: MINUTE })
 
-test('problems that do not fit are named in the last row', () => {
+test('problems that do not fit are named in the lower border', () => {
   const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
   const reading = { services: names.map(name => apiService({ name, status: [0, 1] })), tasks: names.map(failing) }
-  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s4 .*\n│ +and 4 more: s5, s6, s7, s8 /)
+  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s1 .*\n└─ and 7 more: s2, s3, s4, s5, s6, s7, s8 ─/)
 })
 
 test('a node that is down is shown among many broken services', () => {
@@ -185,7 +214,7 @@ test('a pending task has waited since its creation, although its reason has chan
     stateAgoMs: SECOND,
   })
   const reading = { services: [apiService({ name: 'web', status: [0, 1] })], tasks: [task] }
-  assertProblems(frameOf(stateOf({ ...SMALL, reading })), [/^web 3 h no room$/])
+  assertProblems(stateOf({ ...SMALL, reading }), [/^web 3 h no room$/])
 })
 
 const ONE_OF_EACH = withHealthyServices({
@@ -238,10 +267,12 @@ test('tasks that start or stop normally are counted, and are no problem', () => 
       apiTask({ service: 'old', slot: 2, node: 'm1', desired: 'remove' }),
     ],
   }
-  const frame = frameOf(stateOf({ ...SMALL, reading }))
-  assert.match(frame, /new +0\/2 .* 2 starting/)
-  assert.match(frame, /old +1\/1 .* 1 stopping/)
-  assert.doesNotMatch(frame, /▲/)
+  const [small, wide] = [SMALL, {}].map(size => frameOf(stateOf({ ...size, reading })))
+  assert.match(wide, /new +0\/2 .* 2 starting/)
+  assert.match(wide, /old +1\/1 .* 1 stopping/)
+  assert.match(small, /new +0\/2 +◐◐/)
+  assert.match(small, /2 m1 .* Stopping/)
+  assert.doesNotMatch(small + wide, /▲/)
 })
 
 for (const scenario of ['maintenance', 'high-availability']) {
@@ -252,8 +283,10 @@ for (const scenario of ['maintenance', 'high-availability']) {
       const rows = frameOf(state, { depth: 256 })
         .split('\n')
         .filter(line => /[│┃]/.test(line))
-      // The border of the focused panel is bold, and so is the selected row of the others.
-      const contents = rows.filter(row => !row.includes('[1m· ')).map(row => row.replace(/(\u001b\[[\d;]+m)*┃/g, ''))
+      // Borders, pointers and the names of services in the slots can be bold. Earlier starts have the colour of changes.
+      const contents = rows
+        .filter(row => !/[┌┏└┗]/.test(row))
+        .map(row => row.replace(/(\u001b\[[\d;]+m)*(┃|› |[┄·]+)/g, '').replace(/\[1m( ?[\w-]+ ?\u001b\[22m)/, '$1'))
       assert.deepEqual(
         contents.filter(row => /[█▲]|\[1m/.test(row) || loud.some(code => row.includes(code))),
         [],

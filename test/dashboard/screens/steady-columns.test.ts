@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND } from '../../helpers/api-builders.ts'
+import { appWith } from '../../helpers/app.ts'
 import { everyPlace } from '../../helpers/every-screen.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
@@ -29,6 +31,7 @@ const reading = {
       service: 'api',
       slot: 1,
       node: 'm1',
+      image: 'alpine:latest',
       state: 'failed',
       error: 'oops',
       createdAgoMs: MINUTE,
@@ -96,7 +99,8 @@ test('ports give way to a long image, and the domain of host names takes no empt
     ],
     tasks: [],
   }
-  const frame = frameOf(stateOf({ columns: 80, rows: 24, reading: long, view: { focus: 'nodes' } }))
-  assert.ok(frame.includes(image), frame)
-  assert.match(frame, /ip-10-20-130-11 {2}Ready +Active +Leader +0 +0%/)
+  const frameOn = (key: string) => frameOf(withUi(appWith(long).press(key).state, { size: { columns: 80, rows: 24 } }))
+  assert.match(frameOn('1'), /ip-10-20-130-11 {2}Ready/)
+  assert.match(frameOn('2'), /ip-10-20-130-11 {2}Ready +Active +Leader +0 +0%/)
+  assert.ok(frameOn('3').includes(image), frameOn('3'))
 })

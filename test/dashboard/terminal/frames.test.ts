@@ -83,14 +83,14 @@ test('readings that change nothing cause no frame: a still screen is drawn every
   assert.deepEqual(shown, [])
 })
 
-test('the round trip is renewed with the frames of a still screen, and causes no others', () => {
+test('a changing round trip causes no frames', () => {
   let count = 0
   const { program, pass, drawnAt, shown } = runOnQuietSwarm({ roundTripMs: () => 10 + 2 * count++ })
   program.dispatch({ kind: 'key-pressed', key: '2' })
   pass(20_000)
   pass(40_000)
   assert.ok(drawnAt.length <= 4, `frames at ${drawnAt}`)
-  assert.ok(new Set(shown.map(frame => /\d+ ms/.exec(frame)?.[0])).size >= 3)
+  assert.deepEqual(shown, [])
 })
 
 test('a change appears with its reading on a still screen, and its age in seconds then counts every second', () => {
@@ -108,20 +108,20 @@ test('the age of a reading counts every second if the interval is long', () => {
   pass(40_500)
   pass(7_000)
   assert.deepEqual(
-    shown.map(frame => /live (\d+) s/.exec(frame)?.[1]),
-    ['2', '3', '4', '5', '6', '7'],
+    shown.map(frame => /live, +(\d+) s old/.exec(frame)?.[1]),
+    ['1', '2', '3', '4', '5', '6', '7'],
   )
 })
 
-test('the age of a reading counts every second when the engine becomes slow on a still screen', () => {
+test('the header counts every second when the engine becomes slow on a still screen', () => {
   const { program, swarm, pass, shown } = runOnQuietSwarm()
   program.dispatch({ kind: 'key-pressed', key: '2' })
   pass(20_500)
-  swarm.answersAfterMs = 1_900
-  pass(3_000)
+  swarm.answersAfterMs = 3_900
+  pass(5_000)
   assert.deepEqual(
-    shown.map(frame => /live (\d+ s · +\d+) ms/.exec(frame)?.[1]),
-    ['2 s ·   9', '1 s ·   9'],
+    shown.map(frame => /[●○] [^●○]*$/.exec(frame.split('\n')[0] ?? '')?.[0]),
+    ['○ no answer for 2 s', '○ no answer for 3 s', '● live'],
   )
 })
 

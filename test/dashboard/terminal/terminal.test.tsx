@@ -1,11 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { stripVTControlCharacters } from 'node:util'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { NOW, nodeIdOf, SECOND, serviceIdOf } from '../../helpers/api-builders.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { openScreen } from '../../helpers/memory-screen.tsx'
 import { largeReading, troubledReading } from '../../helpers/readings.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
+
+/** With colours, the current tab has no brackets. */
+const textOf = (state: State): string => stripVTControlCharacters(frameOf(state, { depth: 256 })).replace(/ +$/gm, '')
 
 test('the terminal shows the frame of the last state after each change', async () => {
   const states: readonly State[] = [
@@ -23,7 +27,7 @@ test('the terminal shows the frame of the last state after each change', async (
   const screen = openScreen(stateOf())
   for (const state of states) {
     await screen.show(state)
-    assert.equal(screen.text(), frameOf(state))
+    assert.equal(screen.text(), textOf(state))
   }
   screen.close()
 })
@@ -39,7 +43,7 @@ for (const [columns, rows] of [
     await screen.show(stateOf({ reading: largeReading }))
     const resized = stateOf({ reading: largeReading, columns, rows })
     await screen.show(resized)
-    assert.equal(screen.text().trimEnd(), frameOf(resized).trimEnd())
+    assert.equal(screen.text().trimEnd(), textOf(resized).trimEnd())
     screen.close()
   })
 }

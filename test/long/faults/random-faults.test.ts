@@ -14,7 +14,8 @@ const FAULTS = Number(process.env.FAULTS ?? 200)
 /** To draw a whole frame takes longer than all else that a fault brings about. */
 const DRAWN_ONCE_IN = 10
 
-const NAMED = /^(● live|○ (connecting|no answer for|electing a leader|no quorum|no swarm|failed for)) +\d+ /
+const NAMED =
+  /^(● live(, +\d+ s old)? in|○ (connecting|no answer for|electing a leader|no quorum|no swarm|failed for)) +\d+ /
 
 test(`${FAULTS} faults do no harm (SEED=${SEED})`, async t => {
   const random = seedRandom(SEED)
@@ -39,7 +40,7 @@ test(`${FAULTS} faults do no harm (SEED=${SEED})`, async t => {
   }
 
   for (const proxy of proxies) proxy.meet(() => null)
-  await waitFor(/● live 1 s · +1 ms/, 12)
+  await waitFor(/● live in 1 ms/, 12)
   await pass(130_000)
   assert.deepEqual(
     program.state().swarm.operations.running.filter(({ phase }) => phase === 'sent'),

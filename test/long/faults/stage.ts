@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
+import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
 import { bannerRow, linkRow } from '../../../source/dashboard/frame/connection-text.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
@@ -29,7 +30,7 @@ export type Stage = {
   readonly proxies: readonly FaultProxy[]
   readonly proxy: FaultProxy
   readonly pass: (ms: number) => Promise<void>
-  /** What the first rows of the screen say of the engine, and why; drawn much quicker than all of it. */
+  /** The connection as the header has it, with the round trip, and the banner. Much faster than a whole frame. */
   readonly standing: () => string
   /** Lets seconds go by until that says this, no more of them than that. */
   readonly waitFor: (wanted: RegExp, mostSeconds: number) => Promise<void>
@@ -70,8 +71,10 @@ export async function openStage(test: TestContext, hosts = 1): Promise<Stage> {
   if (proxy === undefined) throw new Error('There is no host')
   const pass = (ms: number) => program.advanceTo(program.now() + ms, async () => false)
   const standing = () => {
-    const rows = [linkRow(program.state()), bannerRow(program.state()) ?? []]
-    return rows.map(row => row.map(({ text }) => text).join('')).join('\n')
+    const state = program.state()
+    const roundTripMs = Math.max(1, Number(state.swarm.reading?.roundTripMs.toPrecision(1)))
+    const roundTrip = state.swarm.polling.link.kind === 'live' ? ` in ${roundTripMs} ms` : ''
+    return `${textOfRow(linkRow(state))}${roundTrip}\n${textOfRow(bannerRow(state) ?? [])}`
   }
   const close = async () => {
     await program.close()

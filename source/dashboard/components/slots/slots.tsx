@@ -1,60 +1,63 @@
 import type { ReactNode } from 'react'
+import { sum } from '../../../basics/amounts.ts'
 import { useTypesetter } from '../contexts.ts'
-import type { ListProps } from '../table/list.tsx'
-import { List, ListRow, useListWidth } from '../table/list.tsx'
-import { MEASURED_ROWS } from '../table/place-columns.ts'
+import { ListRow } from '../table/list.tsx'
 import type { Row } from '../text/row.ts'
-import { mergeSpans, span } from '../text/row.ts'
+import { span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
-import { QUIET, WARNING } from '../theme/theme.ts'
-import { MOMENT_LOOKS } from './lane-row.ts'
-import type { TimeLineCell } from './time-line.ts'
+import type { Look } from '../theme/theme.ts'
+import { DANGER, GOOD, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
 
-/** The parts of the row of a slot. */
-export type SlotParts<T> = {
-  /** The number of the slot. `''` if it has none. */
-  readonly labelOf: (slot: T) => string
-  readonly nodeOf: (slot: T) => string
-  /** The names of all nodes, so that a node has the same short name everywhere. */
-  readonly nodeNames: readonly string[]
-  /** Empty if there is no room for a time line. */
-  readonly cellsOf: (slot: T) => readonly TimeLineCell[]
-  readonly statusOf: (slot: T) => Row
+/** The widths of the parts of a slot's row. A part of width 0 is left out. */
+export type SlotColumns = Readonly<Record<'service' | 'number' | 'node' | 'bar' | 'status', number>>
+
+/** The parts of a slot's row. `service`: empty below the first slot of a service. */
+export type SlotParts = {
+  readonly service: Row
+  readonly number: string
+  readonly node: string
+  readonly bar: Row
+  readonly status: Row
 }
 
-/** A row for each slot: its number, its node, its recent history and its state. */
-export function Slots<T>(props: ListProps<T> & SlotParts<T>): ReactNode {
-  const { labelOf, nodeOf, nodeNames, cellsOf, statusOf, ...list } = props
-  const { measure, fit, fitDomain, shorten, glyphs } = useTypesetter()
-  const width = useListWidth()
-  const measured = [...list.rows.slice(0, MEASURED_ROWS), ...list.rows.slice(-1)]
-  const maxNodeWidth = Math.max(MIN_NODE_WIDTH, Math.floor(width / 4))
-  const shortName = shorten(nodeNames, maxNodeWidth)
-  const labelWidth = Math.max(1, ...measured.map(slot => labelOf(slot).length))
-  const nodeWidth = Math.min(maxNodeWidth, Math.max(1, ...measured.map(slot => measure(shortName(nodeOf(slot))))))
-  function rowOf(slot: T): Row {
-    const label = labelOf(slot)
-    const start = [
-      ...(label === '' ? [] : fit([span(`${label.padStart(labelWidth)}  `)], labelWidth + 2)),
-      ...fit([span(shortName(nodeOf(slot)))], nodeWidth),
-      span(' '),
-      ...timeLineRow(cellsOf(slot), glyphs),
-    ]
-    return [...start, ...fitDomain(statusOf(slot), width - measure(start))]
-  }
-  return <List {...list}>{slot => <ListRow>{rowOf(slot)}</ListRow>}</List>
+/** A slot in a `<List>`, or beside one: its service, its number, its node, its time line and its state. */
+export function SlotRow({ columns, parts }: { readonly columns: SlotColumns; readonly parts: SlotParts }): ReactNode {
+  const { fit, fitDomain } = useTypesetter()
+  const cell = (row: Row, width: number): Row => (width === 0 ? [] : [...fit(row, width), span(' ')])
+  return (
+    <ListRow>
+      {[
+        ...cell(parts.service, columns.service),
+        ...cell([span(parts.number.padStart(columns.number), QUIET)], columns.number),
+        ...cell([span(parts.node)], columns.node),
+        ...cell(parts.bar, columns.bar),
+        span(' '),
+        ...fitDomain(parts.status, columns.status),
+      ]}
+    </ListRow>
+  )
 }
 
-/** Longer names of nodes can take a quarter of the row. */
-const MIN_NODE_WIDTH = 16
+/** Gives the time line the room that the other parts leave in a list of this width. */
+export function placeSlotColumns(others: Omit<SlotColumns, 'bar'>, width: number): SlotColumns {
+  return { ...others, bar: Math.max(0, width - measureBeforeBar(others) - others.status - 2) }
+}
 
-/** A running task is a thin line, so that everything else stands out. Times without a task are blank. */
-function timeLineRow(cells: readonly TimeLineCell[], glyphs: Glyphs): Row {
-  if (cells.length === 0) return []
-  const signs = { ...glyphs, nothing: ' ', unknown: ' ', over: ' ', running: glyphs.line, lost: '?' }
-  return [
-    span(glyphs.barStart, QUIET),
-    ...mergeSpans(cells.map(({ moment }) => span(signs[moment], moment === 'lost' ? WARNING : MOMENT_LOOKS[moment]))),
-    span(`${glyphs.barEnd} `, QUIET),
+export const measureBeforeBar = ({ service, number, node }: Omit<SlotColumns, 'bar'>): number =>
+  sum([service, number, node].map(width => (width === 0 ? 0 : width + 1)))
+
+/** The signs of a time line with their meanings. */
+export function slotLegend({ slot, waiting, cross }: Glyphs): readonly Row[] {
+  const entries: readonly (readonly [sign: string, look: Look, text: string])[] = [
+    [slot.start, GOOD, 'new task'],
+    [slot.moved, GOOD, 'moved'],
+    [cross, DANGER, 'failed'],
+    [waiting.repeat(2), WARNING, 'waiting'],
+    [slot.starting.repeat(2), QUIET, 'starting'],
+    [slot.lost.repeat(2), WARNING, 'node down'],
+    [slot.current.repeat(2), GOOD, 'current'],
+    [slot.old.repeat(2), OLD_VERSIONS[0], 'old'],
+    [slot.stopped, QUIET, 'stopped'],
   ]
+  return entries.map(([sign, look, text]) => [span(sign, look), span(` ${text}`, QUIET)])
 }

@@ -1,110 +1,115 @@
 import { memoize } from '../../../basics/memoize.ts'
-import {
-  findTaskPhases,
-  hasFailedOrWasLost,
-  type ObservedTask,
-  type TaskPhase,
-} from '../../../swarm/cluster/task-life.ts'
+import type { ObservedTask, TaskPhase } from '../../../swarm/cluster/task-life.ts'
+import { findTaskEnd, findTaskPhases, hasFailedOrWasLost } from '../../../swarm/cluster/task-life.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import type { TimeScale } from './time-scale.ts'
+import { scaleStart } from './time-scale.ts'
 
 /**
- * The activity of a slot in one cell of its time line. `unknown`: before the first known task. `over`: the last task is
- * gone. `lost`: the node was down.
+ * The activity of a slot in one cell of its time line. `nothing`: it has no known task. `lost`: the node was down.
+ * `done`, `stopped`: a task has completed, or was shut down without a successor.
  */
-export type TimeLineMoment = 'nothing' | 'unknown' | 'over' | 'waiting' | 'starting' | 'running' | 'lost' | 'failed'
+export type TimeLineMoment = 'nothing' | TaskPhase['doing'] | 'failed' | 'done' | 'stopped'
 
-/** A cell and the task in it. `failures`: the number of tasks that failed in this cell. */
-export type TimeLineCell = { readonly moment: TimeLineMoment; readonly taskId: string; readonly failures: number }
-
-/** The scale of all time lines in a panel. `endsAt`: the end of the last cell. */
-export type TimeScale = { readonly cells: number; readonly cellMs: number; readonly endsAt: number }
-
-/** With these numbers of cells, a cell lasts a round number of seconds. */
-const ROUND_COUNTS = [90, 60, 45, 36, 30, 20, 15, 10] as const
-
-/**
- * The scale for the last `spanMs` in at most `width` cells. It has no cells if there is hardly any room. `now`: by the
- * swarm's clock. The scale moves by whole cells, so it stays the same for a while.
- */
-export function timeScale(width: number, now: number, spanMs: number): TimeScale {
-  return createScale(ROUND_COUNTS.find(count => count <= width) ?? 0, now, spanMs)
+/** `life`: the task in this cell. `failures`: the number of tasks that failed in it. */
+export type TimeLineCell = {
+  readonly moment: TimeLineMoment
+  readonly life: TaskLife | null
+  readonly failures: number
 }
 
-/** Like `timeScale`, but with exactly `width` cells. */
-export function wideScale(width: number, now: number, spanMs: number): TimeScale {
-  return createScale(Math.max(0, width), now, spanMs)
+/** A task with its phases. `before`: the last task that ran in the slot. */
+export type TaskLife = ObservedTask & {
+  readonly phases: readonly TaskPhase[]
+  readonly before: Task | null
+  readonly isLast: boolean
 }
 
-function createScale(cells: number, now: number, spanMs: number): TimeScale {
-  const cellMs = Math.max(1, Math.round(cells === 0 ? spanMs : spanMs / cells))
-  return { cells, cellMs, endsAt: Math.ceil((now + 1) / cellMs) * cellMs }
-}
-
-export const scaleStart = ({ cells, cellMs, endsAt }: TimeScale): number => endsAt - cells * cellMs
-
-/**
- * The activity of a slot in each cell, oldest first. `tasks`: all observed tasks of the slot, newest first. `since`:
- * when the service was created; earlier cells are empty. Cells whose tasks Swarm has deleted are unknown.
- */
-export function drawTimeLine(
-  tasks: readonly ObservedTask[],
-  scale: TimeScale,
-  now: number,
-  since = 0,
-): readonly TimeLineCell[] {
+/** The activity of a slot in each cell, oldest first. `tasks`: all observed tasks of the slot. */
+export function drawTimeLine(tasks: readonly ObservedTask[], scale: TimeScale): readonly TimeLineCell[] {
   const start = scaleStart(scale)
-  const cellAt = (at: number) => Math.floor((at - start) / scale.cellMs)
-  const present = Math.min(scale.cells - 1, cellAt(now))
-  const cells: TimeLineCell[] = Array.from({ length: scale.cells }, (_, index) => ({
-    moment: index > present || index < cellAt(since) ? 'nothing' : 'unknown',
-    taskId: '',
-    failures: 0,
-  }))
-  const paint = (from: number, to: number, moment: TimeLineMoment, taskId: string) => {
-    const end = Math.min(present, to)
-    for (let index = Math.max(0, from); index <= end; index++) {
-      const cell = cells[index]
-      if (cell !== undefined && PRIORITY[moment] >= PRIORITY[cell.moment]) cells[index] = { ...cell, moment, taskId }
-    }
-  }
-
-  const lives = findObservedLives(tasks)
-  const [first] = lives
-  if (first !== undefined) paint(cellAt(first.observed.task.createdAt), present, 'over', '')
-  for (const { observed, phases } of lives) {
-    for (const { doing, from, to } of phases) {
+  // The clock of a node can be ahead, so later times count as the last cell.
+  const cellAt = (at: number) => Math.min(scale.cells - 1, Math.floor((at - start) / scale.cellMs))
+  const cells: TimeLineCell[] = Array<TimeLineCell>(scale.cells).fill(EMPTY)
+  const lives = findLives(tasks).filter(({ phases, task }) => Math.max(phases.at(-1)?.to ?? 0, task.stateAt) > start)
+  for (const life of lives) {
+    for (const { doing, from, to } of life.phases) {
+      const cell = { moment: doing, life, failures: 0 }
       // A phase that ends at the edge of a cell is not part of the next cell.
-      if (to > start) paint(cellAt(from), Math.ceil((to - start) / scale.cellMs) - 1, doing, observed.task.id)
+      const last = cellAt(to - 1)
+      for (let index = Math.max(0, cellAt(from)); index <= last; index++) {
+        if (PRIORITY.indexOf(doing) >= PRIORITY.indexOf((cells[index] ?? EMPTY).moment)) cells[index] = cell
+      }
     }
   }
-  for (const { observed } of lives) {
-    const index = cellAt(observed.task.stateAt)
-    const cell = cells[index]
-    // A task on a lost node is reported as failed when the node comes back. Its slot has a new task by then.
-    if (cell !== undefined && hasFailedOrWasLost(observed.task) && observed.nodeLostAt === null) {
-      cells[index] = { moment: 'failed', taskId: observed.task.id, failures: cell.failures + 1 }
+  const mark = (index: number, moment: TimeLineMoment, life: TaskLife) => {
+    const { failures } = cells[index] ?? EMPTY
+    if (index >= 0 && (moment === 'failed' || failures === 0)) {
+      cells[index] = { moment, life, failures: failures + Number(moment === 'failed') }
     }
+  }
+  for (const life of lives) {
+    const end = findEndMoment(life)
+    if (end !== null) mark(cellAt(findTaskEnd(life, null)), end, life)
+  }
+  for (const { life, doing, from } of findWaits(lives)) {
+    const index = cellAt(from) + Number(cells[cellAt(from)]?.moment === 'failed')
+    // The last cell keeps the present state.
+    if (cells[index]?.moment === 'running' && index < scale.cells - 1) mark(index, doing, life)
   }
   return cells
 }
 
-type ObservedLife = { readonly observed: ObservedTask; readonly phases: readonly TaskPhase[] }
+const EMPTY: TimeLineCell = { moment: 'nothing', life: null, failures: 0 }
 
-const findObservedLives = memoize((tasks: readonly ObservedTask[]): readonly ObservedLife[] => {
-  const oldestFirst = tasks.toSorted((a, b) => a.task.createdAt - b.task.createdAt)
-  return oldestFirst.map((observed, index) => ({
-    observed,
-    phases: findTaskPhases(observed, oldestFirst[index + 1]?.task ?? null),
-  }))
+/** The later activity is shown if a cell has several. In a start-first update, the old task runs while the new one starts. */
+const PRIORITY: readonly TimeLineMoment[] = ['nothing', 'waiting', 'starting', 'running', 'lost']
+
+function findEndMoment({ task, nodeLostAt, removedAt, isLast }: TaskLife): TimeLineMoment | null {
+  // A task on a lost node is reported as failed when the node comes back. Its slot has a new task by then.
+  if (nodeLostAt !== null) return null
+  if (!isTerminal(task.state)) return isLast && removedAt !== null ? 'stopped' : null
+  if (hasFailedOrWasLost(task)) return 'failed'
+  return task.state === 'complete' ? 'done' : isLast ? 'stopped' : null
+}
+
+type Wait = Pick<TaskPhase, 'doing' | 'from'> & { readonly life: TaskLife }
+
+/** The times between two running tasks. Each gets a cell, however short it is. */
+function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
+  const runs = lives.flatMap(life =>
+    life.phases.flatMap(phase => (phase.doing === 'running' ? { life, ...phase } : [])),
+  )
+  return runs.flatMap(({ life, from }, index) => {
+    const stoppedAt = runs[index - 1]?.to ?? from
+    const doing = life.phases.some(phase => phase.doing === 'waiting' && phase.to - stoppedAt > MIN_WAIT_MS)
+      ? 'waiting'
+      : 'starting'
+    return from - stoppedAt > MIN_WAIT_MS ? { life, doing, from: stoppedAt } : []
+  })
+}
+
+/** The clocks of two nodes can differ by this much. */
+const MIN_WAIT_MS = 250
+
+/** Oldest first. */
+const findLives = memoize((tasks: readonly ObservedTask[]): readonly TaskLife[] => {
+  const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
+  let before: Task | null = null
+  return oldestFirst.map((observed, index) => {
+    const next = oldestFirst[index + 1]?.task ?? null
+    const life = { ...observed, phases: findTaskPhases(observed, next), before, isLast: next === null }
+    if (hasRun(life)) before = observed.task
+    return life
+  })
 })
 
-/** The activity with the highest priority is shown if a cell has several. Users look for failures and lost nodes. */
-const PRIORITY: Readonly<Record<TimeLineMoment, number>> = {
-  nothing: 0,
-  unknown: 1,
-  over: 2,
-  waiting: 3,
-  starting: 4,
-  running: 5,
-  lost: 6,
-  failed: 7,
-}
+export const hasRun = ({ phases }: TaskLife): boolean => phases.some(({ doing }) => doing === 'running')
+
+/** The times at which the time line of a slot changes. */
+export const listChangeTimes = memoize((tasks: readonly ObservedTask[]): readonly number[] =>
+  findLives(tasks)
+    .flatMap(({ task, phases }) => [task.createdAt, ...phases.flatMap(({ from, to }) => [from, to])])
+    .filter(at => at > 0 && Number.isFinite(at)),
+)

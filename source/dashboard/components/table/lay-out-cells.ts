@@ -6,7 +6,7 @@ import type { ShortName } from '../text/short-names.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 import { QUIET } from '../theme/theme.ts'
 import type { PlacedColumn, TableColumn } from './place-columns.ts'
-import { COLUMN_GAP, MEASURED_ROWS, measureColumns, placeColumns } from './place-columns.ts'
+import { COLUMN_GAP, MEASURED_ROWS, measureColumns, placeColumns, textOfCell } from './place-columns.ts'
 
 type TableContent<T> = {
   readonly columns: readonly TableColumn<T>[]
@@ -26,7 +26,7 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
     shortName: lazy(() => createShortName(place)),
   }))
   type Placed = (typeof placed)[number]
-  const joinCells = (cellOf: (place: Placed) => Span): Row =>
+  const joinCells = (cellOf: (place: Placed) => Span | Row): Row =>
     joinRows(
       placed.map(place => alignCell(cellOf(place), place)),
       GAP,
@@ -38,13 +38,16 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
 
   function createShortName({ column: { name, cell, nameOf, among }, width }: PlacedColumn<T>): ShortName {
     if (nameOf === undefined) return whole => whole
-    const widthsBesideName = rows.slice(0, MEASURED_ROWS).map(row => measure(cell(row).text) - measure(nameOf(row)))
+    const widthsBesideName = rows
+      .slice(0, MEASURED_ROWS)
+      .map(row => measure(textOfCell(cell(row))) - measure(nameOf(row)))
     return shorten(among ?? listNames(allRows, name, nameOf), width - Math.max(0, ...widthsBesideName))
   }
 
-  function shortenCell({ column, width, shortName }: Placed, row: T): Span {
+  function shortenCell({ column, width, shortName }: Placed, row: T): Span | Row {
     const { nameOf, hasNodeNames = false, separator } = column
     const cell = column.cell(row)
+    if (!('text' in cell)) return cell
     if (nameOf === undefined && !hasNodeNames && separator === undefined) return cell
     if (measure(cell.text) <= width) return cell
     if (nameOf !== undefined) {
@@ -56,7 +59,8 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
     return { ...short, text: cutNameList(toVisible(short.text), separator, width, glyphs.cut) }
   }
 
-  function alignCell(cell: Span, { column, width }: PlacedColumn<T>): Row {
+  function alignCell(cell: Span | Row, { column, width }: PlacedColumn<T>): Row {
+    if (!('text' in cell)) return fit(cell, width)
     const indent = column.isRight ? width - measure(cell.text) : 0
     const kept = { ...cell, text: cutCell(cell.text, column, width) }
     return indent > 0 ? [span(' '.repeat(indent)), kept] : fit([kept], width)

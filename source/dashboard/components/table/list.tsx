@@ -51,9 +51,9 @@ const MarkerContext = createContext({ isSelected: false, isMarked: false, isFocu
  */
 export function ListRow({ children }: { readonly children: Row }): ReactNode {
   const { isSelected, isMarked, isFocused } = use(MarkerContext)
-  const { pointer, faintPointer, mark } = useGlyphs()
+  const { pointer, mark } = useGlyphs()
   if (!isSelected) return <Line isTableRow>{[isMarked ? span(` ${mark}`, KEY) : UNMARKED, ...children]}</Line>
-  const marker = span(`${isFocused ? pointer : faintPointer}${isMarked ? mark : ' '}`)
+  const marker = span(`${pointer}${isMarked ? mark : ' '}`, KEY)
   return (
     <Line isTableRow>{[marker, ...children].map(({ text, look }) => span(text, selectedLook(look, isFocused)))}</Line>
   )

@@ -1,6 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { textWidth } from '../text/cells.ts'
-import type { Span } from '../text/row.ts'
+import type { Row, Span } from '../text/row.ts'
+import { textOfRow } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 
 /** A column of a table. */
@@ -8,7 +9,10 @@ export type TableColumn<T> = {
   /** Used in the user's configuration and for the order of the rows. */
   readonly name: string
   readonly title: string
-  readonly cell: (item: T) => Span
+  /** A cell of several spans is only cut at its end. */
+  readonly cell: (item: T) => Span | Row
+  /** For meters and other pictures. The cells are not measured. */
+  readonly fixedWidth?: number
   /** If there is no room for all columns, those with the highest rank are left out first. */
   readonly rank: number
   /** Cells are cut to this width before another column is left out. Omitted: the width of the widest cell. */
@@ -73,6 +77,8 @@ export function measureColumns<T>(
   items: readonly T[],
 ): readonly MeasuredColumn<T>[] {
   return columns.flatMap(column => {
+    const { fixedWidth } = column
+    if (fixedWidth !== undefined) return { column, minWidth: fixedWidth, wholeWidth: fixedWidth, fullWidth: fixedWidth }
     const isName = column.nameOf !== undefined
     const { widest, withoutDomain } = measureCells(column.cell, items, measure, isName ? domain : '')
     if (column.isOptional && widest === 0) return []
@@ -87,7 +93,7 @@ export function measureColumns<T>(
 /** Cached, because most columns have the same cells in every frame. */
 const measureCells = memoizeLast(
   (cell: TableColumn<never>['cell'], items: readonly unknown[], measure: Typesetter['measure'], domain: string) => {
-    const texts = items.slice(0, MEASURED_ROWS).map(item => cell(item as never).text)
+    const texts = items.slice(0, MEASURED_ROWS).map(item => textOfCell(cell(item as never)))
     const widestOf = (all: readonly string[]) => all.reduce((widest, text) => Math.max(widest, measure(text)), 0)
     const widest = widestOf(texts)
     return { widest, withoutDomain: domain === '' ? widest : widestOf(texts.map(text => text.replace(domain, ''))) }
@@ -127,3 +133,5 @@ function dropUntilFitting<T>(columns: readonly MeasuredColumn<T>[], width: numbe
 export function sumWidths<T>(columns: readonly MeasuredColumn<T>[], kind: WidthKind): number {
   return columns.reduce((sum, column) => sum + column[kind], 0) + COLUMN_GAP * Math.max(0, columns.length - 1)
 }
+
+export const textOfCell = (cell: Span | Row): string => ('text' in cell ? cell.text : textOfRow(cell))

@@ -1,33 +1,46 @@
+import { memoize } from '../../../basics/memoize.ts'
 import type { Palette } from '../theme/theme.ts'
-import { type Look, styleOf } from '../theme/theme.ts'
+import { styleOf } from '../theme/theme.ts'
 import type { Style } from '../theme/themes.ts'
 import type { Row } from './row.ts'
 
-/** A visible row with the escape sequences of its looks. */
-export const paintRow = (row: Row, palette: Palette): string =>
-  row.map(({ text, look }) => paint(addOwnColours(text, look, palette), styleOf(look, palette))).join('')
-
-/** Adds the colours of a log line. Terminals without colours have none. */
-const addOwnColours = (text: string, { ownColours }: Look, { depth, isFaded }: Palette): string =>
-  ownColours === undefined || depth === 1 || isFaded ? text : `\u001b[${ownColours}m${text}\u001b[0m`
-
-/** A text with the escape sequences that give it this style, and those that end it. */
-export function paint(text: string, { colour, bold, dim, inverse }: Style): string {
-  let opening = ''
-  let closing = ''
-  if (colour !== undefined) {
-    opening += `\u001b[${colourCode(colour)}m`
-    closing += '\u001b[39m'
+/**
+ * A visible row with the escape sequences of its looks. Between two spans it has only the codes that differ, as Ink
+ * writes them. Ink then parses the row once instead of twice.
+ */
+export function paintRow(row: Row, palette: Palette): string {
+  let painted = ''
+  let open: readonly Code[] = []
+  for (const { text, look } of row) {
+    const hasOwnColours = look.ownColours !== undefined && palette.depth > 1 && !palette.isFaded
+    const wanted = listCodes(styleOf(look, palette))
+    painted +=
+      changeCodes(open, wanted) + (hasOwnColours ? `${sequenceOf(look.ownColours)}${text}${sequenceOf(0)}` : text)
+    open = hasOwnColours ? [] : wanted
   }
-  if (bold) opening += '\u001b[1m'
-  if (dim) opening += '\u001b[2m'
-  if (bold || dim) closing += '\u001b[22m'
-  if (inverse) {
-    opening += '\u001b[7m'
-    closing += '\u001b[27m'
-  }
-  return opening + text + closing
+  return painted + changeCodes(open, [])
 }
+
+/** The parameters that begin and end a part of a style. */
+type Code = readonly [start: string | number, end: number]
+
+const listCodes = memoize(({ colour, background, bold, dim, inverse }: Style): readonly Code[] => [
+  ...(colour === undefined ? [] : [[colourCode(colour), 39] as const]),
+  ...(background === undefined ? [] : [[`48;5;${background}`, 49] as const]),
+  ...(bold ? [[1, 22] as const] : []),
+  ...(dim ? [[2, 22] as const] : []),
+  ...(inverse ? [[7, 27] as const] : []),
+])
+
+/** A colour replaces the one before it. Bold and dim do not, and have one end. */
+function changeCodes(from: readonly Code[], to: readonly Code[]): string {
+  const has = (codes: readonly Code[], [start]: Code) => codes.some(([other]) => other === start)
+  const ended = from.filter(code => (code[1] === 22 ? !has(to, code) : !to.some(([, end]) => end === code[1])))
+  const started = to.filter(code => !has(from, code) || ended.some(([, end]) => end === code[1]))
+  return [...ended.toReversed().map(([, end]) => end), ...started.map(([start]) => start)].map(sequenceOf).join('')
+}
+
+const sequenceOf = (code: string | number | undefined): string => `\u001b[${code}m`
 
 /** The first 16 have short codes of their own, which terminals without the others understand. */
 function colourCode(colour: number): string {

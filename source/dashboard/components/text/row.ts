@@ -27,20 +27,23 @@ export const addMargins = (row: Row): Row => [span(' '), ...row, span(' ')]
 /** Joins neighbours with the same look, because each span costs bytes. */
 export function mergeSpans(row: Row): Row {
   const merged: Span[] = []
-  for (const next of row) {
-    const last = merged.at(-1)
-    if (last?.look === next.look) merged[merged.length - 1] = span(last.text + next.text, last.look)
-    else merged.push(next)
-  }
+  let text = ''
+  row.forEach((part, index) => {
+    text += part.text
+    if (row[index + 1]?.look === part.look) return
+    merged.push(span(text, part.look))
+    text = ''
+  })
   return merged
 }
 
-/** Adds the blanks to the last span if that looks the same. An inverse row is inverse to its end. */
+/** Adds the blanks to the last span if that looks the same. A selected row is highlighted to its end. */
 export function padRow(row: Row, cells: number): Row {
   const last = row.at(-1)
   const blanks = ' '.repeat(cells)
   if (last === undefined || last.look === PLAIN) return [...row.slice(0, -1), span((last?.text ?? '') + blanks)]
-  return last.look.inverse ? [...row.slice(0, -1), { ...last, text: last.text + blanks }] : [...row, span(blanks)]
+  const isHighlighted = last.look.inverse || last.look.selection !== undefined
+  return isHighlighted ? [...row.slice(0, -1), { ...last, text: last.text + blanks }] : [...row, span(blanks)]
 }
 
 /** Gives the matches of a global pattern this look. A match can reach over several spans. */

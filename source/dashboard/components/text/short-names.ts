@@ -1,5 +1,6 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { State } from '../../state/state.ts'
 import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from './cells.ts'
 import { PRINTABLE, visibleText } from './visible-text.ts'
 
@@ -26,7 +27,7 @@ const MAX_NON_ASCII = 200
 /**
  * Short names are compared with the names of all nodes, so that a node has the same short name everywhere on a screen.
  */
-export const nodeNames = ({ nodes }: Cluster): readonly string[] => listNames(nodes)
+export const nodeNames = ({ nodes }: Pick<Cluster, 'nodes'>): readonly string[] => listNames(nodes)
 
 const listNames = memoize((nodes: Cluster['nodes']): readonly string[] => nodes.map(({ name }) => name))
 
@@ -125,3 +126,13 @@ function cutAround({ before, different, after }: Parts, width: number, cutSign: 
 }
 
 export const dropDomain = (text: string, domain: string): string => (domain === '' ? text : text.replaceAll(domain, ''))
+
+/** The length of the longest name of a node, without the domain that all share. */
+export const measureNodeNames = ({ swarm: { reading }, ui: { terminal } }: State): number =>
+  reading === null
+    ? 0
+    : measureLongest(nodeNames(reading.cluster), nodeDomain(reading.cluster), terminal.charset === 'ascii')
+
+const measureLongest = memoizeLast((names: readonly string[], domain: string, isAscii: boolean): number =>
+  names.reduce((longest, name) => Math.max(longest, textWidth(visibleText(dropDomain(name, domain), isAscii))), 1),
+)

@@ -6,16 +6,18 @@ import type { Charset } from '../../state/terminal.ts'
  * and `visibleText` spells them in ASCII.
  */
 export type Glyphs = {
-  /** Separates the parts of the header. */
   readonly rule: string
   readonly border: BoxStyle
   /** The border of the panel in focus, which is visible without colours too. */
   readonly focusedBorder: BoxStyle
   readonly dot: string
   readonly circle: string
-  /** Mark the selected row, in the panel in focus and in other panels. */
+  /** The leader, a task that is starting, and a task that has failed. */
+  readonly star: string
+  readonly halfDot: string
+  readonly cross: string
+  /** Marks the selected row. */
   readonly pointer: string
-  readonly faintPointer: string
   /** Separates breadcrumbs. */
   readonly step: string
   readonly cut: string
@@ -26,17 +28,9 @@ export type Glyphs = {
   readonly starting: string
   readonly waiting: string
   readonly failed: string
-  /** A cell of a time line with more than nine failed tasks. */
-  readonly manyFailed: string
-  /**
-   * Cells of a time line. `over`: the last task is gone. `unknown`: before the first known task, or the node was down.
-   */
-  readonly over: string
+  /** A time about which nothing is known. */
   readonly unknown: string
-  /** The border between two tasks in a time line. */
-  readonly edge: string
   readonly tick: string
-  readonly caretUp: string
   /** A completed task of a job, and a task that is shutting down. */
   readonly done: string
   readonly leaving: string
@@ -51,6 +45,10 @@ export type Glyphs = {
   readonly line: string
   readonly dotted: string
   readonly rest: string
+  /** The filled and the empty part of a meter. */
+  readonly meter: { readonly full: string; readonly empty: string }
+  /** The time line of a slot. `start`, `moved`: a task begins to run, on the same node as before or on another one. */
+  readonly slot: Readonly<Record<'current' | 'old' | 'start' | 'moved' | 'starting' | 'stopped' | 'lost', string>>
   /** The states of a task. From New to Running, the blocks get taller. */
   readonly states: Readonly<Record<TaskState, string>>
 }
@@ -65,8 +63,10 @@ const UNICODE_GLYPHS: Glyphs = {
   focusedBorder: boxStyle('━', '┃', '┏┓┗┛'),
   dot: '●',
   circle: '○',
+  star: '★',
+  halfDot: '◐',
+  cross: '✗',
   pointer: '›',
-  faintPointer: '·',
   step: '›',
   cut: '…',
   back: '←',
@@ -76,12 +76,8 @@ const UNICODE_GLYPHS: Glyphs = {
   starting: '▒',
   waiting: '·',
   failed: 'x',
-  manyFailed: '!',
-  over: '░',
   unknown: '┄',
-  edge: '▏',
   tick: '┴',
-  caretUp: '▲',
   done: '√',
   leaving: '↓',
   caret: '▏',
@@ -92,6 +88,8 @@ const UNICODE_GLYPHS: Glyphs = {
   line: '─',
   dotted: '·',
   rest: '░',
+  meter: { full: '■', empty: '·' },
+  slot: { current: '━', old: '─', start: '●', moved: '◆', starting: '┄', stopped: '■', lost: '░' },
   states: {
     new: '·',
     allocated: '▁',
@@ -131,6 +129,9 @@ const CONSOLE_GLYPHS: Glyphs = {
   ...UNICODE_GLYPHS,
   focusedBorder: boxStyle('═', '║', '╔╗╚╝'),
   dot: '•',
+  star: '*',
+  halfDot: '+',
+  cross: 'x',
   pointer: '>',
   cut: '~',
   barStart: '│',
@@ -139,7 +140,7 @@ const CONSOLE_GLYPHS: Glyphs = {
   times: 'x',
   step: '>',
   unknown: '-',
-  edge: '|',
+  slot: { ...UNICODE_GLYPHS.slot, current: '═', start: '•', moved: '»', starting: '+' },
   states: { ...UNICODE_GLYPHS.states, ...NUMBERED_STATES },
 }
 
@@ -149,8 +150,10 @@ const ASCII_GLYPHS: Glyphs = {
   focusedBorder: boxStyle('=', '|', '++++'),
   dot: '*',
   circle: 'o',
+  star: '@',
+  halfDot: '+',
+  cross: 'x',
   pointer: '>',
-  faintPointer: '-',
   step: '>',
   cut: '~',
   back: '<',
@@ -160,12 +163,8 @@ const ASCII_GLYPHS: Glyphs = {
   starting: '+',
   waiting: '.',
   failed: 'x',
-  manyFailed: '!',
-  over: ':',
   unknown: '-',
-  edge: '|',
   tick: '+',
-  caretUp: '^',
   done: 'o',
   leaving: 'v',
   caret: '_',
@@ -176,6 +175,8 @@ const ASCII_GLYPHS: Glyphs = {
   line: '-',
   dotted: '.',
   rest: '.',
+  meter: { full: '#', empty: '.' },
+  slot: { current: '=', old: '-', start: '*', moved: '>', starting: '+', stopped: '|', lost: '?' },
   states: {
     ...NUMBERED_STATES,
     running: '#',

@@ -6,7 +6,7 @@ import type { NodeAvailability, NodeState } from '../../../swarm/snapshot/node.t
 import type { UpdateState } from '../../../swarm/snapshot/service.ts'
 import type { ThemeName } from '../../state/state.ts'
 import type { Depth } from '../../state/terminal.ts'
-import { type Role, type Style, THEMES } from './themes.ts'
+import { type Role, SELECTION_COLOURS, type Style, THEMES } from './themes.ts'
 
 /** The colours in which looks are drawn. */
 export type Palette = {
@@ -24,15 +24,19 @@ export type Look = {
   readonly ownColours?: string
   readonly bold?: boolean
   readonly inverse?: boolean
+  /** The text is part of the selected row of a panel. */
+  readonly selection?: 'focused' | 'unfocused'
 }
 
 export const isSameLook = (one: Look, other: Look): boolean =>
   one.role === other.role &&
   one.ownColours === other.ownColours &&
   one.bold === other.bold &&
-  one.inverse === other.inverse
+  one.inverse === other.inverse &&
+  one.selection === other.selection
 
 export const PLAIN: Look = {}
+export const FAINT: Look = { role: 'faint' }
 export const QUIET: Look = { role: 'quiet' }
 export const STRONG: Look = { role: 'strong' }
 export const GOOD: Look = { role: 'good' }
@@ -42,6 +46,8 @@ export const KEY: Look = { role: 'key' }
 /** For facts that the user must not overlook: a simulation, read-only mode. */
 export const BADGE: Look = { role: 'badge' }
 
+/** Earlier versions of a service, the latest first. They repeat after the last one. */
+export const OLD_VERSIONS: readonly [Look, ...Look[]] = [{ role: 'old' }, { role: 'older' }]
 /** A search result. */
 export const HIT: Look = { role: 'warning', bold: true, inverse: true }
 /** The name of a field beside its value. */
@@ -57,13 +63,35 @@ export const SERIES: readonly [Look, ...Look[]] = [
   { role: 'series-6' },
 ]
 
+export const CPU_LOOK: Look = { role: 'series-1' }
+export const MEMORY_LOOK: Look = { role: 'series-4' }
+
 /** The style of a look on this terminal. */
-export function styleOf(look: Look, { theme, depth, isFaded }: Palette): Style {
+export function styleOf(look: Look, palette: Palette): Style {
+  const { theme, depth, isFaded } = palette
   if (depth === 1) return {}
-  const { role = 'plain', bold, inverse } = isFaded ? QUIET : look
+  const { role = 'plain', bold, inverse, selection } = isFaded ? QUIET : look
+  if (selection !== undefined) return styleOfSelected(look, selection, palette)
   const style = THEMES[theme][role][depth]
   if (bold === undefined && inverse === undefined) return style
   return { ...style, ...(bold && { bold }), ...(inverse && { inverse }) }
+}
+
+/**
+ * A selected row keeps its colours on a grey background. The first 16 colours have no grey that suits every terminal:
+ * there the row is inverse in the panel in focus, and only warnings keep their colour.
+ */
+function styleOfSelected({ selection: _, ...look }: Look, selection: 'focused' | 'unfocused', palette: Palette): Style {
+  const { role = 'plain' } = look
+  const colours = palette.depth === 256 ? SELECTION_COLOURS[palette.theme] : null
+  if (colours !== null) {
+    const style = styleOf(role === 'quiet' ? PLAIN : look, palette)
+    return { colour: colours.text, ...style, background: colours[selection] }
+  }
+  if (selection === 'unfocused') return styleOf({ ...look, bold: true }, palette)
+  const isWarning = role === 'warning' || role === 'danger'
+  const bold = isWarning || role === 'strong' || look.bold === true
+  return styleOf({ ...(isWarning && { role }), inverse: true, bold }, palette)
 }
 
 export type TextWeight = 'good' | 'info' | 'warning' | 'danger'
@@ -86,7 +114,7 @@ export function weightLook(weight: TextWeight): Look {
 export function nodeStateLook(state: NodeState): Look {
   switch (state) {
     case 'ready':
-      return PLAIN
+      return GOOD
     case 'down':
       return DANGER
     case 'unknown':
@@ -148,13 +176,9 @@ export function updateLook(state: UpdateState, problem: UpdateDescription['probl
 export const downReasonLook = (why: NonNullable<Slot['downReason']>): Look =>
   why.kind === 'failing' || why.kind === 'on-down-node' ? DANGER : WARNING
 
-export const borderLook = (isFocused: boolean): Look => (isFocused ? KEY : QUIET)
+export const borderLook = (isFocused: boolean): Look => (isFocused ? KEY : FAINT)
 export const titleLook = (isFocused: boolean): Look => (isFocused ? KEY : STRONG)
-/** The selected row is inverse in the panel in focus, where only warnings keep their colour. */
-export function selectedLook(look: Look, isFocused: boolean): Look {
-  const { role, bold = false } = look
-  if (!isFocused) return { ...look, bold: true }
-  return role === 'warning' || role === 'danger'
-    ? { role, inverse: true, bold: true }
-    : { inverse: true, bold: bold || role === 'strong' }
-}
+export const selectedLook = (look: Look, isFocused: boolean): Look => ({
+  ...look,
+  selection: isFocused ? 'focused' : 'unfocused',
+})

@@ -1,13 +1,20 @@
 import type { ThemeName } from '../../state/state.ts'
 
 /** The purpose of a text. The six series distinguish items of one kind and have no other meaning. */
-export type Role = 'plain' | 'quiet' | 'strong' | 'good' | 'warning' | 'danger' | 'key' | 'badge' | Series
+export type Role = Emphasis | Health | OldVersion | 'key' | 'badge' | Series
+
+/** `faint` is for borders and the empty part of a meter, never for text. */
+type Emphasis = 'faint' | 'quiet' | 'plain' | 'strong'
+type Health = 'good' | 'warning' | 'danger'
+/** The current version of a service is `good`. */
+type OldVersion = 'old' | 'older'
 
 export type Series = 'series-1' | 'series-2' | 'series-3' | 'series-4' | 'series-5' | 'series-6'
 
 /** How a terminal shows a role. `colour`: an index in its palette. Users choose the first 16 colours themselves. */
 export type Style = {
   readonly colour?: number
+  readonly background?: number
   readonly bold?: boolean
   readonly dim?: boolean
   readonly inverse?: boolean
@@ -22,51 +29,71 @@ export type Theme = Readonly<Record<Role, { readonly 16: Style; readonly 256: St
  */
 export const THEMES: Readonly<Record<ThemeName, Theme>> = {
   safe: {
-    ...commonStyles({ quiet: 246 }),
-    good: colour(14, 75),
-    warning: colour(11, 229),
-    danger: colour(9, 208, { bold: true }),
-    key: colour(6, 80, { bold: true }),
+    ...commonStyles({ quiet: 246, faint: 240 }),
+    good: colour(14, 43),
+    warning: colour(11, 227),
+    danger: colour(9, 202, { bold: true }),
+    old: colour(12, 75),
+    older: colour(13, 176),
+    key: colour(6, 117, { bold: true }),
     badge: colour(5, 175, { bold: true, inverse: true }),
     ...series([6, 75], [3, 214], [2, 79], [5, 175], [14, 229], [13, 147]),
   },
   dark: {
-    ...commonStyles({ quiet: 246 }),
+    ...commonStyles({ quiet: 246, faint: 240 }),
     good: colour(2, 78),
     warning: colour(3, 221),
     danger: colour(1, 203, { bold: true }),
+    old: colour(12, 75),
+    older: colour(13, 176),
     key: colour(6, 80, { bold: true }),
     badge: colour(5, 176, { bold: true, inverse: true }),
     ...series([6, 80], [3, 221], [2, 78], [5, 176], [14, 111], [13, 216]),
   },
   light: {
-    ...commonStyles({ quiet: 241 }),
+    ...commonStyles({ quiet: 241, faint: 249 }),
     good: colour(4, 26),
     warning: colour(5, 94),
     danger: colour(1, 125, { bold: true }),
+    old: colour(6, 23),
+    older: colour(2, 90),
     key: colour(6, 24, { bold: true }),
     badge: colour(5, 90, { bold: true, inverse: true }),
     ...series([4, 26], [5, 90], [6, 23], [2, 22], [1, 125], [3, 94]),
   },
   'high-contrast': {
-    ...commonStyles({ quiet: 253 }),
+    ...commonStyles({ quiet: 253, faint: 245 }),
     // Dim text has no guaranteed contrast with 16 colours.
     quiet: { 16: {}, 256: { colour: 253 } },
+    faint: { 16: {}, 256: { colour: 245 } },
     good: colour(14, 87, { bold: true }),
     warning: colour(11, 229, { bold: true }),
     danger: colour(9, 209, { bold: true, inverse: true }),
+    old: colour(13, 219),
+    older: colour(10, 120),
     key: colour(15, 159, { bold: true }),
     badge: colour(13, 219, { bold: true, inverse: true }),
     ...series([14, 87], [11, 229], [10, 120], [13, 219], [15, 231], [7, 216]),
   },
 }
 
+/** The backgrounds of a selected row, and the colour of its plain text. `null`: the row is inverse. */
+export const SELECTION_COLOURS: Readonly<Record<ThemeName, SelectionColours | null>> = {
+  safe: { focused: 237, unfocused: 235, text: 254 },
+  dark: { focused: 237, unfocused: 235, text: 254 },
+  light: { focused: 252, unfocused: 254, text: 234 },
+  'high-contrast': null,
+}
+
+type SelectionColours = Readonly<Record<'focused' | 'unfocused' | 'text', number>>
+
 /** Plain text has the terminal's default colour, which users can read best. */
-function commonStyles({ quiet }: { readonly quiet: number }) {
+function commonStyles({ quiet, faint }: { readonly quiet: number; readonly faint: number }) {
   return {
     plain: { 16: {}, 256: {} },
     strong: { 16: { bold: true }, 256: { bold: true } },
     quiet: { 16: { dim: true }, 256: { colour: quiet } },
+    faint: { 16: { dim: true }, 256: { colour: faint } },
   }
 }
 

@@ -1,18 +1,21 @@
+import { memoize } from '../../../basics/memoize.ts'
 import { findScreen, focusedPanel } from '../../screens/registry.ts'
+import type { KeyBinding } from '../../state/key-bindings.ts'
+import { findKeyBinding } from '../../state/key-bindings.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
 import { currentView } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
 
 /** The key groups that work here. If two groups use the same key, the first one wins. */
-export function activeKeyGroups(state: State): readonly KeyGroup[] {
+export const activeKeyGroups = memoize((state: State): readonly KeyGroup[] => {
   const own = panelKeyGroups(state)
   const machine = own.includes('node') && isSimulated(state) ? (['machine'] as const) : []
   const past = state.past === null ? [] : (['past'] as const)
   const hasServices = ['overview', 'services'].includes(currentView(state).screen.kind)
   const overview = hasServices && state.past === null ? (['overview'] as const) : []
   return [...own, ...machine, ...overview, ...past, 'time', 'everywhere']
-}
+})
 
 /** The keys for the object of the screen come first, then those for the selected task. */
 function panelKeyGroups(state: State): readonly KeyGroup[] {
@@ -21,3 +24,7 @@ function panelKeyGroups(state: State): readonly KeyGroup[] {
   const ofScreen = findScreen(currentView(state).screen).keys
   return ofScreen === undefined ? ofPanel : [...ofScreen, ...ofPanel.filter(group => group === 'task')]
 }
+
+/** The binding that a key has here. */
+export const findActiveBinding = (state: State, key: string): KeyBinding | null =>
+  findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), currentView(state).screen.kind === 'overview')

@@ -1,6 +1,7 @@
 import { findTaskEnd, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import type { Lane } from '../../screens/lanes/lane-rows.ts'
 import { findTaskInLane } from '../../screens/lanes/lanes.tsx'
+import { problemsOf } from '../../screens/problems/problems.ts'
 import { selectedRow } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findShownService } from '../../screens/shown-service.ts'
@@ -22,7 +23,10 @@ export function openLanes(state: State): State {
   if (serviceId === undefined) return notify(state, 'info', 'No service is selected here')
   const missing = task === null ? null : explainNoService(state, task)
   if (missing !== null) return notify(state, 'info', missing)
-  const slot = task === null ? slotOf(screen) : slotKeyOf(task, state.swarm.reading?.cluster ?? null)
+  const slot =
+    task === null
+      ? (slotOf(screen) ?? problemsOf(state).get(serviceId)?.slots[0]?.key ?? null)
+      : slotKeyOf(task, state.swarm.reading?.cluster ?? null)
   return push(
     state,
     { kind: 'lanes', ref: { kind: 'service', id: serviceId } },
@@ -51,14 +55,16 @@ export function moveInLane(state: State, direction: 1 | -1): State {
     'info',
     direction === 1
       ? 'This is the newest task'
-      : `No older task (${formatTimeWindow(state)})${keyHint(state, 'longer-window', key => `; ${key} shows more`)}`,
+      : shown.length === lane.tasks.length
+        ? 'This is the oldest known task'
+        : `No older task (${formatTimeWindow(state)})${keyHint(state, 'longer-window', key => `; ${key} shows more`)}`,
   )
 }
 
-/** The tasks that were still there after the start of the window, newest first. */
+/** The tasks within a time span that the user has set, newest first. Any other span follows the selected task. */
 function tasksInWindow(state: State, { tasks }: Lane): readonly ObservedTask[] {
   const { windowMs } = state.ui.preferences
-  if (windowMs === null) return tasks
+  if (typeof windowMs !== 'number') return tasks
   const start = swarmNow(state) - windowMs
   return tasks.filter((observed, index) => findTaskEnd(observed, tasks[index - 1]?.task ?? null) >= start)
 }

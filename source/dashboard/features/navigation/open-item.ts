@@ -1,15 +1,21 @@
+import { hasFailed } from '../../../swarm/cluster/task-life.ts'
 import { DOCTOR } from '../../screens/doctor/doctor.tsx'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
-import { findPanel } from '../../screens/registry.ts'
-import { notify, withView } from '../../state/change-state.ts'
-import { currentView, type ScreenRef } from '../../state/screen.ts'
+import { NO_LEADER_ID } from '../../screens/problems/problem-list.ts'
+import { problemsOf } from '../../screens/problems/problems.ts'
+import { findPanel, selectedRow } from '../../screens/registry.ts'
+import { notify, withSwarm, withView } from '../../state/change-state.ts'
+import { NO_FILTER } from '../../state/filter.ts'
+import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { goTo, push } from './views.ts'
+import { openWhy } from './open-why.ts'
+import { goTo, hasOtherScreen, push, selectProblemObject } from './views.ts'
 
 /** Opens the selected item of the panel that has the focus. */
 export function openSelected(state: State): State {
   const { focus, screen } = currentView(state)
   if (focus === 'events' && screen.kind !== 'events') return goTo(state, { kind: 'events' })
+  if (focus === 'problems') return explainSelectedProblem(selectProblemObject(state))
   const target = findTarget(state, focus)
   if (target !== null) return push(state, target)
   if (focus === 'doctor') return unfoldFinding(state)
@@ -22,6 +28,29 @@ export function findTarget(state: State, name: string): ScreenRef | null {
   const row = findSelectedRow(state, panel)
   return row === null ? null : (panel.opens?.(row, state) ?? null)
 }
+
+/** A service has the explanation of `w`. The doctor explains all other problems, and the recovery a lost quorum. */
+function explainSelectedProblem(state: State): State {
+  const problem = selectedRow(state, 'problems')
+  if (problem === null) return state
+  if (problem.id === NO_LEADER_ID) {
+    if (problem.severity !== 'critical') return notify(state, 'info', ELECTION_HINT)
+    return withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: false } })
+  }
+  const explained = problem.kind === 'service' ? openWhy(state) : state
+  if (hasOtherScreen(state, explained)) return explained
+  const { findings: [finding] = [], slots: [slot] = [] } = problemsOf(state).get(problem.id) ?? {}
+  // The slot runs again, so the task that failed is selected.
+  const failed = slot?.tasks.find(hasFailed)
+  if (slot !== undefined && failed !== undefined) {
+    const screen = screenOf({ kind: 'slot', serviceId: problem.id, slot: slot.key })
+    return push(state, screen, { focus: 'tasks', selection: { tasks: failed.id } })
+  }
+  if (finding === undefined) return push(state, screenOf({ kind: 'service', id: problem.id }))
+  return push(state, { kind: 'doctor' }, { selection: { doctor: finding.id }, filter: NO_FILTER })
+}
+
+const ELECTION_HINT = 'The managers are electing a leader. Running tasks keep running, and changes must wait.'
 
 /** Lists the subjects of the selected finding below it, or hides them again. */
 function unfoldFinding(state: State): State {

@@ -18,13 +18,14 @@ import { notify } from '../../state/change-state.ts'
 import { currentView, type ScreenRef, screenOf, serviceIdOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
-import { push } from './views.ts'
+import { push, selectProblemObject } from './views.ts'
 
 /**
  * Explains why the selected slot is not running, or the worst slot of the selected object. Shows a notice if there is
  * no problem.
  */
-export function openWhy(state: State): State {
+export function openWhy(before: State): State {
+  const state = selectProblemObject(before)
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return notify(state, 'info', 'No data yet')
   const { focus, screen } = currentView(state)
@@ -38,7 +39,9 @@ export function openWhy(state: State): State {
   const service = findShownService(state)
   if (slotRow !== null && service !== null) return openSlot(state, service.service.id, slotRow.key)
 
-  const isOfNode = focus === 'nodes' || screen.kind === 'node' || findShownSubject(state)?.kind === 'node'
+  const problemKind = focus === 'problems' ? selectedRow(state, 'problems')?.kind : undefined
+  const isOfNode =
+    focus === 'nodes' || problemKind === 'node' || screen.kind === 'node' || findShownSubject(state)?.kind === 'node'
   const nodeId = isOfNode ? findShownNodeId(state) : null
   if (nodeId !== null) {
     const node = cluster.nodeById.get(nodeId)
@@ -58,7 +61,12 @@ export function openWhy(state: State): State {
   if (stack !== null) {
     return openWorstSlot(state, servicesByStack(cluster).get(stack) ?? [], `No problems in the services of ${stack}`)
   }
-  const isOfService = focus === 'services' || focus === 'matrix' || focus === 'doctor' || serviceIdOf(screen) !== null
+  const isOfService =
+    focus === 'services' ||
+    problemKind === 'service' ||
+    focus === 'matrix' ||
+    focus === 'doctor' ||
+    serviceIdOf(screen) !== null
   return service !== null && isOfService
     ? openWorstSlot(state, [service], formatNoProblems(service, cluster))
     : openWorstSlot(state, cluster.services, 'No problems in any service')

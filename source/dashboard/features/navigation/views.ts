@@ -1,4 +1,4 @@
-import { openView, panelNames, rowIds, selectedId } from '../../screens/registry.ts'
+import { findScreen, openView, panelNames, rowIds, selectedId, selectedRow } from '../../screens/registry.ts'
 import { withNavigation, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { NO_FILTER } from '../../state/filter.ts'
@@ -14,7 +14,7 @@ export function moveSelection(state: State, by: 'row' | 'page' | 'end', directio
   const distance = { row: 1, page: pageRows(state), end: ids.length }[by]
   const nextIndex = Math.min(ids.length - 1, Math.max(0, index + direction * distance))
   const id = ids[nextIndex]
-  return id === undefined ? state : withView(state, { selection: { ...selection, [focus]: id } })
+  return id === undefined ? state : selectProblemObject(withView(state, { selection: { ...selection, [focus]: id } }))
 }
 
 /** Moves the selection of any panel by a number of rows, and stops at either end. */
@@ -23,16 +23,17 @@ export function moveSelectionByRows(state: State, panel: string, by: number): St
   const index = ids.indexOf(selectedId(state, panel) ?? '')
   const id = ids[Math.min(ids.length - 1, Math.max(0, index + by))]
   const { selection } = currentView(state)
-  return id === undefined ? state : withView(state, { selection: { ...selection, [panel]: id } })
+  const moved = id === undefined ? state : withView(state, { selection: { ...selection, [panel]: id } })
+  return panel === 'problems' ? selectProblemObject(moved) : moved
 }
 
 /** Gives a panel the focus and selects a row. `id`: null keeps the selected row. */
 export function selectRow(state: State, panel: View['focus'], id: string | null): State {
   const view = currentView(state)
   if (!panelNames(view.screen).includes(panel)) return state
-  const focused = panel === view.focus ? state : withView(storeSelections(state), { focus: panel, filter: NO_FILTER })
+  const focused = panel === view.focus ? state : changeFocus(state, panel)
   const { selection } = currentView(focused)
-  return id === null ? focused : withView(focused, { selection: { ...selection, [panel]: id } })
+  return selectProblemObject(id === null ? focused : withView(focused, { selection: { ...selection, [panel]: id } }))
 }
 
 /**
@@ -41,11 +42,33 @@ export function selectRow(state: State, panel: View['focus'], id: string | null)
  */
 export function moveFocus(state: State, direction: 1 | -1): State {
   const view = currentView(state)
-  const panels = panelNames(view.screen)
+  const panels = findScreen(view.screen)
+    .panels.filter(
+      ({ name, isSkippedIfEmpty, rows }) => name === view.focus || !isSkippedIfEmpty || rows(state).length > 0,
+    )
+    .map(({ name }) => name)
   if (panels.length < 2) return state
   const index = panels.indexOf(view.focus)
   const focus = panels[(index + direction + panels.length) % panels.length] ?? view.focus
-  return withView(storeSelections(state), { focus, filter: NO_FILTER })
+  return selectProblemObject(changeFocus(state, focus))
+}
+
+/** A row that was found with the filter stays selected. */
+function changeFocus(state: State, focus: string): State {
+  const kept = currentView(state).filter.text === '' ? state : storeFocusedSelection(state)
+  return withView(storeSelections(kept), { focus, filter: NO_FILTER })
+}
+
+/**
+ * Selects the node or service of the selected problem in its own list. Only the user's keys do this: the targets of
+ * keys must not change when a problem begins or ends.
+ */
+export function selectProblemObject(state: State): State {
+  const { focus, selection } = currentView(state)
+  const problem = focus === 'problems' ? selectedRow(state, 'problems') : null
+  if (problem?.kind !== 'node' && problem?.kind !== 'service') return state
+  const list = `${problem.kind}s`
+  return selection[list] === problem.id ? state : withView(state, { selection: { ...selection, [list]: problem.id } })
 }
 
 /**
@@ -138,9 +161,15 @@ const MAX_SAVED_VIEWS = 100
  * row of `before` is gone, selects its neighbour. The newest event stays selected until the user selects another one.
  */
 export function storeSelections(state: State, before: State = state): State {
-  const { screen, selection } = currentView(state)
+  const { screen, focus, selection } = currentView(state)
   const moved = panelNames(screen).flatMap(panel => {
-    const id = findSelectionToStore(rowIds(state, panel), rowIds(before, panel), selection[panel], panel === 'events')
+    const chosen = selection[panel]
+    const isGrowing = panel === 'events' || (panel === 'problems' && focus !== panel)
+    if (chosen === undefined && isGrowing) return []
+    const id =
+      chosen === undefined
+        ? (selectedId(state, panel) ?? undefined)
+        : findSelectionToStore(rowIds(state, panel), rowIds(before, panel), chosen)
     return id === selection[panel] ? [] : [[panel, id]]
   })
   return moved.length === 0 ? state : withView(state, { selection: { ...selection, ...Object.fromEntries(moved) } })
@@ -149,10 +178,8 @@ export function storeSelections(state: State, before: State = state): State {
 function findSelectionToStore(
   ids: readonly string[],
   idsBefore: readonly string[],
-  chosen: string | undefined,
-  isGrowing: boolean,
+  chosen: string,
 ): string | undefined {
-  if (chosen === undefined) return isGrowing ? undefined : ids[0]
   if (ids.includes(chosen)) return chosen
   const indexBefore = idsBefore.indexOf(chosen)
   return ids.length === 0 || indexBefore < 0 ? chosen : ids[Math.min(indexBefore, ids.length - 1)]

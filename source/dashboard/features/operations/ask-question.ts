@@ -70,10 +70,24 @@ export function requestChange(state: State, request: ChangeRequest): Step {
 
 /** Replaces the open question. The details stay open if the user was reading them. */
 export function replaceQuestion(state: State, request: ChangeRequest): Step {
-  const hasDetails = state.swarm.operations.question?.hasDetails ?? false
+  const { hasDetails = false, isNoPreselected = false } = state.swarm.operations.question ?? {}
   return andThen(requestChange(decline(state), request), asked => {
     const { question } = asked.swarm.operations
-    return stay(question === null ? asked : withQuestion(asked, { ...question, hasDetails }))
+    const replaced = question === null ? asked : withQuestion(asked, { ...question, hasDetails })
+    return stay(isNoPreselected ? preselectNo(replaced) : replaced)
+  })
+}
+
+/** Makes Enter say no in the open question. */
+export function preselectNo(state: State): State {
+  const open = state.swarm.operations.question
+  if (open === null) return state
+  const confirmation = stricterConfirmation(open.question.confirmation, { kind: 'default-no' })
+  return withQuestion(state, {
+    ...open,
+    question: { ...open.question, confirmation },
+    selectedAnswer: 'no',
+    isNoPreselected: true,
   })
 }
 

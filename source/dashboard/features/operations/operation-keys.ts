@@ -10,12 +10,13 @@ import type { Action, CommandObjectKind, PromptCommand } from '../../state/actio
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
-import { findKeyName, keyHint } from '../../state/key-hints.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { toggleMasks } from '../inspect/inspect-keys.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
-import { askForGracefulDrain, askForOperations } from './ask-question.ts'
+import { askForGracefulDrain, askForOperations, preselectNo } from './ask-question.ts'
 import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
@@ -33,6 +34,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
   nodeKey(target => ({ kind: 'drain', ...target }), {
     name: 'drain',
     keys: ['d'],
+    overviewKeys: ['d'],
     description: 'drain: move its tasks to other nodes',
     barLabel: 'drain',
     effect: 'drains a node',
@@ -57,6 +59,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
   nodeKey(target => ({ kind: 'promote', ...target }), {
     name: 'promote',
     keys: ['p'],
+    overviewKeys: ['p'],
     description: 'promote to manager',
     barLabel: 'promote',
     effect: 'promotes a node',
@@ -93,9 +96,9 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
   serviceKey(target => ({ kind: 'force-update', ...target }), {
     name: 'force-update',
     keys: ['f', 'r'],
+    overviewKeys: ['f', 'r'],
     description: 'force update: replace all tasks',
-    barLabel: 'restart',
-    barKeys: formatRestartKey,
+    barLabel: 'force update',
     effect: 'force-updates a service',
     command: { name: 'force', aliases: ['force-update', 'restart'], description: 'force update a service' },
   }),
@@ -228,14 +231,9 @@ function extendToTasks(action: Action): Action {
 /** In k9s, the same key deletes one pod, which is then replaced. Its users must not be asked to remove a service. */
 function explainTaskRemoval(state: State): string | null {
   if (activeKeyGroups(state).includes('service')) return null
-  const restart = keyHint(state, 'force-update', () => ` ${formatRestartKey(state)} restarts its service.`)
-  return `Swarm can't remove one task.${restart}${keyHint(state, 'to-service', key => ` ${key} goes to the service.`)}`
-}
-
-/** The key that fits the label `restart`, if the action has it. */
-function formatRestartKey({ settings: { bindings } }: State): string {
-  const hasDefault = bindings.some(({ name, keys }) => name === 'force-update' && keys.includes('r'))
-  return hasDefault ? 'r' : findKeyName(bindings, 'force-update')
+  const force = keyHint(state, 'force-update', key => ` ${key} force-updates its service.`)
+  const goTo = keyHint(state, 'to-service', key => ` ${key} goes to ${force === '' ? 'its service' : 'it'}.`)
+  return `Swarm can't remove one task.${force}${goTo}`
 }
 
 function hasStoppedUpdate(state: State): boolean {
@@ -266,7 +264,12 @@ function operationKey(
   return {
     ...key,
     group,
-    run: state => askForAll(state, findTargets(state), id => create(state, id)),
+    run: state => {
+      const step = askForAll(state, findTargets(state), id => create(state, id))
+      // The user looks at another panel, and may have meant its row.
+      const isElsewhere = currentView(state).screen.kind === 'overview' && currentView(state).focus !== `${kind}s`
+      return isElsewhere ? { ...step, state: preselectNo(step.state) } : step
+    },
     whyNot: explainNoChangeNow,
     isUseful: state => findTargets(state).some(id => findObstacle(state, create(state, id)) === null),
     ...(command !== undefined && {

@@ -1,4 +1,4 @@
-import { memoize } from '../../../basics/memoize.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { hasFailedOrWasLost, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
@@ -17,17 +17,17 @@ export type Lane = {
   readonly failures: number
 }
 
-/** A lane for each slot of the service, then for slots that it had before. */
-export const lanesOf = memoize((history: TaskHistory) =>
-  memoize((service: ClusterService): readonly Lane[] => {
+/** A lane for each of the service's slots, then for slots that it had before. */
+export const listLanes = memoizeLast(
+  (service: ClusterService, slots: readonly Slot[], history: TaskHistory): readonly Lane[] => {
     const bySlot = observedTasksBySlot(history)(service)
-    const present = service.slots.map(slot => laneOf(slot.key, slot, bySlot.get(slot.key) ?? [], service))
+    const present = slots.map(slot => laneOf(slot.key, slot, bySlot.get(slot.key) ?? [], service))
     const known = new Set(present.map(({ key }) => key))
     const former = [...bySlot]
       .filter(([key]) => !known.has(key))
       .map(([key, tasks]) => laneOf(key, null, tasks, service))
     return [...present, ...former.toSorted((a, b) => a.number - b.number)]
-  }),
+  },
 )
 
 function laneOf(key: string, slot: Slot | null, tasks: readonly ObservedTask[], { service }: ClusterService): Lane {

@@ -15,23 +15,23 @@ import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter, useWidth } from '../../components/contexts.ts'
-import { Line } from '../../components/line.tsx'
+import { Line, Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { Passages } from '../../components/passages.tsx'
 import type { Passage } from '../../components/text/passage.ts'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { DANGER, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../components/theme/theme.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { DANGER, KEY, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
-
 import { findShownService } from '../shown-service.ts'
 import { groupRecentFailures } from '../tasks/failure-groups.ts'
+import type { Lane } from './lane-rows.ts'
 
 type TaskPanelProps = {
   readonly height: number
-  /** The slot of the task. */
-  readonly label: string
+  readonly lane: Lane
   readonly observed: ObservedTask | null
 }
 
@@ -39,7 +39,7 @@ type TaskPanelProps = {
  * Everything about a task: its state and node, its history, its full error with the meaning of the exit code, and how
  * often the service's tasks failed within the window of the time lines.
  */
-export function TaskPanel({ height, label, observed }: TaskPanelProps): ReactNode {
+export function TaskPanel({ height, lane, observed }: TaskPanelProps): ReactNode {
   const state = useDashboardState()
   const { fitDomain } = useTypesetter()
   const width = useWidth()
@@ -52,7 +52,7 @@ export function TaskPanel({ height, label, observed }: TaskPanelProps): ReactNod
     )
   }
   const title = [
-    span(`${service.service.name}.${label} `, STRONG),
+    span(`${service.service.name}.${lane.label} `, STRONG),
     span(observed.removedAt === null ? '' : 'no longer in Swarm', QUIET),
   ]
   return (
@@ -60,8 +60,31 @@ export function TaskPanel({ height, label, observed }: TaskPanelProps): ReactNod
       <Line>{fitDomain(statusRow(observed, state), width - BORDER_COLUMNS)}</Line>
       <Line>{historyRow(observed, state)}</Line>
       <Passages passages={describeFailures(observed, groupRecentFailures(state, service))} maxRows={height} />
+      {lane.tasks.length > 1 && height >= MIN_HEIGHT_WITH_TASKS && (
+        <Lines rows={[[], ...listTaskRows(state, lane, observed, height)]} />
+      )}
     </Panel>
   )
+}
+
+const MIN_HEIGHT_WITH_TASKS = 8
+
+/** The tasks of the slot, newest first. Newer tasks are left out until the selected one is visible. */
+function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, count: number): readonly Row[] {
+  const { pointer } = typesetterOf(state).glyphs
+  const newerCount = Math.max(0, count - MIN_HEIGHT_WITH_TASKS - 1)
+  const first = Math.max(0, tasks.indexOf(selected) - newerCount)
+  return tasks
+    .slice(first, first + count)
+    .map(({ task }) => [
+      span(task === selected.task ? `${pointer} ` : '  ', KEY),
+      span(`${formatClockTime(task.createdAt, state.ui.preferences.timeZone)}  `, QUIET),
+      ...joinRows([
+        [span(formatStateAndNode(task, state), taskStateLook(task.state))],
+        [span(formatImage(task.image))],
+        ...(task.error === '' ? [] : [[span(task.error, QUIET)]]),
+      ]),
+    ])
 }
 
 function describeFailures(observed: ObservedTask, groups: readonly EndedTaskGroup[]): readonly Passage[] {

@@ -17,7 +17,16 @@ import { MEASURED_ROWS } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
 import type { Passage } from '../../components/text/passage.ts'
 import { type Span, span } from '../../components/text/row.ts'
-import { availabilityLook, DANGER, nodeStateLook, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import {
+  availabilityLook,
+  DANGER,
+  GOOD,
+  nodeStateLook,
+  PLAIN,
+  QUIET,
+  STRONG,
+  WARNING,
+} from '../../components/theme/theme.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -26,7 +35,7 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, labelField, listRows } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
-import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
+import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node-usage.ts'
 import { explainMissingUsage, isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 
@@ -101,7 +110,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
     },
     {
       name: 'rsvd',
-      title: 'RSVD',
+      title: 'RESERVED',
       rank: 5,
       isMinor: true,
       isRight: true,
@@ -164,7 +173,9 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
     isUsage: true,
     isRight: true,
     isShown: isOwnScreen,
-    sortBy: (entry, state) => findUsedShare(state, entry, resource) ?? -1,
+    sortBy: (entry, state) =>
+      findUsedShare(state, entry, resource) ??
+      (isOwnScreen(state) ? -1 : entry.reserved[resource] / (entry.node.capacity[resource] || 1)),
     cell: (entry, { state }) => drawUsedShare(state, entry, resource),
   }
 }
@@ -196,10 +207,9 @@ const MAX_USAGE_ROWS = 5
 /** A few nodes are all visible on the overview, so they keep their places. */
 function listNodes(state: State): readonly ClusterNode[] {
   const nodes = state.swarm.reading?.cluster.nodes ?? NONE
-  return isOwnScreen(state) || nodes.length <= MAX_FIXED_NODES ? nodes : putProblemsFirst(nodes, idOfNode, state)
+  return isOwnScreen(state) || nodes.length <= MAX_FIXED_ROWS ? nodes : putProblemsFirst(nodes, idOfNode, state)
 }
 
-const MAX_FIXED_NODES = 6
 const NONE: readonly ClusterNode[] = []
 
 function idOfNode({ node }: ClusterNode): string {
@@ -207,9 +217,9 @@ function idOfNode({ node }: ClusterNode): string {
 }
 
 /** `*` marks the connected node, as in the docker CLI. */
-export function drawNodeName(state: State, entry: ClusterNode): Span {
+export function drawNodeName(state: State, entry: ClusterNode, machineState = formatMachineState(state, entry)): Span {
   const problem = problemsOf(state).get(entry.node.id)
-  const text = `${entry.name}${entry.isSelf ? ' *' : ''}${formatMachineState(state, entry)}`
+  const text = `${entry.name}${entry.isSelf ? ' *' : ''}${machineState}`
   return span(text, problem === undefined ? PLAIN : problemLook(problem))
 }
 
@@ -243,11 +253,11 @@ function drawManagerStatus({ node }: ClusterNode): Span {
   const { manager } = node
   if (manager === null) return span('')
   const isReachable = manager.reachability === 'reachable'
-  return span(formatManagerStatus(node), isReachable ? PLAIN : DANGER)
+  return span(formatManagerStatus(node), isReachable ? (manager.isLeader ? GOOD : PLAIN) : DANGER)
 }
 
 /** The number of running tasks. */
-export const formatTaskCount = (state: State, entry: ClusterNode): string =>
+const formatTaskCount = (state: State, entry: ClusterNode): string =>
   lacksTasks(state) ? '?' : formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
 
 function drawReserved({ node, reservedShare }: ClusterNode, { state }: CellContext): Span {

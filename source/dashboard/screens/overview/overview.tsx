@@ -1,144 +1,107 @@
-import type { ReactNode } from 'react'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
-import { useDashboardState } from '../../components/contexts.ts'
+import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { EVENTS } from '../events/events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
-import { placeAlone } from '../panels/layout.ts'
-import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
-import { Panes } from '../panels/panes.tsx'
-import { measurePanelWidth } from '../panels/table-columns.ts'
-import { SLOTS } from '../service/slots-panel.tsx'
+import { placeAlone, shareWidth } from '../panels/layout.ts'
+import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { SERVICES } from '../services/services.tsx'
-import { COMPACT_NODES, measureCompactNodes } from './compact-nodes.tsx'
-import { measureProblemsHeight, ProblemsPanel } from './problems-panel.tsx'
-import { measureQuorumHeight, QuorumPanel } from './quorum.tsx'
+import { countSlots } from '../slots/other-slots.ts'
+import { SLOTS } from '../slots/slots-panel.tsx'
+import { listCharts } from './overview-charts.tsx'
+import { OVERVIEW_EVENTS } from './overview-events.tsx'
+import { measureChartsBelowNodes, measureNarrowNodes, OVERVIEW_NODES } from './overview-nodes.tsx'
+import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
+import { PROBLEMS } from './problems-panel.tsx'
+import { measureQuorumWidth, QUORUM } from './quorum.tsx'
 
-/** The first screen: problems, managers, nodes, services, and the slots of the selected service. */
+/** The first screen: quorum and problems, nodes and services, slots, and charts and events if there is room. */
 export const OVERVIEW_SCREEN = {
   name: 'overview',
   command: { aliases: ['home', 'pulse'], argument: null, description: 'overview' },
-  panels: [NODES, SERVICES, SLOTS, EVENTS],
+  panels: [NODES, SERVICES, SLOTS, EVENTS, PROBLEMS],
   firstFocus: 'services',
   layout: layoutOverview,
-  Component: Overview,
 } as const satisfies ScreenDefinition
 
-function Overview({ body }: ScreenProps): ReactNode {
-  const { problemsHeight, quorumHeight, bands } = layoutOverview(useDashboardState(), body)
-  return (
-    <>
-      {problemsHeight > 0 && <ProblemsPanel width={body.width} height={problemsHeight} />}
-      {quorumHeight > 0 && <QuorumPanel width={body.width} height={quorumHeight} />}
-      <Panes bands={bands} />
-    </>
-  )
-}
-
-type OverviewLayout = ScreenLayout & { readonly problemsHeight: number; readonly quorumHeight: number }
-
-/**
- * The arrangement depends on the size of the terminal and of the swarm. Problems and the selection only change the
- * heights.
- */
-function layoutOverview(state: State, body: Area): OverviewLayout {
-  const { width } = body
-  const problemsHeight = measureProblemsHeight(state, { width, height: Math.floor(body.height * PROBLEMS_SHARE) })
-  const canStack =
-    width >= STACKED_COLUMNS &&
-    measureTable(state, NODES) + measureTable(state, SERVICES) + ROWS_BESIDE_TABLES <= body.height
-  const prefersStack = canStack && width < VERY_WIDE_COLUMNS
-  const nodesWidth = prefersStack || body.height < MIN_ROWS_FOR_QUORUM ? null : measureNodesWidth(state, body)
-  const hasQuorum = canStack || nodesWidth !== null
-  const quorumHeight = hasQuorum ? measureQuorumHeight(state, width) : 0
-  const top = problemsHeight + quorumHeight
-  const rest = { width, height: body.height - top }
-  const bands = hasQuorum ? layoutTables(state, rest, nodesWidth) : layoutCompact(state, rest)
-  return { top, bands, problemsHeight, quorumHeight }
-}
-
-const PROBLEMS_SHARE = 0.39
-/** From these widths on, the tables of nodes and services can be stacked, can be side by side, and are so if they fit. */
-const STACKED_COLUMNS = 100
-const WIDE_COLUMNS = 110
-const VERY_WIDE_COLUMNS = 150
-/** The quorum and some slots. */
-const ROWS_BESIDE_TABLES = 13
-const MIN_ROWS_FOR_QUORUM = 19
-
-/** The width of the nodes beside the services; `null` if a name or an image would be cut there. */
-function measureNodesWidth(state: State, { width }: Area): number | null {
-  if (width < WIDE_COLUMNS) return null
-  const half = Math.floor(width / 2)
-  const room = width - measurePanelWidth(state, SERVICES, half) - UPDATE_COLUMNS
-  const needed = measurePanelWidth(state, NODES, half)
-  return needed > room ? null : Math.min(room, Math.max(needed, MIN_NODES_WIDTH, Math.floor(width * 0.4)))
-}
-
-/** Kept free for `updating 1/4`, so that an update does not change the arrangement. */
-const UPDATE_COLUMNS = 14
-
-/** `nodesWidth`: `null` puts the nodes above the services. */
-function layoutTables(state: State, { width, height }: Area, nodesWidth: number | null): readonly Band[] {
-  const nodesHeight = measureTable(state, NODES)
-  if (nodesWidth === null) {
-    const shared = Math.min(
-      nodesHeight,
-      Math.max(MIN_TABLE_ROWS, height - Math.min(measureTable(state, SERVICES), Math.floor(height / 2))),
-    )
-    return [...stack(width, [NODES, shared]), ...layoutServices(state, { width, height: height - shared })]
+/** The sizes depend on the terminal and on the size of the swarm, never on its health. So no panel jumps. */
+function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
+  const healthHeight = height < MIN_ROWS_FOR_TWO_PROBLEMS ? 3 : height < MIN_ROWS_FOR_THREE_PROBLEMS ? 4 : 5
+  const listsHeight = measureListsHeight(state, height - healthHeight)
+  const nodesWidth = measureNodesWidth(state, width)
+  const lists = [
+    placeAlone(OVERVIEW_NODES, { width: nodesWidth, height: listsHeight }),
+    placeAlone(OVERVIEW_SERVICES, { width: width - nodesWidth, height: listsHeight }),
+  ]
+  const rest = { width, height: height - healthHeight - listsHeight }
+  const hasCharts = measureChartsBelowNodes(state, listsHeight) === 0
+  return {
+    top: 0,
+    bands: [placeHealth(state, { width, height: healthHeight }), lists, ...placeRest(state, rest, hasCharts)],
   }
-  const upperHeight = shareWithSlots(state, Math.max(nodesHeight, measureTable(state, SERVICES)), height)
+}
+
+const MIN_ROWS_FOR_TWO_PROBLEMS = 18
+const MIN_ROWS_FOR_THREE_PROBLEMS = 40
+
+/** Without a panel of its own, the quorum is in the border of the problems. */
+function placeHealth(state: State, { width, height }: Area): Band {
+  if (width < MIN_COLUMNS_FOR_QUORUM || height < MIN_QUORUM_HEIGHT) return [placeAlone(PROBLEMS, { width, height })]
+  const quorumWidth = measureQuorumWidth(state, Math.floor(width * 0.45))
   return [
-    [
-      placeAlone(NODES, { width: nodesWidth, height: upperHeight }),
-      placeAlone(SERVICES, { width: width - nodesWidth, height: upperHeight }),
-    ],
-    ...stack(width, [lowerPanel(state), height - upperHeight]),
+    placeAlone(QUORUM, { width: quorumWidth, height }),
+    placeAlone(PROBLEMS, { width: width - quorumWidth, height }),
   ]
 }
 
-/** Fits the columns up to RSVD, with hostnames of eight letters. */
-const MIN_NODES_WIDTH = 56
+const MIN_COLUMNS_FOR_QUORUM = 110
+const MIN_QUORUM_HEIGHT = BORDER_ROWS + 2
 
-/** The nodes have the quorum in their border. They become a table when they get the focus. */
-function layoutCompact(state: State, { width, height }: Area): readonly Band[] {
-  const share = height * (currentView(state).focus === 'nodes' ? 0.6 : 0.4)
-  const room = hasLowerFocus(state)
-    ? Math.min(share, height - 2 * MIN_TABLE_ROWS)
-    : Math.min(Math.max(share, height - measureTable(state, SERVICES)), height - MIN_TABLE_ROWS)
-  const area = { width, height: Math.max(BORDER_ROWS + 1, Math.floor(room)) }
-  const nodesHeight = measureCompactNodes(state, area)
-  return [
-    ...stack(width, [COMPACT_NODES, nodesHeight]),
-    ...layoutServices(state, { width, height: height - nodesHeight }),
-  ]
+/** The slots keep more than half of the rows, unless the lists would then have fewer than six. */
+function measureListsHeight(state: State, room: number): number {
+  const least = Math.min(TABLE_ROWS + 6, Math.max(TABLE_ROWS + 2, room - 8))
+  const heightOf = (panel: PanelDefinition, share: number) =>
+    Math.min(TABLE_ROWS + Math.max(1, panel.rows(state).length), Math.max(least, Math.floor(room * share)))
+  return Math.max(heightOf(NODES, 0.35), heightOf(SERVICES, 0.45))
 }
 
-function layoutServices(state: State, { width, height }: Area): readonly Band[] {
-  const servicesHeight = shareWithSlots(state, measureTable(state, SERVICES), height)
-  return stack(width, [SERVICES, servicesHeight], [lowerPanel(state), height - servicesHeight])
+/** The border and the heading. */
+const TABLE_ROWS = BORDER_ROWS + 1
+
+/** Each list gets the width for its names and its main columns. If that is too much, long names are shortened. */
+function measureNodesWidth(state: State, width: number): number {
+  const nodes = measureNarrowNodes(state)
+  const spare = width - nodes - measureNarrowServices(state)
+  if (spare >= 0) return nodes + Math.floor(spare * NODES_SHARE)
+  return Math.min(nodes, Math.floor(width * MAX_NARROW_NODES_SHARE))
 }
 
-/** The height of the lists above the slots. If there is little room, the slots are shown only with the focus. */
-function shareWithSlots(state: State, wanted: number, height: number): number {
-  if (hasLowerFocus(state))
-    return height < 2 * MIN_TABLE_ROWS ? 0 : Math.min(wanted, Math.max(MIN_TABLE_ROWS, Math.floor(height * 0.4)))
-  const upper = Math.min(wanted, Math.max(ROWS_BEFORE_SLOTS, Math.floor(height * 0.6)))
-  return height - upper < MIN_TABLE_ROWS ? height : upper
+const NODES_SHARE = 0.58
+const MAX_NARROW_NODES_SHARE = 0.62
+
+/** Rows go to the slots of all services first, then to charts, then to events. Events with the focus are always shown. */
+function placeRest(state: State, { width, height }: Area, hasCharts: boolean): readonly Band[] {
+  const slotsHeight = BORDER_ROWS + Math.max(1, countSlots(state.swarm.reading?.cluster.services ?? []))
+  const left = height - slotsHeight
+  const wantsEvents = currentView(state).focus === EVENTS.name
+  if (left < MIN_BAND_HEIGHT || lacksTasks(state))
+    return [[placeAlone(wantsEvents ? OVERVIEW_EVENTS : SLOTS, { width, height })]]
+  const slots = [placeAlone(SLOTS, { width, height: slotsHeight })]
+  const charts = hasCharts ? listCharts(state) : []
+  if (charts.length > 0 && left >= CHART_HEIGHT + MIN_BAND_HEIGHT + 2) {
+    const events = [placeAlone(OVERVIEW_EVENTS, { width, height: left - CHART_HEIGHT })]
+    return [slots, shareWidth(charts, { width, height: CHART_HEIGHT }), events]
+  }
+  const hasRoomForBoth = width >= MIN_COLUMNS_FOR_EVENTS_BESIDE
+  if (charts.length === 0 || (wantsEvents && !hasRoomForBoth))
+    return [slots, [placeAlone(OVERVIEW_EVENTS, { width, height: left })]]
+  const chartsWidth = hasRoomForBoth ? Math.floor(width * 0.55) : width
+  const events = hasRoomForBoth ? [placeAlone(OVERVIEW_EVENTS, { width: width - chartsWidth, height: left })] : []
+  return [slots, [...shareWidth(charts, { width: chartsWidth, height: left }), ...events]]
 }
 
-/** A border, a heading and one row. */
-const MIN_TABLE_ROWS = BORDER_ROWS + 2
-/** Six services are more important than the slots of one. */
-const ROWS_BEFORE_SLOTS = BORDER_ROWS + 7
-
-const measureTable = (state: State, panel: PanelDefinition): number =>
-  MIN_TABLE_ROWS - 1 + Math.max(1, panel.rows(state).length)
-const lowerPanel = (state: State): PanelDefinition => (currentView(state).focus === 'events' ? EVENTS : SLOTS)
-const hasLowerFocus = (state: State): boolean => currentView(state).focus === lowerPanel(state).name
-
-const stack = (width: number, ...panels: readonly (readonly [PanelDefinition, number])[]): readonly Band[] =>
-  panels.flatMap(([panel, height]) => (height > 0 ? [[placeAlone(panel, { width, height })]] : []))
+const MIN_BAND_HEIGHT = BORDER_ROWS + 2
+const CHART_HEIGHT = BORDER_ROWS + 8
+const MIN_COLUMNS_FOR_EVENTS_BESIDE = 120

@@ -1,126 +1,150 @@
 import type { ReactNode } from 'react'
+import { createContext, use, useMemo } from 'react'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
-import { formatList } from '../../../basics/name-lists.ts'
-import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
+import { formatNames } from '../../../basics/name-lists.ts'
+import { formatCount } from '../../../basics/text.ts'
+import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
+import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { Area } from '../../components/area.ts'
-import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
-import { useDashboardState } from '../../components/contexts.ts'
-import { Lines } from '../../components/line.tsx'
+import { BORDER_ROWS, titleWidth } from '../../components/area.ts'
+import { PaletteContext, useDashboardState, usePalette, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
-import { type Row, span } from '../../components/text/row.ts'
+import { List, ListRow, ListRows } from '../../components/table/list.tsx'
+import { listWidth } from '../../components/table/list-size.ts'
+import type { Row } from '../../components/text/row.ts'
+import { addMargins, span, textOfRow } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { QUIET } from '../../components/theme/theme.ts'
-import { keyHint } from '../../state/key-hints.ts'
-import { findManagerMachines, type ManagerMachine, measureLeaderlessMs } from '../../state/lost-quorum.ts'
+import { GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import type { Cause } from '../problems/cause.ts'
-import { explainProblem } from '../problems/explain-problem.ts'
-import { problemLook, problemsOf } from '../problems/problems.ts'
+import { diagnosisOf } from '../doctor/diagnosis.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findSelectedRow } from '../panels/rows.ts'
+import { useList } from '../panels/use-list.ts'
+import type { ListedProblem } from '../problems/problem-list.ts'
+import { listProblems } from '../problems/problem-list.ts'
+import { problemLook } from '../problems/problems.ts'
+import { drawQuorumNote, quorumAdviceRows } from './quorum.tsx'
 
-/** Names each broken service and node, with the age and the cause of its problem. The panel cannot have the focus. */
-export function ProblemsPanel(area: Area): ReactNode {
+/** Names each broken service and node, with the age and the cause of its problem. Tips fill the rows that are left. */
+export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
+  name: 'problems',
+  title: 'Problems',
+  isCounted: true,
+  isSkippedIfEmpty: true,
+  worksWithoutTasks: true,
+  rows: listProblems,
+  idOf: ({ id }) => id,
+  fieldsOf: ({ name, explain }, state) => ({ name, problem: explain(state).text }),
+  keys: state => {
+    const { kind, id } = findSelectedRow(state, PROBLEMS) ?? {}
+    // The keys of a node or service act on the selection in its own list.
+    return (kind === 'node' || kind === 'service') && currentView(state).selection[`${kind}s`] === id ? [kind] : []
+  },
+  inspects: ({ kind, id }) => ({ kind, id: kind === 'swarm' ? '' : id }),
+  empty: 'No problems',
+  Component: ProblemsPanel,
+}
+
+/** A problem of the connection. Other screens have it in a row of its own, which would move all panels here. */
+export const BannerContext = createContext<Row | null>(null)
+
+function ProblemsPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const entries = listEntries(state)
-  const title = [span(`Problems ${entries.length}`, entries[0] === undefined ? QUIET : problemLook(entries[0]))]
+  const { measure, fitDomain, wrap, truncate } = useTypesetter()
+  const palette = usePalette()
+  const brightPalette = useMemo(() => ({ ...palette, isFaded: false }), [palette])
+  const banner = use(BannerContext)
+  const width = listWidth(pane)
+  const room = pane.height - BORDER_ROWS
+  const maxBannerRows = Math.max(1, room - Math.min(1, PROBLEMS.rows(state).length))
+  const bannerRows = banner === null ? [] : wrap([span('▲ ', WARNING), ...banner], width, { maxRows: maxBannerRows })
+  const list = useList(PROBLEMS, pane, { above: bannerRows.length, ...(!pane.isFocused && { selectedId: null }) })
+  const shown = list.rows.slice(list.window.first, list.window.end)
+  const rows = drawProblems(state, shown, { width, height: list.height })
+  const [worst] = PROBLEMS.rows(state)
+  const title = pane.isFocused || worst === undefined ? pane.title : [span(textOfRow(pane.title), problemLook(worst))]
+  const hasQuorumPanel = pane.width < state.ui.size.columns
+  const hidden = [...list.rows.slice(list.window.end), ...list.rows.slice(0, list.window.first)]
   return (
-    <Panel {...area} title={title} note={`${keyHint(state, 'filter', key => `${key}problem  `)}:doctor`}>
-      <Lines rows={problemRows(state, entries, area)} isTable />
-    </Panel>
+    <PaletteContext value={brightPalette}>
+      <Panel
+        {...pane}
+        title={title}
+        note={hasQuorumPanel ? noteTips(state) : drawQuorumNote(state, titleWidth(pane) - measure(title) - NOTE_MARGIN)}
+        caption={hidden.length === 0 ? [] : addMargins(truncate(nameHidden(state, hidden, width), width))}
+      >
+        <ListRows rows={bannerRows} />
+        {shown.length > 0 && (
+          <List {...list} height={0} marks={[]}>
+            {problem => <ListRow>{rows[shown.indexOf(problem)] ?? []}</ListRow>}
+          </List>
+        )}
+        {list.rows.length === 0 && banner === null && <ListRow>{drawEmpty(state, list.emptyText)}</ListRow>}
+        <ListRows rows={[...rows.slice(shown.length), ...listTips(state, room).map(tip => fitDomain(tip, width))]} />
+      </Panel>
+    </PaletteContext>
   )
 }
 
-/** The height that the panel needs within `area`; 0 for a healthy swarm. */
-export function measureProblemsHeight(state: State, area: Area): number {
-  const { length } = problemRows(state, listEntries(state), area)
-  return length === 0 ? 0 : length + BORDER_ROWS
+/** The blanks around the title and the note, and a piece of the border between them. */
+const NOTE_MARGIN = 3
+
+const drawEmpty = (state: State, text: string): Row =>
+  PROBLEMS.rows(state).length > 0 ? [span(text, QUIET)] : [span(`${typesetterOf(state).glyphs.done} ${text}`, GOOD)]
+
+function nameHidden(state: State, hidden: readonly ListedProblem[], width: number): Row {
+  const names = hidden.slice(0, width).map(({ name }) => name)
+  return typesetterOf(state).fitDomain([span(`and ${hidden.length} more: ${names.join(', ')}`, WARNING)], width)
 }
 
-/** Causes are explained only for the entries that are drawn. */
-type Entry = Pick<BrokenObject, 'kind' | 'name' | 'severity'> & { readonly explain: () => Cause }
-
-function listEntries(state: State): readonly Entry[] {
-  const broken = [...problemsOf(state).values()].map(problem => ({
-    kind: problem.kind,
-    name: problem.name,
-    severity: problem.severity,
-    explain: () => explainProblem(state, problem),
-  }))
-  const { link } = state.swarm.polling
-  if (link.kind !== 'no-leader') return broken
-  const severity = link.phase === 'no-quorum' ? 'critical' : 'degraded'
-  return [{ kind: 'swarm', name: 'managers', severity, explain: () => explainMissingLeader(state) }, ...broken]
-}
-
-/** Only a simulation reports its machines. A real swarm without a leader reports nothing. */
-function explainMissingLeader(state: State): Cause {
-  const { absent } = findManagerMachines(state)
-  const last = state.swarm.reading?.cluster.quorum.leader?.name
-  const machines = [...Map.groupBy(absent, machine => machine.state)].map(
-    ([key, all]) =>
-      `${formatList(all.map(({ name }) => name))} ${all.length === 1 ? 'is' : 'are'} ${MACHINE_STATES[key]}`,
+/** A row for each problem. Rows that are left continue the cause of the last one. */
+function drawProblems(state: State, problems: readonly ListedProblem[], { width, height }: Area): readonly Row[] {
+  const { measure, fit, fitDomain, shorten, wrap } = typesetterOf(state)
+  const shortName = shorten(
+    problems.map(({ name }) => name),
+    Math.max(MIN_NAME_WIDTH, Math.floor(width / 4)),
   )
-  const reason = machines.join(', ') || (last === undefined ? '' : `the last one was ${last}`)
-  return { text: `no leader${reason && `: ${reason}`}`, age: { ms: measureLeaderlessMs(state), isMinimum: false } }
-}
-
-const MACHINE_STATES: Readonly<Record<ManagerMachine['state'], string>> = {
-  up: 'up',
-  booting: 'booting',
-  off: 'off',
-  cut: 'cut off',
-  left: 'outside the swarm',
-  locked: 'locked',
-}
-
-/** Each entry gets one row. Rows that are left wrap the causes of the first entries. The last row names the others. */
-function problemRows(state: State, entries: readonly Entry[], area: Area): readonly Row[] {
-  const { measure, fitDomain, wrap } = typesetterOf(state)
-  const room = Math.max(1, area.height - BORDER_ROWS)
-  const width = area.width - BORDER_COLUMNS
-  const shown = chooseEntries(entries, entries.length <= room || room === 1 ? room : room - 1)
-  const others = room === 1 ? [] : entries.filter(entry => !shown.includes(entry))
-  const names = alignNames(state, shown, Math.max(Math.floor(width / 4), width - MIN_WIDTH_BESIDE_NAME))
-  // The causes begin in the same column at every age.
-  const timeWidth = measure('≥ ') + SHORT_DURATION_WIDTH
-  let spare = room - shown.length - Math.min(1, others.length)
-  const rows = shown.flatMap((entry, index) => {
-    const { text, age } = entry.explain()
-    const time = age === null ? '?' : `${age.isMinimum ? '≥ ' : ''}${formatShortDuration(age.ms)}`
-    const start = [...(names[index] ?? []), span(`${' '.repeat(Math.max(0, timeWidth - measure(time)))}${time}  `)]
+  const names = problems.map(problem => [span(`▲ ${shortName(problem.name)} `, problemLook(problem))])
+  const nameWidth = Math.max(0, ...names.map(measure))
+  return problems.flatMap((problem, index) => {
+    const { text, age } = problem.explain(state)
+    const time = age === null ? '' : `${formatShortDuration(age.ms)}${age.isMinimum ? '+' : ''}`
+    // The causes begin in the same column at every age.
+    const start = [...fit(names[index] ?? [], nameWidth), span(`${time.padStart(AGE_WIDTH)}  `, QUIET)]
     const indent = measure(start)
     const cause = fitDomain([span(text.slice(0, MAX_CAUSE_LENGTH))], width - indent)
-    const lines = wrap(cause, width - indent, { maxRows: Math.min(MAX_CAUSE_ROWS, spare + 1) })
-    spare -= lines.length - 1
-    return lines.map((line, number) => [...(number === 0 ? start : [span(' '.repeat(indent))]), ...line])
+    const maxRows = index === problems.length - 1 ? height - index : 1
+    return wrap(cause, width - indent, { maxRows }).map((line, number) => [
+      ...(number === 0 ? start : [span(' '.repeat(indent))]),
+      ...line,
+    ])
   })
-  if (others.length === 0) return rows
-  const otherNames = others.slice(0, width).map(({ name }) => name)
-  return [...rows, fitDomain([span(`  and ${others.length} more: ${otherNames.join(', ')}`)], width)]
 }
 
+const MIN_NAME_WIDTH = 16
+const AGE_WIDTH = SHORT_DURATION_WIDTH + '+'.length
 /** Errors can have thousands of characters. */
 const MAX_CAUSE_LENGTH = 1_000
 
-const MAX_CAUSE_ROWS = 3
-/** The cause matters more than the middle of a long name. */
-const MIN_WIDTH_BESIDE_NAME = 76
+const findTips = (state: State): readonly Finding[] =>
+  diagnosisOf(state).filter(({ severity }) => severity === 'advice')
 
-/** Services and nodes take turns, so that many broken services do not hide the node that broke them. */
-function chooseEntries(entries: readonly Entry[], count: number): readonly Entry[] {
-  const chosen = [...Map.groupBy(entries, ({ kind }) => kind).values()]
-    .flatMap(alike => alike.slice(0, count).map((entry, turn) => ({ entry, turn })))
-    .toSorted((one, other) => one.turn - other.turn)
-    .slice(0, count)
-  return entries.filter(entry => chosen.some(one => one.entry === entry))
+/** The number of tips, and the command that lists them. */
+function noteTips(state: State): string {
+  const { length } = findTips(state)
+  return length === 0 ? '' : `${formatCount(length, 'tip')} in :doctor`
 }
 
-function alignNames(state: State, entries: readonly Entry[], maxWidth: number): readonly Row[] {
-  const { measure, fit, shorten } = typesetterOf(state)
-  const shortName = shorten(
-    entries.map(({ name }) => name),
-    maxWidth,
-  )
-  const rows = entries.map(entry => [span(`▲ ${shortName(entry.name)} `, problemLook(entry))])
-  const width = Math.max(...rows.map(measure))
-  return rows.map(row => fit(row, width))
+/** Warnings about the quorum come first, and replace the doctor's tips about the managers. */
+function listTips(state: State, count: number): readonly Row[] {
+  const advice = quorumAdviceRows(state, listProblems(state).length === 0 ? 'Tip:' : '▲')
+  const takenAt = state.swarm.reading?.cluster.snapshot.takenAt ?? 0
+  const tips = findTips(state).filter(({ subjects: [{ kind }] }) => kind !== 'managers' || advice.length === 0)
+  return [...advice, ...tips.slice(0, count).map(tip => [span(`Tip: ${formatTip(tip, takenAt)}`, QUIET)])]
+}
+
+function formatTip(tip: Finding, now: number): string {
+  const { text } = explainFinding(tip, now)
+  return tip.subjects.length === 1 ? text : `${text}: ${formatNames(tip.subjects.map(({ name }) => name))}`
 }

@@ -1,140 +1,175 @@
 import type { ReactNode } from 'react'
-import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { Quorum, QuorumMember } from '../../../swarm/cluster/cluster.ts'
-import type { Area } from '../../components/area.ts'
-import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
+import { BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
-import { joinRows, type Row, SEPARATOR, span } from '../../components/text/row.ts'
+import type { Row, Span } from '../../components/text/row.ts'
+import { joinRows, span } from '../../components/text/row.ts'
+import { dropDomain, nodeDomain } from '../../components/text/short-names.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
-import { displayNow } from '../../state/clock.ts'
+import { DANGER, FAINT, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { formatClockTime } from '../../state/calendar.ts'
+import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
-import { diagnosisOf } from '../doctor/diagnosis.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { WITHOUT_ROWS } from '../panels/panel.ts'
 
-/** Shows whether the swarm tolerates the loss of another manager. The panel cannot have the focus. */
-export function QuorumPanel({ width, height }: Area): ReactNode {
+/** A picture of the managers, and whether the swarm tolerates the loss of another one. It cannot have the focus. */
+export const QUORUM: PanelDefinition<never, 'quorum'> = {
+  name: 'quorum',
+  title: 'Quorum',
+  worksWithoutTasks: true,
+  ...WITHOUT_ROWS,
+  Component: QuorumPanel,
+}
+
+export function measureQuorumWidth(state: State, maxWidth: number): number {
+  const count = state.swarm.reading?.cluster.quorum.members.length ?? 0
+  const width = count * measureMember(state) + BORDER_COLUMNS
+  return width > maxWidth ? Math.min(maxWidth, WIDTH_WITHOUT_NAMES) : Math.max(MIN_WIDTH, width)
+}
+
+/** Fits the title and the longest note. */
+const MIN_WIDTH = 46
+/** Fits the names of the leader and of one unreachable manager. */
+const WIDTH_WITHOUT_NAMES = 56
+
+/** A sign, a name or `unreachable`, and a link to the next manager. */
+const measureMember = ({ swarm: { reading } }: State): number =>
+  Math.max(
+    'unreachable'.length,
+    ...(reading?.cluster.quorum.members ?? []).map(member => shortNameOf(reading, member).length + 2),
+  ) + 3
+
+const shortNameOf = (reading: Reading | null, { name }: QuorumMember): string =>
+  reading === null ? name : dropDomain(name, nodeDomain(reading.cluster))
+
+function QuorumPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
+  const quorum = state.swarm.reading?.cluster.quorum
+  if (quorum === undefined) return <Panel {...pane} />
+  const hasRoom = quorum.members.length * measureMember(state) <= pane.width - BORDER_COLUMNS
+  const picture = hasRoom
+    ? drawMembers(state, quorum)
+    : [drawSigns(state, quorum, LINK_WIDTH), nameNotableMembers(state, quorum)]
   return (
-    <Panel width={width} height={height} title="Quorum" note={joinRows([...drawLeaderAge(state), ...drawTips(state)])}>
-      <Lines rows={quorumRows(state, width)} isTable />
+    <Panel {...pane} note={joinRows([...drawReachable(state, quorum), drawTolerance(state, quorum)])}>
+      <Lines rows={[...picture, drawMajority(state, quorum)]} isTable />
     </Panel>
   )
 }
 
-export const measureQuorumHeight = (state: State, width: number): number =>
-  Math.min(quorumRows(state, width).length, MAX_QUORUM_ROWS) + BORDER_ROWS
-
-const MAX_QUORUM_ROWS = 4
+const LINK_WIDTH = 2
 
 /** The quorum for the border of another panel, with as much detail as fits into `width`. */
 export function drawQuorumNote(state: State, width: number): Row {
-  const quorum = state.swarm.reading?.cluster.quorum
-  if (quorum === undefined) return []
-  const majority = majorityRow(state, quorum)
-  const full = joinRows([majority, ...drawTips(state)])
-  return [full, majority].find(row => typesetterOf(state).measure(row) <= width) ?? majority.slice(-1)
-}
-
-/** The number of tips, and the command that lists them. */
-function drawTips(state: State): readonly Row[] {
-  const count = diagnosisOf(state).filter(({ severity }) => severity === 'advice').length
-  return count === 0 ? [] : [[span(`${formatCount(count, 'tip')}  :doctor`, QUIET)]]
-}
-
-/** The rows of the panel on a screen with this many columns: the managers, the tolerated losses and advice. */
-function quorumRows(state: State, columns: number): readonly Row[] {
-  const quorum = state.swarm.reading?.cluster.quorum
-  if (quorum === undefined) return [[span('No data about managers yet', QUIET)]]
-  const members = quorum.members.toSorted(compareReachability).map(member => memberRow(member, state))
-  const majority = majorityRow(state, quorum)
-  return [
-    ...placeMembers(state, members, majority, columns - BORDER_COLUMNS),
-    ...quorumAdviceRows(state, columns - BORDER_COLUMNS),
-  ]
-}
-
-/** At most one row. Advice helps to avoid the loss of the leader, so it is too late without one. */
-export function quorumAdviceRows(state: State, width: number): readonly Row[] {
-  const { reading, polling } = state.swarm
-  const advice = reading?.cluster.problems.filter(({ object }) => object.kind === 'quorum') ?? []
-  if (reading === null || advice.length === 0 || polling.link.kind === 'no-leader') return []
+  const { reading } = state.swarm
+  if (reading === null) return []
   const { quorum } = reading.cluster
-  if (isSingle(quorum)) return [advice.map(({ text }) => span(text, QUIET))]
-  const texts = advice.map(({ text, severity }) => [span(text, severity === 'critical' ? DANGER : WARNING)])
-  return [
-    [span('▲ ', quorum.hasQuorum ? WARNING : DANGER), ...typesetterOf(state).takeFitting(texts, SEPARATOR, width - 2)],
+  const { measure, glyphs } = typesetterOf(state)
+  const named = quorum.members.map(member => [drawMemberSign(state, member), span(` ${shortNameOf(reading, member)}`)])
+  const signs = drawSigns(state, quorum, 0)
+  const pictures = [
+    joinRows(named, span(` ${glyphs.line} `, FAINT)),
+    [...signs, span(' '), ...nameNotableMembers(state, quorum)],
+    signs,
   ]
+  const rows = pictures.map(picture => [
+    span('Quorum ', STRONG),
+    ...picture,
+    span('  '),
+    ...drawTolerance(state, quorum),
+  ])
+  return rows.find(row => measure(row) <= width) ?? drawTolerance(state, quorum)
+}
+
+/** Without a leader, the last reading says nothing about the managers. */
+export function drawMemberSign(state: State, member: Pick<QuorumMember, 'isLeader' | 'isReachable'>): Span {
+  const { star, dot, circle, cross } = typesetterOf(state).glyphs
+  if (!member.isReachable) return span(cross, DANGER)
+  return isLeaderless(state) ? span(circle, QUIET) : span(member.isLeader ? star : dot, GOOD)
+}
+
+const isLeaderless = (state: State): boolean => state.swarm.polling.link.kind === 'no-leader'
+
+/** Two rows: the linked managers, and below each its state. */
+function drawMembers(state: State, { members }: Quorum): readonly Row[] {
+  const { fit, measure } = typesetterOf(state)
+  const width = measureMember(state)
+  const heads = members.flatMap((member, index) => {
+    const head = [
+      drawMemberSign(state, member),
+      span(` ${shortNameOf(state.swarm.reading, member)} `, member.isLeader ? STRONG : PLAIN),
+    ]
+    const next = members[index + 1]
+    return next === undefined ? head : [...head, drawLink(state, member, next, width - measure(head) - 1), span(' ')]
+  })
+  return [heads, members.flatMap(member => fit([span('  '), describeMember(state, member)], width))]
+}
+
+function drawSigns(state: State, { members }: Quorum, linkWidth: number): Row {
+  return members.flatMap((member, index) => {
+    const next = members[index + 1]
+    return [drawMemberSign(state, member), ...(next === undefined ? [] : [drawLink(state, member, next, linkWidth)])]
+  })
+}
+
+function drawLink(state: State, one: QuorumMember, other: QuorumMember, width: number): Span {
+  const { line, dotted } = typesetterOf(state).glyphs
+  const isUp = one.isReachable && other.isReachable && !isLeaderless(state)
+  return span((isUp ? line : dotted).repeat(Math.max(0, width)), isUp ? GOOD : QUIET)
+}
+
+function describeMember(state: State, { isLeader, isReachable, isDown }: QuorumMember): Span {
+  if (!isReachable) return span('unreachable', DANGER)
+  if (isLeaderless(state)) return span(isLeader ? 'was leader' : 'unknown', QUIET)
+  if (isLeader) return span('leader', GOOD)
+  return isDown ? span('node Down', WARNING) : span('reachable', QUIET)
+}
+
+/** `m1 leader, m4 unreachable` */
+function nameNotableMembers(state: State, { members }: Quorum): Row {
+  const notable = [
+    ...members.filter(({ isLeader }) => isLeader),
+    ...members.filter(({ isLeader, isReachable, isDown }) => !isLeader && (!isReachable || isDown)),
+  ]
+  const rows = notable.map(member => [
+    span(`${shortNameOf(state.swarm.reading, member)} `),
+    describeMember(state, member),
+  ])
+  return joinRows(rows, span(', ', QUIET))
+}
+
+const drawReachable = (state: State, { members, reachable }: Quorum): readonly Row[] =>
+  isLeaderless(state) ? [] : [[span(`${reachable} of ${formatCount(members.length, 'manager')}`)]]
+
+function drawTolerance({ swarm: { polling } }: State, quorum: Quorum): Row {
+  const { link } = polling
+  if (link.kind === 'no-leader')
+    return [link.phase === 'no-quorum' ? span('quorum lost', DANGER) : span('electing a leader', WARNING)]
+  const { toleratedLosses } = quorum
+  if (toleratedLosses < 0) return [span('no majority', DANGER)]
+  return [span(`can lose ${toleratedLosses}`, toleratedLosses > 0 ? GOOD : isSingle(quorum) ? PLAIN : WARNING)]
+}
+
+/** The time of the election is known only if swarmtop has seen it. */
+function drawMajority(state: State, { members, majority }: Quorum): Row {
+  const { leader } = state.swarm.statusTimes
+  const needed = [span(`${majority} of ${members.length} must be up`, QUIET)]
+  if (leader?.isExact !== true || isLeaderless(state)) return needed
+  return joinRows([needed, [span(`elected at ${formatClockTime(leader.since, state.ui.preferences.timeZone)}`, QUIET)]])
+}
+
+/** Advice helps to avoid the loss of the leader, so it is too late without one. */
+export function quorumAdviceRows(state: State, sign: string): readonly Row[] {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined || isLeaderless(state) || isSingle(cluster.quorum)) return []
+  return cluster.problems
+    .filter(({ object }) => object.kind === 'quorum')
+    .map(({ text, severity }) => [span(`${sign} ${text}`, severity === 'critical' ? DANGER : WARNING)])
 }
 
 /** Many swarms have one manager on purpose, so that is no reason for a warning. */
 const isSingle = ({ members, hasQuorum }: Quorum): boolean => members.length === 1 && hasQuorum
-
-const GAP = span('   ')
-/**
- * The managers beside the majority, or in at most two rows above it. Names lose their domain before managers are left
- * out. The last row then ends with the number of the others.
- */
-function placeMembers(state: State, members: readonly Row[], majority: Row, width: number): readonly Row[] {
-  const { measure, fit, fitDomain, countFitting } = typesetterOf(state)
-  const room = width - GAP.text.length - measure(majority)
-  const all = fitDomain(joinRows(members, GAP), room)
-  if (measure(all) <= room) return [[...fit(all, room), GAP, ...majority]]
-  const short = members.map(member => fitDomain(member, 0))
-  const rest = short.slice(countFitting(short, GAP, width))
-  const first = joinRows(short.slice(0, short.length - rest.length), GAP)
-  if (rest.length === 0) return [first, majority]
-  if (countFitting(rest, GAP, width) === rest.length) return [first, joinRows(rest, GAP), majority]
-  const shown = countFitting(rest, GAP, width - MORE_COLUMNS)
-  const more = [span(`and ${rest.length - shown} more`, QUIET)]
-  return [first, joinRows([...rest.slice(0, shown), more], GAP), majority]
-}
-
-const MORE_COLUMNS = 15
-
-/** Sorts unreachable managers first, so that they are never left out. */
-function compareReachability(one: QuorumMember, other: QuorumMember): number {
-  return Number(one.isReachable) - Number(other.isReachable)
-}
-
-function memberRow(member: QuorumMember, state: State): Row {
-  const { dot, circle } = typesetterOf(state).glyphs
-  if (!member.isReachable) return [span(`${circle} ${member.name} unreachable`, DANGER)]
-  if (state.swarm.polling.link.kind === 'no-leader') {
-    return [span(`${circle} `, QUIET), span(member.name), span(member.isLeader ? ' was leader' : ' was reachable')]
-  }
-  const text = member.isLeader ? 'leader' : member.isDown ? 'reachable, node Down' : 'reachable'
-  return [span(`${dot} `, GOOD), span(member.name), span(` ${text}`, member.isDown ? WARNING : PLAIN)]
-}
-
-/** `leader for ≥ 5 min`: the node was the leader already when swarmtop first read the swarm. */
-function drawLeaderAge(state: State): readonly Row[] {
-  const { leader } = state.swarm.statusTimes
-  const age = leader === null ? 0 : roundAge(displayNow(state) - leader.since)
-  if (leader === null || age <= 0 || state.swarm.polling.link.kind === 'no-leader') return []
-  return [[span(`leader for ${leader.isExact ? '' : '≥ '}${formatShortDuration(age)}`, QUIET)]]
-}
-
-/** Rounds down to 10 s, or to a minute for longer times, so that the row is not drawn again every second. */
-function roundAge(ms: number): number {
-  const step = ms < 60_000 ? 10_000 : 60_000
-  return Math.floor(ms / step) * step
-}
-
-/** Without a leader, the number of reachable managers is unknown. */
-function majorityRow({ swarm: { polling } }: State, quorum: Quorum): Row {
-  const { members, reachable, majority, toleratedLosses } = quorum
-  const count = formatCount(members.length, 'manager')
-  if (polling.link.kind === 'no-leader') {
-    const text = polling.link.phase === 'no-quorum' ? 'quorum lost' : 'electing a leader'
-    const look = polling.link.phase === 'no-quorum' ? DANGER : WARNING
-    return joinRows([[span(text, look)], [span(`majority ${majority} of ${count}`)]])
-  }
-  const rest =
-    toleratedLosses < 0
-      ? span('no majority', DANGER)
-      : span(`can lose ${toleratedLosses}`, toleratedLosses === 0 && !isSingle(quorum) ? WARNING : PLAIN)
-  return joinRows([[span(`${reachable} of ${count}`)], [span(`majority ${majority}`)], [rest]])
-}

@@ -1,5 +1,5 @@
 import type { TableColumn } from '../../components/table/place-columns.ts'
-import type { Span } from '../../components/text/row.ts'
+import type { Row, Span } from '../../components/text/row.ts'
 import type { State } from '../../state/state.ts'
 
 /**
@@ -23,7 +23,7 @@ export type Column<T> = Omit<
   /** Shows CPU or memory in use, which the nodes report apart from readings. Sorts the largest first. */
   readonly isUsage?: true
   /** Omitted for a column that only sorts. */
-  cell?(row: T, context: CellContext): Span
+  cell?(row: T, context: CellContext): Span | Row
   /** The value that the rows are sorted by. Omitted if they cannot be sorted by this column. */
   sortBy?(row: T, state: State): string | number
   nameOf?(row: T, state: State): string

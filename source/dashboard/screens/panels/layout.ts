@@ -68,3 +68,9 @@ export const findPanelNamed = (name: string, panels: readonly PanelDefinition[])
 
 /** The share of the upper panel while a page of facts below it has the focus. */
 const SHARE_ABOVE_PAGE = 0.3
+
+/** Panels of equal width, side by side. */
+export function shareWidth(panels: readonly PanelDefinition[], { width, height }: Area): Band {
+  const edgeOf = (index: number) => Math.round((width * index) / panels.length)
+  return panels.map((panel, index) => placeAlone(panel, { width: edgeOf(index + 1) - edgeOf(index), height }))
+}

@@ -3,6 +3,7 @@ import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { Area } from '../../components/area.ts'
+import type { TimeScale } from '../../components/slots/time-scale.ts'
 import type { Row } from '../../components/text/row.ts'
 import type { CommandObjectKind } from '../../state/action.ts'
 import type { SearchableFields } from '../../state/filter.ts'
@@ -40,6 +41,8 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly hasFixedColumns?: boolean
   /** The row that is selected until the user selects another one. Omitted: the first. */
   readonly preselected?: (state: State) => string | null
+  /** Tab passes over the panel while it has no rows. */
+  readonly isSkippedIfEmpty?: true
   /** The screen that Enter opens. */
   opens?(row: T, state: State): ScreenRef | null
   /** The object that `i` shows as YAML. Omitted: the task of the row, or the object of the screen. */
@@ -56,6 +59,8 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly needs?: readonly ResourceRef[]
   /** The nodes whose own engines are read while the panel is visible. */
   readonly nodeNeeds?: (place: PanelPlace) => Partial<NodeNeeds>
+  /** The scale of the time lines in the panel. */
+  readonly timeScale?: (place: PanelPlace) => TimeScale
   /** The panel is shown while the tasks of a large swarm are still being read. Others only say that. */
   readonly worksWithoutTasks?: true
   /** Loads the charts when the panel is shown. */

@@ -16,6 +16,8 @@ type ListOptions = {
   /** The rows of the panel before and after the list. A footer counts as after it. */
   readonly above?: number
   readonly below?: number
+  /** The lines that each row takes. Omitted: 1. */
+  readonly rowHeight?: number
   /** Replaces the user's selection. */
   readonly selectedId?: string | null
 }
@@ -23,13 +25,14 @@ type ListOptions = {
 /** The props of a `<List>` with the rows of a panel, and the selection, marks, order and filter of the view. */
 export function useList<T>(panel: PanelDefinition<T>, pane: PaneProps, options: ListOptions = {}): ConnectedList<T> {
   const state = useDashboardState()
-  const { above = 0, below = 0, selectedId = findSelectedId(state, panel) } = options
+  const { above = 0, below = 0, rowHeight = 1, selectedId = findSelectedId(state, panel) } = options
   const rows = listRows(state, panel)
   const idOf = (row: T) => panel.idOf(row)
   const height = Math.max(0, pane.height - BORDER_ROWS - above - below)
   const selected = selectedId === null ? 0 : rows.findIndex(row => idOf(row) === selectedId)
-  const window = visibleWindow(rows.length, height, Math.max(0, selected))
-  useClickableRows(panel.name, { top: BORDER_ROWS / 2 + above, ids: rows.slice(window.first, window.end).map(idOf) })
+  const window = visibleWindow(rows.length, Math.floor(height / rowHeight), Math.max(0, selected))
+  const ids = rows.slice(window.first, window.end).flatMap(row => Array<string>(rowHeight).fill(idOf(row)))
+  useClickableRows(panel.name, { top: BORDER_ROWS / 2 + above, ids })
   return {
     rows,
     idOf,

@@ -31,6 +31,9 @@ const indexById = memoize((problems: readonly BrokenObject[]): Problems => new M
 export const problemLook = ({ severity }: Pick<BrokenObject, 'severity'>): Look =>
   severity === 'critical' ? DANGER : WARNING
 
+/** The overview shows this many nodes and services without scrolling. They keep their places when a problem begins. */
+export const MAX_FIXED_ROWS = 6
+
 /** The broken rows in the order of the problems, then all others. */
 export function putProblemsFirst<T>(rows: readonly T[], idOf: (row: T) => string, state: State): readonly T[] {
   return sortCached(rows, idOf as (row: unknown) => string, problemsOf(state)) as readonly T[]

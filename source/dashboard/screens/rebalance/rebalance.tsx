@@ -54,7 +54,7 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
     },
     {
       name: 'restarts',
-      title: 'RESTARTS',
+      title: 'REPLACES',
       rank: 3,
       isRight: true,
       sortBy: ({ restartCount }) => restartCount,

@@ -11,13 +11,13 @@ import { layoutTwo } from '../panels/layout.ts'
 import type { PanelDefinition, ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
 import { Panes } from '../panels/panes.tsx'
 import { findShownService, hasService } from '../shown-service.ts'
+import { SLOTS } from '../slots/slots-panel.tsx'
 import { TASKS } from '../tasks/tasks.tsx'
 import { lastChangeFacts } from './last-change.ts'
 import { progressFacts } from './progress-facts.ts'
 import { serviceFacts } from './service-facts.ts'
 import { findLoad } from './service-load.ts'
 import { ServiceSummary } from './service-summary.tsx'
-import { SLOTS } from './slots-panel.tsx'
 
 const PROGRESS: PanelDefinition<Fact, 'progress'> = factsPanel({
   name: 'progress',

@@ -30,7 +30,7 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
-import { problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
+import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 
 /** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
 export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
@@ -131,6 +131,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       cell: ({ service }) => span(formatLabels(service.labels)),
     },
   ],
+  preselected: state => (isOverview(state) ? findWorstServiceId(state) : null),
   opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
   inspects: ({ service }) => ({ kind: 'service', id: service.id }),
   empty: state =>
@@ -142,7 +143,7 @@ function Services(pane: PaneProps): ReactNode {
   const note = noteProblems(useDashboardState())
   const table = useTable(SERVICES, pane)
   return (
-    <Panel {...pane} note={note.length > 0 ? note : table.position}>
+    <Panel {...pane} note={note} position={table.position}>
       <Table {...table} />
     </Panel>
   )
@@ -153,10 +154,18 @@ function listServices(state: State): readonly ClusterService[] {
   if (cluster === undefined) return NONE
   const { screen } = currentView(state)
   if (screen.ref?.kind === 'stack') return servicesByStack(cluster).get(screen.ref.id) ?? NONE
-  return screen.kind === 'overview' ? putProblemsFirst(cluster.services, idOfService, state) : cluster.services
+  const { services } = cluster
+  return isOverview(state) && services.length > MAX_FIXED_ROWS
+    ? putProblemsFirst(services, idOfService, state)
+    : services
 }
 
-function idOfService({ service }: ClusterService): string {
+const isOverview = (state: State): boolean => currentView(state).screen.kind === 'overview'
+
+const findWorstServiceId = (state: State): string | null =>
+  [...problemsOf(state).values()].find(({ kind }) => kind === 'service')?.id ?? null
+
+export function idOfService({ service }: ClusterService): string {
   return service.id
 }
 
@@ -178,16 +187,15 @@ function hasModeColumn(state: State): boolean {
   return isSortedByMode || (state.ui.preferences.columns.services?.includes('mode') ?? false)
 }
 
-/** The overview has a panel for problems. */
 function noteProblems(state: State): Row {
   const problems = problemsOf(state)
-  if (problems.size === 0 || currentView(state).screen.kind === 'overview') return []
+  if (problems.size === 0) return []
   const count = SERVICES.rows(state).filter(({ service }) => problems.has(service.id)).length
   const hint = keyHint(state, 'filter', key => `  ${key}problem`)
   return count === 0 ? [] : [span(`▲ ${formatCount(count, 'problem')}`, WARNING), span(hint, QUIET)]
 }
 
-function lookOfService(state: State, id: string): Look {
+export function lookOfService(state: State, id: string): Look {
   const problem = problemsOf(state).get(id)
   return problem === undefined ? PLAIN : problemLook(problem)
 }
@@ -202,7 +210,7 @@ function drawReplicas(entry: ClusterService, { state }: CellContext): Span {
 }
 
 /** The overview shows a completed update only for some minutes. */
-function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
+export function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
   const { update } = entry.service
   const cluster = state.swarm.reading?.cluster
   const described = cluster === undefined || lacksTasks(state) ? null : describeUpdate(entry, cluster)
@@ -218,7 +226,7 @@ function drawUpdate(entry: ClusterService, { state }: CellContext): Span {
 const RECENT_UPDATE_MS = 15 * 60_000
 
 /** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
-function formatChangingTasks(entry: ClusterService, state: State): string {
+export function formatChangingTasks(entry: ClusterService, state: State): string {
   const { service, running, desired, isBelowTarget } = entry
   if (isJob(service) || isUpdating(service) || problemsOf(state).has(service.id)) return ''
   if (isBelowTarget) return `${desired - running} starting`

@@ -46,14 +46,13 @@ function findSlot(state: State) {
 /** Scrolls by rows, because one fact can be higher than the panel. */
 function Why(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const { pointer, faintPointer } = useGlyphs()
+  const { pointer } = useGlyphs()
   const facts = listRows(state, WHY)
   const selectedId = findSelectedId(state, WHY)
   const wrapped = useWrappedFacts(facts, pane.width - BORDER_COLUMNS - POINTER_WIDTH)
   const selected = facts.findIndex(({ id }) => id === selectedId)
   const selectedRow = wrapped.slice(0, Math.max(0, selected)).flat().length
-  const marker = `${pane.isFocused ? pointer : faintPointer} `
-  const rows = wrapped.flat().map((row, index) => [span(index === selectedRow ? marker : '  ', KEY), ...row])
+  const rows = wrapped.flat().map((row, index) => [span(index === selectedRow ? `${pointer} ` : '  ', KEY), ...row])
   const window = visibleWindow(rows.length, pane.height - BORDER_ROWS, selectedRow)
   const ids = facts.flatMap(({ id }, index) => wrapped[index]?.map(() => id) ?? [])
   useClickableRows(WHY.name, { top: BORDER_ROWS / 2, ids: ids.slice(window.first, window.end) })

@@ -5,6 +5,7 @@ import { hasFailedOrWasLost } from '../../../swarm/cluster/task-life.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
+import { fixedWindowMs } from '../../state/time-window.ts'
 
 /**
  * Groups the failures of a service by error, the latest first. Only failures in the time span of the time lines count. This
@@ -13,7 +14,7 @@ import type { TaskHistory } from '../../state/task-history.ts'
 export function groupRecentFailures(state: State, service: ClusterService): readonly EndedTaskGroup[] {
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return []
-  const { windowMs } = state.ui.preferences
+  const windowMs = fixedWindowMs(state)
   const cached = cachedGroups(state.swarm.taskHistory)(cluster)
   const key = `${service.service.id} ${windowMs}`
   const found = cached.get(key)

@@ -12,12 +12,12 @@ import { useTypesetter, useWidth } from '../../components/contexts.ts'
 import { Line, Lines } from '../../components/line.tsx'
 import { type Row, span } from '../../components/text/row.ts'
 import {
+  CPU_LOOK,
   DANGER,
   type Look,
+  MEMORY_LOOK,
   nodeStateLook,
-  PLAIN,
   QUIET,
-  SERIES,
   STRONG,
   WARNING,
 } from '../../components/theme/theme.ts'
@@ -49,13 +49,13 @@ export const Reserved = memo(function Reserved({ cluster, height, ringRows }: Re
   )
 })
 
-const [CPU_LOOK, MEMORY_LOOK = PLAIN] = SERIES
-
 /** The reserved resources and the capacity of all nodes that are up. */
 type ReservedResources = { readonly reserved: Resources; readonly capacity: Resources; readonly nodes: number }
 
-const reservedOf = memoize((cluster: Cluster): ReservedResources => {
-  const readyNodes = cluster.nodes.filter(hasCapacity)
+const reservedOf = ({ nodes }: Cluster): ReservedResources => sumReservations(nodes)
+
+const sumReservations = memoize((nodes: Cluster['nodes']): ReservedResources => {
+  const readyNodes = nodes.filter(hasCapacity)
   const sum = (of: (node: ClusterNode) => number) => readyNodes.reduce((total, node) => total + of(node), 0)
   return {
     reserved: {

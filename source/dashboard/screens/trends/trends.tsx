@@ -9,6 +9,7 @@ import { useDashboardState, useWidth } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { QUIET } from '../../components/theme/theme.ts'
+import { fixedWindowMs } from '../../state/time-window.ts'
 import type { PaneProps } from '../panels/panel.ts'
 import { type PanelDefinition, WITHOUT_ROWS } from '../panels/panel.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
@@ -32,8 +33,9 @@ export const TRENDS: PanelDefinition<never, 'trends'> = {
 }
 
 function Trends(pane: PaneProps): ReactNode {
-  const { swarm, ui } = useDashboardState()
-  const { windowMs } = ui.preferences
+  const state = useDashboardState()
+  const { swarm } = state
+  const windowMs = fixedWindowMs(state)
   const range = useMemo(() => trendRange(swarm.trends, windowMs), [swarm.trends, windowMs])
   return (
     <Panel {...pane} note={formatWindow(windowMs, range)}>

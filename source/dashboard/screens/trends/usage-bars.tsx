@@ -5,7 +5,7 @@ import { Columns } from '../../components/columns.tsx'
 import { useDashboardState, useTypesetter, useWidth } from '../../components/contexts.ts'
 import { Lines } from '../../components/line.tsx'
 import { type Row, span } from '../../components/text/row.ts'
-import { PLAIN, QUIET, SERIES, STRONG } from '../../components/theme/theme.ts'
+import { CPU_LOOK, MEMORY_LOOK, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { findNodeUsage } from '../../state/node-reports.ts'
 import { type TimeRange, trendPoints } from './trend-points.ts'
 import { CHART_GAP, halveWidth } from './trends-layout.ts'
@@ -35,8 +35,8 @@ export function UsageBars({ range }: { readonly range: TimeRange | null }): Reac
   }
   return (
     <Columns widths={[width, available - width - CHART_GAP]} gap={CHART_GAP}>
-      <Lines rows={rowsOf('CPU used', 'usedCpu', SERIES[0])} />
-      <Lines rows={rowsOf('Memory used', 'usedMemory', SERIES[1])} />
+      <Lines rows={rowsOf('CPU used', 'usedCpu', CPU_LOOK)} />
+      <Lines rows={rowsOf('Memory used', 'usedMemory', MEMORY_LOOK)} />
     </Columns>
   )
 }

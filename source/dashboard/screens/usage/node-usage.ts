@@ -1,9 +1,10 @@
 import { formatPercent } from '../../../basics/amounts.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { NodeUsage } from '../../../swarm/nodes/usage.ts'
 import { measureUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
 import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
-import { findNodeUsage } from '../../state/node-reports.ts'
+import { findNodeUsage, isMeasuring } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
 /** The share of the node that its tasks use: 1 is all of it. `null` if it is not reported. */
@@ -29,3 +30,7 @@ export function drawReservedAndUsed(state: State, entry: ClusterNode): Row {
   ]
   return [...drawPart('CPU', 'nanoCpus'), span('   '), ...drawPart('memory', 'memoryBytes')]
 }
+
+/** The overview shows no older measurement while it does not measure. In the past, it shows what was recorded. */
+export const findShownUsage = (state: State, nodeId: string): NodeUsage | null =>
+  isMeasuring(state) || state.past !== null ? findNodeUsage(state, nodeId) : null

@@ -10,11 +10,15 @@ machines:
 
 images:
   shop/storefront:
+    cpu: 0.9
+    memory: 700MiB
     start: 400ms..1500ms
     log-first: ["storefront listens on :3000"]
     log-every: 400ms..2s
     log: [GET / 200 12ms, GET /products/41 200 31ms, GET /basket 200 9ms, 2> GET /favicon.png 404 1ms]
   shop/checkout:
+    cpu: 0.7
+    memory: 500MiB
     log-first: ["checkout listens on :3000", connected to orders-db]
     log-every: 2s..9s
     log: ["order {n}: paid", "order {n}: confirmed", "2> order {n}: card declined"]
@@ -26,11 +30,16 @@ images:
     log: ["mail {n} sent"]
     log-last: ["2> error: smtp.example.com closed the connection", 2> mailer gives up]
   shop/search:
+    cpu: 0.8
+    memory: 2GiB
     start: 2500ms..5s
     stop: never
     log-first: [index loaded, "search listens on :9200"]
     log-every: 1s..6s
     log: ["query {n}: 12 hits in 8ms", "query {n}: 3 hits in 5ms"]
+  postgres:
+    cpu: 1
+    memory: 3GiB
 
 networks: [shop]
 secrets: [db-password]

@@ -1,47 +1,37 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { Slots } from '../../../../source/dashboard/components/slots/slots.tsx'
-import type { TimeLineMoment } from '../../../../source/dashboard/components/slots/time-line.ts'
-import { span } from '../../../../source/dashboard/components/text/row.ts'
+import { placeSlotColumns, SlotRow, slotLegend } from '../../../../source/dashboard/components/slots/slots.tsx'
+import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
+import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
 import { renderLines } from '../../../helpers/render-component.tsx'
 
-type ShownSlot = { readonly label: string; readonly node: string; readonly moments?: readonly TimeLineMoment[] }
-
-const linesOf = (rows: readonly ShownSlot[], columns = 60, isAscii = false) =>
-  renderLines(
-    <Slots
-      rows={rows}
-      idOf={({ node }) => node}
-      labelOf={({ label }) => label}
-      nodeOf={({ node }) => node}
-      nodeNames={rows.map(({ node }) => node)}
-      cellsOf={({ moments = [] }) => moments.map(moment => ({ moment, taskId: 'task', failures: 0 }))}
-      statusOf={() => [span('Running')]}
-    />,
-    { columns, isAscii },
-  )
+/** A row of 30 cells after the columns of the pointer. */
+function lineOf(service: string, number: string, node: string): string {
+  const widths = { service: service === '' ? 0 : 4, number: number === '' ? 0 : 2, node: 6, status: 7 }
+  const columns = placeSlotColumns(widths, 30)
+  const parts = {
+    service: [span(service)],
+    number,
+    node,
+    bar: [span('━'.repeat(columns.bar))],
+    status: [span('Running')],
+  }
+  return renderLines(<SlotRow columns={columns} parts={parts} />, { columns: 32 })[0]
+}
 
 test('numbers are aligned right, and nodes left', () => {
-  const slots = [
-    { label: '9', node: 'w1' },
-    { label: '10', node: 'edge-2' },
-  ]
-  assert.deepEqual(linesOf(slots), ['   9  w1     Running', '  10  edge-2 Running'])
+  assert.equal(lineOf('', '9', 'w1'), '   9 w1     ━━━━━━━━━━━  Running')
+  assert.equal(lineOf('', '10', 'edge-2'), '  10 edge-2 ━━━━━━━━━━━  Running')
 })
 
-test('a slot without a number starts with its node', () => {
-  assert.deepEqual(linesOf([{ label: '', node: 'w1' }]), ['  w1 Running'])
+test('the bar gets the room that the service and the number leave', () => {
+  assert.equal(lineOf('', '', 'w1'), '  w1     ━━━━━━━━━━━━━━  Running')
+  assert.equal(lineOf('api', '1', 'w1'), '  api   1 w1     ━━━━━━  Running')
 })
 
-test('a running task is a thin line, and times without a task are blank', () => {
-  const moments = ['nothing', 'unknown', 'waiting', 'starting', 'running', 'failed', 'lost', 'over'] as const
-  assert.deepEqual(linesOf([{ label: '1', node: 'w1', moments }]), ['  1  w1 ▕  ·▒─x? ▏ Running'])
-  assert.deepEqual(linesOf([{ label: '1', node: 'w1', moments }], 60, true), ['  1  w1 [  .+-x? ] Running'])
-})
-
-test('the name of a node takes 16 cells, or a quarter of a wider row', () => {
-  const slots = [{ label: '1', node: 'worker-frankfurt1' }]
-  assert.deepEqual(linesOf([{ label: '1', node: 'worker-frankfurt' }], 40), ['  1  worker-frankfurt Running'])
-  assert.deepEqual(linesOf(slots, 69), ['  1  worker-f…nkfurt1 Running'])
-  assert.deepEqual(linesOf(slots, 70), ['  1  worker-frankfurt1 Running'])
+test('each sign of the legend has one meaning, with every set of characters', () => {
+  for (const glyphs of Object.values(GLYPHS)) {
+    const signs = slotLegend(glyphs).map(entry => textOfRow(entry).charAt(0))
+    assert.deepEqual([...new Set(signs)], signs)
+  }
 })

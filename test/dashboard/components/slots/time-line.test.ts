@@ -1,35 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import {
-  drawTimeLine,
-  type TimeLineMoment,
-  timeScale,
-} from '../../../../source/dashboard/components/slots/time-line.ts'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
-import { toObservedTask } from '../../../../source/swarm/cluster/task-life.ts'
-import { apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
-import { clusterOf, serviceNamed, wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiTask, HOUR, MINUTE, SECOND } from '../../../helpers/api-builders.ts'
+import { drawMoments, observeTasks } from '../../../helpers/slot-pictures.ts'
 
-const SIGNS: Readonly<Record<TimeLineMoment, string>> = {
-  nothing: '_',
-  unknown: ' ',
-  over: ':',
-  waiting: '.',
-  starting: '+',
-  running: '#',
-  lost: '?',
-  failed: 'x',
-}
-
-/** Draws 15 cells of one minute each. The last one has just begun. */
-function draw(...tasks: readonly ApiTask[]): string {
-  const cluster = clusterOf({ ...wellReading, services: [apiService({ name: 'api' })], tasks })
-  const [slot] = serviceNamed(cluster, 'api').slots
-  assert.ok(slot)
-  return drawTimeLine(slot.tasks.map(toObservedTask), timeScale(15, NOW, 15 * MINUTE), NOW)
-    .map(({ moment }) => SIGNS[moment])
-    .join('')
-}
+const draw = (...tasks: readonly ApiTask[]): string => drawMoments(observeTasks(tasks))
 
 const task = (fields: Omit<Parameters<typeof apiTask>[0], 'service' | 'slot'>) =>
   apiTask({ service: 'api', slot: 1, ...fields })
@@ -38,7 +13,7 @@ test('a task that has run all the time fills the line', () => {
   assert.equal(draw(task({ node: 'w1', createdAgoMs: 2 * HOUR })), '###############')
 })
 
-test('the time before the oldest task of a slot is unknown', () => {
+test('the time before the oldest task of a slot is blank', () => {
   assert.equal(draw(task({ node: 'w1', createdAgoMs: 3.5 * MINUTE, stateAgoMs: 90 * SECOND })), '          ++###')
 })
 
@@ -61,7 +36,7 @@ test('each rejected task is shown as a failure', () => {
       stateAgoMs: (minutes + 0.4) * MINUTE,
     }),
   )
-  assert.equal(draw(...tries), '        x:x:x::')
+  assert.equal(draw(...tries), '        x x x  ')
 })
 
 test('a task on a dead node ends where its replacement begins, although its state stays running', () => {
@@ -70,10 +45,38 @@ test('a task on a dead node ends where its replacement begins, although its stat
   assert.equal(draw(dead, next), '############...')
 })
 
-test('cells have a round duration, and the line does not move within a cell', () => {
-  assert.deepEqual(
-    [100, 59, 37, 22, 9].map(width => timeScale(width, NOW, 15 * MINUTE).cells),
-    [90, 45, 36, 20, 0],
-  )
-  assert.equal(timeScale(15, NOW, 15 * MINUTE).endsAt, timeScale(15, NOW + 59 * SECOND, 15 * MINUTE).endsAt)
+test('a wait between two tasks has a cell from 251 ms on, although a cell is a minute', () => {
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 5.5 * MINUTE })
+  const after = (ms: number) => draw(old, task({ node: 'w1', createdAgoMs: 5.5 * MINUTE - ms }))
+  assert.equal(after(250), '###############')
+  assert.equal(after(251), '########+######')
+})
+
+test('the last cell shows the present state, and not a wait that has ended', () => {
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: -SECOND })
+  assert.equal(draw(old, task({ node: 'w1', createdAgoMs: -5 * SECOND })), '###############')
+})
+
+test('a start-first update has no gap', () => {
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 3 * MINUTE })
+  assert.equal(draw(old, task({ node: 'w2', createdAgoMs: 6 * MINUTE, stateAgoMs: 3 * MINUTE })), '###############')
+})
+
+test('the end of the last task says whether it completed, was stopped or failed', () => {
+  const endedAs = (state: string) => draw(task({ node: 'w1', state, stateAgoMs: 5.5 * MINUTE }))
+  assert.deepEqual(['complete', 'shutdown', 'failed'].map(endedAs), [
+    '########o      ',
+    '########|      ',
+    '########x      ',
+  ])
+})
+
+test('a failure is shown in the first cell, and not if it is older', () => {
+  const failedAgo = (stateAgoMs: number) => draw(task({ node: 'w1', state: 'failed', stateAgoMs })).trimEnd()
+  assert.equal(failedAgo(14 * MINUTE - 1), 'x')
+  assert.equal(failedAgo(14 * MINUTE + 1), '')
+})
+
+test('a failure that a node dates in the future is in the last cell', () => {
+  assert.equal(draw(task({ node: 'w1', state: 'failed', stateAgoMs: -5 * MINUTE })), '##############x')
 })

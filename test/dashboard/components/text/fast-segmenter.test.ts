@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import stringWidth from 'original-string-width'
 import { FastSegmenter, NARROW } from '../../../../source/dashboard/components/text/fast-segmenter.ts'
+import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
 import { anyCharacter } from '../../../helpers/hostile-text.ts'
 
 test('what the bundle measures by its length is as long as it is wide', () => {
@@ -49,4 +51,9 @@ test('what is divided without the real segmenter is divided as it would', () => 
     ),
     { seed: 1 },
   )
+})
+
+test('all glyphs take the fast way, here and in the patch of string-width', () => {
+  assert.deepEqual(JSON.stringify(GLYPHS).match(new RegExp(`[^ -~${NARROW}]`, 'g')), null)
+  assert.ok(readFileSync('source/patches/string-width+8.3.0.patch', 'utf8').includes(NARROW))
 })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type Role, THEMES } from '../../../../source/dashboard/components/theme/themes.ts'
+import { PLAIN, selectedLook, styleOf } from '../../../../source/dashboard/components/theme/theme.ts'
+import { type Role, SELECTION_COLOURS, THEMES } from '../../../../source/dashboard/components/theme/themes.ts'
 import { THEME_NAMES, type ThemeName } from '../../../../source/dashboard/state/state.ts'
 import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../../helpers/colours.ts'
 
@@ -28,6 +29,8 @@ const REQUIREMENTS: Readonly<
   'high-contrast': { backgrounds: DARK.slice(0, 2), minContrast: 7 },
 }
 
+const MIN_BORDER_CONTRAST = 1.8
+
 /** The colours of a theme, by role. Roles in the default colour of the terminal are left out. */
 function coloursOf(theme: ThemeName): readonly (readonly [Role, Rgb])[] {
   return Object.entries(THEMES[theme]).flatMap(([role, { 256: style }]) =>
@@ -49,7 +52,34 @@ for (const theme of THEME_NAMES) {
       for (const [role, colour] of coloursOf(theme)) {
         for (const background of backgrounds) {
           const ratio = contrast(colour, background)
-          assert.ok(ratio >= minContrast, `${role} has ${ratio.toFixed(2)} on ${background.join(',')}`)
+          assert.ok(
+            ratio >= (role === 'faint' ? MIN_BORDER_CONTRAST : minContrast),
+            `${role} has ${ratio.toFixed(2)} on ${background.join(',')}`,
+          )
+        }
+      }
+    })
+
+    test('is readable on the background of a selected row', () => {
+      const selection = SELECTION_COLOURS[theme]
+      if (selection === null)
+        return assert.equal(styleOf(selectedLook(PLAIN, true), { theme, depth: 256 }).inverse, true)
+      for (const background of [selection.focused, selection.unfocused].map(colourOfPalette)) {
+        assert.ok(contrast(colourOfPalette(selection.text), background) >= 7)
+        for (const role of ['good', 'warning', 'danger', 'old', 'older', 'key'] as const) {
+          const ratio = contrast(colourOf(theme, role), background)
+          assert.ok(ratio >= 3, `${role} has ${ratio.toFixed(2)}`)
+        }
+      }
+    })
+
+    test('has different colours for versions, waits and failures', () => {
+      const roles = ['good', 'old', 'older', 'warning', 'danger'] as const
+      assert.equal(new Set(roles.map(role => THEMES[theme][role][16].colour)).size, roles.length)
+      for (const [index, role] of roles.entries()) {
+        for (const other of roles.slice(index + 1)) {
+          const apart = distance(colourOf(theme, role), colourOf(theme, other))
+          assert.ok(apart >= 25, `${role} and ${other} are ${apart.toFixed(0)} apart`)
         }
       }
     })

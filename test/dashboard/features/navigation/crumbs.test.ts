@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { textWidth } from '../../../../source/dashboard/components/text/cells.ts'
+import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { typesetterOf } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { listCrumbs } from '../../../../source/dashboard/features/navigation/crumbs.ts'
 import { push } from '../../../../source/dashboard/features/navigation/views.ts'
-import { crumbsRow, layoutCrumbs } from '../../../../source/dashboard/frame/crumbs-row.ts'
+import { layoutTabs } from '../../../../source/dashboard/frame/tabs.ts'
 import type { ScreenRef } from '../../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
@@ -31,10 +32,11 @@ const service = (name: string): ScreenRef => ({ kind: 'service', ref: { kind: 's
 const logs = (name: string): ScreenRef => ({ kind: 'logs', ref: { kind: 'service', id: serviceIdOf(name) } })
 const slot: ScreenRef = { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } }
 
-const drawCrumbs = (state: State, width: number): string =>
-  crumbsRow(layoutCrumbs(state, width), typesetterOf(state).glyphs)
-    .map(({ text }) => text)
-    .join('')
+const drawTabs = (state: State, width: number): string =>
+  typesetterOf(state).toVisible(textOfRow(layoutTabs(state, width).flatMap(({ row }) => row)))
+
+/** The current tab, which has brackets without colours. */
+const drawCrumbs = (state: State, width: number): string => /\[.*\]/.exec(drawTabs(state, width))?.[0] ?? ''
 
 test('breadcrumbs are named after their screens and objects', () => {
   const node: ScreenRef = { kind: 'node', ref: { kind: 'node', id: nodeIdOf('w1') } }
@@ -52,27 +54,27 @@ test('breadcrumbs are named after their screens and objects', () => {
 })
 
 const DRAWN: readonly (readonly [screens: readonly ScreenRef[], width: number, text: string])[] = [
-  [[], 120, ''],
-  [[{ kind: 'services' }, service('api'), logs('api')], 120, 'overview › services › api › logs'],
-  [[{ kind: 'services' }, service('api'), logs('api')], 60, 'overview › … › api › logs'],
-  [[{ kind: 'services' }, service('api'), logs('api')], 30, 'logs'],
-  [[{ kind: 'services' }, service(long), logs(long)], 120, 'overview › … › logs'],
-  [[service(long)], 60, 'very-long-long-…long-long-name'],
-  [[service('日本語')], 60, 'overview › 日本語'],
-  [[service(nameWithEscape)], 60, 'overview › a␛[31mred'],
+  [[], 120, '[1 Overview]'],
+  [[{ kind: 'services' }, service('api'), logs('api')], 120, '[3 Services › api › logs]'],
+  [[{ kind: 'services' }, service('api'), logs('api')], 24, '[3 Services › … › logs]'],
+  [[{ kind: 'services' }, service('api'), logs('api')], 14, '[3 › logs]'],
+  [[{ kind: 'services' }, service(long), logs(long)], 120, '[3 Services › … › logs]'],
+  [[service(long)], 54, '[1 › very-long-long-…long-long-name]'],
+  [[service('日本語')], 60, '[1 Overview › 日本語]'],
+  [[service(nameWithEscape)], 60, '[1 Overview › a␛[31mred]'],
 ]
 
 for (const [screens, width, text] of DRAWN) {
-  test(`breadcrumbs in a terminal of ${width} columns: "${text}"`, () => {
-    const state = openScreens(screens)
+  test(`breadcrumbs in tabs of ${width} columns: "${text}"`, () => {
+    const state = withTerminal(openScreens(screens), {})
     assert.equal(drawCrumbs(state, width), text)
-    assert.ok(textWidth(drawCrumbs(state, width)) <= width / 2)
+    assert.ok(textWidth(drawTabs(state, width)) <= width)
   })
 }
 
 test('breadcrumbs in ASCII mode are separated by >', () => {
   const state = openScreens([{ kind: 'services' }, service('api')])
-  assert.equal(drawCrumbs(withTerminal(state, { isAscii: true }), 120), 'overview > services > api')
+  assert.equal(drawCrumbs(withTerminal(state, { isAscii: true }), 120), '[3 Services > api]')
 })
 
 for (const [columns, rows] of [
@@ -80,7 +82,7 @@ for (const [columns, rows] of [
   [120, 36],
   [200, 50],
 ] as const) {
-  test(`the event strip starts with the breadcrumbs at ${columns}x${rows}`, () => {
+  test(`the current tab continues with the breadcrumbs at ${columns}x${rows}`, () => {
     const state = openScreens([{ kind: 'services' }, service('api'), slot], { columns, rows })
     expectFrame(`crumbs.${columns}x${rows}`, state)
   })

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { appWith } from '../../../helpers/app.ts'
+import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
+import { type App, appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { row } from '../../../helpers/dashboard-screen.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
@@ -8,6 +9,8 @@ import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 /** The nodes that were asked for CPU and memory. */
 const listAsked = (program: Awaited<ReturnType<typeof startSimulatedProgram>>) =>
   [...program.state().swarm.nodeRequests.byNode].flatMap(([id, { usage }]) => (usage === undefined ? [] : [id]))
+
+const takeUsageReads = ({ nodeReads }: App) => nodeReads.splice(0).filter(({ kind }) => kind === 'read-usage')
 
 test('a task shows its use beside its limit, and a mark near the limit', async t => {
   const program = await startSimulatedProgram(t, 'full-disk')
@@ -57,7 +60,7 @@ test('a node that stops answering shows a question mark and the reason, not zero
 })
 
 test('no node is asked while no screen shows these numbers', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { isMeasuring: false } })
   for (const screen of '135678') await program.press(screen)
   await program.pass(30_000)
   assert.deepEqual(listAsked(program), [])
@@ -68,15 +71,46 @@ test('the overview of a real swarm asks no node', () => {
   assert.equal(app.state.swarm.nodeRequests.byNode.size, 0)
 })
 
+for (const [way, keys] of [
+  ['%', ['%']],
+  [':measure', [...':measure', 'enter']],
+] as const) {
+  test(`${way} makes the overview of a real swarm ask the nodes, and stops that again`, () => {
+    const app = appWith(wellReading).press(...keys)
+    assert.notDeepEqual(takeUsageReads(app), [])
+    assert.equal(app.press(...keys).notice, 'The overview has stopped measuring')
+    for (let second = 0; second < 60; second += 1) app.readNext(wellReading)
+    assert.deepEqual(app.nodeReads, [])
+  })
+}
+
+test('the overview of a real swarm asks the nodes from the start if the configuration says so', () => {
+  const app = appWith(wellReading, {}, { preferences: { ...DEFAULT_PREFERENCES, isMeasuring: true } }).pass(1000)
+  assert.notDeepEqual(takeUsageReads(app), [])
+})
+
+test('the overview of a simulation measures until % is pressed, and again after the next %', async t => {
+  const program = await startSimulatedProgram(t, 'full-disk')
+  const readTimes = () => [...program.state().swarm.nodeRequests.byNode.values()].map(({ usage }) => usage)
+  assert.match(program.screen(), /Nodes 5 .* in use /)
+  await program.press('%')
+  const stopped = readTimes()
+  await program.pass(60_000)
+  assert.deepEqual(readTimes(), stopped)
+  assert.match(program.screen(), /Nodes 5 .* reserved /)
+  await program.press('%')
+  assert.match(program.screen(), /Nodes 5 .* in use /)
+})
+
 test('no node is asked if the configuration leaves the columns out', async t => {
   const columns = { nodes: ['hostname', 'status'], tasks: ['name', 'node'] }
-  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { columns } })
+  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { columns, isMeasuring: false } })
   for (const screen of '24') await program.press(screen)
   assert.deepEqual(listAsked(program), [])
 })
 
 test('only the nodes of the rows on the screen are asked', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { isMeasuring: false } })
   await program.enter(':node node4')
   assert.equal(listAsked(program).length, 1)
 })

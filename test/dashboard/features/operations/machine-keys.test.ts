@@ -11,7 +11,7 @@ test('the key bar offers the faults that fit the state of a machine', async t =>
     ['X K', ['start']],
   ] as const) {
     await program.press(keys)
-    const shown = listBarKeys(program.state()).flatMap(([key, label]) => ('KSX'.includes(key) ? label : []))
+    const shown = listBarKeys(program.state()).flatMap(({ hint: [key, label] }) => ('KSX'.includes(key) ? label : []))
     assert.deepEqual(shown, labels)
   }
 })

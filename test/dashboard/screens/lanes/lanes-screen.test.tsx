@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { serviceIdOf } from '../../../helpers/api-builders.ts'
+import { apiTask, HOUR, MINUTE, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+import { readPanel, readRows } from '../../../helpers/read-panels.ts'
 import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
 
 process.env.TZ = 'UTC'
@@ -10,30 +12,60 @@ process.env.TZ = 'UTC'
 const lanes = (name: string, fields: StateFields = {}) =>
   stateOn({ kind: 'lanes', ref: { kind: 'service', id: serviceIdOf(name) } }, fields)
 
-test('the selected task has a panel from 11 rows on, which takes its rows from the lanes', () => {
-  assert.deepEqual(upperBorders(renderScreen(lanes('api'), 10)), ['┏━ History of api 3 ━ last 15 min ━┓'])
-  assert.deepEqual(upperBorders(renderScreen(lanes('api'), 11)), [
-    '┏━ History of api 3 ━ 1-1 of 3, last 15 min ━┓',
+test('the panel of the selected task takes its rows from the lanes, but never the last lane', () => {
+  const borders = (position: string) => [
+    `┏━ History of api ━ 1 min, then no change for 59 min ${position}━┓`,
     '┌─ api.1 ─┐',
-  ])
+  ]
+  assert.deepEqual(upperBorders(renderScreen(lanes('api'), 15)), borders(''))
+  assert.deepEqual(upperBorders(renderScreen(lanes('api'), 14)), borders('1-2 of 3 '))
+  assert.deepEqual(upperBorders(renderScreen(lanes('api'), 10)), borders('1-1 of 3 '))
 })
 
-test('the time axis stays at the bottom of the lanes', () => {
-  assert.deepEqual(renderScreen(lanes('api'), 10).slice(-3), [
-    '┃ ─┴─▲─┴─┴ ┃',
-    '┃ 11:50:00 10 min 11:55:00 5 min now ┃',
-    '┗━┛',
-  ])
+test('the lanes have blank rows between them if there is room', () => {
+  assert.match(renderScreen(lanes('api'), 17)[3], /^┃ 2 w1 /)
+  assert.equal(renderScreen(lanes('api'), 18)[3], '┃ ┃')
 })
 
-test('the pointer and the panel of the task follow the selected lane', () => {
+test('the legend and the time axis are at the bottom of the lanes', () => {
+  const [legend, axis] = renderScreen(lanes('api'), 15).slice(7)
+  assert.equal(legend, '┃ ● new task ◆ moved ✗ failed ·· waiting ┄┄ starting ░░ node down ━ current ─ old ┃')
+  assert.equal(axis, '┗━┴10:59:45 ━┴11:00:00 ━┴11:00:15 ━ ··· now ━┛')
+})
+
+test('the pointers and the panel of the task follow the selected lane', () => {
   const app = appWith(wellReading)
   app.state = lanes('api')
-  const lines = renderScreen(app.press('down').state, 14)
-  assert.match(lines[1], /^┃ 1 m1█+ ┃$/)
-  assert.match(lines[2], /^┃ › 2 w1█+ ┃$/)
-  assert.equal(lines[8], '┌─ api.2 ─┐')
-  assert.match(lines[9], /^│ Running 60 min on w1 · api:1 /)
+  const lines = renderScreen(app.press('down').state, 15)
+  assert.deepEqual(lines.slice(1, 5), [
+    '┃ 1 m1 ● 1 ━ Running 60 min ┃',
+    '┃ m1 ┃',
+    '┃ › 2 w1 ● 1 ━ Running 60 min ┃',
+    '┃ ↑ w1 ┃',
+  ])
+  assert.equal(lines[9], '┌─ api.2 ─┐')
+  assert.match(lines[10], /^│ Running 60 min on w1 · api:1 /)
+})
+
+test('the cursor moves to earlier tasks with their details, and the span grows to include them', () => {
+  const slot = { service: 'api', slot: 1 }
+  const crash = { state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137 }
+  const tasks = [
+    apiTask({ ...slot, node: 'w1', createdAgoMs: MINUTE }),
+    apiTask({ ...slot, node: 'w1', state: 'shutdown', createdAgoMs: 40 * MINUTE, stateAgoMs: MINUTE }),
+    apiTask({ ...slot, node: 'w2', ...crash, createdAgoMs: 2 * HOUR, stateAgoMs: 40 * MINUTE }),
+  ]
+  const app = appWith({ ...wellReading, tasks }).press('t', 'home')
+  const before = frameOf(app.state)
+  assert.match(readPanel(before, 'History').heading, / 1 min, then no change$/)
+  assert.doesNotMatch(readRows(before, 'History')[0], /✗/)
+  const frame = frameOf(app.press('left', 'left').state)
+  assert.match(readRows(frame, 'History')[0], /on w2 ━+✗◆ moved to w1 ━+●/)
+  assert.equal(readRows(frame, 'History')[1], '↑ w2 w1')
+  const details = readRows(frame, 'api.1')
+  assert.match(details[0], /^Failed 40 min ago on w2 /)
+  assert.match(details[2], /non-zero exit \(137\)/)
+  assert.match(details.at(-1) ?? '', /^› 10:00:00 Failed 40 min ago on w2 · api:1 /)
 })
 
 test('a service that is not in the swarm is reported as not found', () => {

@@ -1,35 +1,354 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
-import { serviceIdOf } from '../../../helpers/api-builders.ts'
+import { describe, test } from 'node:test'
+import { withUi } from '../../../../source/dashboard/state/change-state.ts'
+import type { State } from '../../../../source/dashboard/state/state.ts'
+import type { ApiReading } from '../../../../source/swarm/api/info.ts'
+import {
+  apiManager,
+  apiNode,
+  apiService,
+  apiTask,
+  apiTasks,
+  NOW,
+  nodeIdOf,
+  serviceIdOf,
+} from '../../../helpers/api-builders.ts'
+import { type App, appWith } from '../../../helpers/app.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
 import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+import { stateOf } from '../../../helpers/state-builders.ts'
 
-const overview = (fields: StateFields = {}) => stateOn({ kind: 'overview' }, fields)
+const SIZES = [
+  [80, 24],
+  [120, 36],
+  [200, 50],
+] as const
 
-test('problems are above all other panels, and a healthy swarm has no panel for them', () => {
-  const lines = renderScreen(overview({ reading: troubledReading }), 24)
-  assert.equal(lines[0], '┌─ Problems 4 ─ /problem :doctor ─┐')
-  assert.ok(lines.includes('│ ▲ agent 60 min m3 is down │'))
-  assert.match(renderScreen(overview(), 24)[0], /^┌─ Nodes 5 /)
+const draw = (fields: Parameters<typeof stateOf>[0]) => frameOf(stateOf(fields))
+const drawAt = (state: State, columns: number, rows: number, isAscii = false) =>
+  frameOf(withUi(state, { size: { columns, rows } }), { isAscii })
+
+test('problems are above all other panels, and a healthy swarm says that it has none', () => {
+  const troubled = draw({ columns: 100, rows: 40, reading: troubledReading })
+  assert.match(readPanels(troubled)[0].heading, /^Problems 4 /)
+  assert.ok(readRows(troubled, 'Problems').includes('▲ m3 60 min+ manager is down: heartbeat failure'), troubled)
+  assert.equal(readRows(draw({}), 'Problems')[0], '√ No problems')
 })
 
-test('the quorum has its own panel if both tables fit, and is in the border of the nodes otherwise', () => {
-  assert.match(renderScreen(overview(), 25)[0], /^┌─ Quorum /)
-  assert.match(renderScreen(overview(), 24)[0], /^┌─ Nodes 5 ─ 3 of 3 managers · majority 2 · can lose 1 /)
+test('the problems have one, two or three rows, by the height of the terminal', () => {
+  const countRows = (rows: number) => readPanel(draw({ rows }), 'Problems').rows.length
+  assert.deepEqual([20, 21, 42, 43].map(countRows), [1, 2, 2, 3])
 })
 
-test('the grid of nodes becomes a table with the focus, and keeps the advice on the quorum', () => {
-  const advice = "▲ If one more manager fails, you can't change the swarm"
-  const grid = renderScreen(overview({ reading: troubledReading }), 24)
-  assert.ok(grid.includes('│ ● m1 * leader 2 ● m2 manager 2 ○ m3 down ? ● w1 drained 0 │'))
-  assert.ok(grid.includes(`│ ${advice} │`))
-  const table = renderScreen(overview({ reading: troubledReading, view: { focus: 'nodes' } }), 24)
-  assert.ok(table.some(line => line.startsWith('┃ HOSTNAME STATUS')))
-  assert.equal(table[table.indexOf('┗━┛') - 1], `┃ ${advice} ┃`)
+test('the slots of the selected service come first', () => {
+  for (const name of ['api', 'web']) {
+    const frame = draw({ reading: troubledReading, view: { selection: { services: serviceIdOf(name) } } })
+    assert.match(readPanel(frame, 'Slots').heading, new RegExp(`^Slots of ${name} and 2 other services last `))
+    assert.match(readRows(frame, 'Slots')[0], new RegExp(`^${name} \\d `))
+  }
 })
 
-test('the lowest panel has the slots of the selected service', () => {
-  const view = { selection: { services: serviceIdOf('api') } }
-  const lines = renderScreen(overview({ reading: troubledReading, view }), 24)
-  assert.match(upperBorders(lines).at(-1) ?? '', /^┌─ Slots of api ─ last 15 min /)
+test('a narrow slot has its state in whole words', () => {
+  const task = { service: 'api', node: 'w1' }
+  const reading = {
+    ...wellReading,
+    nodes: [...(wellReading.nodes ?? []), apiNode({ name: 'w3', state: 'down' })],
+    services: [apiService({ name: 'api', replicas: 4, restartCondition: 'none' })],
+    tasks: [
+      apiTask({ ...task, slot: 1, state: 'preparing' }),
+      apiTask({ ...task, slot: 2, state: 'preparing', createdAgoMs: 5000 }),
+      apiTask({ ...task, slot: 3, state: 'failed', error: 'oops' }),
+      apiTask({ ...task, slot: 4, node: 'w3' }),
+      apiTask({ ...task, slot: 5, desired: 'remove' }),
+    ],
+  }
+  const states = readPanel(draw({ columns: 80, reading }), 'Slots').rows.map(row => row.slice(-15).trim())
+  assert.deepEqual(states, ['Preparing', 'Preparing 5 s', 'Failed', 'Node down', 'Stopping'])
+})
+
+test('the name of a node takes 12 cells of a slot, or a sixth of a wider row', () => {
+  const readName = (name: string, columns: number) => {
+    const reading = {
+      nodes: [apiManager(name, { isLeader: true })],
+      services: [apiService({ name: 'api' })],
+      tasks: apiTasks('api', [name]),
+    }
+    return readRows(draw({ columns, reading }), 'Slots')[0].split(' ')[1]
+  }
+  assert.equal(readName('worker-paris', 60), 'worker-paris')
+  assert.equal(readName('worker-paris1', 83), 'worker…aris1')
+  assert.equal(readName('worker-paris1', 84), 'worker-paris1')
+})
+
+describe('the quorum', () => {
+  const managers = (count: number, unreachable = 0) => ({
+    nodes: Array.from({ length: count }, (_, index) =>
+      apiManager(`m${index + 1}`, {
+        isLeader: index === 0,
+        reachability: index < count - unreachable ? 'reachable' : 'unreachable',
+      }),
+    ),
+  })
+  const readQuorum = (frame: string) =>
+    [readPanel(frame, 'Quorum').heading, ...readRows(frame, 'Quorum')].map(row => row.replace(/([─·])\1+/g, '$1'))
+
+  test('has its own panel from 110 columns on, and is in the border of the problems otherwise', () => {
+    assert.equal(readPanels(draw({ columns: 110 }))[0].heading, 'Quorum 3 of 3 managers · can lose 1')
+    assert.equal(readPanels(draw({ columns: 109 }))[0].heading, 'Problems 0 Quorum ★ m1 ● m2 ● m3 can lose 1')
+  })
+
+  const table = [
+    [1, 0, '1 of 1 manager · can lose 0', '★ m1', 'leader', '1 of 1'],
+    [3, 0, '3 of 3 managers · can lose 1', '★ m1 ─ ● m2 ─ ● m3', 'leader reachable reachable', '2 of 3'],
+    [3, 1, '2 of 3 managers · can lose 0', '★ m1 ─ ● m2 · ✗ m3', 'leader reachable unreachable', '2 of 3'],
+    [3, 2, '1 of 3 managers · no majority', '★ m1 · ✗ m2 · ✗ m3', 'leader unreachable unreachable', '2 of 3'],
+    [7, 1, '6 of 7 managers · can lose 2', '★─●─●─●─●─●·✗', 'm1 leader, m7 unreachable', '4 of 7'],
+  ] as const
+  for (const [count, unreachable, note, picture, states, majority] of table) {
+    test(`is a picture with ${note}`, () => {
+      assert.deepEqual(readQuorum(draw({ rows: 50, reading: managers(count, unreachable) })), [
+        `Quorum ${note}`,
+        picture,
+        states,
+        `${majority} must be up`,
+      ])
+    })
+  }
+
+  test('has its advice below the problems, whichever panel has the focus', () => {
+    for (const focus of ['nodes', 'services']) {
+      const rows = readRows(draw({ columns: 80, rows: 24, reading: managers(3, 1), view: { focus } }), 'Problems')
+      assert.equal(rows[1], "▲ If one more manager fails, you can't change the swarm")
+    }
+  })
+
+  test('shows no manager as reachable or as the leader while there is no leader', () => {
+    const { state } = appWith(wellReading).refuse(3)
+    const frame = frameOf(state)
+    assert.deepEqual(readQuorum(frame), [
+      'Quorum electing a leader',
+      '○ m1 · ○ m2 · ○ m3',
+      'was leader unknown unknown',
+    ])
+    assert.match(readRows(frame, 'Problems').at(-1) ?? '', /^▲ managers \d s no leader: the last one was m1$/)
+    assert.doesNotMatch(frame + drawAt(state, 80, 24), /★/)
+  })
+})
+
+describe('the meters', () => {
+  const reserving = (reservations: { NanoCPUs?: number; MemoryBytes?: number }) => ({
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2', state: 'down' })],
+    services: [apiService({ name: 'api', replicas: 2, reservations })],
+    tasks: ['m1', 'w1'].map((node, index) => apiTask({ service: 'api', slot: index + 1, node, reservations })),
+  })
+  const quarter = reserving({ NanoCPUs: 0.5e9, MemoryBytes: 2 ** 30 })
+  const usage = { capacity: { nanoCpus: 100, memoryBytes: 100 }, tasks: { task: { nanoCpus: 60, memoryBytes: 10 } } }
+
+  /** The note, the headings and the numbers of the meters, and the caption. */
+  function readMeters(reading: Partial<ApiReading>, measured: readonly string[], isMeasuring: boolean, columns = 160) {
+    const nodeReports = {
+      health: new Map(),
+      usage: new Map(measured.map(name => [nodeIdOf(name), [{ at: NOW, value: usage }]])),
+    }
+    const state = stateOf({ columns, reading, change: { nodeReports } })
+    const { heading, rows, caption } = readPanel(
+      frameOf(withUi(state, { preferences: { ...state.ui.preferences, isMeasuring } })),
+      'Nodes',
+    )
+    const cells = rows.map(row => row.match(/(CPU|MEM\w*)( [a-z]+)?|\(?\d+%\)?|\?/g)?.join(' ') ?? '')
+    return [heading, ...cells, caption].filter(Boolean)
+  }
+  const HINT = '% measure CPU and memory'
+
+  test('show the use if all nodes that are up are measured', () => {
+    assert.deepEqual(readMeters(quarter, ['m1', 'w1'], true), [
+      'Nodes 3 in use',
+      'CPU used MEMORY used',
+      '60% 10%',
+      '60% 10%',
+      '? ?',
+    ])
+  })
+
+  test('show reservations while measuring is off, and name its key', () => {
+    assert.deepEqual(readMeters(quarter, ['m1', 'w1'], false), [
+      'Nodes 3 reserved',
+      'CPU reserved MEMORY reserved',
+      '25% 25%',
+      '25% 25%',
+      '? ?',
+      HINT,
+    ])
+  })
+
+  test('have reservations in parentheses if only some nodes are measured', () => {
+    const numbers = ['60% 10%', '(25%) (25%)', '? ?']
+    assert.deepEqual(readMeters(quarter, ['m1'], true), [
+      'Nodes 3 in use (reserved)',
+      'CPU used MEMORY used',
+      ...numbers,
+    ])
+    assert.deepEqual(readMeters(quarter, ['m1'], true, 80), ['Nodes 3 in use (reserved)', 'CPU MEM', ...numbers])
+  })
+
+  test('leave room for the roles, also beside names of two letters', () => {
+    for (const columns of [110, 116, 120, 121, 130])
+      assert.match(readRows(draw({ columns, reading: quarter }), 'Nodes')[0], /^HOSTNAME STATUS ROLE CPU .*TASKS/)
+  })
+
+  test('are left out if nothing is reserved or measured', () => {
+    assert.deepEqual(readMeters(reserving({}), [], false), ['Nodes 3', HINT])
+  })
+})
+
+describe('the problems', () => {
+  function focusProblems(app: App): App {
+    for (let tabs = 0; tabs < 5 && app.view.focus !== 'problems'; tabs++) app.press('tab')
+    return app
+  }
+  const readSelected = ({ state }: App) =>
+    ['Problems', 'Nodes', 'Services'].map(
+      title => /› (?:▲ )?(\S+)/.exec(readRows(frameOf(state), title).join('\n'))?.[1],
+    )
+
+  test('are skipped by Tab if there are none', () => {
+    assert.notEqual(focusProblems(appWith(wellReading)).view.focus, 'problems')
+  })
+
+  test('have a selection only with the focus, which selects the node or the service too', () => {
+    const app = appWith(troubledReading)
+    assert.deepEqual(readSelected(app), [undefined, 'm1', 'web'])
+    assert.deepEqual(readSelected(focusProblems(app)), ['web', 'm1', 'web'])
+    assert.deepEqual(readSelected(app.press('down')), ['m3', 'm3', 'web'])
+    assert.deepEqual(readSelected(app.press('down')), ['agent', 'm3', 'agent'])
+    assert.deepEqual(readSelected(app.press('tab')), [undefined, 'm3', 'agent'])
+  })
+
+  test('do not change the selected node or service when they end', () => {
+    const app = focusProblems(appWith(troubledReading)).press('down')
+    app.press('R').answer({ ...troubledReading, nodes: wellReading.nodes })
+    assert.deepEqual(readSelected(app).slice(1), ['m3', 'web'])
+  })
+
+  test('Enter on a slot that runs again selects the task that failed', () => {
+    const crash = { state: 'failed', error: 'task: non-zero exit (7)', stateAgoMs: 9_000 }
+    const tasks = [{ createdAgoMs: 8_000 }, crash].map(fields =>
+      apiTask({ service: 'api', slot: 1, node: 'w1', ...fields }),
+    )
+    const app = focusProblems(appWith({ ...wellReading, services: [apiService({ name: 'api' })], tasks })).press(
+      'enter',
+    )
+    assert.match(frameOf(app.state), /› .*api\.1 .*Failed/)
+  })
+
+  test('Enter explains a service by its broken slot', () => {
+    const frame = frameOf(focusProblems(appWith(troubledReading)).press('enter').state)
+    assert.match(readRows(frame, 'Why: web.2').join(' '), /No such image: web:1/)
+  })
+
+  test('Enter explains a node by its finding', () => {
+    const frame = frameOf(focusProblems(appWith(troubledReading)).press('down', 'enter').state)
+    assert.match(readRows(frame, 'Doctor').find(row => row.startsWith('›')) ?? '', /m3/)
+  })
+
+  test('Enter explains an election, and opens the card for a lost quorum again', () => {
+    const app = focusProblems(appWith(wellReading).refuse(3))
+    assert.equal(readSelected(app)[0], 'managers')
+    assert.match(frameOf(app.press('enter').state), /The managers are electing a leader\. Running tasks keep running/)
+    const card = /force-new-cluster/
+    assert.doesNotMatch(frameOf(app.refuse(120).press('esc').state), card)
+    assert.match(frameOf(focusProblems(app).press('enter').state), card)
+  })
+})
+
+test('a node that was found with the filter stays selected when the focus leaves', () => {
+  const app = appWith(wellReading).press('shift+tab', '/', 'w', '2', 'enter', 'tab', 'd')
+  assert.match(frameOf(app.state), /Drain w2\?/)
+})
+
+test('marks are hidden while keys ignore them', () => {
+  const app = appWith(wellReading).press('shift+tab', 'space')
+  assert.match(readRows(frameOf(app.state), 'Nodes')[1], /^\+m1/)
+  assert.match(readRows(frameOf(app.press('tab').state), 'Nodes')[1], /^m1/)
+})
+
+test('the slots end with the last data while the swarm has no leader', () => {
+  assert.match(frameOf(appWith(wellReading).refuse(30).state), / last data ─/)
+})
+
+describe('other swarms', () => {
+  const stacks = ['monitoring', 'customer-portal-production', 'customer-portal-staging', 'data-platform']
+  const parts = [
+    'api-gateway',
+    'background-worker-high-priority',
+    'background-worker-low-priority',
+    'db',
+    'frontend',
+    'mailer',
+    'node-exporter',
+    'redis-sentinel',
+    'scheduler',
+    'search',
+  ]
+  const names = stacks.flatMap(stack => parts.map(part => `${stack}_${part}`))
+  const workers = Array.from({ length: 997 }, (_, index) => `worker-${String(index + 1).padStart(4, '0')}`)
+  const swarms = {
+    'one node': stateOf({ reading: { services: [apiService({ name: 'api' })], tasks: apiTasks('api', ['m1']) } }),
+    '40 services': stateOf({
+      reading: {
+        ...wellReading,
+        services: names.map(name => apiService({ name, replicas: 2 })),
+        tasks: names.flatMap(name => apiTasks(name, ['w1', 'w2'])),
+      },
+    }),
+    '1,000 nodes': stateOf({
+      reading: {
+        nodes: [
+          ...(wellReading.nodes ?? []).slice(0, 3),
+          ...workers.map(name => apiNode({ name, state: name === 'worker-0900' ? 'down' : 'ready' })),
+        ],
+        services: [apiService({ name: 'api', replicas: 800 })],
+        tasks: apiTasks('api', workers.slice(0, 800)),
+      },
+    }),
+    'no leader': appWith(wellReading).refuse(3).state,
+    'many problems': stateOf({ reading: troubledReading }),
+  }
+
+  for (const [name, state] of Object.entries(swarms)) {
+    test(`${name}: the overview fills each size with all its parts, also in ASCII`, () => {
+      for (const [columns, rows] of SIZES) {
+        const frame = drawAt(state, columns, rows)
+        assert.equal(frame.split('\n').length, rows)
+        assert.match(readPanels(frame)[0].heading, /Quorum .*(can lose \d|electing a leader)/)
+        for (const title of ['Problems', 'Nodes', 'Services', 'Slots']) assert.notDeepEqual(readRows(frame, title), [])
+        for (const title of ['Nodes', 'Services']) assert.match(readRows(frame, title).join(), /›/)
+      }
+      assert.match(drawAt(state, 120, 36, true), /^[\x20-\x7e\n]*$/)
+    })
+  }
+
+  test('one node: a single manager is no warning', () => {
+    const frame = frameOf(swarms['one node'])
+    assert.doesNotMatch(frame, /▲/)
+    assert.match(readRows(frame, 'Nodes')[1], /^› m1 \* Ready ★ leader ●/)
+  })
+
+  test('40 services: long names stay different, and keep their replicas', () => {
+    for (const [columns, rows] of SIZES) {
+      const [, ...lines] = readRows(drawAt(swarms['40 services'], columns, rows), 'Services')
+      const shown = lines.map(line => /(\S+) 2\/2/.exec(line)?.[1])
+      assert.ok(shown.length >= 6 && !shown.includes(undefined), lines.join('\n'))
+      assert.deepEqual([...new Set(shown)], shown)
+    }
+  })
+
+  test('1,000 nodes: the node that is down comes first, and the tasks are counted', () => {
+    const frame = frameOf(swarms['1,000 nodes'])
+    assert.match(readPanel(frame, 'Nodes').heading, /1-\d+ of 1000$/)
+    assert.match(readRows(frame, 'Nodes')[1], /worker-0900 Down/)
+    assert.match(readRows(frame, 'Services')[1], /api 800\/800 800●/)
+  })
 })

@@ -14,7 +14,7 @@ const uneven = stateOn({ kind: 'rebalance' }, { reading })
 test('the summary is above the table, and only the chosen service is marked', () => {
   assert.deepEqual(renderScreen(uneven, 14).slice(1, 5), [
     '┃ Force update api (4 tasks): m1 has 5 tasks, w1 has 1 ┃',
-    '┃ SERVICE IMBALANCE RESTARTS TASKS ON NODES WHY ┃',
+    '┃ SERVICE IMBALANCE REPLACES TASKS ON NODES WHY ┃',
     '┃ ›+api 4→0 4 w1 0→2, m1 4→2 spread unevenly ┃',
     '┃ web 0 (2) m1 1, w1 1 spread evenly ┃',
   ])

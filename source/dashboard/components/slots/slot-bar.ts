@@ -1,0 +1,182 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import { memoize } from '../../../basics/memoize.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import { textWidth } from '../text/cells.ts'
+import type { Row, Span } from '../text/row.ts'
+import { mergeSpans, span } from '../text/row.ts'
+import type { Glyphs } from '../theme/glyphs.ts'
+import type { Look } from '../theme/theme.ts'
+import { DANGER, GOOD, KEY, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
+import type { TaskLife, TimeLineCell } from './time-line.ts'
+import { hasRun } from './time-line.ts'
+
+/** A version of a service. `name`: its tag. `age`: 0 for the version in the spec, 1 for the one before. */
+export type Version = { readonly name: string; readonly age: number }
+
+/** The names in a bar, as visible text. */
+export type BarNames = {
+  readonly versionOf: (task: Task) => Version
+  readonly versionName: (name: string) => string
+  readonly nodeName: (nodeId: string) => string
+}
+
+/**
+ * The time line of a slot: `── 2.7.1 ───┄● 2.8.0 ━━✗··◆ moved to w1 ━━`. Old versions are thin lines, so an update reads
+ * as a staircase without colours too. `nodeId`: the node that is named beside the bar.
+ */
+export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, nodeId: string, glyphs: Glyphs): Row {
+  // Neighbouring cells of one phase are the same object.
+  const draw = memoize((cell: TimeLineCell) => drawCell(cell, names, glyphs))
+  const plain = cells.map(draw)
+  const signs = [...plain]
+  const named: Version[] = []
+  for (const { from, to, life, kind } of findSegments(cells)) {
+    const { look } = signs[from] ?? span('')
+    const version = names.versionOf(life.task)
+    const isStart = kind === 'running' && from > 0
+    if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
+    if (kind === 'waiting' && hasRun(life)) continue
+    const node = names.nodeName(life.task.nodeId)
+    const labels =
+      kind === 'lost'
+        ? [`${node} lost`, node]
+        : listLabels(life, names, { nodeId, isStart, isNamed: version === named.at(-1) })
+    // Only a running task is recognisable by one sign before its label.
+    const lead = kind === 'running' ? 1 : 2
+    const label = labels.find(text => text.length + 2 <= to - from - (2 * lead - 1) && isNarrowText(text))
+    if (label === undefined) continue
+    write(signs, from + lead, ` ${label} `, look)
+    if (kind !== 'lost') named.push(version)
+  }
+  for (const [version, first] of findUnnamedFailures(cells, names, named)) {
+    const label = ` ${names.versionName(version.name)}: `
+    const from = Math.max(0, first - label.length)
+    const isFree = signs.slice(from, from + label.length).every((sign, index) => sign === plain[from + index])
+    if (isFree && isNarrowText(label) && label.length < cells.length / 2) write(signs, from, label, DANGER)
+  }
+  return mergeSpans(signs)
+}
+
+/** The versions whose tasks fail too fast for a label, each with its first cell. The name stands before that cell. */
+function findUnnamedFailures(
+  cells: readonly TimeLineCell[],
+  { versionOf }: BarNames,
+  named: readonly Version[],
+): ReadonlyMap<Version, number> {
+  const failing = new Set(
+    cells.filter(({ failures }) => failures > 0).flatMap(({ life }) => (life === null ? [] : [versionOf(life.task)])),
+  )
+  const findFirst = (version: Version) =>
+    cells.findIndex(({ life }) => life !== null && versionOf(life.task) === version)
+  return new Map([...failing].filter(version => !named.includes(version)).map(version => [version, findFirst(version)]))
+}
+
+/** Each character takes one cell. */
+const isNarrowText = (text: string): boolean => textWidth(text) === text.length
+
+function write(signs: Span[], at: number, text: string, look: Look): void {
+  for (const [index, sign] of text.split('').entries()) signs[at + index] = span(sign, look)
+}
+
+/** The row below a bar: the node of each task, and a pointer to the selected one. */
+export function taskCaptionsRow(
+  cells: readonly TimeLineCell[],
+  names: BarNames,
+  selectedId: string | null,
+  glyphs: Glyphs,
+): Row {
+  const signs = cells.map(() => span(' '))
+  for (const { from, to, life, kind } of findSegments(cells)) {
+    const node = kind === 'running' ? names.nodeName(life.task.nodeId) : ''
+    if (node.length + 2 < to - from && isNarrowText(node))
+      write(signs, from + 2, node, life.task.id === selectedId ? KEY : QUIET)
+  }
+  const isSelected = ({ life }: TimeLineCell) => life?.task.id === selectedId
+  const running = cells.findIndex(cell => isSelected(cell) && cell.moment === 'running')
+  const pointed = running >= 0 ? running : cells.findLastIndex(isSelected)
+  if (pointed >= 0) write(signs, pointed, glyphs.ascending, KEY)
+  return mergeSpans(signs)
+}
+
+export const versionLook = ({ age }: Version): Look =>
+  age === 0 ? GOOD : (OLD_VERSIONS[(age - 1) % OLD_VERSIONS.length] ?? QUIET)
+
+function drawCell({ moment, life, failures }: TimeLineCell, { versionOf }: BarNames, glyphs: Glyphs): Span {
+  switch (moment) {
+    case 'nothing':
+      return span(' ')
+    case 'waiting':
+      return span(glyphs.waiting, WARNING)
+    case 'starting':
+      return span(glyphs.slot.starting, life !== null && hasRun(life) ? QUIET : WARNING)
+    case 'lost':
+      return span(glyphs.slot.lost, WARNING)
+    case 'running': {
+      const version = life === null ? CURRENT : versionOf(life.task)
+      return span(version.age === 0 ? glyphs.slot.current : glyphs.slot.old, versionLook(version))
+    }
+    case 'failed':
+      return span(failures === 1 ? glyphs.cross : failures < 10 ? String(failures) : '!', DANGER)
+    case 'done':
+      return span(glyphs.done, QUIET)
+    case 'stopped':
+      return span(glyphs.slot.stopped, QUIET)
+    default:
+      return assertNever(moment)
+  }
+}
+
+const CURRENT: Version = { name: '', age: 0 }
+
+/** `to` is exclusive. */
+type Segment = {
+  readonly from: number
+  readonly to: number
+  readonly life: TaskLife
+  readonly kind: 'running' | 'waiting' | 'lost'
+}
+
+/** Neighbouring cells in which one task runs, waits to run, or is on a node that is down. */
+function findSegments(cells: readonly TimeLineCell[]): readonly Segment[] {
+  const kindOf = (cell: TimeLineCell | undefined) => (cell?.moment === 'starting' ? 'waiting' : cell?.moment)
+  const segments: Segment[] = []
+  for (let from = 0, to = 1; from < cells.length; to++) {
+    const first = cells[from]
+    const next = cells[to]
+    if (next === first || (next?.life === first?.life && kindOf(next) === kindOf(first))) continue
+    const kind = kindOf(first)
+    if (first?.life && (kind === 'running' || kind === 'waiting' || kind === 'lost'))
+      segments.push({ from, to, life: first.life, kind })
+    from = to
+  }
+  return segments
+}
+
+const hasMoved = ({ task, before }: TaskLife): boolean =>
+  before !== null && task.nodeId !== '' && before.nodeId !== task.nodeId
+
+/** `isNamed`: the last label in the bar is of the same version. */
+type Place = { readonly nodeId: string; readonly isStart: boolean; readonly isNamed: boolean }
+
+/** The texts that can stand in the line of a task, the longest first. They say how it differs from the one before. */
+function listLabels(life: TaskLife, names: BarNames, { nodeId, isStart, isNamed }: Place): readonly string[] {
+  const { task, before } = life
+  const node = task.nodeId === '' ? '' : names.nodeName(task.nodeId)
+  const version = names.versionOf(task)
+  const name = names.versionName(version.name)
+  const isSameVersion = before === null || names.versionOf(before) === version
+  if (isStart && isSameVersion && hasMoved(life)) {
+    return [...(isNamed ? [] : [`${name} moved to ${node}`]), `moved to ${node}`, node]
+  }
+  if (isNamed) return []
+  const isSameImage = isStart && !isSameVersion && before?.image === task.image
+  const ofChange = nameChange(before ?? task, task)
+  const texts = isSameImage ? [`${name} ${ofChange[0]}`, ...ofChange] : [name]
+  return task.nodeId === nodeId || node === '' ? texts : [`${texts[0]} on ${node}`, ...texts]
+}
+
+/** For a new version with the same image. Only a rollback lowers the counter. */
+function nameChange({ forceUpdate: before }: Task, { forceUpdate: after }: Task): readonly string[] {
+  if (before === after) return ['updated']
+  return after > before ? ['force update', 'forced'] : ['rolled back', 'back']
+}

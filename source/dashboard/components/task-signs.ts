@@ -1,0 +1,31 @@
+import { sum } from '../../basics/amounts.ts'
+import type { Row } from './text/row.ts'
+import { joinRows, span, textOfRow } from './text/row.ts'
+import type { Glyphs } from './theme/glyphs.ts'
+import { DANGER, GOOD, OLD_VERSIONS, WARNING } from './theme/theme.ts'
+
+/** Numbers of tasks. `old`: running, and not yet replaced by an update. `lost`: on a node that does not report. */
+export type TaskCounts = Readonly<Partial<Record<'running' | 'old' | 'starting' | 'failing' | 'lost', number>>>
+
+/** A sign for each task: `●●●◐✗`. Too many for `width` are counted, the worst first: `2✗ 1◐ 97●`. */
+export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number): Row {
+  const kinds = [
+    { count: counts.running ?? 0, sign: glyphs.dot, look: GOOD },
+    { count: counts.starting ?? 0, sign: glyphs.halfDot, look: WARNING },
+    { count: counts.old ?? 0, sign: glyphs.circle, look: OLD_VERSIONS[0] },
+    { count: counts.lost ?? 0, sign: '?', look: WARNING },
+    { count: counts.failing ?? 0, sign: glyphs.cross, look: DANGER },
+  ].filter(({ count }) => count > 0)
+  if (sum(kinds.map(({ count }) => count)) <= width)
+    return kinds.map(({ count, sign, look }) => span(sign.repeat(count), look))
+  const counted = kinds.toReversed().map(({ count, sign, look }) => span(`${count}${sign}`, look))
+  const choices = [
+    joinRows(
+      counted.map(part => [part]),
+      span(' '),
+    ),
+    counted,
+    [...counted.slice(0, 1), ...counted.slice(1).slice(-1)],
+  ]
+  return choices.find(row => textOfRow(row).length <= width) ?? counted.slice(0, 1)
+}

@@ -1,0 +1,107 @@
+import { sum } from '../../basics/amounts.ts'
+import { capitalise } from '../../basics/text.ts'
+import type { Row } from '../components/text/row.ts'
+import { span, textOfRow } from '../components/text/row.ts'
+import { typesetterOf } from '../components/text/typesetter.ts'
+import { KEY, QUIET, selectedLook } from '../components/theme/theme.ts'
+import { listCrumbs } from '../features/navigation/crumbs.ts'
+import type { MouseTarget } from '../state/event.ts'
+import { findKeyName } from '../state/key-hints.ts'
+import type { State } from '../state/state.ts'
+
+/** A part of the tabs. `target`: where a click on it leads. */
+export type TabPart = { readonly row: Row; readonly target: MouseTarget | null }
+
+/**
+ * The screens with their keys, in at most `width` cells: `[1 Overview] 2 Nodes 3 4`. The current tab continues with the
+ * path to the open screen. The last tabs lose their names first.
+ */
+export function layoutTabs(state: State, width: number): readonly TabPart[] {
+  const { measure } = typesetterOf(state)
+  const tabs = listTabs(state)
+  const current = drawCurrentTab(state, tabs, Math.max(Math.min(width, MIN_PATH_WIDTH), width - 2 * tabs.length))
+  const others = tabs.filter(({ isCurrent }) => !isCurrent)
+  const measureWith = (named: number, gap: string) =>
+    measure(current.flatMap(({ row }) => row)) +
+    sum(
+      others
+        .map((tab, index) => formatTab(tab, index < named))
+        .map(text => (text === '' ? 0 : measure(text) + gap.length)),
+    )
+  const gap = measureWith(others.length, '  ') <= width ? '  ' : ' '
+  let named = others.length
+  while (named >= 0 && measureWith(named, gap) > width) named--
+  if (named < 0) return current
+  const drawn = tabs.flatMap((tab): readonly (readonly TabPart[])[] => {
+    if (tab.isCurrent) return [current]
+    const text = formatTab(tab, others.indexOf(tab) < named)
+    const row = [span(tab.key, KEY), span(text.slice(tab.key.length), QUIET)]
+    return text === '' ? [] : [[{ row, target: { kind: 'screen', name: tab.name } }]]
+  })
+  return drawn.flatMap((parts, index) => (index === 0 ? parts : [{ row: [span(gap)], target: null }, ...parts]))
+}
+
+const formatTab = ({ key, title }: Tab, isNamed: boolean): string => (isNamed ? `${key} ${title}`.trim() : key)
+
+/** The path is more important than the keys of other screens. */
+const MIN_PATH_WIDTH = 28
+
+const TAB_SCREENS = ['overview', 'nodes', 'services', 'tasks', 'stacks', 'swarm', 'events', 'matrix', 'trends']
+
+/** `key`: `''` if the user has removed it. */
+type Tab = { readonly name: string; readonly key: string; readonly title: string; readonly isCurrent: boolean }
+
+function listTabs(state: State): readonly Tab[] {
+  const current = state.ui.navigation.stack[findTabDepth(state)]?.screen.kind
+  return TAB_SCREENS.map(name => ({
+    name,
+    key: findKeyName(state.settings.bindings, name),
+    title: capitalise(name),
+    isCurrent: name === current,
+  }))
+}
+
+/** The overview is below all other screens. */
+const findTabDepth = ({ ui }: State): number =>
+  TAB_SCREENS.includes(ui.navigation.stack[1]?.screen.kind ?? '') ? 1 : 0
+
+/** Brackets mark the tab without colours. A long path loses its middle first, then the middle of its last name. */
+function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): readonly TabPart[] {
+  const { measure, fitDomain, keepEnds, glyphs } = typesetterOf(state)
+  const { key = '', title = '' } = tabs.find(({ isCurrent }) => isCurrent) ?? {}
+  const depth = findTabDepth(state)
+  const path = listCrumbs(state)
+    .map((text, index): Step => ({ text, depth: index }))
+    .slice(depth + 1)
+  const head = { text: `${key} ${title}`.trim(), depth }
+  const separator = ` ${glyphs.step} `
+  const widthOf = (steps: readonly Step[]) => measure(steps.map(({ text }) => text).join(separator)) + 2
+  const choices = path.map((_, hidden) => [
+    head,
+    ...(hidden === 0 ? [] : [{ text: glyphs.cut, depth: null }]),
+    ...path.slice(hidden),
+  ])
+  const shortest = path.slice(-1).map(last => {
+    const room =
+      width -
+      widthOf([
+        { text: key, depth },
+        { text: '', depth },
+      ])
+    return { ...last, text: keepEnds(textOfRow(fitDomain([span(last.text)], room)), room) }
+  })
+  const steps =
+    path.length === 0
+      ? [head]
+      : (choices.find(choice => widthOf(choice) <= width) ?? [{ text: key, depth }, ...shortest])
+  const [open, close] = state.ui.terminal.depth === 1 ? '[]' : '  '
+  return steps.map(({ text, depth }, index) => ({
+    row: [span(`${index === 0 ? open : separator}${text}${index === steps.length - 1 ? close : ''}`, CURRENT_TAB)],
+    target: depth === null ? null : { kind: 'crumb', depth },
+  }))
+}
+
+/** `depth`: the index in the stack of views. `null` for the sign that replaces hidden steps. */
+type Step = { readonly text: string; readonly depth: number | null }
+
+const CURRENT_TAB = selectedLook(KEY, true)

@@ -1,0 +1,280 @@
+import { Box } from 'ink'
+import type { ReactNode } from 'react'
+import { memoize } from '../../../basics/memoize.ts'
+import { capitalise } from '../../../basics/text.ts'
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { measureUsedShare } from '../../../swarm/nodes/usage.ts'
+import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { keyHintsRow } from '../../components/key-hints.tsx'
+import { MIN_BAR_CELLS, meterRow } from '../../components/meter.ts'
+import { Panel } from '../../components/panel.tsx'
+import { visibleWindow } from '../../components/table/list-size.ts'
+import { COLUMN_GAP } from '../../components/table/place-columns.ts'
+import { Table } from '../../components/table/table.tsx'
+import { taskSignsRow } from '../../components/task-signs.ts'
+import type { Row, Span } from '../../components/text/row.ts'
+import { addMargins, span } from '../../components/text/row.ts'
+import { measureNodeNames } from '../../components/text/short-names.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, nodeStateLook, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { findKeyName } from '../../state/key-hints.ts'
+import { lacksTasks } from '../../state/live-state.ts'
+import { findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
+import { MAX_READ_NODES } from '../../state/node-requests.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { drawNodeName, formatMachineState, NODES } from '../nodes/nodes.tsx'
+import type { CellContext, Column } from '../panels/column.ts'
+import { shareWidth } from '../panels/layout.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { Panes } from '../panels/panes.tsx'
+import { findSelectedRow, listRows } from '../panels/rows.ts'
+import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
+import { useTable } from '../panels/use-list.ts'
+import type { Problems } from '../problems/problems.ts'
+import { problemsOf } from '../problems/problems.ts'
+import { hasReservations } from '../trends/reserved.tsx'
+import { findShownUsage } from '../usage/node-usage.ts'
+import { isSortedByUsage, listAllNodes } from '../usage/usage-table.ts'
+import { listCharts } from './overview-charts.tsx'
+import { drawMemberSign } from './quorum.tsx'
+
+/** The nodes on the overview, with meters and a sign for each task. Charts fill the rows that a longer list of services leaves. */
+export const OVERVIEW_NODES: PanelDefinition<ClusterNode, 'nodes'> = {
+  ...NODES,
+  nodeNeeds: ({ state, area }) => ({ usage: isMeasuring(state) ? listNodesToMeasure(state, area) : [] }),
+  Component: OverviewNodes,
+}
+
+/** The width for the names, the states, the smallest meters and some signs. */
+export const measureNarrowNodes = (state: State): number =>
+  Math.min(MAX_NAME_WIDTH, Math.max(HEADING_NAME_WIDTH, measureNodeNames(state))) + BESIDE_NAME
+
+/** With shorter names, the heading sets the width of their column. */
+const HEADING_NAME_WIDTH = 4
+const MAX_NAME_WIDTH = 24
+const BESIDE_NAME = 40
+
+/** 0 if there is no room for charts in a band of this height. */
+export function measureChartsBelowNodes(state: State, height: number): number {
+  const left = height - BORDER_ROWS - 1 - Math.max(1, NODES.rows(state).length)
+  return left < BORDER_ROWS + 2 ? 0 : left
+}
+
+function OverviewNodes(pane: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const chartsHeight = measureChartsBelowNodes(state, pane.height)
+  const tablePane = { ...pane, height: pane.height - chartsHeight }
+  const table = useTable(NODES, tablePane)
+  const shown = table.rows.slice(table.window.first, table.window.end)
+  const isConfigured = state.ui.preferences.columns.nodes !== undefined
+  const meters = findMeterKind(state, shown)
+  const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, shown, meters, pane.width) }
+  const isWide = pane.width >= measureNarrowNodes(state)
+  const hasMeters = !isConfigured && (isWide || listVisibleColumns(state, own, pane).includes('cpu'))
+  const advice = explainMeters(state, shown, meters)
+  return (
+    <Box flexDirection="column">
+      <Panel
+        {...tablePane}
+        note={hasMeters ? METER_NOTES[meters] : ''}
+        position={table.position}
+        caption={advice.length === 0 ? [] : addMargins(advice)}
+      >
+        <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
+      </Panel>
+      {chartsHeight > 0 && (
+        <Panes bands={[shareWidth(listCharts(state), { width: pane.width, height: chartsHeight })]} />
+      )}
+    </Box>
+  )
+}
+
+/** The meaning of the meters. `mixed`: only some nodes are measured. `none`: all meters would be empty. */
+type MeterKind = 'used' | 'reserved' | 'mixed' | 'none'
+
+const METER_NOTES: Readonly<Record<MeterKind, string>> = {
+  used: 'in use',
+  reserved: 'reserved',
+  mixed: 'in use (reserved)',
+  none: '',
+}
+
+function findMeterKind(state: State, shown: readonly ClusterNode[]): MeterKind {
+  const up = shown.filter(({ node }) => node.state !== 'down')
+  const measuredCount = up.filter(({ node }) => findShownUsage(state, node.id) !== null).length
+  if (measuredCount > 0) return measuredCount === up.length ? 'used' : 'mixed'
+  const cluster = state.swarm.reading?.cluster
+  return cluster !== undefined && hasReservations(cluster) ? 'reserved' : 'none'
+}
+
+/** Says how to measure, or why a node reports nothing. The list of nodes has the whole reason. */
+function explainMeters(state: State, shown: readonly ClusterNode[], meters: MeterKind): Row {
+  const isPartial = isMeasuring(state) && isSortedByUsage(state, NODES) && NODES.rows(state).length > MAX_READ_NODES
+  if (isPartial) return [span('only visible nodes are measured', WARNING)]
+  if (state.past !== null || meters === 'used') return []
+  const hint = (name: string, label: string) => {
+    const key = findKeyName(state.settings.bindings, name)
+    return key === '' ? [] : keyHintsRow([[key, label]], { labelLook: QUIET })
+  }
+  if (!isMeasuring(state)) return hint('measure', 'measure CPU and memory')
+  const failedCount = shown.filter(({ node }) => findNodeProblem(state, node.id, 'usage') !== null).length
+  return failedCount === 0 ? [] : [span(`${failedCount} not measured  `, WARNING), ...hint('nodes', 'says why')]
+}
+
+function chooseColumns(
+  state: State,
+  shown: readonly ClusterNode[],
+  meters: MeterKind,
+  width: number,
+): readonly Column<ClusterNode>[] {
+  const { hasMachineStates, hasRole, meterWidth, signsWidth } = shareSpareWidth(
+    state,
+    shown,
+    meters,
+    width - measureNarrowNodes(state),
+  )
+  const sorted = currentView(state).sorts.nodes?.column ?? ''
+  const ofList = (...names: readonly string[]) => (NODES.columns ?? []).filter(({ name }) => names.includes(name))
+  return [
+    ...ofList('hostname').map(column =>
+      hasMachineStates ? column : { ...column, minWidth: MIN_NAME_WIDTH, cell: drawShortName },
+    ),
+    {
+      name: 'status',
+      title: 'STATUS',
+      rank: 1,
+      reservedWidth: 'Drained'.length,
+      cell: entry => drawStatus(entry, hasMachineStates ? '' : formatMachineState(state, entry)),
+    },
+    ...(hasRole || sorted === 'manager'
+      ? [{ name: 'manager', title: 'ROLE', rank: 4, fixedWidth: ROLE_WIDTH, cell: drawRole }]
+      : []),
+    ...(meters === 'none' ? [] : [meterColumn('cpu', meters, meterWidth), meterColumn('mem', meters, meterWidth)]),
+    {
+      name: 'tasks',
+      title: 'TASKS',
+      rank: 2,
+      fixedWidth: signsWidth,
+      cell: entry => drawTaskSigns(state, entry, signsWidth),
+    },
+    ...ofList('maintenance', 'engine', 'address', 'labels', ...['avail', 'rsvd'].filter(name => name === sorted)),
+  ]
+}
+
+/** `hasMachineStates`: the names have room for ` (off)`. */
+type Widths = {
+  readonly hasMachineStates: boolean
+  readonly hasRole: boolean
+  readonly meterWidth: number
+  readonly signsWidth: number
+}
+
+/** Spare cells go to the states of simulated machines, the role, short bars, the signs, and then to longer bars. */
+function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: MeterKind, spare: number): Widths {
+  let left = spare + (meters === 'none' ? 2 * (MIN_CELL_WIDTH + COLUMN_GAP) : 0)
+  const take = (cells: number) => {
+    const fits = cells <= left
+    if (fits) left -= cells
+    return fits
+  }
+  const hasMachineStates = take(Math.max(0, ...shown.map(entry => formatMachineState(state, entry).length)))
+  const hasRole = take(ROLE_WIDTH + COLUMN_GAP)
+  const barWidth = meters !== 'none' && take(2 * MIN_BAR_CELLS) ? MIN_BAR_CELLS : 0
+  // The width grows in steps, so that the columns stay when a task moves.
+  const allSigns =
+    Math.floor((Math.max(0, ...shown.map(({ running }) => running)) + 1) / MIN_CELL_WIDTH) * MIN_CELL_WIDTH
+  const moreSigns = [allSigns, MIN_CELL_WIDTH].find(take) ?? 0
+  const longerBar = barWidth === 0 ? 0 : Math.floor(left / 2)
+  return {
+    hasMachineStates,
+    hasRole,
+    meterWidth: Math.min(MAX_METER_WIDTH, MIN_CELL_WIDTH + barWidth + longerBar),
+    signsWidth: MIN_CELL_WIDTH + moreSigns,
+  }
+}
+
+const MIN_NAME_WIDTH = 10
+const ROLE_WIDTH = '* manager'.length
+const MIN_CELL_WIDTH = 5
+const MAX_METER_WIDTH = 22
+
+const drawShortName = (entry: ClusterNode, { state }: CellContext): Span => drawNodeName(state, entry, '')
+
+/** The worst thing about a node. `machineState`: shown until Swarm notices it. */
+function drawStatus({ node: { state, manager, availability } }: ClusterNode, machineState: string): Span {
+  if (state !== 'ready') return span(capitalise(state), nodeStateLook(state))
+  if (machineState !== '') return span(machineState.trim(), DANGER)
+  if (manager !== null && manager.reachability !== 'reachable') return span('Unreachable', DANGER)
+  return availability === 'active'
+    ? span('Ready', GOOD)
+    : span(availability === 'drain' ? 'Drained' : 'Paused', WARNING)
+}
+
+function drawRole({ node: { manager } }: ClusterNode, { state }: CellContext): Row {
+  if (manager === null) return [span('  worker', QUIET)]
+  const member = { isLeader: manager.isLeader, isReachable: manager.reachability === 'reachable' }
+  const isLeader = manager.isLeader && state.swarm.polling.link.kind !== 'no-leader'
+  return [drawMemberSign(state, member), span(isLeader ? ' leader' : ' manager')]
+}
+
+function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Column<ClusterNode> {
+  const { resource, titles, look } = METERS[name]
+  const kind = meters === 'reserved' ? 'reserved' : 'used'
+  const title = [...titles.map(title => `${title} ${kind}`), ...titles].find(({ length }) => length <= width) ?? ''
+  function cell({ node, reserved }: ClusterNode, { state }: CellContext): Row {
+    const usage = findShownUsage(state, node.id)
+    const reservedShare =
+      node.capacity[resource] === 0 || lacksTasks(state) ? null : reserved[resource] / node.capacity[resource]
+    const share = usage === null ? reservedShare : measureUsedShare([usage], resource)
+    if (share === null || node.state === 'down') return [span('?'.padStart(width), QUIET)]
+    const percent = `${Math.round(share * 100)}%`
+    const label = usage === null && meters === 'mixed' ? `(${percent})` : percent
+    return meterRow(typesetterOf(state), { share, label, look: usage === null ? QUIET : look }, width)
+  }
+  return { name, title, rank: 3, fixedWidth: width, cell }
+}
+
+const METERS = {
+  cpu: { resource: 'nanoCpus', titles: ['CPU'], look: CPU_LOOK },
+  mem: { resource: 'memoryBytes', titles: ['MEMORY', 'MEM'], look: MEMORY_LOOK },
+} as const
+
+function drawTaskSigns(state: State, entry: ClusterNode, width: number): Row {
+  if (lacksTasks(state)) return [span('?', QUIET)]
+  const { running, starting } = countTasks(entry)
+  const failing = countFailuresByNode(problemsOf(state)).get(entry.node.id) ?? 0
+  const counts = entry.node.state === 'down' ? { lost: running + starting } : { running, starting, failing }
+  return taskSignsRow(counts, typesetterOf(state).glyphs, width)
+}
+
+const countTasks = memoize(({ tasks }: ClusterNode) => {
+  const live = tasks.filter(({ state, desired }) => isLive(desired) && !isTerminal(state))
+  const running = live.filter(({ state }) => state === 'running').length
+  return { running, starting: live.length - running }
+})
+
+/** The slots that are down after a failure, by the node on which they failed. */
+const countFailuresByNode = memoize((problems: Problems): ReadonlyMap<string, number> => {
+  const nodeIds = [...problems.values()].flatMap(({ slots }) =>
+    slots.flatMap(({ downReason }) => (downReason?.kind === 'failing' ? downReason.nodeId : [])),
+  )
+  return new Map([...Map.groupBy(nodeIds, id => id)].map(([id, all]) => [id, all.length]))
+})
+
+/** The charts need all nodes. Of a large swarm, only the visible ones are measured. */
+function listNodesToMeasure(state: State, area: Area): readonly string[] {
+  const all = listAllNodes(state)
+  if (all.length <= MAX_READ_NODES) return all
+  const rows = listRows(state, NODES)
+  const selected = findSelectedRow(state, NODES)
+  const { first, end } = visibleWindow(
+    rows.length,
+    area.height - BORDER_ROWS - 1,
+    selected === null ? 0 : rows.indexOf(selected),
+  )
+  return rows.slice(first, end).map(({ node }) => node.id)
+}

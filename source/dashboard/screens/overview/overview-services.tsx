@@ -1,0 +1,189 @@
+import type { ReactNode } from 'react'
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
+import { formatCompletions, formatImage, formatRatio } from '../../../swarm/cluster/docker-format.ts'
+import { findUpdateSlots, isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { isJob } from '../../../swarm/snapshot/service.ts'
+import { useDashboardState } from '../../components/contexts.ts'
+import { Panel } from '../../components/panel.tsx'
+import { listWidth } from '../../components/table/list-size.ts'
+import { COLUMN_GAP } from '../../components/table/place-columns.ts'
+import { Table } from '../../components/table/table.tsx'
+import type { TaskCounts } from '../../components/task-signs.ts'
+import { taskSignsRow } from '../../components/task-signs.ts'
+import type { Row, Span } from '../../components/text/row.ts'
+import { addMargins, span } from '../../components/text/row.ts'
+import type { Typesetter } from '../../components/text/typesetter.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { lacksTasks } from '../../state/live-state.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import type { CellContext, Column } from '../panels/column.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findSelectedRow } from '../panels/rows.ts'
+import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
+import { useTable } from '../panels/use-list.ts'
+import { problemsOf } from '../problems/problems.ts'
+import { drawUpdate, formatChangingTasks, lookOfService, SERVICES } from '../services/services.tsx'
+
+/** The services on the overview, with a sign for each task. */
+export const OVERVIEW_SERVICES: PanelDefinition<ClusterService, 'services'> = {
+  ...SERVICES,
+  Component: OverviewServices,
+}
+
+/** The width for the names, the replicas and some signs. */
+export function measureNarrowServices(state: State): number {
+  const services = state.swarm.reading?.cluster.services ?? []
+  return services.length === 0
+    ? EMPTY_WIDTH
+    : Math.min(MAX_NAME_WIDTH, measureLongestName(services, typesetterOf(state))) + BESIDE_NAME
+}
+
+/** Fits the hint that creates a service. */
+const EMPTY_WIDTH = 36
+
+const measureLongestName = memoizeLast((services: readonly ClusterService[], { measure }: Typesetter): number =>
+  services.reduce((longest, { service }) => Math.max(longest, measure(service.name)), MIN_NAME_WIDTH),
+)
+
+const MIN_NAME_WIDTH = 'NAME'.length
+const MAX_NAME_WIDTH = 40
+const BESIDE_NAME = 24
+
+function OverviewServices(pane: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const table = useTable(SERVICES, pane)
+  const isConfigured = state.ui.preferences.columns.services !== undefined
+  const own = isConfigured ? SERVICES : { ...SERVICES, columns: chooseColumns(state, pane.width) }
+  const hasChanges =
+    isConfigured ||
+    pane.width >= measureNarrowServices(state) + MIN_SPARE_FOR_CHANGES ||
+    listVisibleColumns(state, own, pane).some(name => name === 'image' || name === 'update')
+  return (
+    <Panel
+      {...pane}
+      note={table.position === '' || pane.width >= MIN_WIDTH_WITH_BOTH_NOTES ? noteTasks(state) : ''}
+      position={table.position}
+      caption={hasChanges ? [] : noteChange(state, table.rows, listWidth(pane))}
+    >
+      <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
+    </Panel>
+  )
+}
+
+const MIN_WIDTH_WITH_BOTH_NOTES = 56
+
+/** A table without room for changes has one in its border: that of the selected service, or else the first. */
+function noteChange(state: State, rows: readonly ClusterService[], width: number): Row {
+  const { measure, keepEnds } = typesetterOf(state)
+  const selected = findSelectedRow(state, SERVICES)
+  const isChanging = (entry: ClusterService) => isUpdating(entry.service) || formatChangingTasks(entry, state) !== ''
+  const entry = selected !== null && isChanging(selected) ? selected : rows.find(isChanging)
+  if (entry === undefined) return []
+  const change = drawChange(entry, { state, isNarrow: true })
+  return addMargins([span(`${keepEnds(entry.service.name, width - measure(change.text) - 1)} `), change])
+}
+
+function noteTasks(state: State): Row {
+  const { running = 0, desired = 0 } = state.swarm.reading?.cluster ?? {}
+  const isShort = running < desired && problemsOf(state).size > 0
+  return desired === 0 ? [] : [span(`${running}/${desired} tasks`, isShort ? WARNING : QUIET)]
+}
+
+/** A column for updates would push the others aside when one begins. So a narrow table has them in place of the image. */
+function chooseColumns(state: State, width: number): readonly Column<ClusterService>[] {
+  const nameWidth = measureLongestName(SERVICES.rows(state), typesetterOf(state))
+  const spare = Math.max(0, width - BESIDE_NAME - Math.min(MAX_NAME_WIDTH, nameWidth))
+  const mostTasks = countMostTasks(SERVICES.rows(state))
+  const changeWidth = `updating ${mostTasks}/${mostTasks}`.length
+  const signsRoom = MIN_SIGNS + (spare >= changeWidth + COLUMN_GAP ? spare - changeWidth - COLUMN_GAP : spare)
+  const allSigns = Math.max(MIN_SIGNS, mostTasks)
+  const signsWidth = allSigns <= Math.min(signsRoom, MAX_SIGNS) ? allSigns : Math.min(signsRoom, COUNTED_SIGNS_WIDTH)
+  const sorted = currentView(state).sorts.services?.column ?? ''
+  const ofList = (...names: readonly string[]) => (SERVICES.columns ?? []).filter(({ name }) => names.includes(name))
+  const tasks: readonly Column<ClusterService>[] = [
+    { name: 'replicas', title: 'REPLICAS', narrowTitle: 'TASKS', rank: 1, isRight: true, cell: drawRatio },
+    { name: 'signs', rank: 2, fixedWidth: signsWidth, cell: entry => drawTaskSigns(state, entry, signsWidth) },
+  ]
+  const changes: readonly Column<ClusterService>[] =
+    spare - signsWidth >= MIN_SPARE_FOR_CHANGES
+      ? [
+          ...ofList('image'),
+          {
+            name: 'update',
+            title: 'STATE',
+            rank: 2,
+            minWidth: changeWidth,
+            reservedWidth: changeWidth,
+            cell: drawChangeOrMode,
+          },
+        ]
+      : [{ name: 'image', title: 'IMAGE', rank: 3, minWidth: changeWidth, keepsEnds: true, cell: drawChangeOrImage }]
+  return [
+    ...ofList('name').map(column => ({
+      ...column,
+      minWidth: Math.min(READABLE_NAME_WIDTH, width - BESIDE_NAME + MIN_SIGNS),
+    })),
+    ...(sorted === 'mode' ? ofList(sorted) : []),
+    ...tasks,
+    ...changes,
+    ...ofList('ports'),
+  ]
+}
+
+const MIN_SIGNS = 7
+const MAX_SIGNS = 30
+/** Fits `1x 2+ 97*`. */
+const COUNTED_SIGNS_WIDTH = 10
+/** A name is cut to this before the signs are left out. */
+const READABLE_NAME_WIDTH = 20
+const MIN_SPARE_FOR_CHANGES = 32
+
+const countMostTasks = memoize((services: readonly ClusterService[]): number =>
+  services.reduce((most, { desired }) => Math.max(most, desired), 0),
+)
+
+function drawRatio(entry: ClusterService, { state }: CellContext): Span {
+  const { id } = entry.service
+  const ratio = formatRatio(entry)
+  if (problemsOf(state).has(id)) return span(`▲ ${ratio}`, lookOfService(state, id))
+  return span(`  ${ratio}`, entry.desired === 0 ? QUIET : entry.isBelowTarget ? PLAIN : GOOD)
+}
+
+/** An update, tasks that start or stop, or the progress of a job. */
+function drawChange(entry: ClusterService, context: CellContext): Span {
+  const update = drawUpdate(entry, context)
+  if (update.text !== '') return update
+  const changing = formatChangingTasks(entry, context.state)
+  if (changing !== '') return span(changing, WARNING)
+  return span(isJob(entry.service) ? `job, ${formatCompletions(entry)}` : '', QUIET)
+}
+
+function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {
+  const change = drawChange(entry, context)
+  return change.text === '' && entry.service.mode.kind === 'global' ? span('global', QUIET) : change
+}
+
+function drawChangeOrImage(entry: ClusterService, context: CellContext): Span {
+  const change = drawChange(entry, context)
+  const isDone = entry.service.update?.state === 'completed' && change.look === QUIET
+  return change.text === '' || isDone ? span(formatImage(entry.service.image).replace(/^.*\//, '')) : change
+}
+
+function drawTaskSigns(state: State, entry: ClusterService, width: number): Row {
+  return lacksTasks(state) ? [] : taskSignsRow(countTasks(entry), typesetterOf(state).glyphs, width)
+}
+
+const countTasks = memoize((entry: ClusterService): TaskCounts => {
+  const old = new Set(findUpdateSlots(entry).flatMap(({ slot, stage }) => (stage === 'new' ? [] : [slot])))
+  const kinds = entry.slots.flatMap((slot): readonly (keyof TaskCounts)[] => {
+    if (slot.isRunning) return [old.has(slot) ? 'old' : 'running']
+    if (slot.downReason === null) return []
+    return [slot.downReason.kind === 'on-down-node' ? 'lost' : hasStopped(slot.downReason) ? 'failing' : 'starting']
+  })
+  return Object.fromEntries([...Map.groupBy(kinds, kind => kind)].map(([kind, all]) => [kind, all.length]))
+})
+
+const hasStopped = ({ kind }: DownReason): boolean => kind === 'failing' || kind === 'ended'

@@ -1,0 +1,203 @@
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import type { ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask } from '../../../swarm/cluster/task-life.ts'
+import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import type { Area } from '../../components/area.ts'
+import type { BarNames } from '../../components/slots/slot-bar.ts'
+import { slotBarRow } from '../../components/slots/slot-bar.ts'
+import type { SlotColumns, SlotParts } from '../../components/slots/slots.tsx'
+import { measureBeforeBar, placeSlotColumns } from '../../components/slots/slots.tsx'
+import { axisRow } from '../../components/slots/time-axis.ts'
+import { drawTimeLine, listChangeTimes } from '../../components/slots/time-line.ts'
+import type { TimeScale } from '../../components/slots/time-scale.ts'
+import { createScale, followChanges, hasStopped } from '../../components/slots/time-scale.ts'
+import { listWidth, MARKER_COLUMNS } from '../../components/table/list-size.ts'
+import type { Row } from '../../components/text/row.ts'
+import { span } from '../../components/text/row.ts'
+import { measureNodeNames, nodeNames } from '../../components/text/short-names.ts'
+import type { Typesetter } from '../../components/text/typesetter.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import type { Glyphs } from '../../components/theme/glyphs.ts'
+import { borderLook, QUIET } from '../../components/theme/theme.ts'
+import { formatClockTime, formatDate } from '../../state/calendar.ts'
+import { swarmNow } from '../../state/clock.ts'
+import { findObservedTasks, observedTasksBySlot } from '../../state/slot-tasks.ts'
+import type { State } from '../../state/state.ts'
+import { formatHoursOrMinutes, formatTimeWindow, MINUTE_MS } from '../../state/time-window.ts'
+import { slotStatusRow } from './slot-status.ts'
+import type { Versions } from './versions.ts'
+import { versionsOf } from './versions.ts'
+
+/** A slot in a picture. `slot`: `null` if the service no longer has it. `tasks`: all observed tasks, newest first. */
+export type ShownSlot = {
+  readonly service: ClusterService
+  readonly key: string
+  readonly slot: Slot | null
+  readonly tasks: readonly ObservedTask[]
+}
+
+export const showSlot = (state: State, service: ClusterService, slot: Slot): ShownSlot => ({
+  service,
+  slot,
+  key: slot.key,
+  tasks: findObservedTasks(state, service, slot.key),
+})
+
+/** Slots on one time axis. The overview, the page of a service and its history draw the same picture. */
+export type SlotPicture = { readonly columns: SlotColumns; readonly scale: TimeScale }
+
+/** `slots`: the visible ones, those of the selected service first. `statusWidth`: at least that of a short state. */
+export function planPicture(state: State, slots: readonly ShownSlot[], area: Area, statusWidth: number): SlotPicture {
+  const { measure } = typesetterOf(state)
+  const width = listWidth(area)
+  const widest = (texts: readonly string[], max: number) => Math.min(max, Math.max(0, ...texts.map(measure)))
+  const byService = Map.groupBy(slots, ({ service }) => service)
+  const maxNameWidth = Math.max(MIN_NAME_WIDTH, Math.floor(width / 6))
+  const columns = placeSlotColumns(
+    {
+      service:
+        byService.size < 2
+          ? 0
+          : widest([PARTIAL_NOTE, ...[...byService.keys()].map(({ service }) => service.name)], maxNameWidth),
+      number: widest(slots.map(formatNumber), maxNameWidth),
+      node: Math.min(maxNameWidth, measureNodeNames(state)),
+      status: Math.max(MIN_STATUS_WIDTH, statusWidth),
+    },
+    width,
+  )
+  return { columns, scale: chooseScale(state, byService, columns.bar) }
+}
+
+/** Stands below the name of a service that is shown in part. */
+const PARTIAL_NOTE = '6 of 100'
+const MIN_NAME_WIDTH = 12
+/** Fits `Running 119 min`. */
+const MIN_STATUS_WIDTH = 15
+
+function chooseScale(
+  state: State,
+  byService: ReadonlyMap<ClusterService, readonly ShownSlot[]>,
+  cells: number,
+): TimeScale {
+  const now = findKnownUntil(state)
+  const { windowMs } = state.ui.preferences
+  if (typeof windowMs === 'number') return createScale(cells, now, windowMs)
+  const changes = [...byService].map(([{ service }, slots]) => ({
+    times: slots.flatMap(({ tasks }) => listChangeTimes(tasks)),
+    updateStartedAt: service.update?.startedAt ?? 0,
+    updateEndedAt: isUpdateRunning(service) ? Number.POSITIVE_INFINITY : (service.update?.completedAt ?? 0),
+  }))
+  if (windowMs === 'latest') return followChanges(changes, cells, now)
+  const earliest = changes.flatMap(({ times }) => times).reduce((one, other) => Math.min(one, other), now - MINUTE_MS)
+  // The scale ends up to a cell after the present.
+  return createScale(cells, now, ((now - earliest) * cells) / Math.max(1, cells - 2))
+}
+
+/** A late reading is still on its way. */
+const isStale = ({ swarm: { polling } }: State): boolean =>
+  polling.link.kind === 'no-leader' || polling.link.kind === 'failed'
+
+/** The time lines end with the last reading if no other one follows. */
+const findKnownUntil = (state: State): number =>
+  (isStale(state) && state.swarm.reading?.cluster.snapshot.takenAt) || swarmNow(state)
+
+/** The row of a slot, without the name of its service. */
+export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: ShownSlot): Omit<SlotParts, 'service'> {
+  const { slot, tasks } = shown
+  const cluster = state.swarm.reading?.cluster
+  const names = findBarNames(state, shown.service, columns)
+  const current = slot === null ? null : findCurrentTask(slot)
+  // After a scale-down, Swarm deletes the last task of a slot and may keep older ones.
+  const last =
+    current === null ? tasks.toSorted((one, other) => other.task.createdAt - one.task.createdAt)[0] : undefined
+  const isRemoved = slot === null || (slot.downReason === null && last?.removedAt != null)
+  const nodeId = (current ?? last?.task)?.nodeId ?? ''
+  return {
+    number: formatNumber(shown),
+    node: nodeId === '' ? '-' : names.nodeName(nodeId),
+    bar: drawBar(tasks, names, nodeId, typesetterOf(state).glyphs, scale.cells, scale.cellMs, scale.endsAt),
+    status:
+      isRemoved || cluster === undefined
+        ? [span('Removed', QUIET)]
+        : slotStatusRow(state, cluster, { slot, tasks }, columns.status),
+  }
+}
+
+/** Most keys move the bars, but change none. */
+const drawBar = memoizeLast(
+  (
+    tasks: readonly ObservedTask[],
+    names: BarNames,
+    nodeId: string,
+    glyphs: Glyphs,
+    cells: number,
+    cellMs: number,
+    endsAt: number,
+  ): Row => slotBarRow(drawTimeLine(tasks, { cells, cellMs, endsAt }), names, nodeId, glyphs),
+)
+
+export function findBarNames(state: State, service: ClusterService, columns: SlotColumns): BarNames {
+  const versions = versionsOf(service.service, observedTasksBySlot(state.swarm.taskHistory)(service))
+  return createBarNames(versions, typesetterOf(state), state.swarm.reading?.cluster.nodes ?? NO_NODES, columns.node)
+}
+
+const NO_NODES: readonly ClusterNode[] = []
+
+const createBarNames = memoizeLast(
+  (
+    { names, versionOf }: Versions,
+    { shorten }: Typesetter,
+    nodes: readonly ClusterNode[],
+    nodeWidth: number,
+  ): BarNames => {
+    const shortNode = shorten(nodeNames({ nodes }), nodeWidth)
+    return {
+      versionOf,
+      versionName: shorten(names, MAX_VERSION_WIDTH),
+      nodeName: nodeId => {
+        const name = namesById(nodes).get(nodeId)
+        return name === undefined ? nodeId.slice(0, Math.max(MIN_ID_LENGTH, nodeWidth)) : shortNode(name)
+      },
+    }
+  },
+)
+
+const namesById = memoize(
+  (nodes: readonly ClusterNode[]): ReadonlyMap<string, string> =>
+    new Map(nodes.map(({ node, name }) => [node.id, name])),
+)
+
+/** A node that was removed has only its ID. */
+const MIN_ID_LENGTH = 6
+/** Tags can be hashes of commits. */
+const MAX_VERSION_WIDTH = 16
+
+/** Global services have a slot for each node, and no number. */
+const formatNumber = ({ key }: ShownSlot): string => (/^\d{1,12}$/.test(key) ? key : '')
+
+/** The time axis, for the lower border of the panel. */
+export function drawAxisCaption(state: State, { columns, scale }: SlotPicture, isFocused: boolean): Row {
+  const { glyphs } = typesetterOf(state)
+  const { timeZone } = state.ui.preferences
+  const line = span((isFocused ? glyphs.focusedBorder : glyphs.border).bottom, borderLook(isFocused))
+  const axis = axisRow(scale, {
+    now: findKnownUntil(state),
+    nowLabel: isStale(state) ? 'last data' : 'now',
+    formatTime: at => formatClockTime(at, timeZone),
+    formatDay: at => formatDate(at, timeZone),
+    glyphs,
+    line,
+  })
+  return [span(line.text.repeat(MARKER_COLUMNS + measureBeforeBar(columns)), line.look), ...axis]
+}
+
+/** `last 2 min`, or `2 min, then no change for 3 h`. */
+export function formatScale(state: State, scale: TimeScale): string {
+  if (state.ui.preferences.windowMs !== 'latest') return formatTimeWindow(state)
+  const length = formatHoursOrMinutes(Math.round((scale.cells * scale.cellMs) / MINUTE_MS) * MINUTE_MS)
+  const stillMs = Math.floor((findKnownUntil(state) - scale.endsAt) / MINUTE_MS) * MINUTE_MS
+  if (isStale(state)) return length
+  if (!hasStopped(scale, findKnownUntil(state))) return `last ${length}`
+  return `${length}, then no change${stillMs === 0 ? '' : ` for ${formatHoursOrMinutes(stillMs)}`}`
+}

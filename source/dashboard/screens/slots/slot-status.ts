@@ -1,0 +1,131 @@
+import { assertNever } from '../../../basics/assert-never.ts'
+import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
+import { capitalise, formatCount } from '../../../basics/text.ts'
+import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
+import type { Cluster, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
+import { formatAge, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import {
+  explainDownReason,
+  findCurrentDownReason,
+  findDownReasonFromHistory,
+  findReplacementBlocker,
+} from '../../../swarm/cluster/down-reason.ts'
+import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask, hasFailedOrWasLost } from '../../../swarm/cluster/task-life.ts'
+import type { TaskState } from '../../../swarm/rules/task-states.ts'
+import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import type { Row } from '../../components/text/row.ts'
+import { span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { downReasonLook, PLAIN, QUIET, taskStateLook, WARNING } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
+import type { State } from '../../state/state.ts'
+
+type ObservedSlot = { readonly slot: Slot; readonly tasks: readonly ObservedTask[] }
+
+/** The current state of the slot, and its last failure if `width` has room for it. */
+export function slotStatusRow(state: State, cluster: Cluster, { slot, tasks }: ObservedSlot, width: number): Row {
+  const { back, cross } = typesetterOf(state).glyphs
+  const now = swarmNow(state)
+  const isNarrow = width < MIN_WIDTH_WITH_REASON
+  const downReason = findDownReasonFromHistory(
+    { ...slot, downReason: findCurrentDownReason(slot, now) },
+    tasks.map(observed => observed.task),
+  )
+  const task = findCurrentTask(slot) ?? slot.tasks[0]
+  const present = tasks.find(observed => observed.task === task)
+  const absence = present === undefined ? null : explainAbsence(present, cluster, now)
+  if (absence !== null && task !== undefined) {
+    const text = isNarrow && absence.length > width ? `Node ${findAbsentNodeState(task, cluster)}` : absence
+    return [span(text, downReason !== null ? downReasonLook(downReason) : slot.liveTask === null ? QUIET : WARNING)]
+  }
+  if (downReason !== null) {
+    const text = isNarrow
+      ? formatShortReason(downReason, now, width)
+      : explainDownReason(downReason, nodeId => formatNodeName(nodeId, cluster), now)
+    return [span(text, downReasonLook(downReason))]
+  }
+  if (task === undefined) return [span('no task', QUIET)]
+  const taskState = formatTaskState(task, now)
+  const paddedState = taskState.padEnd(task.state.length + 1 + SHORT_DURATION_WIDTH)
+  if (slot.liveTask !== null && slot.liveTask !== task) {
+    const blocker = findReplacementBlocker(slot)
+    const newTask =
+      blocker === null
+        ? formatTaskState(slot.liveTask, now)
+        : explainDownReason(blocker, nodeId => formatNodeName(nodeId, cluster), now)
+    if (isNarrow)
+      return [
+        span(
+          blocker === null ? withAge(slot.liveTask.state, now - slot.liveTask.stateAt, width) : 'New task waits',
+          WARNING,
+        ),
+      ]
+    return [span(paddedState), span(` ${back} new task: ${newTask}`, WARNING)]
+  }
+  const failure = tasks.find(
+    observed =>
+      observed.task !== task &&
+      observed.removedAt === null &&
+      hasFailedOrWasLost(observed.task) &&
+      now - observed.task.stateAt < RECENT_MS,
+  )
+  const isStopping = slot.liveTask === null && !isTerminal(task.state)
+  if (isStopping && isNarrow) return [span('Stopping', WARNING)]
+  const formatEarlier = (observed: ObservedTask) =>
+    isNarrow ? ` ${cross} ${formatAge(observed.task.stateAt, now)}` : ` ${back} ${formatFailure(observed, cluster)}`
+  const failureLook = failure !== undefined && now - failure.task.stateAt < LOUD_MS ? WARNING : QUIET
+  return [
+    span(
+      isStopping || width < MIN_WIDTH_WITH_FAILURE ? taskState : paddedState,
+      task.state === 'running' ? PLAIN : taskStateLook(task.state),
+    ),
+    ...(isStopping ? [span(', stopping', WARNING)] : []),
+    ...(failure === undefined || width < MIN_WIDTH_WITH_FAILURE ? [] : [span(formatEarlier(failure), failureLook)]),
+  ]
+}
+
+function formatShortReason(reason: DownReason, now: number, width: number): string {
+  switch (reason.kind) {
+    case 'pending':
+      return withAge('pending', now - reason.since, width)
+    case 'under-way':
+      return withAge(reason.state, now - reason.since, width)
+    case 'waiting-to-start':
+      return 'Waiting'
+    case 'on-down-node':
+      return 'Node down'
+    case 'failing':
+      return reason.times === 1 ? 'Failed once' : `Failed ${formatCount(reason.times, 'time')}`
+    case 'ended':
+      return capitalise(reason.state)
+    case 'no-task':
+      return 'No task'
+    default:
+      return assertNever(reason)
+  }
+}
+
+function withAge(taskState: TaskState, ageMs: number, width: number): string {
+  const text = `${capitalise(taskState)} ${formatShortDuration(ageMs)}`
+  return text.length <= width ? text : capitalise(taskState)
+}
+
+/** The first words of a reason help nobody. The problems and `w` have all of it. */
+const MIN_WIDTH_WITH_REASON = 29
+
+/** Fits `Running 39 min x 40 min ago`. */
+export const MIN_WIDTH_WITH_FAILURE = 27
+
+const RECENT_MS = 3_600_000
+
+/** Older failures of a slot that runs again are grey. */
+const LOUD_MS = 5 * 60_000
+
+function formatFailure({ task, nodeLostAt }: ObservedTask, cluster: Cluster): string {
+  if (nodeLostAt !== null) return `Node ${formatNodeName(task.nodeId, cluster)} was down`
+  const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
+  const error = task.error === '' ? '' : `: ${task.error}`
+  return `${capitalise(task.state)}${where}${error}`
+}

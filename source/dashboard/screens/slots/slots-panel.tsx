@@ -1,0 +1,173 @@
+import type { ReactNode } from 'react'
+import { formatCount } from '../../../basics/text.ts'
+import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/task-life.ts'
+import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
+import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
+import { Panel } from '../../components/panel.tsx'
+import { SlotRow } from '../../components/slots/slots.tsx'
+import { List } from '../../components/table/list.tsx'
+import { visibleWindow } from '../../components/table/list-size.ts'
+import type { Row } from '../../components/text/row.ts'
+import { span } from '../../components/text/row.ts'
+import type { ShortName } from '../../components/text/short-names.ts'
+import { QUIET, STRONG } from '../../components/theme/theme.ts'
+import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { WIDE_COLUMNS } from '../panels/layout.ts'
+import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
+import { useList } from '../panels/use-list.ts'
+import { formatSlotProblem } from '../problems/explain-problem.ts'
+import { problemLook, problemsOf } from '../problems/problems.ts'
+import { findShownService } from '../shown-service.ts'
+import { taskFields } from '../tasks/task-rows.ts'
+import { chooseOtherSlots, rankSlots } from './other-slots.ts'
+import { orderSlots } from './slot-order.ts'
+import type { ShownSlot, SlotPicture } from './slot-picture.ts'
+import { drawAxisCaption, drawSlot, formatScale, planPicture, showSlot } from './slot-picture.ts'
+import { MIN_WIDTH_WITH_FAILURE } from './slot-status.ts'
+
+/** The slots of the shown service, each with its history and its state. On the overview, other services follow. */
+export const SLOTS: PanelDefinition<Slot, 'slots'> = {
+  name: 'slots',
+  title: 'Slots',
+  longTitle: state => {
+    const service = findShownService(state)?.service
+    return service === undefined ? 'Slots' : `Slots of ${service.name}`
+  },
+  isCounted: true,
+  keys: ['service', 'task'],
+  rows: state => {
+    const service = findShownService(state)
+    return service === null ? NONE : orderSlots(state, service)
+  },
+  idOf: ({ key }) => key,
+  fieldsOf: (slot, state) => ({
+    ...searchableFields(slot, state),
+    problem: formatSlotProblem(state, findShownService(state)?.service.id ?? '', slot),
+  }),
+  columns: [
+    { name: 'slot', sortBy: ({ number, name }) => number || name },
+    { name: 'node', sortBy: (slot, state) => searchableFields(slot, state).node ?? '' },
+    { name: 'state', sortBy: (slot, state) => searchableFields(slot, state).state ?? '' },
+  ],
+  opens: openSlot,
+  taskOf: findMostRelevantTask,
+  empty: state => (findShownService(state) === null ? 'No service selected' : 'No tasks yet'),
+  timeScale: ({ state, area }) => planSlots(state, area).picture.scale,
+  Component: SlotsPanel,
+}
+
+const NONE: readonly Slot[] = []
+
+function searchableFields(slot: Slot, { swarm: { reading } }: State) {
+  const newest = findCurrentTask(slot) ?? slot.tasks[0]
+  if (newest === undefined || reading === null) return { name: slot.name, node: '', state: '' }
+  return taskFields(reading.cluster, newest, slot.name)
+}
+
+/** On the overview, a slot opens its service. */
+function openSlot({ key }: Slot, state: State): ScreenRef | null {
+  const service = findShownService(state)?.service
+  if (service === undefined) return null
+  return screenOf(
+    currentView(state).screen.kind === 'overview'
+      ? { kind: 'service', id: service.id }
+      : { kind: 'slot', serviceId: service.id, slot: key },
+  )
+}
+
+function SlotsPanel(pane: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const { shorten } = useTypesetter()
+  const { picture, anchorId, own, others } = planSlots(state, pane)
+  const list = useList(SLOTS, pane, { selectedId: anchorId })
+  const services = [...new Set([...own, ...others].map(({ service }) => service))]
+  const shortName = shorten(
+    services.map(({ service }) => service.name),
+    picture.columns.service,
+  )
+  const drawRow = (shown: ShownSlot, index: number, all: readonly ShownSlot[]) => {
+    const service = drawServiceLabel(state, all, index, shortName)
+    return <SlotRow key={index} columns={picture.columns} parts={{ service, ...drawSlot(state, picture, shown) }} />
+  }
+  const more = services.length < 2 ? [] : [span(` and ${formatCount(services.length - 1, 'other service')}`, QUIET)]
+  return (
+    <Panel
+      {...pane}
+      title={[...pane.title, ...more]}
+      note={services.length === 0 ? '' : formatScale(state, picture.scale)}
+      position={list.position}
+      caption={services.length === 0 ? [] : drawAxisCaption(state, picture, pane.isFocused)}
+    >
+      <List {...list} height={0} marks={[]} selectedId={pane.isFocused ? list.selectedId : null}>
+        {slot => own.flatMap((shown, index) => (shown.slot === slot ? [drawRow(shown, index, own)] : []))[0]}
+      </List>
+      {others.map(drawRow)}
+    </Panel>
+  )
+}
+
+/** The name beside the first slot of a service. The second row says if slots are left out. */
+function drawServiceLabel(state: State, all: readonly ShownSlot[], index: number, shortName: ShortName): Row {
+  const entry = all[index]?.service
+  const first = all.findIndex(({ service }) => service === entry)
+  if (entry === undefined || index > first + 1) return []
+  if (index === first) {
+    const problem = problemsOf(state).get(entry.service.id)
+    return [span(shortName(entry.service.name), problem === undefined ? STRONG : problemLook(problem))]
+  }
+  const count = all.filter(({ service }) => service === entry).length
+  return count < entry.slots.length ? [span(`${count} of ${entry.slots.length}`, QUIET)] : []
+}
+
+/** `own`: the visible slots of the shown service. `anchorId`: the slot that the list scrolls to. */
+type SlotsPlan = {
+  readonly picture: SlotPicture
+  readonly anchorId: string | null
+  readonly own: readonly ShownSlot[]
+  readonly others: readonly ShownSlot[]
+}
+
+function planSlots(state: State, area: Area): SlotsPlan {
+  const { screen, focus } = currentView(state)
+  const service = findShownService(state)
+  const slots = listRows(state, SLOTS)
+  const room = area.height - BORDER_ROWS
+  const anchorId = focus === SLOTS.name ? findSelectedId(state, SLOTS) : findSlotToWatch(state, slots, room)
+  const { first, end } = visibleWindow(
+    slots.length,
+    room,
+    Math.max(
+      0,
+      slots.findIndex(({ key }) => key === anchorId),
+    ),
+  )
+  const own = service === null ? [] : slots.slice(first, end).map(slot => showSlot(state, service, slot))
+  const isOverview = screen.kind === 'overview'
+  const hasOthers = isOverview && service !== null && findFilter(state, SLOTS.name).text === ''
+  const others = hasOthers ? chooseOtherSlots(state, service, room - Math.max(1, own.length)) : []
+  const picture = planPicture(state, [...own, ...others], area, measureStatus(state, service, area))
+  return { picture, anchorId, own, others }
+}
+
+/** The overview has the causes in its problems. A narrow page of a service has room for them only while there are any. */
+function measureStatus(state: State, service: ClusterService | null, { width }: Area): number {
+  if (currentView(state).screen.kind === 'overview') return width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0
+  const hasCauses = width >= MIN_COLUMNS_WITH_CAUSES || problemsOf(state).has(service?.service.id ?? '')
+  return hasCauses ? Math.floor(width * 0.4) : 0
+}
+
+const MIN_COLUMNS_WITH_CAUSES = 100
+
+/** Without the focus, a list that is too long follows its first broken slot, or the progress of an update. */
+function findSlotToWatch(state: State, slots: readonly Slot[], room: number): string | null {
+  const service = findShownService(state)
+  if (service === null || slots.length <= room) return null
+  const [broken] = problemsOf(state).get(service.service.id)?.slots ?? []
+  const slot = broken ?? (isUpdating(service.service) ? rankSlots(service)[0] : undefined)
+  return slot !== undefined && slots.indexOf(slot) >= room ? slot.key : null
+}

@@ -1,0 +1,37 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { meterRow } from '../../../source/dashboard/components/meter.ts'
+import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
+import { typesetterOf } from '../../../source/dashboard/components/text/typesetter.ts'
+import { GOOD } from '../../../source/dashboard/components/theme/theme.ts'
+import { withTerminal } from '../../helpers/frame.tsx'
+import { stateOf } from '../../helpers/state-builders.ts'
+
+const meter = (percent: number, width = 15, { isAscii = false, label = `${percent}%` } = {}) =>
+  meterRow(typesetterOf(withTerminal(stateOf(), { isAscii })), { share: percent / 100, label, look: GOOD }, width)
+
+test('a meter is empty only at 0, and never longer than its width', () => {
+  assert.deepEqual(
+    [0, 1, 50, 100, 125].map(percent => textOfRow(meter(percent))),
+    ['··········   0%', '■·········   1%', '■■■■■·····  50%', '■■■■■■■■■■ 100%', '■■■■■■■■■■ 125%'],
+  )
+  assert.equal(textOfRow(meter(50, 15, { isAscii: true })), '#####.....  50%')
+})
+
+test('a meter without room for four cells of a bar has one block', () => {
+  assert.equal(textOfRow(meter(50, 9)), '■■··  50%')
+  assert.equal(textOfRow(meter(50, 8)), '▅    50%')
+  assert.equal(textOfRow(meter(100, 5)), '█100%')
+})
+
+test('a label in parentheses takes its room from the bar', () => {
+  assert.equal(textOfRow(meter(100, 15, { label: '(100%)' })), '■■■■■■■■■(100%)')
+  assert.equal(textOfRow(meter(25, 5, { label: '(25%)' })), '(25%)')
+})
+
+test('a meter is a warning from 80% on, and a danger from 95% on', () => {
+  assert.deepEqual(
+    [79, 80, 94, 95].map(percent => meter(percent)[0].look.role),
+    ['good', 'warning', 'warning', 'danger'],
+  )
+})

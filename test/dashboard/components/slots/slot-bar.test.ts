@@ -1,0 +1,179 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import fc from 'fast-check'
+import { slotBarRow, taskCaptionsRow } from '../../../../source/dashboard/components/slots/slot-bar.ts'
+import { drawTimeLine } from '../../../../source/dashboard/components/slots/time-line.ts'
+import { createScale } from '../../../../source/dashboard/components/slots/time-scale.ts'
+import { textWidth } from '../../../../source/dashboard/components/text/cells.ts'
+import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
+import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { versionsOf } from '../../../../source/dashboard/screens/slots/versions.ts'
+import type { ApiTask } from '../../../../source/swarm/api/task.ts'
+import { TASK_STATES } from '../../../../source/swarm/rules/task-states.ts'
+import { apiService, apiTask, HOUR, MINUTE, NOW, nodeIdOf, SECOND, timeAgo } from '../../../helpers/api-builders.ts'
+import { clusterOf, serviceNamed } from '../../../helpers/cluster-builders.ts'
+import { observeTasks } from '../../../helpers/slot-pictures.ts'
+
+type TaskFields = Partial<Parameters<typeof apiTask>[0]>
+type Options = {
+  readonly service?: Partial<Parameters<typeof apiService>[0]>
+  /** The node that is named beside the bar. */
+  readonly node?: string
+  readonly nodeName?: (id: string) => string
+  readonly isAscii?: boolean
+}
+
+/** Draws 30 cells of a minute each. The last one has just begun. */
+function draw(tasks: readonly ApiTask[], options: Options = {}) {
+  const { node = 'w1', nodeName = id => id.replace('node-', '') } = options
+  const cluster = clusterOf({ services: [apiService({ name: 'api', image: 'api:1.9', ...options.service })] })
+  const observed = observeTasks(tasks)
+  const { versionOf } = versionsOf(serviceNamed(cluster, 'api').service, new Map([['1', observed]]))
+  const names = { versionOf, versionName: (name: string) => name, nodeName }
+  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE))
+  const glyphs = options.isAscii ? GLYPHS.ascii : GLYPHS.unicode
+  const row = slotBarRow(cells, names, nodeIdOf(node), glyphs)
+  const captions = (selectedId: string | null) => textOfRow(taskCaptionsRow(cells, names, selectedId, glyphs)).trimEnd()
+  return { row, bar: textOfRow(row), captions }
+}
+
+const task = (id: string, fields: TaskFields = {}) =>
+  apiTask({ service: 'api', slot: 1, node: 'w1', image: 'api:1.9', id, ...fields })
+const failed = (id: string, agoMs: number) =>
+  task(id, { state: 'failed', createdAgoMs: agoMs + 5 * SECOND, stateAgoMs: agoMs })
+
+/** The task `new` replaces the task `old` without a pause, this many cells before the end. */
+const replaced = (cells: number, old: TaskFields = {}, next: TaskFields = {}) => [
+  task('old', { state: 'shutdown', stateAgoMs: (cells - 1) * MINUTE, ...old }),
+  task('new', { createdAgoMs: (cells - 1) * MINUTE, ...next }),
+]
+
+describe('a bar shows', () => {
+  const forced = { service: { forceUpdate: 1 } }
+  const updated = {
+    service: { update: { State: 'completed', StartedAt: timeAgo(21 * MINUTE), CompletedAt: timeAgo(0) } },
+  }
+  const digest = (start: string) => `api:1@sha256:${start.repeat(16)}`
+  const stopped = task('a', { state: 'shutdown', createdAgoMs: 20 * MINUTE, stateAgoMs: 10 * MINUTE })
+  const table: readonly (readonly [name: string, bar: string, tasks: readonly ApiTask[], options?: Options])[] = [
+    ['the version of a task', '━ 1.9 ━━━━━━━━━━━━━━━━━━━━━━━━', [task('a')]],
+    ['blanks before and after a task', '         ● 1.9 ━━━━■          ', [stopped]],
+    ['a new task of the same version', '━ 1.9 ━━━━●━━━━━━━━━━━━━━━━━━━', replaced(20)],
+    ['an old version as a thin line', '─ 1.8 ────● 1.9 ━━━━━━━━━━━━━━', replaced(20, { image: 'api:1.8' })],
+    ['a version that just fits', '─ 1.8 ──────────────────● 1.9 ', replaced(6, { image: 'api:1.8' })],
+    ['no version that does not fit', '─ 1.8 ───────────────────●━━━━', replaced(5, { image: 'api:1.8' })],
+    [
+      'the digests of one tag',
+      '─ 1@0a1b0a ────● 1@9f8e9f ━━━━',
+      replaced(15, { image: digest('0a1b') }, { image: digest('9f8e') }),
+      { service: { image: digest('9f8e') } },
+    ],
+    ['a force update', '─ 1.9 ────● 1.9 force update ━', replaced(20, {}, { forceUpdate: 1 }), forced],
+    [
+      'a force update without its version',
+      '─ 1.9 ─────────● force update ',
+      replaced(15, {}, { forceUpdate: 1 }),
+      forced,
+    ],
+    ['a force update in one word', '─ 1.9 ──────────● forced ━━━━━', replaced(14, {}, { forceUpdate: 1 }), forced],
+    ['the rollback of a force update', '─ 1.9 ────● 1.9 rolled back ━━', replaced(20, { forceUpdate: 1 })],
+    [
+      'a version that fails too fast for a label',
+      '─ 1.8 ─────────────── 1.9: ┄✗ ',
+      [task('old', { image: 'api:1.8', state: 'shutdown', stateAgoMs: 80 * SECOND }), failed('new', 50 * SECOND)],
+    ],
+    ['an update of other settings', '─ 1.9 ────● 1.9 updated ━━━━━━', replaced(20), updated],
+    ['a move', '━ 1.9 on w2 ━━━◆ moved to w1 ━', replaced(15, { node: 'w2' })],
+    ['a move in little room', '━ 1.9 on w2 ━━━━━◆ w1 ━━━━━━━━', replaced(13, { node: 'w2' })],
+    ['a move in an update', '─ 1.8 on w2 ───◆ 1.9 ━━━━━━━━━', replaced(15, { node: 'w2', image: 'api:1.8' })],
+    [
+      'a pause of two seconds',
+      '━ 1.9 ━━━━┄●━━━━━━━━━━━━━━━━━━',
+      replaced(20, {}, { createdAgoMs: 19 * MINUTE - 2 * SECOND }),
+    ],
+    [
+      'the version of a task that has never run',
+      '·· 1.9 ·······················',
+      [task('a', { state: 'pending', node: undefined })],
+    ],
+    [
+      'no name with wide characters',
+      '━ 1.9 ━━━━━━━━━◆━━━━━━━━━━━━━━',
+      replaced(15, { node: 'w2' }),
+      { nodeName: () => '节点一号' },
+    ],
+    ['an update in ASCII', '- 1.8 ----* 1.9 ==============', replaced(20, { image: 'api:1.8' }), { isAscii: true }],
+    [
+      'a failure and a move in ASCII',
+      '= 1.9 on w2 ===x> moved to w1 ',
+      replaced(15, { node: 'w2', state: 'failed' }),
+      { isAscii: true },
+    ],
+  ]
+  for (const [name, bar, tasks, options] of table) test(name, () => assert.equal(draw(tasks, options).bar, bar))
+})
+
+test('the time on a lost node is hatched', () => {
+  const [old] = observeTasks([task('old', { desired: 'shutdown' })])
+  const [next] = observeTasks([task('new', { node: 'w2', createdAgoMs: 2 * MINUTE })])
+  const cells = drawTimeLine([{ ...old, nodeLostAt: NOW - 4.5 * MINUTE }, next], createScale(12, NOW, 12 * MINUTE))
+  const version = { name: '1.9', age: 0 }
+  const names = { versionOf: () => version, versionName: String, nodeName: String }
+  assert.equal(textOfRow(slotBarRow(cells, names, nodeIdOf('w2'), GLYPHS.unicode)), '━ 1.9 ░░░◆━━')
+  assert.equal(textOfRow(slotBarRow(cells, names, nodeIdOf('w2'), GLYPHS.ascii)), '= 1.9 ???>==')
+})
+
+test('neighbouring versions have different colours', () => {
+  const oldest = task('oldest', {
+    image: 'api:1.7',
+    state: 'shutdown',
+    createdAgoMs: 2 * HOUR,
+    stateAgoMs: 20 * MINUTE,
+  })
+  const { row } = draw([oldest, ...replaced(10, { image: 'api:1.8', createdAgoMs: 20 * MINUTE })])
+  assert.deepEqual(
+    row.map(({ text, look }) => `${/[\d.]+/.exec(text)} ${look.role}`),
+    ['1.7 older', '1.8 old', '1.9 good'],
+  )
+})
+
+test('a cell has the number of its failures, or ! from ten on', () => {
+  const signOf = (length: number) =>
+    draw(Array.from({ length }, (_, index) => failed(`t${index}`, 70 * SECOND + index * SECOND)))
+      .bar.trim()
+      .at(-1)
+  assert.deepEqual([1, 2, 9, 10].map(signOf), ['✗', '2', '9', '!'])
+})
+
+test('the captions name the node of each task where it fits, and point to the selected task', () => {
+  const { captions } = draw(replaced(5, { node: 'w2' }))
+  assert.equal(captions(null), '  w2                       w1')
+  assert.equal(captions('old'), '↑ w2                       w1')
+  assert.equal(captions('new'), '  w2                     ↑ w1')
+  assert.equal(draw(replaced(4, { node: 'w2' })).captions(null), '  w2')
+  assert.equal(draw([task('a')], { nodeName: () => '节点一号' }).captions(null), '')
+})
+
+test('a bar has its full width and shows recent failures, whatever its tasks are', () => {
+  const taskFields = fc.record({
+    state: fc.constantFrom(...TASK_STATES),
+    desired: fc.constantFrom('ready', 'running', 'shutdown', 'remove', 'complete'),
+    node: fc.constantFrom('w1', 'w2'),
+    image: fc.constantFrom('api:1.8', 'api:1.9'),
+    createdAgoMs: fc.integer({ min: -HOUR, max: 2 * HOUR }),
+    stateAgoMs: fc.integer({ min: -HOUR, max: 2 * HOUR }),
+  })
+  fc.assert(
+    fc.property(fc.array(taskFields, { maxLength: 12 }), cases => {
+      const { row, bar } = draw(cases.map((fields, index) => task(`t${index}`, fields)))
+      assert.equal(textWidth(bar), 30)
+      const visibleFailures = cases.filter(
+        ({ state, stateAgoMs }) =>
+          ['failed', 'rejected', 'orphaned'].includes(state) && stateAgoMs >= 0 && stateAgoMs < 29 * MINUTE,
+      )
+      if (visibleFailures.length > 0)
+        assert.match(textOfRow(row.filter(({ look }) => look.role === 'danger')), /[✗2-9!]/)
+    }),
+    { seed: 1 },
+  )
+})

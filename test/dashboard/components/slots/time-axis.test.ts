@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { axisRow } from '../../../../source/dashboard/components/slots/time-axis.ts'
+import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
+import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
+import { HOUR, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
+
+/** Draws 45 cells that end at 12:00. */
+const draw = (cellMs: number, now = NOW - 1, glyphs = GLYPHS.unicode) =>
+  textOfRow(
+    axisRow(
+      { cells: 45, cellMs, endsAt: NOW },
+      {
+        now,
+        glyphs,
+        formatTime: at => new Date(at).toISOString().slice(11, 19),
+        formatDay: at => new Date(at).toISOString().slice(0, 10),
+        line: span(glyphs.border.bottom),
+      },
+    ),
+  )
+
+test('the axis has round times, in seconds, minutes or days', () => {
+  assert.equal(draw(SECOND), '┴11:59:15 ─────┴11:59:30 ─────┴11:59:45 ─ now ')
+  assert.equal(draw(MINUTE), '┴11:15 ────────┴11:30 ────────┴11:45 ──── now ')
+  assert.equal(draw(1.5 * HOUR), '─────┴2026-11-19 ────┴2026-11-20 ──────── now ')
+})
+
+test('dots stand before "now" if the scale ends in the past, and a time gives way to them', () => {
+  assert.doesNotMatch(draw(SECOND, NOW + 7 * SECOND), /···/)
+  assert.equal(draw(SECOND, NOW + 8 * SECOND), '┴11:59:15 ─────┴11:59:30 ──────────── ··· now ')
+})
+
+test('the axis can be drawn in ASCII', () => {
+  assert.equal(draw(MINUTE, NOW + HOUR, GLYPHS.ascii), '+11:15 --------+11:30 --------+11:45  ... now ')
+})

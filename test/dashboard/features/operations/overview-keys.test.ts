@@ -1,0 +1,122 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { findClashes, rebindKeys } from '../../../../source/cli/configuration/rebind-keys.ts'
+import { KEY_ACTIONS } from '../../../../source/dashboard/input/key-actions.ts'
+import { withView } from '../../../../source/dashboard/state/change-state.ts'
+import type { Settings } from '../../../../source/dashboard/state/state.ts'
+import { apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
+import { type App, appWith } from '../../../helpers/app.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+
+const reading = {
+  ...wellReading,
+  nodes: [...(wellReading.nodes ?? []), apiNode({ name: 'w3', state: 'down' })],
+  services: [apiService({ name: 'api', replicas: 2, updateOrder: 'start-first' }), apiService({ name: 'web' })],
+  tasks: [...apiTasks('api', ['m1', 'w1']), ...apiTasks('web', ['m3'])],
+}
+
+/** `w2` and `web` are selected. `w2` has no tasks, so it is safe to drain. The only problem is the node `w3`. */
+function open(focus: string, settings: Partial<Settings> = {}): App {
+  const app = appWith(reading, settings)
+  app.state = withView(app.state, { focus, selection: { nodes: nodeIdOf('w2'), services: serviceIdOf('web') } })
+  return app
+}
+
+const PANELS = ['nodes', 'services', 'slots', 'events', 'problems']
+
+const titleOf = ({ state }: App) => state.swarm.operations.question?.question.title ?? ''
+const barOf = ({ state }: App) => frameOf(state).split('\n').at(-1) ?? ''
+const isSentBy = (app: App, key: string) =>
+  app
+    .consider()
+    .press(key)
+    .effects.some(({ kind }) => kind === 'operate')
+
+describe('on the overview', () => {
+  for (const [key, title, panelWithYes] of [
+    ['d', 'Drain w2?', 'nodes'],
+    ['p', 'Promote w2 to manager?', 'nodes'],
+    // A force update always stops tasks.
+    ['f', 'Force update web?', null],
+    ['r', 'Force update web?', null],
+  ] as const) {
+    test(`${key} asks "${title}" with any focus, and Enter says ${panelWithYes === null ? 'no' : `yes only in the ${panelWithYes}`}`, () => {
+      for (const focus of PANELS.filter(panel => panel !== 'problems' || panelWithYes !== 'nodes')) {
+        assert.equal(titleOf(open(focus).press(key)), title, focus)
+        assert.equal(isSentBy(open(focus).press(key), 'enter'), focus === panelWithYes, focus)
+        assert.equal(isSentBy(open(focus).press(key), 'y'), true, focus)
+      }
+    })
+  }
+
+  test('d acts on the node of the selected problem', () => {
+    assert.equal(titleOf(open('events').press('tab', 'd')), 'Drain w3?')
+    assert.equal(isSentBy(open('events').press('tab', 'd'), 'enter'), false)
+  })
+
+  test('marks count only while their list has the focus', () => {
+    const app = open('nodes').press('up', 'space', 'tab')
+    assert.equal(titleOf(app.press('d')), 'Drain w2?')
+  })
+
+  test('Enter still says no after a switch to the graceful drain and back', () => {
+    const askGracefully = () => open('nodes').press('up', 'tab', 'd').consider().press('g')
+    assert.equal(titleOf(askGracefully()), 'Drain w1 gracefully?')
+    assert.equal(isSentBy(askGracefully(), 'enter'), false)
+    assert.equal(isSentBy(askGracefully().consider().press('g'), 'enter'), false)
+  })
+
+  test('Enter still says no after the swarm has changed', () => {
+    const app = open('services').press('d').consider()
+    app.readNext({ ...reading, tasks: [...apiTasks('api', ['m2', 'w1']), ...apiTasks('web', ['m3'])] })
+    assert.equal(isSentBy(app, 'enter'), false)
+  })
+
+  test('a command that names its node has the same answers as on other screens', () => {
+    const ask = (app: App) => app.type(':drain m2').press('enter').consider().state.swarm.operations.question
+    const [here, there] = [ask(open('services')), ask(open('services').press('2'))]
+    assert.equal(here?.question.title, 'Drain m2?')
+    assert.deepEqual([here?.question, here?.selectedAnswer], [there?.question, there?.selectedAnswer])
+  })
+
+  test('the key bar has drain, promote and force update at every size and with any focus', () => {
+    for (const [columns, rows] of [
+      [60, 16],
+      [80, 24],
+      [120, 36],
+      [200, 50],
+    ] as const) {
+      for (const focus of PANELS) {
+        const app = open(focus).happen({ kind: 'resized', columns, rows })
+        assert.match(barOf(app), /d drain .*p promote .*f force update .*\? help$/, `${focus} at ${columns}`)
+      }
+    }
+  })
+
+  test('the key bar has none of them in read-only mode', () => {
+    assert.doesNotMatch(barOf(open('services', { isReadOnly: true })), /drain|promote|force/)
+  })
+})
+
+describe('a configuration', () => {
+  for (const [keys, focus, key, title, bar] of [
+    [{ scale: ['d'] }, 'services', 'd', '', /^(?!.*drain).*d scale/],
+    [{ scale: ['d'] }, 'events', 'd', '', /^(?!.*drain).*p promote/],
+    [{ scale: ['d'] }, 'nodes', 'd', 'Drain w2?', /d drain/],
+    [{ 'roll-back': ['p'] }, 'slots', 'p', '', /^(?!.*promote).*d drain/],
+    [{ pause: ['f'] }, 'nodes', 'f', 'Pause w2?', /f pause.*r force update/],
+    [{ pause: ['f'] }, 'events', 'f', '', /r force update/],
+    [{ drain: ['x'] }, 'services', 'x', 'Drain w2?', /x drain/],
+    [{ drain: ['x'] }, 'services', 'd', '', /x drain/],
+    [{ drain: [] }, 'services', 'd', '', /^(?!.*drain).*p promote/],
+  ] as const) {
+    test(`${JSON.stringify(keys)} is valid, and ${key} in the ${focus} asks ${title || 'nothing'}`, () => {
+      const bindings = rebindKeys(KEY_ACTIONS, keys)
+      assert.deepEqual(findClashes(bindings, KEY_ACTIONS), [])
+      const app = open(focus, { bindings }).happen({ kind: 'resized', columns: 200, rows: 50 })
+      assert.match(barOf(app), bar)
+      assert.equal(titleOf(app.press(key)), title)
+    })
+  }
+})

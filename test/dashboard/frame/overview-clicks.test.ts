@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { rowIds, selectedId } from '../../../source/dashboard/screens/registry.ts'
+import { apiService } from '../../helpers/api-builders.ts'
+import { type App, appWith } from '../../helpers/app.ts'
+import { clickTargetsOf } from '../../helpers/click-targets.tsx'
+import { frameOf } from '../../helpers/frame.tsx'
+import { troubledReading } from '../../helpers/readings.ts'
+
+const open = (): App => appWith(troubledReading).happen({ kind: 'resized', columns: 160, rows: 50 })
+
+function targetOf({ state }: App, text: RegExp) {
+  const lines = frameOf(state).split('\n')
+  const row = lines.findIndex(line => text.test(line))
+  assert.notEqual(row, -1, `No line matches ${text}:\n${lines.join('\n')}`)
+  return clickTargetsOf(state)(lines[row]?.search(text) ?? -1, row)
+}
+
+const click = (app: App, text: RegExp) => app.happen({ kind: 'clicked', target: targetOf(app, text), button: 'left' })
+const wheel = (app: App, text: RegExp) => app.happen({ kind: 'wheeled', target: targetOf(app, text), steps: 1 })
+
+for (const text of [/Quorum/, /★ m1/, /Running tasks/]) {
+  test(`a click and the wheel do nothing on "${text.source}", which cannot have the focus`, () => {
+    const app = open().press('tab')
+    const before = frameOf(app.state)
+    assert.equal(frameOf(wheel(click(app, text), text).state), before)
+  })
+}
+
+test('a click selects a problem and its node, and a second click explains it', () => {
+  const app = click(open(), /▲ m3/)
+  assert.deepEqual([app.view.focus, app.view.screen.kind], ['problems', 'overview'])
+  assert.match(frameOf(app.state), /› ▲ m3[\s\S]*› m3 /)
+  assert.equal(click(app, /▲ m3/).view.screen.kind, 'doctor')
+})
+
+test('a click selects the problem that is drawn below the banner of the connection', () => {
+  const app = open().pass(1000).fail({ kind: 'unreachable', address: 'm1', detail: '' })
+  assert.deepEqual(targetOf(app, /Data is/), { kind: 'panel', panel: 'problems' })
+  assert.match(frameOf(click(app, /▲ web/).state), /› ▲ web/)
+})
+
+test('the wheel moves the selection of the problems that have the focus', () => {
+  const app = wheel(click(open(), /Problems/), /Problems/)
+  assert.equal(selectedId(app.state, 'problems'), rowIds(app.state, 'problems')[3])
+  assert.match(frameOf(app.state), /┃ › ▲ /)
+})
+
+test('a click on a chart below the nodes selects no node', () => {
+  const services = Array.from({ length: 20 }, (_, index) => apiService({ name: `shop_${index}` }))
+  const app = appWith({ ...troubledReading, services }).happen({ kind: 'resized', columns: 160, rows: 50 })
+  assert.notEqual(targetOf(app, /Running tasks/)?.kind, 'row')
+})

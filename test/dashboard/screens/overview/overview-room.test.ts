@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { withUi } from '../../../../source/dashboard/state/change-state.ts'
+import type { State } from '../../../../source/dashboard/state/state.ts'
+import { SECOND } from '../../../helpers/api-builders.ts'
+import { appWith } from '../../../helpers/app.ts'
+import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+
+const drawAt = (state: State, columns: number, rows: number) => frameOf(withUi(state, { size: { columns, rows } }))
+
+/** The panel's title for each blank row. The space above a curve is part of its chart. */
+const listBlankRows = (frame: string): readonly string[] =>
+  readPanels(frame)
+    .filter(({ rows }) => !/^ +0 /.test(rows.at(-1) ?? ''))
+    .flatMap(({ heading, rows }) => rows.filter(row => row.trim() === '').map(() => heading))
+
+test('a quiet day has at most 5 blank rows at 200x50, and all five parts at 80x24', async t => {
+  const program = await startSimulatedProgram(t, 'quiet-day', { columns: 200, rows: 50 })
+  // The start, a crash in an update, more replicas, and a start-first update.
+  for (const seconds of [0, 7, 35, 55]) {
+    await program.pass(seconds * SECOND)
+    const blankRows = listBlankRows(program.screen())
+    assert.ok(blankRows.length <= 5, `${blankRows.join('\n')}\n${program.screen()}`)
+    const small = drawAt(program.state(), 80, 24)
+    assert.match(readPanel(small, 'Problems').heading, /Quorum ★ node1 ● node2 ● node3 can lose 1$/)
+    const counts = ['Problems', 'Nodes', 'Services'].map(title => readRows(small, title).length)
+    assert.deepEqual(counts, [2, 1 + 5, 1 + 6], small)
+    assert.equal(readRows(small, 'Slots').length, 6, small)
+  }
+})
+
+const SIZES = [
+  [60, 16],
+  [80, 24],
+  [120, 36],
+  [200, 50],
+] as const
+
+const listPlaces = (state: State) =>
+  SIZES.map(
+    ([columns, rows]) =>
+      `${columns}x${rows}: ${readPanels(drawAt(state, columns, rows))
+        .map(({ place }) => place)
+        .join('  ')}`,
+  )
+
+const hasProblems = (state: State) => !readPanel(frameOf(state), 'Problems').heading.startsWith('Problems 0')
+
+function watchSwarm(): AppOnSwarm {
+  const swarm = simulatedSwarm({ images: { api: {}, agent: {} } })
+  swarm.create(serviceSpec('api', { image: 'api:1', replicas: 4, memoryBytes: 1e9 }))
+  swarm.create(serviceSpec('agent', { image: 'agent:1', replicas: 'global' }))
+  swarm.pass(600 * SECOND)
+  return new AppOnSwarm(swarm).pass(2)
+}
+
+test('no panel moves when a task crashes and is replaced', () => {
+  const session = watchSwarm()
+  const places = listPlaces(session.app.state)
+  assert.equal(
+    session.swarm.simulator.inject({ kind: 'kill-container', taskId: session.swarm.tasks('api')[0].ID, exitCode: 1 }),
+    null,
+  )
+  assert.ok(hasProblems(session.pass(2).app.state))
+  assert.deepEqual(listPlaces(session.app.state), places)
+  assert.ok(!hasProblems(session.pass(70).app.state))
+  assert.deepEqual(listPlaces(session.app.state), places)
+})
+
+for (const [role, machine] of [
+  ['worker', 'node5'],
+  ['manager', 'node3'],
+]) {
+  test(`no panel moves when a ${role} goes down and returns`, () => {
+    const session = watchSwarm()
+    const places = listPlaces(session.app.state)
+    session.swarm.strike(machine, 'kill')
+    assert.ok(hasProblems(session.pass(25).app.state))
+    assert.deepEqual(listPlaces(session.app.state), places)
+    session.swarm.strike(machine, 'start')
+    assert.ok(!hasProblems(session.pass(70).app.state))
+    assert.deepEqual(listPlaces(session.app.state), places)
+  })
+}
+
+test('no panel moves when the leader is lost and a new one is elected', () => {
+  const app = appWith(wellReading)
+  const places = listPlaces(app.state)
+  assert.ok(hasProblems(app.refuse(5).state))
+  assert.deepEqual(listPlaces(app.state), places)
+  assert.ok(!hasProblems(app.readNext(wellReading).state))
+  assert.deepEqual(listPlaces(app.state), places)
+})

@@ -1,0 +1,69 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+import { readPanel } from '../../../helpers/read-panels.ts'
+import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+
+/** A dashboard that has watched a rolling update of the six slots of api. */
+function watchUpdate(image: string, ForceUpdate = 0): AppOnSwarm {
+  const swarm = simulatedSwarm({ images: { api: {} } })
+  swarm.create(serviceSpec('api', { image: 'api:1.8', replicas: 6, update: { Parallelism: 1, Delay: 4e9 } }))
+  swarm.pass(600_000)
+  const session = new AppOnSwarm(swarm)
+  swarm.changeService('api', spec => ({
+    ...spec,
+    TaskTemplate: {
+      ...spec.TaskTemplate,
+      ForceUpdate,
+      ContainerSpec: { ...spec.TaskTemplate?.ContainerSpec, Image: image },
+    },
+  }))
+  return session.pass(90)
+}
+
+const readSlots = ({ app }: AppOnSwarm) => readPanel(frameOf(app.state), 'Slots').rows.slice(0, 6)
+const readNumbers = (session: AppOnSwarm) =>
+  readSlots(session)
+    .map(row => /\d/.exec(row)?.[0])
+    .join('')
+
+function assertStaircase(rows: readonly string[]): void {
+  const steps = rows.map(row => row.search(/[●◆]/))
+  assert.ok(
+    steps.every((step, index) => step > (steps[index - 1] ?? 0)),
+    rows.join('\n'),
+  )
+}
+
+test('a rolling update is a staircase from the old version to the new one, on the overview and in the history', () => {
+  const session = watchUpdate('api:1.9')
+  assert.notEqual(readNumbers(session), '123456')
+  assertStaircase(readSlots(session))
+  for (const row of readSlots(session)) assert.match(row, /─ 1\.8 .*[●◆] 1\.9 ━/)
+  const { rows } = readPanel(frameOf(session.press('t').app.state), 'History')
+  const bars = rows.filter(row => row.includes('Running'))
+  assert.equal(bars.length, 6)
+  assertStaircase(bars)
+})
+
+test('a force update is a staircase too', () => {
+  const rows = readSlots(watchUpdate('api:1.8', 1))
+  assertStaircase(rows)
+  for (const row of rows) assert.match(row, /─ 1\.8 .*[●◆] (1\.8 )?force/)
+})
+
+test('the staircase stays until the swarm changes more than three minutes after the update', () => {
+  const session = watchUpdate('api:1.9')
+  const order = readNumbers(session)
+  session.swarm.create(serviceSpec('web'))
+  assert.equal(readNumbers(session.pass(180)), order)
+  session.swarm.create(serviceSpec('mailer'))
+  assert.equal(readNumbers(session.pass(2)), '123456')
+})
+
+test('the staircase stays after a scale, with which Swarm drops the status of the update', () => {
+  const session = watchUpdate('api:1.9')
+  session.swarm.changeService('api', spec => ({ ...spec, Mode: { Replicated: { Replicas: 7 } } }))
+  assertStaircase(readSlots(session.pass(2)))
+})
