@@ -138,9 +138,13 @@ function noteMost(most: Map<string, number>, state: State): void {
   // The history of removed tasks holds more than one day: test/dashboard/state/task-history.test.ts fills it.
   const {
     swarm: { taskHistory: _ },
+    ui,
     ...parts
   } = liveStateOf(state)
-  for (const [part, value] of Object.entries(parts)) {
+  // The saved views have a limit, which the monkey may reach only in the second half.
+  const { savedViews, ...navigation } = ui.navigation
+  assert.ok(Object.keys(savedViews).length <= 100)
+  for (const [part, value] of Object.entries({ ...parts, ui: { ...ui, navigation } })) {
     most.set(part, Math.max(most.get(part) ?? 0, countValues(value)))
   }
 }

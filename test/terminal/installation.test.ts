@@ -64,7 +64,7 @@ test('npm start shows the simulator, and with --host that swarm', async t => {
     [['--', '--host', `unix://${join(directory, manager)}`], 'two-zones'],
   ] as const) {
     const env = { HOME: temporaryFolder(t), DOCKER_HOST: 'unix:///nowhere.sock', npm_config_update_notifier: 'false' }
-    const terminal = openTerminal({ command: ['npm', 'start', ...rest], cwd: ROOT, columns: 120, rows: 36, env })
+    const terminal = openTerminal({ command: ['npm', 'start', ...rest], cwd: ROOT, columns: 160, rows: 36, env })
     atEnd(t, terminal.close)
     await terminal.waitForScreen(new RegExp(`${scenario} .*● live`))
     terminal.press('ctrl+c')

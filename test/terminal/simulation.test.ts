@@ -91,8 +91,9 @@ test('swarmtop machine kills, cuts off and lists machines, and reports errors', 
 describe('the dashboard on a simulation', () => {
   test('recognizes a simulation behind its host, and controls its time', async t => {
     const { directory } = await simulate(t)
-    const terminal = openProgram(t, onSockets(`${directory}/node1.sock`))
-    await terminal.waitForScreen(/SIMULATION {2}.*● live/)
+    const terminal = openProgram(t, onSockets(`${directory}/node1.sock`), { columns: 160 })
+    // The clock shows that the control socket has answered.
+    await terminal.waitForScreen(/SIMULATION {2}\d\d:.*● live/)
     terminal.press('\\')
     await terminal.waitForScreen(/SIMULATION {2}.*● paused/)
     terminal.press('] ] ]')

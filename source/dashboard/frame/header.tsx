@@ -66,8 +66,8 @@ function headerParts(state: State): readonly Part[] {
   const { settings } = state
   const { reading } = state.swarm
   const time = parseTime(state.swarm.simulation?.status?.now)
-  // The user steps through a paused simulation, and needs its clock. At the speed of real time it adds nothing.
-  const { isPaused = false, speed = 1 } = state.swarm.simulation?.status ?? {}
+  // The user steps through a paused simulation, and needs its clock.
+  const { isPaused = false } = state.swarm.simulation?.status ?? {}
   const { timeZone } = state.ui.preferences
   return [
     {
@@ -77,9 +77,7 @@ function headerParts(state: State): readonly Part[] {
     ...(reading === null ? [] : [{ rank: 6, row: [span(`Engine ${reading.cluster.snapshot.engineVersion}`, QUIET)] }]),
     ...nameParts(state),
     ...(isSimulated(state) ? [{ rank: 0, row: simulationRow(state) }] : []),
-    ...(time === 0 || (speed === 1 && !isPaused)
-      ? []
-      : [{ rank: isPaused ? NEEDED_RANK : 5, row: [span(formatClockTime(time, timeZone), QUIET)] }]),
+    ...(time === 0 ? [] : [{ rank: isPaused ? NEEDED_RANK : 5, row: [span(formatClockTime(time, timeZone), QUIET)] }]),
     ...(timeZone === 'utc' ? [{ rank: NEEDED_RANK, row: [span('UTC')] }] : []),
     ...recordingParts(state),
     ...(settings.isReadOnly ? [{ rank: 1, row: [span(' read-only ', BADGE)] }] : []),

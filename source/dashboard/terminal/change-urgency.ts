@@ -1,4 +1,3 @@
-import { isSameData } from '../../basics/objects.ts'
 import { isArmed } from '../features/operations/ask-question.ts'
 import { isPlanAwaited } from '../features/operations/plan-question.ts'
 import { diagnosisOf } from '../screens/doctor/diagnosis.ts'
@@ -82,9 +81,7 @@ function isVisible(drawn: State, state: State): boolean {
       'isRequesting',
       'nextRequestAt',
       'clock',
-      'status',
     ]) ||
-    hasOtherStatus(drawn, state) ||
     differs(drawn.past, state.past, ['realNow', 'momentShownAt', 'lastRequestId', 'live']) ||
     drawn.past?.live?.polling.link !== state.past?.live?.polling.link
   )
@@ -99,14 +96,6 @@ function hasOtherContent(drawn: State, state: State): boolean {
     diagnosisOf(drawn) !== diagnosisOf(state) ||
     problemsOf(drawn) !== problemsOf(state)
   )
-}
-
-/** Each status of a simulation is a new object. At the speed of real time, its clock is not on the screen. */
-function hasOtherStatus(drawn: State, state: State): boolean {
-  const [before, after] = [drawn.swarm.simulation?.status ?? null, state.swarm.simulation?.status ?? null]
-  if (before === after) return false
-  if (before === null || after === null || after.speed !== 1 || after.isPaused) return true
-  return !isSameData({ ...before, now: '' }, { ...after, now: '' })
 }
 
 /** The header shows that an engine is reachable while its reading takes long. */
