@@ -30,7 +30,7 @@ export function AreaChart({ height, values, max, unit = '', look }: AreaChartPro
   return <Lines rows={rows} isTable />
 }
 
-export const AREA_AXIS_WIDTH = 5
+const AREA_AXIS_WIDTH = 5
 export const countAreaPoints = (width: number): number => Math.max(1, width - AREA_AXIS_WIDTH)
 
 /** A Braille character is four dots high. */

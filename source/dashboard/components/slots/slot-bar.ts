@@ -98,7 +98,7 @@ export function taskCaptionsRow(
   return mergeSpans(signs)
 }
 
-export const versionLook = ({ age }: Version): Look =>
+const versionLook = ({ age }: Version): Look =>
   age === 0 ? GOOD : (OLD_VERSIONS[(age - 1) % OLD_VERSIONS.length] ?? QUIET)
 
 function drawCell({ moment, life, failures }: TimeLineCell, { versionOf }: BarNames, glyphs: Glyphs): Span {

@@ -18,7 +18,7 @@ export type Glyphs = {
   readonly cross: string
   /** Marks the selected row. */
   readonly pointer: string
-  /** Separates breadcrumbs. */
+  /** Separates the steps of the path in the current tab. */
   readonly step: string
   readonly cut: string
   readonly back: string
