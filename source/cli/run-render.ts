@@ -46,7 +46,7 @@ function printError(text: string): void {
 }
 
 export type RenderedTape =
-  /** `notices`: a sentence for each command or setting of the tape that has no effect. */
+  /** `notices`: a sentence for each command or setting of the tape that has no effect, and each unread part of its recording. */
   | { readonly ok: true; readonly files: readonly OutputFile[]; readonly notices: readonly string[] }
   /**
    * `usage`: invalid options. `input`: an error in the tape, its scenario or its recording. `failed`: a command failed.
@@ -85,12 +85,12 @@ export async function renderTape(file: string, outputs: readonly string[] = []):
   if (!started.ok) return { ok: false, errorKind: 'input', text: started.text }
   const played = await playTape(tape, started.program, typedCommand)
   if (!played.ok) return { ok: false, errorKind: 'failed', text: played.text }
-  const notices = [...parsed.notices, ...start.notices, ...played.notices]
-  return { ok: true, files: await createFiles(tape, played, fileNames), notices: notices.map(formatTapeMessage) }
+  const notices = [...parsed.notices, ...start.notices, ...played.notices].map(formatTapeMessage)
+  return { ok: true, files: await createFiles(tape, played, fileNames), notices: [...started.notices, ...notices] }
 }
 
 type StartedProgram =
-  | { readonly ok: true; readonly program: VirtualTimeProgram }
+  | { readonly ok: true; readonly program: VirtualTimeProgram; readonly notices: readonly string[] }
   | { readonly ok: false; readonly text: string }
 
 /** Starts the dashboard on the recording or on the scenario that the tape has chosen. */
@@ -103,10 +103,13 @@ async function startProgramFor(settings: TapeSettings, typedCommand: TypedComman
     const opened = await openReplay(recording)
     if (!opened.ok) return { ok: false, text: atPlace(recordingPlace, opened.text) }
     const { startProgramOnRecording } = await import('../demo/program-on-recording.ts')
-    return { ok: true, program: startProgramOnRecording({ ...options, replay: opened.replay }) }
+    const { replay } = opened
+    const notices = replay.notices.filter(notice => !replay.printedNotices.has(notice))
+    return { ok: true, program: startProgramOnRecording({ ...options, replay }), notices }
   }
   const loaded = await loadScenario(scenario)
-  if (loaded.ok) return { ok: true, program: await startProgramOnSimulator({ ...options, scenario: loaded.scenario }) }
+  if (loaded.ok)
+    return { ok: true, program: await startProgramOnSimulator({ ...options, scenario: loaded.scenario }), notices: [] }
   // An error in the scenario's file already contains its place in that file.
   return { ok: false, text: loaded.isUsage ? atPlace(scenarioPlace, loaded.text) : loaded.text }
 }

@@ -1,6 +1,8 @@
 import { Box } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import type { Area } from './components/area.ts'
+import { BORDER_ROWS } from './components/area.ts'
+import { cardWidth } from './components/card-size.ts'
 import {
   PaletteContext,
   StateContext,
@@ -26,6 +28,7 @@ import { KeyBar } from './frame/key-bar.tsx'
 import { layoutDashboard } from './frame/layout-dashboard.ts'
 import { PromptLine } from './frame/prompt.tsx'
 import { Screen } from './frame/screen.tsx'
+import { findHelpPage } from './input/help-keys.ts'
 import { BannerContext } from './screens/overview/problems-panel.tsx'
 import { currentView } from './state/screen.ts'
 import type { State } from './state/state.ts'
@@ -66,7 +69,7 @@ export function DashboardProvider({ state, children }: ProviderProps): ReactNode
 
 function Frame(): ReactNode {
   const state = useDashboardState()
-  const { banner, hasBannerRow, isFullScreen, body, stripRows } = layoutDashboard(state)
+  const { banner, hasBannerRow, isFullScreen, body } = layoutDashboard(state)
   const { prompt, isHelpOpen } = state.ui.navigation
   return (
     <>
@@ -74,12 +77,25 @@ function Frame(): ReactNode {
       {banner !== null && hasBannerRow && <Banner message={banner} />}
       <Box flexDirection="column" flexShrink={0} height={body.height} overflowY="hidden">
         <BannerContext value={hasBannerRow ? null : banner}>
-          {isHelpOpen && state.swarm.operations.question === null ? <Help body={body} /> : <Body body={body} />}
+          {isHelpOpen && state.swarm.operations.question === null ? <BodyWithHelp body={body} /> : <Body body={body} />}
         </BannerContext>
       </Box>
-      {!isFullScreen && <EventStrip height={stripRows} />}
+      {!isFullScreen && <EventStrip />}
       {state.past !== null && <PastBar past={state.past} />}
       {prompt === null ? <KeyBar /> : <PromptLine prompt={prompt} />}
+    </>
+  )
+}
+
+/** The screen stays visible around the menu, unless only a border of it would. */
+function BodyWithHelp({ body }: { readonly body: Area }): ReactNode {
+  const state = useDashboardState()
+  const { isMenu, lines } = findHelpPage(state)
+  const hasRoom = cardWidth(body) < body.width || body.height - BORDER_ROWS - lines.length > BORDER_ROWS
+  return (
+    <>
+      {isMenu && hasRoom && state.swarm.reading !== null && <Screen body={body} />}
+      <Help body={body} />
     </>
   )
 }

@@ -7,9 +7,9 @@ import type { RecordedEntry, RecordedLine } from './line.ts'
 import { entrySchema, headerSchema, linkSchema, readingFactsSchema, timeSchema } from './line-schema.ts'
 import { nodeLineSchema } from './node-line-schema.ts'
 
-/** `skip`: the line has a kind that only a later version knows. */
+/** `skip`: the line has a kind that only a later version knows. `isPartial`: some of its entries have such a kind. */
 type ParseLineResult =
-  | { readonly kind: 'line'; readonly line: RecordedLine }
+  | { readonly kind: 'line'; readonly line: RecordedLine; readonly isPartial?: true }
   | { readonly kind: 'skip' }
   /** `text`: the error, as a clause. `isIndependent`: true if no other line depends on this one. */
   | { readonly kind: 'wrong'; readonly text: string; readonly isIndependent: boolean }
@@ -80,7 +80,8 @@ function readTold({ at, entries }: JsonObject): ParseLineResult {
     if (read.success) known.push(replaceMaskInCommand(read.data))
     else if (!hasOnlyUnknownKinds(read.error)) return invalidField(read.error, 'entries')
   }
-  return { kind: 'line', line: { kind: 'told', at, entries: known } as RecordedLine }
+  const line = { kind: 'told', at, entries: known } as RecordedLine
+  return { kind: 'line', line, ...(known.length < entries.length && { isPartial: true }) }
 }
 
 /**

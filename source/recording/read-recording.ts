@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises'
 import { sum } from '../basics/amounts.ts'
+import { formatCount } from '../basics/text.ts'
 import { type BufferedPipe, openBufferedPipe, PipeTooLargeError } from '../files/buffered-pipe.ts'
 import { explainFileError } from '../files/file-error.ts'
 import { type ByteSource, openByteSource, readDecompressed } from './read-decompressed.ts'
@@ -53,8 +54,9 @@ export async function readRecording(
 async function readPipe(file: string, pipe: BufferedPipe, onLine: LineHandler): Promise<ReadResult> {
   const source = { bytes: pipe.read(), readAgain: (end: number) => pipe.read(end), close: () => pipe.close() }
   try {
-    const { hasHeader, notices } = await readSegment(file, source, new SegmentReader(file, onLine), () => {})
-    return createResult(file, hasHeader, notices)
+    const reader = new SegmentReader(file, onLine)
+    const { hasHeader, notices } = await readSegment(file, source, reader, () => {})
+    return createResult(file, hasHeader, notices, reader.unknownLineCount)
   } finally {
     source.close()
   }
@@ -80,6 +82,7 @@ async function readSegments(
     if (total > 0) onProgress(Math.min(1, done / total), total)
   }
   let hasRecording = false
+  let unknownLineCount = 0
   try {
     for (const [index, { name, source }] of segments.entries()) {
       const size = sizes[index] ?? 0
@@ -88,20 +91,30 @@ async function readSegments(
         continue
       }
       const isSkipped = done < skipped ? () => done < skipped : null
-      const read = await readSegment(name, source, new SegmentReader(name, onLine, isSkipped), onRead)
+      const reader = new SegmentReader(name, onLine, isSkipped)
+      const read = await readSegment(name, source, reader, onRead)
+      unknownLineCount += reader.unknownLineCount
       hasRecording ||= read.hasHeader
       notices.push(...read.notices)
     }
   } finally {
     for (const { source } of segments) source.close()
   }
-  return createResult(file, hasRecording, notices)
+  return createResult(file, hasRecording, notices, unknownLineCount)
 }
 
-const createResult = (file: string, hasRecording: boolean, notices: readonly string[]): ReadResult =>
-  hasRecording
-    ? { ok: true, notices }
-    : { ok: false, text: notices.at(-1) ?? `${file} is not a recording yet: it has no data` }
+function createResult(
+  file: string,
+  hasRecording: boolean,
+  notices: readonly string[],
+  unknownLineCount: number,
+): ReadResult {
+  if (!hasRecording) return { ok: false, text: notices.at(-1) ?? `${file} is not a recording yet: it has no data` }
+  if (unknownLineCount === 0) return { ok: true, notices }
+  const lines = formatCount(unknownLineCount, 'line')
+  const newer = `Skipped ${lines} that a newer version of swarmtop wrote: update swarmtop to read all of ${file}`
+  return { ok: true, notices: [...notices, newer] }
+}
 
 const sizeOf = async (name: string): Promise<number> =>
   stat(name).then(

@@ -27,6 +27,8 @@ export class SegmentReader {
   /** True after an error of `onLine`. It is not an error of the file. */
   hasThrown = false
   hasHeader = false
+  /** The lines that were skipped, or read in part, because only a later version knows their kind. */
+  unknownLineCount = 0
   readonly #name: string
   readonly #onLine: LineHandler
   readonly #converter = new Utf8Converter()
@@ -104,8 +106,13 @@ export class SegmentReader {
       this.#refusal = explainNotRecording(this.#name)
     else if (read.kind === 'line') {
       if (this.#hasInvalidUtf8) this.#firstInvalidUtf8 ??= this.#lineNumber
+      if (read.isPartial && !this.#hasInvalidUtf8) this.unknownLineCount += 1
       await this.#handleLine(read.line, text)
-    } else if (read.kind === 'wrong') {
+    } else if (read.kind === 'skip') {
+      // No version writes invalid UTF-8.
+      if (this.#hasInvalidUtf8) this.#skipLine('it is not UTF-8 text')
+      else this.unknownLineCount += 1
+    } else {
       this.#skipLine(read.text)
       if (!read.isIndependent) {
         this.#mayMissHeader = true

@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { type RenderedTape, renderTape } from '../../source/cli/run-render.ts'
-import { folderWith } from '../helpers/recording-builders.ts'
+import { EMPTY_RECORDED_STATE } from '../../source/recording/record-state.ts'
+import { folderWith, fullLine, headerLine, textOf } from '../helpers/recording-builders.ts'
 
 test('a tape from a pipe can include a tape in UTF-16, as saved by Windows', async context => {
   const path = folderWith(context, {
@@ -24,4 +25,13 @@ test('an included tape that cannot be read is an error at its place in the tape'
     errorKind: 'input',
     text: `${path('demo.tape')}:2:1: Can't read /nowhere/open.tape: no such file`,
   } satisfies RenderedTape)
+})
+
+test('a tape reports the lines of its recording that a newer version wrote', async context => {
+  const path = folderWith(context, {
+    'later.jsonl': textOf([headerLine(), fullLine(EMPTY_RECORDED_STATE), { kind: 'weather' }]),
+  })
+  await writeFile(path('demo.tape'), `Set Recording "${path('later.jsonl')}"\nSleep 1s\n`)
+  const rendered = await renderTape(path('demo.tape'), ['last.txt'])
+  assert.match(rendered.ok ? rendered.notices.join('\n') : rendered.text, /^Skipped 1 line that a newer version/)
 })

@@ -122,7 +122,7 @@ for (const [columns, rows] of SIZES) {
         operations: { ...state.swarm.operations, running: createRunningDrain(state) },
       }),
   )
-  testFrame('help', {}, state => withNavigation(state, { isHelpOpen: true, helpOffset: 3 }))
+  testFrame('help', {}, state => withNavigation(state, { isHelpOpen: true }))
   testFrame('filter', { reading: largeReading, view: { filter: parseFilter('service-11') } }, state =>
     withNavigation(state, { prompt: { kind: 'filter', text: 'service-11' } }),
   )

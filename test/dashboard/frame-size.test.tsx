@@ -28,7 +28,11 @@ const WITHOUT_OVERLAY = (state: State): State => state
 
 const OVERLAYS: readonly ((state: State) => State)[] = [
   WITHOUT_OVERLAY,
-  state => withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true, helpOffset: 100 } }),
+  state => withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true } }),
+  state =>
+    withUi(state, {
+      navigation: { ...state.ui.navigation, isHelpOpen: true, helpPage: 'list', helpSelection: 'command nodes' },
+    }),
   state =>
     withUi(state, { navigation: { ...state.ui.navigation, notice: { weight: 'danger', text: '出错了 '.repeat(60) } } }),
   state =>

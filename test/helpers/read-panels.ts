@@ -8,27 +8,28 @@ export type ShownPanel = {
   readonly place: string
 }
 
-/** Finds the panels of a frame by their corners. Each character must take one cell. */
-export function readPanels(frame: string): readonly ShownPanel[] {
+/** Finds the panels of a frame by their corners. Each character must take one cell. `title`: leaves out the others. */
+export function readPanels(frame: string, title = ''): readonly ShownPanel[] {
   const lines = frame.split('\n')
   return lines.flatMap((line, top) =>
-    [...line.matchAll(/[┌┏][^┐┓]*[┐┓]/g)].map(({ 0: { length }, index: left }) => {
-      const bottom = lines.findIndex((other, row) => row > top && /[└┗]/.test(other.charAt(left)))
-      assert.ok(bottom > top, `The panel at ${left},${top} has no lower border:\n${frame}`)
-      const inside = lines.slice(top, bottom + 1).map(text => text.slice(left + 2, left + length - 2))
-      const readBorder = (text = '') => squeeze(text.replace(/[─━]/g, ' '))
-      return {
-        heading: readBorder(inside[0]),
-        caption: readBorder(inside.at(-1)),
-        rows: inside.slice(1, -1),
-        place: `${left},${top} ${length}x${inside.length}`,
-      }
-    }),
+    [...line.matchAll(/[┌┏][^┌┏┐┓]*[┐┓]/g)]
+      .filter(([border]) => readBorder(border.slice(1)).startsWith(title))
+      .map(({ 0: { length }, index: left }) => {
+        const bottom = lines.findIndex((other, row) => row > top && /[└┗]/.test(other.charAt(left)))
+        assert.ok(bottom > top, `The panel at ${left},${top} has no lower border:\n${frame}`)
+        const inside = lines.slice(top, bottom + 1).map(text => text.slice(left + 2, left + length - 2))
+        return {
+          heading: readBorder(inside[0]),
+          caption: readBorder(inside.at(-1)),
+          rows: inside.slice(1, -1),
+          place: `${left},${top} ${length}x${inside.length}`,
+        }
+      }),
   )
 }
 
 export function readPanel(frame: string, title: string): ShownPanel {
-  const panel = readPanels(frame).find(({ heading }) => heading.startsWith(title))
+  const panel = readPanels(frame, title)[0]
   assert.ok(panel, `There is no panel ${title}:\n${frame}`)
   return panel
 }
@@ -36,5 +37,7 @@ export function readPanel(frame: string, title: string): ShownPanel {
 /** The rows of a panel that have text, with one blank between the cells. */
 export const readRows = (frame: string, title: string): readonly string[] =>
   readPanel(frame, title).rows.map(squeeze).filter(Boolean)
+
+const readBorder = (text = ''): string => squeeze(text.replace(/[─━]/g, ' '))
 
 const squeeze = (text: string): string => text.replace(/ +/g, ' ').trim()

@@ -1,5 +1,9 @@
-import type { TrendSample } from '../../source/dashboard/state/observations.ts'
-import { NOW, SECOND } from './api-builders.ts'
+import type { JournalEntry, TrendSample } from '../../source/dashboard/state/observations.ts'
+import { sampleUsage } from '../../source/dashboard/state/usage-sample.ts'
+import type { ApiReading } from '../../source/swarm/api/info.ts'
+import type { SwarmEvent } from '../../source/swarm/cluster/cluster.ts'
+import { apiManager, apiNode, apiService, apiTasks, MINUTE, NOW, SECOND } from './api-builders.ts'
+import { clusterOf } from './cluster-builders.ts'
 
 /** By default a sample from now, with 48 of 48 tasks running. */
 export function trendSample(fields: Partial<TrendSample> & { readonly agoMs?: number } = {}): TrendSample {
@@ -26,3 +30,61 @@ export const eventfulTrends: readonly TrendSample[] = Array.from({ length: 181 }
       roundTripMs: 10 + (index % 7) + (index === 112 ? 60 : 0),
     }
   })
+
+/** The eventful trends with measurements of the first `nodeCount` nodes that are up, an update, a rollback and a new leader. */
+export function measure(reading: Partial<ApiReading>, nodeCount = 48) {
+  const { nodes, services, snapshot } = clusterOf(reading)
+  const serviceIds = new Map(snapshot.tasks.map(({ id, serviceId }) => [id, serviceId]))
+  const sizeOf = (serviceId: string) => 1 + (services.findIndex(({ service }) => service.id === serviceId) % 7)
+  const measured = nodes.filter(({ node }) => node.state !== 'down').slice(0, nodeCount)
+  const trends = eventfulTrends.map(sample => {
+    const { at } = sample
+    const reports = measured.map(({ node, tasks }) => {
+      const used = tasks.map(({ id, serviceId }) => {
+        const size = sizeOf(serviceId)
+        const wave = Math.sin((at - NOW) / (2 * MINUTE) + size)
+        return [id, { nanoCpus: size * 1e8 * (1 + wave / 2), memoryBytes: size * 2 ** 27 * (1 + wave / 8) }]
+      })
+      return [node.id, [{ at, value: { capacity: node.capacity, tasks: Object.fromEntries(used) } }]] as const
+    })
+    return {
+      ...sample,
+      ...sampleUsage({ usage: new Map(reports), health: new Map() }, at, undefined, id => serviceIds.get(id)),
+    }
+  })
+  const update = { kind: 'update-changed', service: services[0]?.service.name ?? '', from: null, message: '' } as const
+  const journal = journalOf([
+    { ...update, at: NOW - 14 * MINUTE, to: 'updating' },
+    { kind: 'leader-changed', at: NOW - 5.6 * MINUTE, from: 'm2', to: 'm1' },
+    { ...update, at: NOW - MINUTE, to: 'rollback_started' },
+  ])
+  return { reading, change: { trends, journal } }
+}
+
+export const journalOf = (events: readonly SwarmEvent[]): readonly JournalEntry[] =>
+  events.map((happening, index) => ({ kind: 'happening', at: happening.at, happening, number: index + 1 }))
+
+const SHOP = {
+  shop_cart: ['m1', 'w1'],
+  shop_catalog: ['w1', 'w2'],
+  shop_checkout: ['m1'],
+  shop_postgres: ['w2'],
+  shop_search: ['w1'],
+  shop_storefront: ['m1', 'w1', 'w2'],
+}
+
+/** Six services on three nodes. A fourth node is down. */
+export const shopReading: Partial<ApiReading> = {
+  nodes: [
+    apiManager('m1', { isLeader: true }),
+    apiNode({ name: 'w1' }),
+    apiNode({ name: 'w2' }),
+    apiNode({ name: 'w3', state: 'down' }),
+  ],
+  services: Object.entries(SHOP).map(([name, { length }]) =>
+    apiService({ name, replicas: length, status: [length, length] }),
+  ),
+  tasks: Object.entries(SHOP).flatMap(([name, nodes]) => apiTasks(name, nodes)),
+}
+
+export const measuredShop = measure(shopReading)

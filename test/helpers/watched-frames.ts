@@ -2,13 +2,13 @@ import assert from 'node:assert/strict'
 import type { Timeline } from '../../source/dashboard/features/history/replay/timeline.ts'
 import { beginReplay, onMomentFound, seek } from '../../source/dashboard/features/history/seek.ts'
 import { goTo } from '../../source/dashboard/features/navigation/views.ts'
-import { layoutDashboard } from '../../source/dashboard/frame/layout-dashboard.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import type { Observe } from '../../source/dashboard/runtime/program.ts'
 import { trackedOperations } from '../../source/dashboard/screens/operations/tracked-operations.ts'
-import { withUi } from '../../source/dashboard/state/change-state.ts'
+import { withSwarm, withUi } from '../../source/dashboard/state/change-state.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import { isRoutine } from '../../source/dashboard/state/journal.ts'
+import { NO_NODE_REQUESTS } from '../../source/dashboard/state/node-requests.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { frameOf } from './frame.tsx'
@@ -41,7 +41,7 @@ export function watchFrames(screensOf: (state: State) => readonly ScreenRef[]) {
     for (const screen of isEvent ? screens : screens.slice(turn % screens.length).slice(0, 1)) {
       const { now: at } = state
       const { size, navigation } = state.ui
-      frames.push({ at, screen, size, navigation, rows: rowsOf(state, screen), ownRows: ownRowsOf(state, screen) })
+      frames.push({ at, screen, size, navigation, rows: rowsOf(state, screen), ownRows: ownRowsOf(state) })
     }
     turn += 1
     latest = null
@@ -99,14 +99,12 @@ export function compareWithReplay(frames: readonly WatchedFrame[], moments: Time
 const dropMeasureHint = (row: string): string =>
   row.replace(/([─━]) % measure CPU and memory /, (hint, line: string) => line.repeat(hint.length))
 
-function ownRowsOf(state: State, screen: ScreenRef): number {
-  if (trackedOperations(state).length === 0) return 0
-  return layoutDashboard(goTo(state, screen)).stripRows
-}
+const ownRowsOf = (state: State): number => Math.min(1, trackedOperations(state).length)
 
 const rowsOf = (state: State, screen: ScreenRef): readonly string[] => {
   // As after a key: until then the result of the latest operation stands before newer events.
   const navigation = { ...state.ui.navigation, notice: null, lastSeenEntry: Number.POSITIVE_INFINITY }
   const shown = goTo(withUi(state, { navigation }), screen)
-  return frameOf(shown).split('\n')
+  // The trends report on running requests to nodes, which are not recorded.
+  return frameOf(screen.kind === 'trends' ? withSwarm(shown, { nodeRequests: NO_NODE_REQUESTS }) : shown).split('\n')
 }

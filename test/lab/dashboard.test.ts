@@ -112,9 +112,9 @@ async function answersKeysWhileSwarmHangs(dashboard: Terminal, survivor: string)
     isAnswered = true
   })
   dashboard.press('?')
-  await shows(dashboard, 'this help')
+  await shows(dashboard, 'Help: menu')
   dashboard.press('?')
-  await shows(dashboard, screen => !screen.includes('this help'))
+  await shows(dashboard, screen => !screen.includes('Help: menu'))
   assert.equal(isAnswered, false)
 }
 

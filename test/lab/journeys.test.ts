@@ -30,7 +30,7 @@ test('a rolling update is followed to its end on one screen', async t => {
   const dashboard = open(t)
   await shows(dashboard, '● live', /web +4\/4/)
   dashboard.press('3 enter')
-  await shows(dashboard, 'Service web')
+  await shows(dashboard, 'Service web', pointedAt('web.1'))
   await focusOn(dashboard, 'Progress')
   await lab.docker('node1', 'service', 'update', '--detach', '--no-resolve-image', '--image', 'swarmtop-lab:2', 'web')
   await shows(dashboard, 'updating', /[1-3]\/4/)

@@ -164,7 +164,7 @@ test('a complete last line needs no line end', async context => {
   assert.deepEqual(await openRecording(path('whole')), { ok: true, lines: LINES, notices: [] })
 })
 
-test('kinds of a later version are skipped', async context => {
+test('kinds of a later version are skipped with a notice', async context => {
   const strange = [
     { kind: 'weather', at: NOW, is: 'fine' },
     {
@@ -184,6 +184,15 @@ test('kinds of a later version are skipped', async context => {
     { kind: 'told', at: NOW, entries: [{ at: NOW, kind: 'quorum-lost' }] },
     { kind: 'told', at: NOW, entries: [] },
   ])
+  assert.deepEqual(opened.ok && opened.notices, [
+    `Skipped 4 lines that a newer version of swarmtop wrote: update swarmtop to read all of ${path('later')}`,
+  ])
+})
+
+test('all segments share one notice about the kinds of a later version', async context => {
+  const text = TEXT + textOf([{ kind: 'weather', at: NOW }])
+  const opened = await openRecording(folderWith(context, { later: text, 'later.1': text })('later'))
+  assert.match(opened.ok ? opened.notices.join('\n') : '', /^Skipped 2 lines that a newer version [^\n]*$/)
 })
 
 const DAMAGED_LINES: readonly (readonly [line: string, reason: string])[] = [
@@ -264,7 +273,8 @@ test('if any byte is damaged, the rest is read, with at most one notice', async 
     fc.asyncProperty(fc.integer({ min: headerLength, max: bytes.length - 1 }), fc.nat(255), async (at, byte) => {
       writeFileSync(path('damaged'), Buffer.concat([bytes.with(at, byte), bytes, bytes]))
       const opened = await openRecording(path('damaged'))
-      assert.ok(opened.ok && opened.notices.length <= 1)
+      // A damaged kind also looks like one of a newer version.
+      assert.ok(opened.ok && opened.notices.filter(text => !text.includes('newer version')).length <= 1)
       const before = TEXT.slice(0, at).split('\n').length - 1
       assert.deepEqual(opened.lines.slice(0, before), LINES.slice(0, before))
       assert.deepEqual(opened.lines.slice(-LINES.length), LINES)

@@ -54,7 +54,7 @@ for (const { name, answer, message } of BAD_ANSWERS) {
     assert.match(screen, /Data is/)
     assert.match(screen, /w1 +Ready/)
     terminal.press('?')
-    await terminal.waitForScreen('this help')
+    await terminal.waitForScreen('Help: menu')
     setAnswer(sendNodes)
     terminal.press('esc R')
     await terminal.waitForScreen(/● live/)

@@ -51,7 +51,7 @@ ${names.map(name => `  ${name}: { image: shop/${name}, replicas: 1 }`).join('\n'
   terminal.type('shop-2 !shop-20 image:shop-217')
   await waitForAll(terminal, 'Services 1/300', 'shop-217')
   terminal.press('enter enter')
-  await waitForAll(terminal, 'Service shop-217')
+  await waitForAll(terminal, 'Service shop-217', pointedAt('shop-217.1'))
   terminal.press('esc')
   await waitForAll(terminal, 'Services 1/300', pointedAt('shop-217'))
   terminal.press('esc')

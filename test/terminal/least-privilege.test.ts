@@ -68,7 +68,7 @@ describe('access to the Docker API', () => {
     for (const machine of ['node2', 'node3']) await runProgram('machine', 'kill', machine, '--listen', simulation)
     await terminal.waitForScreen(/no quorum/i)
     terminal.press('enter y c j enter y esc')
-    await openScreen(terminal, 'help', /scroll/)
+    await openScreen(terminal, 'help', /Help: menu/)
     assert.deepEqual(
       asked.filter(({ method }) => method !== 'GET'),
       [],

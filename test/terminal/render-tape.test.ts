@@ -161,7 +161,7 @@ describe('a rendered tape', () => {
     const events = await castOf('Sleep 1s\nHide\nType "?"\nSleep 30s\nShow\nSleep 1s')
     assert.equal(events.at(-1)?.[0], 2)
     const shown = events.filter(([seconds]) => seconds === 1).map(([, , data]) => stripSequences(data))
-    assert.match(shown.join(''), /j k {1,2}scroll/)
+    assert.match(shown.join(''), /Help: menu/)
   })
 
   test('is shorter with PlaybackSpeed', async () => {
@@ -179,7 +179,7 @@ describe('a rendered tape', () => {
   test('can be saved as the text of the last screen', async () => {
     const text = await contentOf('Set Columns 80\nSet Rows 24\nSleep 1s\nType "?"', 'last.txt')
     assert.equal(text.split('\n').length, 25)
-    assert.match(text, /scroll/)
+    assert.match(text, /Help: menu/)
   })
 
   test('can show the past, and return to the present', async () => {

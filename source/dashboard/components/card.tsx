@@ -3,22 +3,25 @@ import type { ReactNode } from 'react'
 import type { Area } from './area.ts'
 import { cardWidth } from './card-size.ts'
 import { Panel } from './panel.tsx'
+import type { Row } from './text/row.ts'
 
 type CardProps = {
   /** The size of the parent, whose middle the card covers. */
   readonly body: Area
-  readonly title: string
+  readonly title: string | Row
+  readonly position?: string
+  readonly caption?: Row
   readonly children: ReactNode
 }
 
 /** A panel that lies over the screen, as high as its children. A later card covers an earlier one. */
-export function Card({ body, title, children }: CardProps): ReactNode {
+export function Card({ body, children, ...border }: CardProps): ReactNode {
   const width = cardWidth(body)
   const left = Math.floor((body.width - width) / 2)
   return (
     <Box position="absolute" left={left} height={body.height} alignItems="center">
       <Box top={ROUND_UPWARDS}>
-        <Panel width={width} maxHeight={body.height} title={title} isFocused isOpaque>
+        <Panel width={width} maxHeight={body.height} {...border} isFocused isOpaque>
           {children}
         </Panel>
       </Box>

@@ -1,4 +1,4 @@
-import { formatBars } from './chart/bars.tsx'
+import { formatBars } from './chart/bars.ts'
 import type { Row } from './text/row.ts'
 import { span } from './text/row.ts'
 import type { Typesetter } from './text/typesetter.ts'

@@ -1,9 +1,7 @@
-import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
-import type { Area } from '../components/area.ts'
-import { useDashboardState, useWidth, WidthContext } from '../components/contexts.ts'
-import { Line, Lines } from '../components/line.tsx'
+import { useDashboardState, useWidth } from '../components/contexts.ts'
+import { Line } from '../components/line.tsx'
 import { joinRows, type Row, SEPARATOR, span } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
 import { KEY, QUIET, STRONG } from '../components/theme/theme.ts'
@@ -15,48 +13,31 @@ import { placePanels } from '../screens/place-panels.ts'
 import { isRoutine } from '../state/journal.ts'
 import type { JournalEntry } from '../state/observations.ts'
 import type { State } from '../state/state.ts'
-import { noticeRow } from './key-bar.tsx'
+import { LastLine, noticeRow } from './key-bar.tsx'
 import { layoutDashboard } from './layout-dashboard.ts'
 import { candidatesRow } from './prompt.tsx'
 
 /**
- * Running operations and the latest events. A strip of one row joins several of them; a higher strip has
- * one in each row. While a prompt is open, the last row shows its completions. A notice is shown there if a prompt
- * or its command takes the key bar.
+ * Running operations and the latest events. While a prompt is open, the row shows its completions. A notice is shown
+ * here if a prompt or its command takes the key bar.
  */
-export function EventStrip({ height }: { readonly height: number }): ReactNode {
+export function EventStrip(): ReactNode {
   const state = useDashboardState()
   const width = useWidth() - 2
   const { notice, prompt } = state.ui.navigation
   const hasNotice = notice !== null && (prompt !== null || notice.command !== undefined)
-  const lastRow = hasNotice ? noticeRow(notice) : candidatesRow(state, width)
-  const rows = height === 1 ? [singleRow(state, width)] : separateRows(state, { width, height })
   return (
-    <Box flexDirection="column" height={height} paddingLeft={1} justifyContent="space-between">
-      {/* Only a text that is too long uses the last column. */}
-      <WidthContext value={width + 1}>
-        <Box flexDirection="column">
-          <Lines rows={rows.slice(0, lastRow === null ? height : height - 1)} />
-        </Box>
-        {lastRow !== null && <Line>{lastRow}</Line>}
-      </WidthContext>
-    </Box>
+    <LastLine>
+      <Line>{hasNotice ? noticeRow(notice) : (candidatesRow(state, width) ?? eventsRow(state, width))}</Line>
+    </LastLine>
   )
-}
-
-function separateRows(state: State, { width, height }: Area): readonly Row[] {
-  const others = [...reminderRows(state), ...operationRows(state, height)]
-  const events = stripEntries(state)
-    .slice(0, height)
-    .map(entry => entryRow(state, entry, ' ', width))
-  return orPlaceholder([...others, ...events], state)
 }
 
 /**
  * A new result comes before the operations that are still running. The number of hidden operations always keeps its
  * room at the end.
  */
-function singleRow(state: State, width: number): Row {
+function eventsRow(state: State, width: number): Row {
   const { measure, fit, fitDomain, takeFitting } = typesetterOf(state)
   const entries = stripEntries(state).map(entry => entryRow(state, entry, ' ', width))
   const results = findNewResult(state) === null ? 0 : 1
@@ -103,7 +84,9 @@ function stripEntries(state: State): readonly JournalEntry[] {
 const isEventListShown = memoize((state: State): boolean =>
   placePanels(state, layoutDashboard(state).body)
     .bands.flat()
-    .some(({ panel }) => panel.name === 'events'),
+    .some(({ panel, details = [] }) =>
+      [panel, ...details.map(({ detail }) => detail)].some(({ name }) => name === 'events'),
+    ),
 )
 
 /** The result of the latest operation, until the next key. */
@@ -127,19 +110,6 @@ const NO_EVENTS = 'No events yet'
 
 /** More than fit into any strip. */
 const MAX_ENTRIES = 12
-
-/**
- * Running operations. If they do not all fit, the last row has the number of the others. One row stays free for events.
- */
-function operationRows(state: State, rows: number): readonly Row[] {
-  const tracked = trackedOperations(state)
-  const shown = tracked.slice(0, Math.max(1, rows - 2))
-  const more = tracked.length - shown.length
-  const shownRows = shown.map(operation =>
-    typesetterOf(state).fitDomain(progressRow(state, operation), state.ui.size.columns - 2),
-  )
-  return more === 0 ? shownRows : [...shownRows, countRow(more).slice(1)]
-}
 
 /** ` and 2 more in :operations`. */
 const countRow = (more: number): Row =>

@@ -1,53 +1,83 @@
-import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { sum } from '../../basics/amounts.ts'
 import type { Area } from '../components/area.ts'
 import { BORDER_ROWS } from '../components/area.ts'
-import { useDashboardState, useGlyphs, useTypesetter, useWidth } from '../components/contexts.ts'
-import { Line } from '../components/line.tsx'
+import { Card } from '../components/card.tsx'
+import { useDashboardState, useTypesetter, useWidth } from '../components/contexts.ts'
+import { Line, Lines } from '../components/line.tsx'
 import { Panel } from '../components/panel.tsx'
-import { formatPosition } from '../components/table/list-size.ts'
-import { span } from '../components/text/row.ts'
-import { KEY, QUIET, STRONG, titleLook } from '../components/theme/theme.ts'
-import { signSpan } from '../features/history/past-bar.tsx'
-import { type HelpLine, helpSearch, listHelpLines } from '../input/help-lines.ts'
+import type { Window } from '../components/table/list-size.ts'
+import { formatPosition, MARKER_COLUMNS, visibleWindow } from '../components/table/list-size.ts'
+import type { Row } from '../components/text/row.ts'
+import { addMargins, span } from '../components/text/row.ts'
+import { KEY, PLAIN, QUIET, selectedLook, titleLook, WARNING } from '../components/theme/theme.ts'
+import type { HelpCell, HelpLine } from '../input/help-entry.ts'
+import { findHelpPage } from '../input/help-keys.ts'
 
-/** Every key and command, and what it does. */
+/** The menu as a card over the screen, or the list of all keys and commands in its place. */
 export function Help({ body }: { readonly body: Area }): ReactNode {
   const state = useDashboardState()
-  const { measure } = useTypesetter()
-  const search = helpSearch(state)
-  const lines = listHelpLines(state)
-  const height = body.height - BORDER_ROWS
-  const first = Math.min(state.ui.navigation.helpOffset, Math.max(0, lines.length - height))
-  const visible = lines.slice(first, first + height)
-  const keysWidth = Math.max(...lines.map(line => ('keys' in line ? measure(line.keys) : 0)))
+  const { helpSearch } = state.ui.navigation
+  const { isMenu, lines, selected } = findHelpPage(state)
+  const window = visibleWindow(lines.length, body.height - BORDER_ROWS, selected?.line ?? 0)
+  const position = formatPosition(window, lines.length)
   const title = [
-    span('Help', titleLook(true)),
-    search === '' ? span('  Esc closes', QUIET) : span(` </${search}>`, KEY),
+    span(`Help: ${isMenu ? 'menu' : 'all keys and commands'}`, titleLook(true)),
+    span(helpSearch === '' ? '' : ` </${helpSearch}>`, WARNING),
   ]
-  const position = formatPosition({ first, end: first + visible.length }, lines.length)
+  const content = <HelpLines lines={lines} window={window} selectedId={selected?.entry.id} />
+  if (isMenu) {
+    const caption = selected === null ? [] : addMargins([span(selected.entry.text)])
+    return (
+      <Card body={body} title={title} position={position} caption={caption}>
+        {content}
+      </Card>
+    )
+  }
   return (
     <Panel {...body} title={title} position={position} isFocused>
-      {lines.length === 0 && <Line>{`No key or command matches "${search}". Esc clears the search.`}</Line>}
-      {visible.map((line, index) => (
-        <Entry key={index} line={line} keysWidth={keysWidth} />
-      ))}
+      {lines.length === 0 && (
+        <Line look={QUIET}>{`No key or command matches "${helpSearch}". Esc clears the search.`}</Line>
+      )}
+      {content}
     </Panel>
   )
 }
 
-function Entry({ line, keysWidth }: { readonly line: HelpLine; readonly keysWidth: number }): ReactNode {
-  const glyphs = useGlyphs()
-  const textWidth = useWidth() - keysWidth - 2 * GAP
-  if ('title' in line) return <Line look={STRONG}>{line.title}</Line>
-  return (
-    <Box paddingLeft={GAP} columnGap={GAP}>
-      <Box width={keysWidth} flexShrink={0}>
-        <Line>{['sign' in line ? signSpan(line.sign, glyphs) : span(line.keys, KEY)]}</Line>
-      </Box>
-      <Line width={textWidth}>{line.text}</Line>
-    </Box>
-  )
+type HelpLinesProps = {
+  readonly lines: readonly HelpLine[]
+  readonly window: Window
+  readonly selectedId: string | undefined
 }
 
-const GAP = 2
+function HelpLines({ lines, window, selectedId }: HelpLinesProps): ReactNode {
+  const { fit, glyphs } = useTypesetter()
+  const widths = measureHelpColumns(lines, useWidth())
+  const drawCell = ({ entry, keys, label, isPossible }: HelpCell, column: number): Row => {
+    const isSelected = entry.id === selectedId
+    const row = [
+      span(isSelected && keys.trim() !== '' ? `${glyphs.pointer} ` : '  ', KEY),
+      span(keys, isPossible ? KEY : QUIET),
+      span(label, isPossible ? PLAIN : QUIET),
+    ]
+    return fit(row, widths[column] ?? 0).map(part =>
+      isSelected ? span(part.text, selectedLook(part.look, true)) : part,
+    )
+  }
+  const rows = lines
+    .slice(window.first, window.end)
+    .map(line => ('row' in line ? line.row : line.cells.flatMap(drawCell)))
+  return <Lines rows={rows} isTable />
+}
+
+/** Each column gets the width of its entries, and an equal part of the rest. */
+function measureHelpColumns(lines: readonly HelpLine[], width: number): readonly number[] {
+  const rows = lines.flatMap(line => ('cells' in line ? [line.cells.map(({ keys, label }) => keys + label)] : []))
+  const count = Math.max(0, ...rows.map(({ length }) => length))
+  const needed = Array.from(
+    { length: count },
+    (_, column) => MARKER_COLUMNS + Math.max(...rows.map(texts => texts[column]?.length ?? 0)),
+  )
+  const spare = Math.floor((width - sum(needed)) / count)
+  return needed.map(cells => cells + spare)
+}

@@ -13,7 +13,7 @@ import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../featu
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import type { BarKey } from '../input/bar-keys.ts'
 import { listBackKey, listBarKeys, listFixedKeys, listPastKeys, toBarKey } from '../input/bar-keys.ts'
-import { helpSearch, maxHelpOffset } from '../input/help-lines.ts'
+import { listHelpKeys } from '../input/help-keys.ts'
 import type { Notice, State } from '../state/state.ts'
 
 /** The last line of the screen while no prompt is open: the notice, else the keys that are useful here. */
@@ -57,8 +57,8 @@ function UsefulKeys(): ReactNode {
   const state = useDashboardState()
   if (state.swarm.operations.question !== null) return null
   if (state.ui.navigation.isHelpOpen) {
-    const scroll: readonly KeyHint[] = maxHelpOffset(state) > 0 ? [['j k', 'scroll']] : []
-    return <Keys keys={scroll.map(toBarKey)} back={[['Esc', helpSearch(state) === '' ? 'close' : 'clear']]} />
+    const back: KeyHint = ['Esc', state.ui.navigation.helpSearch === '' ? 'close' : 'clear']
+    return <Keys keys={listHelpKeys(state).map(toBarKey)} back={[back]} />
   }
   if (visibleRecoveryCard(state) === null)
     return <Keys keys={listBarKeys(state, state.ui.size.columns - MIN_RIGHT_WIDTH)} back={listBackKey(state)} />
@@ -104,10 +104,10 @@ const MIN_WIDTH_WITH_NAMES = 110
 const MAX_NAME_WIDTH = 18
 
 function nameSubjects(state: State): Readonly<Record<'node' | 'service', Row>> {
-  const { fitDomain, keepEnds } = typesetterOf(state)
+  const { fitDomain, keepName } = typesetterOf(state)
   const draw = (names: readonly string[], noun: string): Row => {
     const name = names.length > 1 ? formatCount(names.length, noun) : textOfRow(fitDomain([span(names[0] ?? '')], 0))
-    return name === '' ? [] : [span(`${keepEnds(name, MAX_NAME_WIDTH)}: `, STRONG)]
+    return name === '' ? [] : [span(`${keepName(name, MAX_NAME_WIDTH)}: `, STRONG)]
   }
   return {
     node: draw(

@@ -17,7 +17,6 @@ export type DashboardLayout = {
   readonly isFullScreen: boolean
   readonly body: Area
   readonly bodyTop: number
-  readonly stripRows: number
 }
 
 /** Used for drawing and for mouse events. */
@@ -26,13 +25,12 @@ export function layoutDashboard(state: State): DashboardLayout {
   const isFullScreen = isLogFullScreen(state)
   const hasBannerRow = banner !== null && (currentView(state).screen.kind !== 'overview' || isBodyCovered(state))
   const bannerRows = Number(hasBannerRow)
-  const { columns, rows, stripRows } = bodySize(state, isFullScreen, bannerRows + countPastBarRows(state))
+  const { columns, rows } = bodySize(state.ui.size, isFullScreen, bannerRows + countPastBarRows(state))
   return {
     banner,
     hasBannerRow,
     isFullScreen,
     body: { width: columns, height: rows },
-    stripRows,
     bodyTop: (isFullScreen ? 0 : 1) + bannerRows,
   }
 }

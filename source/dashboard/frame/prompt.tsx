@@ -95,7 +95,10 @@ function promptHint(state: State, { kind, text, valueRequest }: Prompt): string 
       : valueHint(valueRequest, state.swarm.reading.cluster)
   }
   if (kind === 'command') return commandHint(text)
-  if (state.ui.navigation.isHelpOpen) return 'a key, a command or a word: drain   Enter keep  Esc clear'
+  if (state.ui.navigation.isHelpOpen)
+    return state.ui.navigation.helpSelection === null
+      ? 'a key, a command or a word: drain   ↓ choose  Esc clear'
+      : 'Enter run  Esc clear'
   if (kind === 'filter') return filterHint(state) || HINTS.filter
   return HINTS[kind]
 }

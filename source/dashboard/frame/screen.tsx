@@ -1,16 +1,18 @@
 import type { ReactNode } from 'react'
 import { useMemo } from 'react'
+import type { Area } from '../components/area.ts'
 import { PaletteContext, useDashboardState, usePalette } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
 import { Panel } from '../components/panel.tsx'
 import { span } from '../components/text/row.ts'
 import { WARNING } from '../components/theme/theme.ts'
-import type { ScreenProps } from '../screens/panels/panel.ts'
 import { Panes } from '../screens/panels/panes.tsx'
 import { isObjectMissing, placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { currentView, serviceIdOf } from '../state/screen.ts'
+
+type ScreenProps = { readonly body: Area }
 
 /** The current screen. Without a live connection, the data is stale and loses its colours. */
 export function Screen({ body }: ScreenProps): ReactNode {
@@ -18,16 +20,15 @@ export function Screen({ body }: ScreenProps): ReactNode {
   const palette = usePalette()
   const isFaded = state.swarm.polling.link.kind !== 'live' && !lacksTasks(state)
   const screenPalette = useMemo(() => ({ ...palette, isFaded }), [palette, isFaded])
-  const { Component = OnlyPanels } = findScreen(currentView(state).screen)
+  const { Summary } = findScreen(currentView(state).screen)
+  const { top, bands } = placePanels(state, body)
   return (
     <PaletteContext value={screenPalette}>
-      {isObjectMissing(state) ? <MissingObject body={body} /> : <Component body={body} />}
+      {isObjectMissing(state) && <MissingObject body={body} />}
+      {top > 0 && Summary !== undefined && <Summary height={top} />}
+      <Panes bands={bands} />
     </PaletteContext>
   )
-}
-
-function OnlyPanels({ body }: ScreenProps): ReactNode {
-  return <Panes bands={placePanels(useDashboardState(), body).bands} />
 }
 
 function MissingObject({ body }: ScreenProps): ReactNode {

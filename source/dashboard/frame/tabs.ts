@@ -67,7 +67,7 @@ const findTabDepth = ({ ui }: State): number =>
 
 /** Brackets mark the tab without colours. A long path loses its middle first, then the middle of its last name. */
 function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): readonly TabPart[] {
-  const { measure, fitDomain, keepEnds, glyphs } = typesetterOf(state)
+  const { measure, fitDomain, keepName, glyphs } = typesetterOf(state)
   const { key = '', title = '' } = tabs.find(({ isCurrent }) => isCurrent) ?? {}
   const depth = findTabDepth(state)
   const path = listCrumbs(state)
@@ -88,7 +88,7 @@ function drawCurrentTab(state: State, tabs: readonly Tab[], width: number): read
         { text: key, depth },
         { text: '', depth },
       ])
-    return { ...last, text: keepEnds(textOfRow(fitDomain([span(last.text)], room)), room) }
+    return { ...last, text: keepName(textOfRow(fitDomain([span(last.text)], room)), room) }
   })
   const steps =
     path.length === 0

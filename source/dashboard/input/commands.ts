@@ -87,7 +87,9 @@ const PASTED_CREATE = /^\s*(?:\$ +)?(?:sudo +)?docker +service +(create)(\s+|$)/
 /** The command with this name or alias. If there is none, all commands with a name that begins with the text. */
 export function findCommands(word: string): readonly PromptCommand[] {
   const wanted = word.toLowerCase()
-  const named = PROMPT_COMMANDS.find(({ name, aliases = [] }) => name === wanted || aliases.includes(wanted))
+  const named = PROMPT_COMMANDS.find(({ name, aliases = [], unlistedNames = [] }) =>
+    [name, ...aliases, ...unlistedNames].includes(wanted),
+  )
   return named === undefined
     ? PROMPT_COMMANDS.filter(command => findNamesWithPrefix(command, wanted).length > 0)
     : [named]

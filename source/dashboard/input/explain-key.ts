@@ -1,12 +1,16 @@
+import { formatList } from '../../basics/name-lists.ts'
+import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { panelNames } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { formatKey, formatKeyGroup, type KeyGroup } from '../state/key-groups.ts'
 import { keyHint } from '../state/key-hints.ts'
+import { isNonLatinKey, LAYOUT_NOTICE } from '../state/keyboard-layout.ts'
 import { currentView } from '../state/screen.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 import { explainForeignKey, explainForeignRefusal, explainTakenKey } from './foreign-keys.ts'
-import { actionOf } from './key-actions.ts'
+import { actionOf, isUseful } from './key-actions.ts'
 
 /** Adds the key for the meaning in other tools to the prompt or the notice that a key has caused. */
 export function addOtherMeaning(state: State, key: string, action: Action): State {
@@ -17,8 +21,18 @@ export function addOtherMeaning(state: State, key: string, action: Action): Stat
   return notice === null ? state : notify(state, notice.weight, `${notice.text.replace(/\.$/, '')}. ${hint}.`)
 }
 
-export const formatNoEffect = (state: State, key: string): string =>
-  `${formatKey(key)} does nothing here${keyHint(state, 'help', help => `. ${help} lists the keys.`)}`
+/**
+ * The notice for a key without an effect. `advice`: a sentence about the keys that work. A non-Latin key gets the advice
+ * to switch the layout instead, unless the user's configuration binds it.
+ */
+export function formatNoEffect(
+  state: State,
+  key: string,
+  advice = keyHint(state, 'help', help => `${help} lists the keys.`),
+): string {
+  if (isNonLatinKey(key) && !state.settings.bindings.some(({ keys }) => keys.includes(key))) return LAYOUT_NOTICE
+  return `${formatKey(key)} does nothing here${advice && `. ${advice}`}`
+}
 
 /** Names the right key for users of other tools, or else says where this key works. */
 export function explainUnboundKey(state: State, key: string): string {
@@ -27,7 +41,7 @@ export function explainUnboundKey(state: State, key: string): string {
     return explainMisplacedKey(state, key) ?? explainForeignRefusal(state, key) ?? formatNoEffect(state, key)
   const [place, other] = listPlaces(state, key)
   return place === undefined || other !== undefined
-    ? `${formatKey(key)} does nothing here. ${hint}.`
+    ? formatNoEffect(state, key, `${hint}.`)
     : `${formatKey(key)} only works ${place}. Here, ${hint}.`
 }
 
@@ -45,27 +59,34 @@ function explainMisplacedKey(state: State, key: string): string | null {
   if (first.group === 'machine' && !isSimulated(state)) {
     return `${formatKey(key)} only works in simulations. This is a real swarm.`
   }
-  if (first.effect !== undefined) {
-    const kind = first.group === 'machine' ? 'node' : first.group
-    // The overview has a selection in both of its lists.
-    const isListed = currentView(state).screen.kind === 'overview' && (kind === 'node' || kind === 'service')
-    const tab = isListed ? keyHint(state, 'next-panel', own => `Go to the ${kind}s with ${own}`) : ''
-    return `${formatKey(key)} ${first.effect}. ${tab || `Select a ${kind}`} first.`
+  if (actions.every(({ name }) => name.startsWith('remove-'))) {
+    return `${formatKey(key)} only removes ${formatList(actions.map(({ group }) => `${group}s`))}`
+  }
+  const { effect } = first
+  const kind = first.group === 'machine' ? 'node' : first.group
+  if (effect !== undefined && (kind === 'node' || kind === 'service' || kind === 'task')) {
+    return `${formatKey(key)} ${effect}.${formatWayToList(state, `${kind}s`)}`
   }
   const places = listPlaces(state, key)
   return `${formatKey(key)} only works ${places.join(' and ')}${places.length === 1 ? formatOpeningKey(state, first.group) : ''}`
 }
 
-/** The key that opens the screens of this group. */
+/** Names a way to a list that works here: the panel of this screen, else the key or the command of the list's screen. */
+function formatWayToList(state: State, list: 'nodes' | 'services' | 'tasks'): string {
+  const isPanel = panelNames(currentView(state).screen).includes(list)
+  const way = findWorkingKey(state, isPanel ? 'next-panel' : list) ?? `:${list}`
+  return ` Go to the ${list} with ${way} first.`
+}
+
+/** The key that opens the screens of this group, if it does so here. */
 function formatOpeningKey(state: State, where: KeyGroup): string {
-  switch (where) {
-    case 'logs':
-      return keyHint(state, 'logs', key => `; ${key} opens them`)
-    case 'inspect':
-      return keyHint(state, 'inspect', key => `; ${key} opens it`)
-    case 'swarm':
-      return keyHint(state, 'swarm', key => `; ${key} opens it`)
-    default:
-      return ''
-  }
+  const key = where === 'logs' || where === 'inspect' || where === 'swarm' ? findWorkingKey(state, where) : null
+  return key === null ? '' : `; ${key} opens ${where === 'logs' ? 'them' : 'it'}`
+}
+
+/** The key of an action, unless the action has no effect here or this screen gives the key another meaning. */
+function findWorkingKey(state: State, name: string): string | null {
+  const binding = state.settings.bindings.find(other => other.name === name)
+  const key = binding?.keys.find(own => findActiveBinding(state, own) === binding)
+  return binding !== undefined && key !== undefined && isUseful(state, binding) ? formatKey(key) : null
 }

@@ -1,7 +1,9 @@
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { selectedId } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import { formatKey } from '../state/key-groups.ts'
+import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { actionOf, isUseful } from './key-actions.ts'
 
@@ -93,7 +95,9 @@ export function findForeignAction(state: State, key: string): Action | null {
  */
 export function explainForeignKey(state: State, key: string): string | null {
   const hints = listHints(state, key)
-  const isOfItem = ({ binding }: Hint) => binding.group !== 'everywhere' && !actionOf(binding).whyNot?.(state)
+  const hasItem = selectedId(state, currentView(state).focus) !== null
+  const isOfItem = ({ binding }: Hint) =>
+    hasItem && binding.group !== 'everywhere' && !actionOf(binding).whyNot?.(state)
   return formatHints(hints.filter(({ binding }) => isUseful(state, binding))) ?? formatHints(hints.filter(isOfItem))
 }
 

@@ -9,7 +9,7 @@ import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { copySelected } from '../features/navigation/copy.ts'
 import { openLanes } from '../features/navigation/open-history.ts'
 import { findTarget } from '../features/navigation/open-item.ts'
-import { openWhy, openWhyOf } from '../features/navigation/open-why.ts'
+import { isHealthyTaskSelected, openWhy, openWhyOf } from '../features/navigation/open-why.ts'
 import { flipSort, markSelected, sortByNext } from '../features/navigation/sorting.ts'
 import {
   goBack,
@@ -54,8 +54,8 @@ const INSPECTABLE_KINDS: readonly CommandObjectKind[] = [
 /** The keys that work everywhere. */
 export const GENERAL_KEYS: readonly Action[] = [
   key('help', ['?'], 'this help', {
-    run: state => stay(withNavigation(searchHelp(state, ''), { isHelpOpen: true })),
-    command: { name: 'help', aliases: ['h'], description: 'all keys' },
+    run: state => stay(withNavigation(searchHelp(state, ''), { isHelpOpen: true, helpPage: 'menu' })),
+    command: { name: 'help', aliases: ['h'], description: 'a menu, and all keys' },
   }),
   screenKey('overview', '1', 'overview'),
   screenKey('nodes', '2', 'nodes'),
@@ -84,6 +84,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('why', ['w'], "why it isn't running", {
     barLabel: 'why',
+    menuLabel: 'explain why',
     run: state => stay(openWhy(state)),
     whyNot: explainMissingTasks,
     isUseful: canExplain,
@@ -109,6 +110,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   }),
   key('inspect', ['i'], 'show as YAML or JSON', {
     barLabel: 'YAML',
+    menuLabel: 'show as YAML',
     run: state => stay(openInspect(state)),
     isUseful: state => hasData(state) && currentView(state).focus !== 'inspect' && findInspectedObject(state) !== null,
     command: {
@@ -192,10 +194,15 @@ export const GENERAL_KEYS: readonly Action[] = [
     isUseful: state => countRows(state) > 1,
   }),
   key('mark', ['space'], 'mark several rows, to act on all of them', {
+    menuLabel: 'mark',
     run: state => stay(markSelected(state)),
     isUseful: state => countRows(state) > 0,
   }),
-  key('copy', ['c'], 'copy the name or line; press again for the ID', { run: copySelected }),
+  key('copy', ['c'], 'copy the name or line; press again for the ID', {
+    menuLabel: 'copy',
+    run: copySelected,
+    isUseful: state => copySelected(state).effects.length > 0,
+  }),
   key('read-now', ['R', 'f5'], 'refresh', {
     run: state =>
       [readNow, fetchNow, readNodesNow].reduce<Step>(andThen, { state, effects: [{ kind: 'allow-logins' }] }),
@@ -238,10 +245,12 @@ function hasSomethingToClear(state: State): boolean {
 const isOnService = (state: State): boolean =>
   activeKeyGroups(state).some(group => group === 'service' || group === 'task') && targetServices(state).length > 0
 
-/** Whether `w` opens an explanation for the selected item. It does not for a healthy service, node or stack. */
+/** Whether `w` explains a problem of the selected item. The list of all tasks always offers it. */
 function canExplain(state: State): boolean {
   const isOnObject = activeKeyGroups(state).some(group => ['service', 'task', 'node', 'stack'].includes(group))
-  return isOnObject && countRows(state) > 0 && hasOtherScreen(state, openWhy(state))
+  if (!isOnObject || countRows(state) === 0) return false
+  if (currentView(state).screen.kind !== 'tasks' && isHealthyTaskSelected(state)) return false
+  return hasOtherScreen(state, openWhy(state))
 }
 
 /** `w` explains healthy tasks too. In the list of all tasks it stays first, so that the bar does not jump. */

@@ -1,13 +1,13 @@
-/** A key or a command in the help. `words`: its other names, which the search finds too. */
-export type HelpEntry = { readonly keys: readonly string[]; readonly text: string; readonly words: readonly string[] }
+import type { HelpEntry } from './help-entry.ts'
 
 /**
- * Whether an entry matches a search. A single character is a key. Otherwise each word of the search must begin a word of
+ * Whether an entry matches a search. A single character is a key, and `:` begins a command. Otherwise each word of the search must begin a word of
  * the entry, so that `rm` does not find `swarm`.
  */
 export function isHelpMatch({ keys, text, words }: HelpEntry, search: string): boolean {
   const wanted = search.trim()
   if (wanted.length === 1) return keys.some(key => key === wanted || key.startsWith(`:${wanted}`))
+  if (wanted.startsWith(':') && !keys.some(key => key.length > 1 && key.startsWith(':'))) return false
   const own = splitWords([...keys, text, ...words].join(' '))
   const all = [...own, ...own.flatMap(word => SYNONYMS.get(word) ?? [])]
   const parts = splitWords(wanted)

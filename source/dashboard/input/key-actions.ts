@@ -7,6 +7,7 @@ import { INSPECT_KEYS } from '../features/inspect/inspect-keys.ts'
 import { LOG_KEYS } from '../features/logs/log-keys.ts'
 import { MAINTENANCE_KEYS, OPEN_MAINTENANCE } from '../features/maintenance/maintenance-keys.ts'
 import { TASK_KEYS } from '../features/navigation/jump.ts'
+import { SWITCH_TOP } from '../features/navigation/sorting.ts'
 import { SHELL_KEYS } from '../features/nodes/shell.ts'
 import { LEAVE_SWARM } from '../features/operations/leave-swarm.ts'
 import { MACHINE_KEYS } from '../features/operations/machine-keys.ts'
@@ -39,6 +40,7 @@ export const KEY_ACTIONS: readonly Action[] = [
   ...STACK_KEYS,
   ...SHELL_KEYS,
   ...TASK_KEYS,
+  SWITCH_TOP,
   ...LOG_KEYS,
   ...INSPECT_KEYS,
   ...SWARM_KEYS,

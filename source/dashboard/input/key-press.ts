@@ -2,7 +2,6 @@ import { pressSwitchKey } from '../features/deploy/plan-command.ts'
 import { withdrawAbort } from '../features/maintenance/maintenance-keys.ts'
 import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { OWN_ALT_KEYS } from '../features/navigation/line-edit.ts'
-import { pageStep } from '../features/navigation/page-step.ts'
 import { storeSelections } from '../features/navigation/views.ts'
 import { pressKeyDuringCall } from '../features/nodes/node-calls.ts'
 import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer-question.ts'
@@ -13,22 +12,26 @@ import { notify, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { newestEntryNumber } from '../state/journal.ts'
 import { findKeyBinding } from '../state/key-bindings.ts'
-import { formatKey } from '../state/key-groups.ts'
 import { keyHint } from '../state/key-hints.ts'
+import { LAYOUT_NOTICE } from '../state/keyboard-layout.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
 import { addOtherMeaning, explainUnboundKey, formatNoEffect } from './explain-key.ts'
 import { findForeignAction } from './foreign-keys.ts'
-import { helpSearch, pressHelpKey } from './help-lines.ts'
+import type { HelpChoice } from './help-entry.ts'
+import { findHelpPage, findMenuChoice, moveInHelp, switchHelpPage } from './help-keys.ts'
 import { actionOf } from './key-actions.ts'
 import { pressPromptKey, typeIntoPrompt } from './prompt.ts'
 import { quit } from './quit.ts'
+import { runCommand } from './run-command.ts'
+import { searchHelp } from './search.ts'
 
 /**
  * Sends a key to the top layer: the question, the prompt, the help, the recovery card, or the screen. A key that has no
  * meaning there never reaches the layer below, where it could change a hidden node.
  */
 export function pressKey(before: State, key: string, isBatched = false): Step {
+  if (isBatched && endsComposition(before, key)) return stay(before)
   const lastSeenEntry =
     before.past === null ? newestEntryNumber(before.swarm.journal) : before.ui.navigation.lastSeenEntry
   const state = withNavigation(storeSelections(before), { notice: null, lastSeenEntry })
@@ -43,10 +46,12 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   const card = visibleRecoveryCard(state)
   if (card === null) return pressBoundKey(state, key)
   const pressed = pressRecoveryKey(state, card, key) ?? pressUnderCard(state, key)
-  return (
-    pressed ?? stay(notify(state, 'info', `${formatKey(key)} does nothing here. Esc closes this card, Ctrl+C quits.`))
-  )
+  return pressed ?? stay(notify(state, 'info', formatNoEffect(state, key, 'Esc closes this card, Ctrl+C quits.')))
 }
+
+/** An input method sends its text together with the Space or Enter that ends it. That key must not act on a row. */
+const endsComposition = ({ ui }: State, key: string): boolean =>
+  (key === 'space' || key === 'enter') && ui.navigation.notice?.text === LAYOUT_NOTICE
 
 /**
  * The keys that a pressed key stands for. Terminals send Alt as an Esc before the key, and so does a slow connection
@@ -86,20 +91,36 @@ function pressUnderCard(state: State, key: string): Step | null {
   return isHidden ? null : next
 }
 
-/** The key that opens the help also closes it. While a search is typed, arrow keys still scroll. */
+/**
+ * The key that opens the help also closes it, and so does Enter until an entry is selected. While a search is typed,
+ * arrow keys still move.
+ */
 function pressInHelp(state: State, key: string): Step {
-  const { prompt } = state.ui.navigation
+  const { prompt, helpSearch, helpSelection } = state.ui.navigation
+  if (key === 'enter' && helpSelection !== null) return runHelpChoice(state, findHelpPage(state).selected?.entry.choice)
   if (prompt !== null && !VERTICAL_KEYS.includes(key)) return pressPromptKey(state, prompt, key)
-  if (pageStep(key, 1) !== null) return stay(pressHelpKey(state, key))
+  const choice = findMenuChoice(state, key)
+  const moved = choice === null ? moveInHelp(state, key) : null
+  if (moved !== null) return stay(moved)
   const action = findGeneralAction(state, key)
   const closed = withNavigation(state, { isHelpOpen: false })
-  if (action?.name === 'help') return stay(closed)
   if (action?.name === 'command' || action?.name === 'quit') return pressKey(closed, key)
-  if (action?.name === 'filter')
-    return stay(withNavigation(state, { prompt: { kind: 'search', text: helpSearch(state) } }))
-  const next = pressHelpKey(state, key)
-  const isUnknown = next.ui.navigation.isHelpOpen && key !== 'esc'
-  return stay(isUnknown ? notify(next, 'info', `${formatKey(key)} does nothing here. Esc closes the help.`) : next)
+  if (action?.name === 'filter') return stay(withNavigation(state, { prompt: { kind: 'search', text: helpSearch } }))
+  if (key === 'esc' && helpSearch !== '') return stay(searchHelp(state, ''))
+  if (action?.name === 'help' || ['esc', 'q', 'enter'].includes(key)) return stay(closed)
+  if (key === 'tab' || key === 'shift+tab') return stay(switchHelpPage(state))
+  return choice === null
+    ? stay(notify(state, 'info', formatNoEffect(state, key, 'Esc closes the help.')))
+    : runHelpChoice(state, choice)
+}
+
+/** Closes the help, and the recovery card, which would hide the result. */
+function runHelpChoice(state: State, choice: HelpChoice = { refusal: 'That is no longer possible' }): Step {
+  if ('refusal' in choice) return stay(notify(state, 'info', choice.refusal))
+  const uncovered = visibleRecoveryCard(state) === null ? state : withRecovery(state, { isCardClosed: true })
+  const closed = withNavigation(uncovered, { isHelpOpen: false, prompt: null })
+  if ('typed' in choice) return stay(withNavigation(closed, { prompt: { kind: 'command', text: choice.typed } }))
+  return 'key' in choice ? pressBoundKey(closed, choice.key) : runCommand(closed, choice.command)
 }
 
 const VERTICAL_KEYS: readonly string[] = ['up', 'down', 'pageup', 'pagedown']

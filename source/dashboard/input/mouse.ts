@@ -17,7 +17,7 @@ import type { MouseTarget } from '../state/event.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { isTerminalTooSmall } from '../state/terminal-size.ts'
-import { pressHelpKey } from './help-lines.ts'
+import { moveInHelp } from './help-keys.ts'
 import { pressKey } from './key-press.ts'
 import { openOrFold } from './move-in-panel.ts'
 
@@ -63,14 +63,13 @@ function openTarget(state: State, target: MouseTarget): State {
 const WHEEL_ROWS = 3
 
 /**
- * Moves the selection of the panel under the pointer, even if another panel has the focus. Logs and the help scroll
- * instead.
+ * Moves the selection of the panel under the pointer, even if another panel has the focus. Logs scroll instead.
  */
 export function onWheeled(state: State, target: MouseTarget | null, steps: number): State {
   if (isTerminalTooSmall(state.ui.size) || state.swarm.operations.question !== null) return state
   const rows = steps * WHEEL_ROWS
   if (state.ui.navigation.isHelpOpen)
-    return repeat(state, rows, current => pressHelpKey(current, rows > 0 ? 'down' : 'up'))
+    return repeat(state, rows, current => moveInHelp(current, rows > 0 ? 'down' : 'up') ?? current)
   if (target === null || !('panel' in target) || isScreenCovered(state)) return state
   if (target.panel === 'logs') return repeat(state, rows, current => scrollLog(current, 'row', rows > 0 ? 1 : -1))
   return moveSelectionByRows(storeSelections(state), target.panel, rows)

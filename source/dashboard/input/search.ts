@@ -28,7 +28,7 @@ export function applyTyped(state: State, kind: Prompt['kind'], text: string): St
 
 /** Shows only the lines of the help that match, from the top. */
 export const searchHelp = (state: State, text: string): State =>
-  withNavigation(state, { helpSearch: text, helpOffset: 0 })
+  withNavigation(state, { helpSearch: text, helpSelection: null })
 
 /** Opens a filter for lists, a search for logs and inspect, and an event search for history. */
 export function openSearchOrFilter(state: State): State {

@@ -120,6 +120,7 @@ async function startFromRecording(file: string, pipe: BufferedPipe | null): Prom
   const progress = showReadingProgress(file)
   const found = await readLastMoment(file, { pipe, onProgress: progress.show }).finally(progress.end)
   if (!found.ok) return { ok: false, text: found.text, isUsage: false }
+  for (const notice of found.notices) progress.print(notice)
   const initialSwarm = toInitialSwarm(found.moment)
   if (!initialSwarm.reading.nodes.some(node => isId(asObject(node).ID))) {
     return { ok: false, text: `${file} has no nodes with valid IDs: a simulation can't begin there`, isUsage: false }

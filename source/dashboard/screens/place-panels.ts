@@ -1,8 +1,10 @@
 import type { Area } from '../components/area.ts'
 import type { TimeScale } from '../components/slots/time-scale.ts'
+import { lacksTasks } from '../state/live-state.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { bodySize } from '../state/terminal-size.ts'
+import { addDetails } from './details/place-details.ts'
 import { placeAlone } from './panels/layout.ts'
 import type { ScreenLayout } from './panels/panel.ts'
 import { findScreen } from './registry.ts'
@@ -10,8 +12,9 @@ import { findScreen } from './registry.ts'
 /** Divides the body of the screen between its panels. A screen whose object is missing has none. */
 export function placePanels(state: State, body: Area): ScreenLayout {
   if (isObjectMissing(state)) return { top: 0, bands: [] }
-  const { layout, panels } = findScreen(currentView(state).screen)
-  return layout?.(state, body) ?? { top: 0, bands: [[placeAlone(panels[0], body)]] }
+  const { layout, panels, details } = findScreen(currentView(state).screen)
+  const placed = layout?.(state, body) ?? { top: 0, bands: [[placeAlone(panels[0], body)]] }
+  return details === undefined || lacksTasks(state) ? placed : addDetails(state, placed, details)
 }
 
 /** Whether the screen is about an object that the last reading does not contain. */
@@ -23,7 +26,7 @@ export function isObjectMissing(state: State): boolean {
 
 /** The scale of the time lines on the screen. `null` if it has none. */
 export function findShownScale(state: State): TimeScale | null {
-  const { columns, rows } = bodySize(state)
+  const { columns, rows } = bodySize(state.ui.size)
   const placed = placePanels(state, { width: columns, height: rows }).bands.flat()
   return placed.flatMap(({ panel, area }) => panel.timeScale?.({ state, area }) ?? [])[0] ?? null
 }

@@ -1,53 +1,58 @@
 import { memoize } from '../../basics/memoize.ts'
 import { createView, currentView, type ScreenRef, type View } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { CONTEXTS } from './contexts/contexts.tsx'
-import { DOCTOR } from './doctor/doctor.tsx'
-import { EVENTS } from './events/events.tsx'
+import {
+  CONFIGS_SCREEN,
+  CONTEXTS_SCREEN,
+  DOCTOR_SCREEN,
+  EVENTS_SCREEN,
+  MAINTENANCE_SCREEN,
+  MATRIX_SCREEN,
+  NETWORKS_SCREEN,
+  NODES_SCREEN,
+  OPERATIONS_SCREEN,
+  SECRETS_SCREEN,
+  SERVICES_SCREEN,
+  STACKS_SCREEN,
+  TASKS_SCREEN,
+  VOLUMES_SCREEN,
+} from './details/list-screens.ts'
 import { INSPECT_SCREEN } from './inspect/inspect.tsx'
 import { LANES_SCREEN } from './lanes/lanes.tsx'
 import { LOGS } from './logs/logs.tsx'
-import { MAINTENANCE } from './maintenance/maintenance.tsx'
-import { MATRIX } from './matrix/matrix-panel.tsx'
-import { NETWORKS } from './networks/networks.tsx'
 import { NODE_SCREEN } from './node/node.tsx'
-import { NODES } from './nodes/nodes.tsx'
-import { OPERATIONS_PANEL } from './operations/operations.tsx'
 import { OVERVIEW_SCREEN } from './overview/overview.tsx'
 import { type PanelDefinition, type ScreenDefinition, screenWith } from './panels/panel.ts'
 import { findSelectedId, findSelectedRow, listRows } from './panels/rows.ts'
 import { REBALANCE_SCREEN } from './rebalance/rebalance-screen.ts'
-import { CONFIGS, SECRETS } from './secrets/secrets.tsx'
 import { SERVICE_SCREEN } from './service/service.tsx'
-import { SERVICES } from './services/services.tsx'
 import { SLOT_SCREEN } from './slot/slot.tsx'
 import { STACK_SCREEN } from './stack/stack.tsx'
-import { STACKS } from './stacks/stacks.tsx'
 import { SWARM } from './swarm/swarm.tsx'
-import { TASKS } from './tasks/tasks.tsx'
-import { TRENDS } from './trends/trends.tsx'
-import { VOLUMES } from './volumes/volumes.tsx'
+import { TOP_SCREEN } from './top/top.tsx'
+import { TRENDS_SCREEN } from './trends/trends.tsx'
 
 /** All screens. The commands to open them are offered in this order. */
 const REGISTERED = [
   OVERVIEW_SCREEN,
-  screenWith(NODES),
-  screenWith(SERVICES),
-  screenWith(TASKS),
-  screenWith(STACKS),
-  { ...screenWith(SWARM), name: 'swarm' },
-  screenWith(NETWORKS),
-  screenWith(VOLUMES),
-  screenWith(SECRETS),
-  screenWith(CONFIGS),
-  screenWith(CONTEXTS),
-  screenWith(EVENTS),
-  screenWith(MATRIX),
-  screenWith(TRENDS),
-  screenWith(DOCTOR),
+  NODES_SCREEN,
+  SERVICES_SCREEN,
+  TASKS_SCREEN,
+  STACKS_SCREEN,
+  { ...screenWith(SWARM), name: 'swarm', details: () => [] },
+  NETWORKS_SCREEN,
+  VOLUMES_SCREEN,
+  SECRETS_SCREEN,
+  CONFIGS_SCREEN,
+  CONTEXTS_SCREEN,
+  EVENTS_SCREEN,
+  MATRIX_SCREEN,
+  TRENDS_SCREEN,
+  TOP_SCREEN,
+  DOCTOR_SCREEN,
   REBALANCE_SCREEN,
-  screenWith(MAINTENANCE),
-  screenWith(OPERATIONS_PANEL),
+  MAINTENANCE_SCREEN,
+  OPERATIONS_SCREEN,
   NODE_SCREEN,
   SERVICE_SCREEN,
   STACK_SCREEN,
@@ -92,8 +97,8 @@ export const panelNames = (screen: Pick<ScreenRef, 'kind'>): readonly string[] =
 
 /** The screen as on its first visit. */
 export function openView(screen: ScreenRef): View {
-  const { panels, firstFocus = panels[0].name } = findScreen(screen)
-  return createView(screen, firstFocus)
+  const { panels, firstFocus = panels[0].name, firstSorts = {} } = findScreen(screen)
+  return { ...createView(screen, firstFocus), sorts: firstSorts }
 }
 
 /** The view that the dashboard starts with. `null` for the overview, which is always there. */

@@ -4,6 +4,7 @@ import type { ScreenRef } from '../state/screen.ts'
 import { currentView, serviceIdOf } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { DOCTOR } from './doctor/doctor.tsx'
+import { MAINTENANCE } from './maintenance/maintenance.tsx'
 import { MATRIX } from './matrix/matrix-panel.tsx'
 import { NODES } from './nodes/nodes.tsx'
 import { findSelectedId, findSelectedRow } from './panels/rows.ts'
@@ -13,8 +14,14 @@ import { SERVICES } from './services/services.tsx'
 export function findShownService(state: State): ClusterService | null {
   const { screen } = currentView(state)
   if (screen.kind === 'doctor') return findServiceOfSubject(state)
-  const id = serviceIdOf(screen) ?? findSelectedId(state, screen.kind === 'matrix' ? MATRIX : SERVICES)
+  const id = serviceIdOf(screen) ?? findSelectedServiceId(state, screen)
   return id === null ? null : (state.swarm.reading?.cluster.serviceById.get(id) ?? null)
+}
+
+/** A list has a selection even if the screen does not show it. Keys must not act on that. */
+function findSelectedServiceId(state: State, { kind }: ScreenRef): string | null {
+  if (kind === 'matrix') return findSelectedId(state, MATRIX)
+  return kind === 'overview' || kind === 'services' || kind === 'stack' ? findSelectedId(state, SERVICES) : null
 }
 
 /** The node of the screen, or the selected one. */
@@ -24,7 +31,9 @@ export function findShownNodeId(state: State): string | null {
     const subject = findShownSubject(state)
     return subject?.kind === 'node' ? subject.id : null
   }
-  return screen.kind === 'node' && screen.ref !== undefined ? screen.ref.id : findSelectedId(state, NODES)
+  if (screen.kind === 'node') return screen.ref?.id ?? null
+  if (screen.kind === 'maintenance') return findSelectedId(state, MAINTENANCE)
+  return screen.kind === 'overview' || screen.kind === 'nodes' ? findSelectedId(state, NODES) : null
 }
 
 /** The subject of the selected finding. `null` if there are several, and on all other screens. */

@@ -18,6 +18,8 @@ export type Action = KeyBinding & {
   readonly isUseful?: (state: State) => boolean
   /** For the hint that a row must be selected first: `drains a node`. */
   readonly effect?: string
+  /** At most 15 characters for the menu of the help. Omitted: the label of the bar, or else the description. */
+  readonly menuLabel?: string
   /** Replaces `barLabel` if the label depends on the state. */
   readonly formatBarLabel?: (state: State) => string
   /** Whether the user probably needs the action now. It then comes first in the key bar. */
@@ -31,6 +33,8 @@ export type PromptCommand = {
   readonly name: string
   /** Short forms, as in the docker CLI and in k9s. */
   readonly aliases?: readonly string[]
+  /** Other names that run the command. The help and the completion never offer them. */
+  readonly unlistedNames?: readonly string[]
   /** For the hint: `services, or one by name`. */
   readonly description: string
   /** Omitted if the command has no argument. */

@@ -62,20 +62,39 @@ const splitValues = (value: string): readonly string[] =>
 
 const unquote = (written: string): string => written.replace(/\\"|"/g, quote => (quote === '"' ? '' : '"'))
 
-/** Whether a row with these fields matches. Ignores case. An empty filter matches everything. */
-export function passesFilter(filter: Filter, fields: SearchableFields): boolean {
-  return filter.terms.every(term => isTermFound(term, fields) !== term.isNegated)
+/**
+ * Whether a row with these fields matches. Ignores case. An empty filter matches everything. `readCells`: the texts
+ * on the screen, which a term of several characters searches too. A single digit would match every age.
+ */
+export function passesFilter(
+  filter: Filter,
+  fields: SearchableFields,
+  readCells: () => readonly string[] = () => [],
+): boolean {
+  return filter.terms.every(term => isTermFound(term, fields, readCells) !== term.isNegated)
 }
 
-function isTermFound({ key, values, text }: FilterTerm, fields: SearchableFields): boolean {
+function isTermFound(
+  { key, values, text }: FilterTerm,
+  fields: SearchableFields,
+  readCells: () => readonly string[],
+): boolean {
   if (key !== '' && Object.hasOwn(fields, key)) {
     const field = (fields[key] ?? '').toLowerCase()
     return values.some(value => field.includes(value))
   }
   const { problem, ...others } = fields
   if (problem !== undefined && PROBLEM_WORD.test(text)) return problem !== ''
-  return Object.values(others).some(field => field.toLowerCase().includes(text))
+  const hasText = (field: string) =>
+    (text.length < MIN_DIGEST_SEARCH ? dropDigests(field) : field).toLowerCase().includes(text)
+  return Object.values(others).some(hasText) || (text.length >= MIN_CELL_SEARCH && readCells().some(hasText))
 }
+
+const MIN_CELL_SEARCH = 3
+
+/** Digests are not shown, and one in five contains `db` by chance. */
+const dropDigests = (field: string): string => (field.includes('@') ? field.replace(/@sha256:[\da-f]+/g, '') : field)
+const MIN_DIGEST_SEARCH = 6
 
 const PROBLEM_WORD = /^problems?$/
 

@@ -1,7 +1,7 @@
 /**
  * The place where a key works.
  * `overview`: on the overview and in the list of services, but not in the past, where `n` goes to the next hit.
- * `machine`: on a node of a simulation, in addition to the keys of all nodes.
+ * `machine`: on a node of a simulation, in addition to the keys of all nodes or of the maintenance.
  * `time`: everywhere, but few of these keys have a use on a real swarm in the present.
  * `past`: everywhere while the user looks at the past. These keys take precedence over `everywhere`.
  */
@@ -12,6 +12,7 @@ export type KeyGroup =
   | 'service'
   | 'stack'
   | 'task'
+  | 'top'
   | 'logs'
   | 'inspect'
   | 'swarm'
@@ -29,6 +30,7 @@ export const KEY_GROUP_TITLES: Readonly<Record<KeyGroup, string>> = {
   service: 'On a service',
   stack: 'On a stack',
   task: 'On a task',
+  top: 'In :top',
   logs: 'In logs',
   inspect: 'In YAML',
   swarm: 'On the swarm screen',
@@ -47,11 +49,12 @@ export const formatKeyGroup = (group: KeyGroup): string =>
 const ALSO_ACTIVE: Readonly<Partial<Record<KeyGroup, readonly KeyGroup[]>>> = {
   node: ['task', 'machine', 'overview'],
   service: ['task', 'overview'],
+  top: ['task'],
 }
 
 /**
  * Sets of groups whose keys work at the same time: each group with `time` and `everywhere`. On nodes and services, the
- * keys of the selected task work too.
+ * keys of the selected task work too. A configuration may give `maintenance` a key of `machine`: the maintenance wins.
  */
 export const GROUPS_ACTIVE_TOGETHER: readonly (readonly KeyGroup[])[] = [
   ...(Object.keys(KEY_GROUP_TITLES) as readonly KeyGroup[])

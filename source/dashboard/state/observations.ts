@@ -5,7 +5,7 @@ import type { ApiLoad } from '../../swarm/api/simulation.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeHealth } from '../../swarm/nodes/health.ts'
-import type { NodeUsage } from '../../swarm/nodes/usage.ts'
+import type { NodeUsage, Usage } from '../../swarm/nodes/usage.ts'
 import type { DisplayClock } from './display-clock.ts'
 import type { TaskHistory } from './task-history.ts'
 
@@ -141,11 +141,22 @@ export type TrendSample = {
   /** The share of the measured nodes that their tasks use. Omitted if no node reports it. */
   readonly usedCpu?: number
   readonly usedMemory?: number
+  /** Omitted if no node is measured. */
+  readonly usage?: UsageSample
   /** Of all services of a simulation. Omitted if none has a load. */
   readonly requests?: RequestRates
   /** The loads of the services. Only the newest sample has them. */
   readonly loads?: readonly ApiLoad[]
 }
+
+/**
+ * One round of measurements. `nodes`: shares of each node's capacity. `services`: the sums over the measured tasks of
+ * the largest services. `takenAt`: by this machine's clock.
+ */
+export type UsageSample = { readonly takenAt: number; readonly nodes: UsageTable; readonly services: UsageTable }
+
+/** A number for each ID, or NaN if it is not reported. Lists of plain numbers take a fraction of the memory of maps. */
+export type UsageTable = { readonly ids: readonly string[] } & { readonly [Name in keyof Usage]: readonly number[] }
 
 /** Requests a second. */
 export type RequestRates = { readonly served: number; readonly failed: number }

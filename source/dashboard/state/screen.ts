@@ -114,7 +114,7 @@ export const createView = (screen: ScreenRef, focus: string): View => ({
 export const OVERVIEW: View = createView({ kind: 'overview' }, 'services')
 
 /** `State`, which depends on this file. */
-export type StateWithViews = { readonly ui: { readonly navigation: { readonly stack: readonly View[] } } }
+type StateWithViews = { readonly ui: { readonly navigation: { readonly stack: readonly View[] } } }
 
 export function currentView({ ui: { navigation } }: StateWithViews): View {
   const view = navigation.stack.at(-1)

@@ -185,8 +185,10 @@ export type Navigation = {
   /** The last view of each screen, by `screenKey`, restored when the user returns to it. */
   readonly savedViews: Readonly<Record<string, View>>
   readonly isHelpOpen: boolean
-  /** The first visible line of the help. */
-  readonly helpOffset: number
+  /** A search always shows the list. */
+  readonly helpPage: 'menu' | 'list'
+  /** The ID of an entry of the help. `null` until the user moves. */
+  readonly helpSelection: string | null
   /** `''` if the help is not searched. */
   readonly helpSearch: string
   readonly prompt: Prompt | null

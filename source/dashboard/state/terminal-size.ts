@@ -1,6 +1,3 @@
-import type { StateWithViews } from './screen.ts'
-import { currentView } from './screen.ts'
-
 /** In cells. */
 export type TerminalSize = { readonly columns: number; readonly rows: number }
 
@@ -18,18 +15,11 @@ export function isTerminalTooSmall({ columns, rows }: TerminalSize): boolean {
  * The space for screens: the terminal without the header, the event strip and the key bar. With `isFullScreen`, only
  * the key bar is visible. `extraRows`: the height of temporary rows, such as an error.
  */
-export function bodySize(
-  state: StateWithViews & { readonly ui: { readonly size: TerminalSize } },
-  isFullScreen = false,
-  extraRows = 0,
-): TerminalSize & { readonly stripRows: number } {
-  const { columns, rows } = state.ui.size
-  if (isFullScreen) return { columns, rows: Math.max(0, rows - KEY_BAR_ROWS - extraRows), stripRows: 0 }
-  // The overview has a panel for events if there is room.
-  const stripRows =
-    currentView(state).screen.kind === 'overview' ? 1 : Math.min(6, Math.max(1, Math.floor((rows - 24) / 3)))
-  return { columns, rows: Math.max(0, rows - HEADER_ROWS - stripRows - KEY_BAR_ROWS - extraRows), stripRows }
+export function bodySize({ columns, rows }: TerminalSize, isFullScreen = false, extraRows = 0): TerminalSize {
+  const frameRows = KEY_BAR_ROWS + (isFullScreen ? 0 : HEADER_ROWS + STRIP_ROWS)
+  return { columns, rows: Math.max(0, rows - frameRows - extraRows) }
 }
 
 const HEADER_ROWS = 1
+const STRIP_ROWS = 1
 const KEY_BAR_ROWS = 1

@@ -1,12 +1,15 @@
 import { sum } from '../../basics/amounts.ts'
+import { memoize } from '../../basics/memoize.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { ApiLoad } from '../../swarm/api/simulation.ts'
 import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
 import { withSwarm } from './change-state.ts'
 import { displayNow } from './clock.ts'
 import { measureUsedShares } from './node-reports.ts'
 import type { Reading, RequestRates, TrendSample } from './observations.ts'
 import type { State } from './state.ts'
+import { mergeUsage, sampleUsage } from './usage-sample.ts'
 
 /** Enough for one sample per second of the last minutes, and for charts of several days. */
 export const MAX_TREND_SAMPLES = 1000
@@ -25,9 +28,14 @@ export function addReadingToTrends(state: State, next: Reading, events: readonly
       failures: countEndedTasks(events),
       roundTripMs,
       ...measureUsedShares(state.swarm.nodeReports, state.now),
+      ...sampleUsage(state.swarm.nodeReports, state.now, state.swarm.trends.at(-1)?.usage, (taskId, nodeId) =>
+        mapServiceIds(cluster.nodeById.get(nodeId)?.tasks ?? []).get(taskId),
+      ),
     },
   })
 }
+
+const mapServiceIds = memoize((tasks: readonly Task[]) => new Map(tasks.map(({ id, serviceId }) => [id, serviceId])))
 
 /** A scenario can have a load for a service that the user has not created yet. */
 function listLoads({ swarm: { simulation } }: State, { services, snapshot }: Cluster): readonly ApiLoad[] {
@@ -133,6 +141,7 @@ export function mergeTrendSamples(one: TrendSample, other: TrendSample): TrendSa
     failures: one.failures + other.failures,
     roundTripMs: Math.max(one.roundTripMs, other.roundTripMs),
     ...findPeakUse([one, other]),
+    ...mergeUsage(one.usage, other.usage),
     ...findWorstRequests([one, other]),
   }
 }

@@ -54,8 +54,13 @@ function toMachine({ name, address, entry }: ExpandedMachine): ScenarioMachine {
 
 /** Networks, secrets and configs are created before the services that use them. */
 function createInitialSteps({ history, networks, secrets, configs, services }: ScenarioFile): readonly ScenarioStep[] {
+  // `docker stack deploy` gives this name to the network of a stack.
+  const labelsOf = (network: string): Readonly<Record<string, string>> => {
+    const owner = Object.values(services).find(({ stack }) => network === `${stack}_default`)
+    return owner === undefined ? {} : toStackLabel(owner)
+  }
   const actions: readonly ScenarioAction[] = [
-    ...networks.map(name => ({ kind: 'create-network', name }) as const),
+    ...networks.map(name => ({ kind: 'create-network', name, labels: labelsOf(name) }) as const),
     ...secrets.map(name => ({ kind: 'create-secret', name }) as const),
     ...configs.map(name => ({ kind: 'create-config', name }) as const),
     ...Object.entries(services).flatMap(([name, { load }]) => toLoadActions(name, load)),

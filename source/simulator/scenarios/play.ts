@@ -50,7 +50,12 @@ function changeSwarm(world: World, swarm: Swarm, action: SwarmAction, round: num
       createService(world, swarm, fillInReferences(swarm, action.spec))
       return
     case 'create-network':
-      createNetwork(world, swarm, { ...DEFAULT_NETWORK_SETTINGS, driver: 'overlay', name: action.name })
+      createNetwork(world, swarm, {
+        ...DEFAULT_NETWORK_SETTINGS,
+        driver: 'overlay',
+        name: action.name,
+        labels: action.labels,
+      })
       return
     case 'create-secret':
     case 'create-config': {

@@ -46,7 +46,7 @@ export type ScenarioStep = {
 /** If a step repeats, each run uses the next entry of its list. After the last entry it starts again with the first. */
 export type ScenarioAction =
   | { readonly kind: 'create-service'; readonly spec: ApiServiceSpec }
-  | { readonly kind: 'create-network'; readonly name: string }
+  | { readonly kind: 'create-network'; readonly name: string; readonly labels: Readonly<Record<string, string>> }
   | { readonly kind: 'create-secret' | 'create-config'; readonly name: string }
   | { readonly kind: 'change-image'; readonly service: string; readonly images: readonly string[] }
   | { readonly kind: 'scale'; readonly service: string; readonly replicas: readonly number[] }

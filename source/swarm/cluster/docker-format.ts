@@ -41,12 +41,6 @@ export function formatReplicas(entry: ClusterService): string {
   return maxReplicasPerNode > 0 ? `${formatRatio(entry)} (max ${maxReplicasPerNode} per node)` : formatRatio(entry)
 }
 
-/** The short form of the REPLICAS column: `2/3`, or `0/1 (2/3)` for a job, with its completions in brackets. */
-export function formatShortReplicas(entry: ClusterService): string {
-  const completed = formatCompletions(entry)
-  return completed === null ? formatRatio(entry) : `${formatRatio(entry)} (${completed})`
-}
-
 export const formatRatio = (entry: ClusterService): string =>
   isJob(entry.service) ? formatDockerRatio(entry) : `${entry.running}/${entry.desired}`
 
@@ -71,6 +65,9 @@ export function formatCompletions({ service, dockerCounts }: ClusterService): st
 
 /** The IMAGE column, without the digest. */
 export const formatImage = (image: string): string => image.split('@')[0] ?? image
+
+/** Without its registry and path too: `api:1.9`. */
+export const formatShortImage = (image: string): string => formatImage(image).replace(/^.*\//, '')
 
 /**
  * The CURRENT STATE column: `Running 3 min`. Seconds are counted only in the first minute, because each change costs a
@@ -145,6 +142,10 @@ export const formatLabels = (labels: Readonly<Record<string, string>>): string =
   Object.entries(labels)
     .map(([key, value]) => (value === '' ? key : `${key}=${maskSetting(key, value)}`))
     .join(' ')
+
+/** Without the labels that `docker stack deploy` adds, which repeat the stack and the image. */
+export const formatOwnLabels = (labels: Readonly<Record<string, string>>): string =>
+  formatLabels(Object.fromEntries(Object.entries(labels).filter(([key]) => !key.startsWith('com.docker.stack.'))))
 
 /** The UPDATE column, in one or two words. */
 export function formatUpdateState(update: ServiceUpdate): string {

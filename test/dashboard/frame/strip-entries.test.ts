@@ -8,19 +8,17 @@ import { frameOf } from '../../helpers/frame.tsx'
 
 process.env.TZ = 'UTC'
 
-/** The events below the panels, from top to bottom. */
+/** The events below the panels, from left to right. */
 const readStrip = (app: App): readonly string[] =>
-  frameOf(app.state)
-    .split('\n')
-    .flatMap(line => /^ \d\d:\d\d:\d\d (.*?) *$/.exec(line)?.[1] ?? [])
+  (frameOf(app.state).split('\n').at(-2) ?? '').split(' · ').map(entry => entry.trim().replace(/^\d\d:\d\d:\d\d /, ''))
 
 const addPendingTask = (app: App, service: string) => {
   const happening = { at: app.now, kind: 'task-pending', task: `${service}.1`, error: 'full' } as const
   app.state = addToJournal(app.state, [{ kind: 'happening', happening }])
 }
 
-test('the result of an operation stays above newer events until a key is pressed', () => {
-  const app = appWith(wellReading).press('2')
+test('the result of an operation stays before newer events until a key is pressed', () => {
+  const app = appWith(wellReading).happen({ kind: 'resized', columns: 80, rows: 24 })
   const operation = { kind: 'scale', serviceId: 'service-api', name: 'api', replicas: 3 } as const
   const result = { kind: 'converged', detail: { kind: 'text', text: '3 of 3 running' }, afterMs: 0 } as const
   app.state = addToJournal(app.state, [{ kind: 'operation', operation, command: '', result }])
@@ -32,7 +30,7 @@ test('the result of an operation stays above newer events until a key is pressed
   assert.ok(!readStrip(app).includes(resultText))
 })
 
-describe('an event strip of one line', () => {
+describe('the event strip', () => {
   const size = { columns: 80, rows: 24 }
   const changeImage = (name: string) =>
     ({ kind: 'change-image', serviceId: `service-${name}`, name, image: 'registry.example.com/shop/web:2' }) as const

@@ -23,6 +23,12 @@ describe('commands', () => {
     assert.deepEqual([...new Set(PROMPT_COMMAND_NAMES)], PROMPT_COMMAND_NAMES)
   })
 
+  test('offer history-limit, and never history', () => {
+    const { candidates } = findCompletion(appWith(reading).state, { kind: 'command' }, 'hi')
+    assert.deepEqual(candidates, ['history-limit'])
+    assert.ok(!PROMPT_COMMAND_NAMES.includes('history'))
+  })
+
   test('keep the short forms of promote and exit, although prune and exec begin with them', () => {
     assert.deepEqual(
       ['pr', 'pru', 'ex', 'exe'].map(word =>
@@ -64,6 +70,7 @@ const PLACES: readonly (readonly [line: string, screen: ScreenRef])[] = [
   ['yaml w1', { kind: 'inspect', ref: { kind: 'node', id: nodeIdOf('w1') } }],
   ['time ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
   ['lanes ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
+  ['hi ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
   ['history ping', { kind: 'lanes', ref: { kind: 'service', id: serviceIdOf('ping') } }],
   ['why ping.1', { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('ping'), slot: '1' } }],
   ['net front', { kind: 'inspect', ref: { kind: 'network', id: 'front' } }],

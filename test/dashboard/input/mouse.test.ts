@@ -91,9 +91,11 @@ describe('the wheel', () => {
     assert.equal(selectedId(wheel(app, { kind: 'panel', panel: 'services' }, -5).state, 'services'), serviceIdOf('api'))
   })
 
-  test('scrolls the help, and does nothing outside the panels', () => {
-    const app = appWith(reading).press('?')
-    assert.equal(wheel(app, null, 2).state.ui.navigation.helpOffset, 6)
+  test('moves the selection of the help, and does nothing outside the panels', () => {
+    const openList = () => appWith(reading).press('?', 'tab')
+    const { helpSelection } = openList().press(...Array.from({ length: 6 }, () => 'down')).state.ui.navigation
+    assert.notEqual(helpSelection, null)
+    assert.equal(wheel(openList(), null, 2).state.ui.navigation.helpSelection, helpSelection)
     assert.equal(wheel(appWith(reading), null, 2).notice, '')
   })
 })

@@ -48,7 +48,7 @@ describe('custom keys', () => {
 
   test('appear in the help, which lists every action that has a key', () => {
     const state = stateOf({ settings: CUSTOM_KEYS, columns: 200, rows: 200 })
-    const frame = frameOf(withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true } }))
+    const frame = frameOf(withUi(state, { navigation: { ...state.ui.navigation, isHelpOpen: true, helpPage: 'list' } }))
     for (const title of Object.values(KEY_GROUP_TITLES)) assert.ok(frame.includes(`┃ ${title} `), title)
     assert.match(frame, /F5 ! +this help/)
     const withoutKey = CUSTOM_KEYS.bindings.filter(({ description }) => !frame.includes(description))

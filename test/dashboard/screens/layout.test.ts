@@ -93,5 +93,6 @@ test('the panels of every screen fill the body, and one of them has the focus', 
 })
 
 const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0)
-const heightOf = (bands: readonly Band[]) => sum(bands.map(([first]) => first?.area.height ?? 0))
+const heightOf = (bands: readonly Band[]) =>
+  sum(bands.flatMap(([first]) => [first?.area.height ?? 0, ...(first?.details ?? []).map(({ height }) => height)]))
 const widthOf = (band: Band) => sum(band.map(({ area }) => area.width))

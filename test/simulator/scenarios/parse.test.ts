@@ -127,7 +127,7 @@ test('networks, secrets and configs are created before the services that use the
       web: { image: nginx, networks: [back], secrets: [password], configs: [app.ini] }
   `)
   assert.deepEqual(timeline, [
-    { at: -3_600_000, every: null, action: { kind: 'create-network', name: 'back' } },
+    { at: -3_600_000, every: null, action: { kind: 'create-network', name: 'back', labels: {} } },
     { at: -3_600_000, every: null, action: { kind: 'create-secret', name: 'password' } },
     { at: -3_600_000, every: null, action: { kind: 'create-config', name: 'app.ini' } },
   ])

@@ -153,6 +153,25 @@ test('stuck-update: a rollback repairs the service, and the next update pauses a
   assert.equal(story.service('web').UpdateStatus?.State, 'paused')
 })
 
+test('real-stacks: 60 services have the prefix of their stack, and no task waits at the start', () => {
+  const story = startScenario('real-stacks')
+  const [swarm] = Object.values(story.simulator.world.swarms)
+  const specs = Object.values(swarm?.services ?? {}).map(({ spec }) => spec)
+  assert.equal(specs.length, 60)
+  const unprefixed = specs.filter(({ Name, Labels }) => !Name?.startsWith(`${Labels?.['com.docker.stack.namespace']}_`))
+  assert.deepEqual(unprefixed.map(({ Name }) => Name).sort(), ['adminer', 'registry-mirror'])
+  for (const { Name = '' } of specs) assert.deepEqual(findPending(story.tasks(Name)), [], Name)
+})
+
+test('real-stacks: a slow update starts after 20 seconds and repeats', () => {
+  const story = startScenario('real-stacks')
+  const states = [19, 21, 80, 200, 321].map(seconds => {
+    story.goTo(seconds)
+    return story.service('shop_storefront').UpdateStatus?.State
+  })
+  assert.deepEqual(states, ['completed', 'updating', 'updating', 'completed', 'updating'])
+})
+
 test('two-zones: without the small zone there is a quorum, and tasks move to the large zone if they can', () => {
   const story = startScenario('two-zones')
   assert.equal(countWebByZone(story).b, 4)

@@ -8,7 +8,6 @@ import {
   formatManagerStatus,
   formatReplicas,
   formatServicePorts,
-  formatShortReplicas,
   formatTaskState,
 } from '../../../source/swarm/cluster/docker-format.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, NOW } from '../../helpers/api-builders.ts'
@@ -25,16 +24,13 @@ test('REPLICAS shows running replicas, or the numbers of docker service ls for a
   const job = { mode: { ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 5 } }, status: [2, 2, 3] } as const
   const stopping = apiTask({ service: 'api', slot: 3, node: 'w2', desired: 'shutdown' })
   const tasks = [...apiTasks('api', ['w1', 'w2']), stopping]
-  const cases: readonly (readonly [ServiceOverrides, string, string])[] = [
-    [{ replicas: 3, status: [3, 3] }, '2/3', '2/3'],
-    [{ replicas: 2, status: [3, 2], maxReplicasPerNode: 1 }, '2/2 (max 1 per node)', '2/2'],
-    [job, '2/2 (3/5 completed)', '2/2 (3/5)'],
-    [{ mode: { GlobalJob: {} }, status: [0, 1, 3] }, '0/1 (3/4 completed)', '0/1 (3/4)'],
+  const cases: readonly (readonly [ServiceOverrides, string])[] = [
+    [{ replicas: 3, status: [3, 3] }, '2/3'],
+    [{ replicas: 2, status: [3, 2], maxReplicasPerNode: 1 }, '2/2 (max 1 per node)'],
+    [job, '2/2 (3/5 completed)'],
+    [{ mode: { GlobalJob: {} }, status: [0, 1, 3] }, '0/1 (3/4 completed)'],
   ]
-  for (const [overrides, long, short] of cases) {
-    assert.equal(formatReplicas(serviceWith(overrides, tasks)), long)
-    assert.equal(formatShortReplicas(serviceWith(overrides, tasks)), short)
-  }
+  for (const [overrides, text] of cases) assert.equal(formatReplicas(serviceWith(overrides, tasks)), text)
 })
 
 test('PORTS has the format of docker service ls', () => {

@@ -1,81 +1,57 @@
 import Line from 'blessed-contrib/lib/widget/charts/line.js'
-import Donut from 'blessed-contrib/lib/widget/donut.js'
 import Gauge from 'blessed-contrib/lib/widget/gauge.js'
-import Sparkline from 'blessed-contrib/lib/widget/sparkline.js'
 import type { Area } from '../area.ts'
-import type { ChartInk, Drawing } from './drawing-rows.ts'
-import { type BlessedCell, drawInMemory } from './memory-screen.ts'
+import { drawInMemory } from './memory-screen.ts'
 
-/** The inks as colours of blessed-contrib, and the numbers of these colours in the cells. */
-const COLOUR_NAMES = { axis: 'black', first: 'green', second: 'blue', text: 'white' } as const
-const INKS: ReadonlyMap<number, ChartInk> = new Map([
-  [0, 'axis'],
-  [2, 'first'],
-  [4, 'second'],
-  [7, 'text'],
-])
+/** `line`: the index of the line that was drawn last in this cell; `null` for a blank. */
+type PlotCell = { readonly character: string; readonly line: number | null }
 
-export type LineChart = {
-  readonly area: Area
-  /** Of equal length. The first series is drawn over the second. */
-  readonly series: readonly (readonly number[])[]
-  readonly max: number
-}
-
-/** One or two lines over time with their axes. The vertical axis has whole numbers up to `max`. The last row is blank. */
-export function drawLines({ area, series, max }: LineChart): Drawing {
-  const box = { width: area.width + LINE_MARGINS.width, height: area.height + LINE_MARGINS.height }
-  const options = {
-    style: { line: COLOUR_NAMES.first, text: COLOUR_NAMES.text, baseline: COLOUR_NAMES.axis },
-    numYLabels: Math.max(1, Math.floor((area.height - 2) / 2)),
-    wholeNumbersOnly: true,
-    maxY: max,
-  }
+/**
+ * Up to six lines in Braille, without axes. Each has two heights for each column, in dots from the bottom, and `null` in
+ * a gap. The first line is drawn over the others.
+ */
+export function drawLines(
+  area: Area,
+  lines: readonly (readonly (number | null)[])[],
+): readonly (readonly PlotCell[])[] {
+  const { width, height } = area
+  // With these margins, a label is one dot wide and a unit is one dot high.
+  const x = Array<string>(2 * width + 2).fill('')
+  const options = { numYLabels: 1, maxY: 4 * height + 1 }
+  const data = lines.map((dots, index) => ({
+    x,
+    // The widget draws no stroke from or to NaN.
+    y: dots.map(dot => dot ?? Number.NaN),
+    style: { line: LINE_COLOURS[index] ?? 'white' },
+  }))
   return drawInMemory(
-    box,
+    { width: width + 12, height: height + 5 },
     place => new Line({ ...place, ...options }),
     (line, read) => {
-      const lines = series.map((y, index) => ({
-        x: y.map(() => ''),
-        y,
-        style: { line: index === 0 ? COLOUR_NAMES.first : COLOUR_NAMES.second },
-      }))
-      line.setData(lines.toReversed())
-      return crop(read(), area)
+      if (data.length > 0) line.setData(data.toReversed())
+      return read()
+        .slice(0, height)
+        .map(cells =>
+          cells.slice(AXIS_COLUMNS, AXIS_COLUMNS + width).map(({ character, colour }) => ({
+            character,
+            line: character === ' ' || colour === null ? null : colour - 1,
+          })),
+        )
     },
   )
 }
 
-/** The part of its box that a line chart reserves for a border and a legend, which are not drawn. */
-const LINE_MARGINS = { width: 6, height: 3 }
-
-/** Numbers as one row of small bars, scaled from the smallest to the largest. */
-export function drawSparkline(numbers: readonly number[]): string {
-  const box = { width: Math.max(numbers.length, TITLE_COLUMNS) + 2, height: 4 }
-  return drawInMemory(
-    box,
-    place => new Sparkline(place),
-    (sparkline, read) => {
-      sparkline.setData([''], [numbers])
-      const row = read()[ROW_BELOW_TITLE] ?? []
-      return row
-        .slice(0, numbers.length)
-        .map(({ character }) => character)
-        .join('')
-    },
-  )
-}
-
-const ROW_BELOW_TITLE = 2
-/** The empty title has invisible tags, and must not wrap into a second row. */
-const TITLE_COLUMNS = 40
+/** The colours 1 to 6 of a terminal. They only identify the lines. */
+const LINE_COLOURS = ['red', 'green', 'yellow', 'blue', 'magenta', 'cyan']
+/** The widget's own axis is cut off, because it cannot put round numbers on whole rows. */
+const AXIS_COLUMNS = 6
 
 /** The number of filled cells of each gauge. `shares`: from 0 to 1. `width`: the cells of a full gauge. */
 export function drawGauges(shares: readonly number[], width: number): readonly number[] {
   const box = { width: width + GAUGE_MARGIN, height: 3 }
   return drawInMemory(
     box,
-    place => new Gauge({ ...place, stroke: COLOUR_NAMES.first, showLabel: false }),
+    place => new Gauge({ ...place, stroke: 'green', showLabel: false }),
     (gauge, read) =>
       shares.map(share => {
         if (share <= 0) return 0
@@ -89,45 +65,3 @@ export function drawGauges(shares: readonly number[], width: number): readonly n
 /** A gauge leaves one cell free before its bar and fills one cell too many. */
 const GAUGE_MARGIN = 4
 const GAUGE_ROW = 2
-
-/**
- * A ring for each share from 0 to 1, with the percentage inside and its name below. The empty part of the ring has the
- * ink of axes.
- */
-export function drawDonuts(shares: readonly { readonly label: string; readonly share: number }[], area: Area): Drawing {
-  const radius = donutRadius(area.height)
-  const box = { width: area.width + 3, height: area.height + 3 }
-  const data = shares.map(({ label, share }, index) => ({
-    label,
-    percent: Math.min(1, Math.max(0, share)),
-    color: index === 0 ? COLOUR_NAMES.first : COLOUR_NAMES.second,
-  }))
-  const options = {
-    radius,
-    arcWidth: Math.ceil(radius / 4),
-    fill: COLOUR_NAMES.text,
-    remainColor: COLOUR_NAMES.axis,
-    data,
-  }
-  return drawInMemory(
-    box,
-    place => new Donut({ ...place, ...options }),
-    (_, read) => crop(read(), area),
-  )
-}
-
-/** In dots. A cell is four dots high. The name needs a row below the ring. */
-const donutRadius = (rows: number): number => Math.max(2, 2 * rows - 4)
-
-/** The width of several rings side by side, in cells. */
-export const donutsWidth = (count: number, rows: number): number => count * (donutRadius(rows) + 3) + 3
-
-/** The cells inside the area. The default colour is no ink. */
-const crop = (lines: readonly (readonly BlessedCell[])[], { width, height }: Area): Drawing =>
-  lines
-    .slice(0, height)
-    .map(line =>
-      line
-        .slice(0, width)
-        .map(({ character, colour }) => ({ character, ink: colour === null ? null : (INKS.get(colour) ?? null) })),
-    )

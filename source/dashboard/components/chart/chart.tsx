@@ -1,91 +1,48 @@
-import type { ReactNode } from 'react'
-import { useTypesetter, useWidth } from '../contexts.ts'
+import { memo, type ReactNode } from 'react'
+import { isSameData } from '../../../basics/objects.ts'
+import { useTypesetter } from '../contexts.ts'
 import { Lines } from '../line.tsx'
-import { span } from '../text/row.ts'
-import { type Look, QUIET } from '../theme/theme.ts'
-import type { DrawingCell, Pen } from './drawing-rows.ts'
-import { drawingRows } from './drawing-rows.ts'
+import { mergeSpans, type Row, span } from '../text/row.ts'
+import { FAINT, QUIET } from '../theme/theme.ts'
+import { drawLegend, type Legend } from './legend.ts'
+import { drawMarks, type Mark } from './marks.ts'
+import { type Curve, drawPlot, fillBlanks } from './plot.ts'
+import type { ValueAxis } from './value-axis.ts'
 import { useCharts } from './with-charts.tsx'
 
 type ChartProps = {
-  /** With the time axis. The chart has the available width. */
-  readonly height: number
-  /** The time from the first point to the last. */
-  readonly spanMs: number
-  /** `countChartPoints` numbers. `null` where nothing is known. */
-  readonly first: readonly (number | null)[]
-  readonly look: Look
-  /** Drawn behind the first line. */
-  readonly second?: { readonly values: readonly (number | null)[]; readonly pen: Pen }
-  readonly max: number
+  readonly axis: ValueAxis
+  /** The cells of the value axis, and the columns of the curves. */
+  readonly axisWidth: number
+  readonly columns: number
+  readonly curves: readonly Curve[]
+  readonly marks: readonly Mark[]
+  readonly legend?: Legend | undefined
 }
 
-/** Lines over time, on an axis from 0. Unknown values leave a gap. */
-export function Chart({ height, spanMs, first, look, second, max }: ChartProps): ReactNode {
-  const { isCoarse } = useTypesetter()
-  const width = useWidth()
-  const series = second === undefined ? [first] : [first, second.values]
-  const drawing = useCharts().drawLines({ area: { width, height }, series: series.map(fillGaps), max })
-  const [firstGaps, secondGaps] = series.map(values => findGapColumns(values, width, max))
-  const isInGap = ({ ink }: DrawingCell, column: number) =>
-    (ink === 'first' && firstGaps?.has(column)) || (ink === 'second' && secondGaps?.has(column))
-  const rows = drawingRows(
-    drawing.slice(0, -1).map(cells => cells.map((cell, column) => (isInGap(cell, column) ? BLANK : cell))),
-    ink => {
-      if (ink === 'first') return { look }
-      return ink === 'second' && second !== undefined ? second.pen : { look: QUIET }
-    },
-    isCoarse,
-  )
-  return <Lines rows={[...rows, [span(formatTimeAxis(spanMs, first.length).padStart(width), QUIET)]]} isTable />
-}
-
-/** The end of an axis, with some room above the highest value. */
-export const axisTop = (highest: number): number => Math.ceil(highest + Math.max(1, highest / 5))
-
-/** Labels at round times before `now`, all in one unit. Each label ends at its time. */
-function formatTimeAxis(spanMs: number, columns: number): string {
-  const columnMs = spanMs / columns
-  const { size, unit, unitMs } = STEPS.find(step => step.size * step.unitMs >= LABEL_COLUMNS * columnMs) ?? {
-    ...DAYS,
-    size: Math.ceil((LABEL_COLUMNS * columnMs) / DAYS.unitMs),
-  }
-  let axis = 'now'
-  for (let count = size; ; count += size) {
-    const longer = `-${count} ${unit}${axis.padStart(Math.round((count * unitMs) / columnMs))}`
-    if (longer.length > columns) return axis
-    axis = longer
-  }
-}
-
-const LABEL_COLUMNS = 10
-const DAYS = { unit: 'd', unitMs: 86_400_000 }
-const STEPS = [
-  ...[1, 2, 5, 10, 15, 30].map(size => ({ size, unit: 's', unitMs: 1000 })),
-  ...[1, 2, 5, 10, 15, 30].map(size => ({ size, unit: 'min', unitMs: 60_000 })),
-  ...[1, 2, 3, 6, 12].map(size => ({ size, unit: 'h', unitMs: 3_600_000 })),
-]
-
-/** How many points a chart of this width has. `max`: the greatest number on its axis. */
-export const countChartPoints = (width: number, max: number): number => Math.max(2, width - measureAxis(max) - 1)
-
-/** blessed-contrib's line chart gives the numbers of the axis five cells, or as many as they need. */
-const measureAxis = (max: number): number => Math.max(5, String(max).length)
-
-const BLANK: DrawingCell = { character: ' ', ink: null }
-
-/** The chart only draws numbers. A gap repeats the last value, and its cells are cleared afterwards. */
-function fillGaps(numbers: readonly (number | null)[]): readonly number[] {
-  let last = numbers.find(number => number !== null) ?? 0
-  return numbers.map(number => {
-    last = number ?? last
-    return last
+/** A row of marks above curves over time, with a legend beside them. Drawing is slow, so equal data is not drawn again. */
+export const Chart = memo(function Chart({ axis, axisWidth, columns, curves, marks, legend }: ChartProps): ReactNode {
+  const charts = useCharts()
+  const typesetter = useTypesetter()
+  const { glyphs, fit } = typesetter
+  const guided = marks.length * MIN_COLUMNS_PER_GUIDE <= columns ? marks : []
+  const guides = new Map(guided.map(({ column }) => [column, span(glyphs.border.left, FAINT)]))
+  const plot = drawPlot(charts, typesetter, curves, axis, columns).map((cells, row): Row => {
+    const label = axis.labels[row] ?? ''
+    const grid = label === '' ? null : span(glyphs.waiting, FAINT)
+    const shown = cells.map((cell, column) => {
+      const isBackground = cell === null || cell.isFill === true
+      return (isBackground ? guides.get(column) : cell) ?? cell ?? (column % 2 === 0 ? grid : null)
+    })
+    return [span(`${label} `.padStart(axisWidth), QUIET), ...mergeSpans(fillBlanks(shown))]
   })
-}
+  const top = [span(' '.repeat(axisWidth)), ...fit(drawMarks(typesetter, marks, columns), columns)]
+  const beside = legend === undefined ? [] : drawLegend(charts, typesetter, legend)
+  return <Lines rows={[top, ...plot].map((row, index) => [...row, ...(beside[index] ?? [])])} isTable />
+}, isSameData)
 
-/** The columns of cells with unknown values. */
-function findGapColumns(numbers: readonly (number | null)[], width: number, max: number): ReadonlySet<number> {
-  const axis = measureAxis(max)
-  const step = (width - axis) / numbers.length
-  return new Set(numbers.flatMap((number, index) => (number === null ? [Math.floor(step * index + axis + 1)] : [])))
-}
+/** More guides would hide the curves. */
+const MIN_COLUMNS_PER_GUIDE = 6
+
+/** The rows of a chart that its value axis does not have. */
+export const MARK_ROWS = 1

@@ -1,10 +1,11 @@
+import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { ScreenRef } from '../../state/screen.ts'
 import type { Row, Span } from '../text/row.ts'
 import { span, textOfRow } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
 import type { Look } from '../theme/theme.ts'
-import { KEY, PLAIN, QUIET, taskStateLook } from '../theme/theme.ts'
+import { FAINT, KEY, PLAIN, STRONG, taskStateLook } from '../theme/theme.ts'
 
 /** A line on a page about one object. Texts may be untrusted. */
 export type Fact = {
@@ -17,6 +18,8 @@ export type Fact = {
   readonly command?: string
   /** The line begins in the column of the labels. */
   readonly isHeading?: true
+  /** The last part is an image, whose tag is never cut. */
+  readonly isImage?: true
   /** The screen that Enter opens. */
   readonly opens?: ScreenRef
   /** What `c` copies, if that is not the text. */
@@ -41,6 +44,12 @@ export const heading = (text: string, ...more: Row): Fact => ({
 
 /** A fact in one line, identified by its label. */
 export const fact = (label: string, ...parts: readonly FactPart[]): Fact => ({ id: label, label, parts })
+
+export const imageFact = (image: string): Fact => ({
+  ...fact('image', span(formatImage(image), STRONG)),
+  isImage: true,
+  copies: image,
+})
 
 /** A text that ends with a shell command. */
 export const commandLine = (text: string, command: string): Pick<Fact, 'parts' | 'command'> => ({
@@ -69,11 +78,16 @@ export function partsRow(parts: readonly FactPart[], glyphs: Glyphs): Row {
     // Only 0 and 1 look empty and full.
     const full = share > 0 && share < 1 ? Math.min(METER_CELLS - 1, Math.max(1, cells)) : cells
     return [
-      span(glyphs.barStart, QUIET),
-      span(glyphs.running.repeat(full), look),
-      span(`${glyphs.waiting.repeat(METER_CELLS - full)}${glyphs.barEnd} `, QUIET),
+      span(glyphs.meter.full.repeat(full), look),
+      span(`${glyphs.meter.empty.repeat(METER_CELLS - full)} `, FAINT),
     ]
   })
 }
 
-const METER_CELLS = 16
+const METER_CELLS = 10
+
+/** Each heading begins a section. */
+export function listSections(facts: readonly Fact[]): readonly (readonly Fact[])[] {
+  const starts = facts.flatMap(({ isHeading }, index) => (isHeading || index === 0 ? [index] : []))
+  return starts.map((start, index) => facts.slice(start, starts[index + 1]))
+}

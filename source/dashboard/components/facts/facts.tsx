@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
-import { useMemo } from 'react'
-import { memoize } from '../../../basics/memoize.ts'
+import { memoizePair } from '../../../basics/memoize.ts'
 import { BORDER_COLUMNS } from '../area.ts'
 import { useTypesetter, useWidth } from '../contexts.ts'
 import type { ListProps } from '../table/list.tsx'
@@ -10,9 +9,10 @@ import { commandStart } from '../text/command.ts'
 import type { Passage } from '../text/passage.ts'
 import type { Row } from '../text/row.ts'
 import { span } from '../text/row.ts'
+import type { Typesetter } from '../text/typesetter.ts'
 import { PLAIN, QUIET } from '../theme/theme.ts'
 import type { Fact } from './fact.ts'
-import { partsRow, textOfFact } from './fact.ts'
+import { listSections, partsRow, textOfFact } from './fact.ts'
 
 type FactsProps = ListProps<Fact> & {
   /** Shortens the names of nodes. Not for settings, where the domain is part of a value. */
@@ -24,11 +24,14 @@ type FactsProps = ListProps<Fact> & {
  * command.
  */
 export function Facts({ hasNodeNames = false, ...list }: FactsProps): ReactNode {
-  const { measure, fitDomain, glyphs } = useTypesetter()
+  const { measure, fitDomain, keepTag, glyphs } = useTypesetter()
   const width = useListWidth()
   const rowOf = useFactRows(list.rows, useWidth() + BORDER_COLUMNS)
   function fitFact(fact: Fact): Row {
     const whole = rowOf(fact)
+    const last = whole.at(-1)
+    if (fact.isImage && last)
+      return whole.with(-1, span(keepTag(last.text, width - measure(whole.slice(0, -1))), last.look))
     const isCommandCut = fact.command !== undefined && measure(whole) > width
     const row = isCommandCut ? whole.with(-1, span(commandStart(fact.command, glyphs.cut))) : whole
     return hasNodeNames ? fitDomain(row, width) : row
@@ -51,19 +54,35 @@ export function useWholeFact(facts: readonly Fact[], selected: Fact | null): rea
 
 const MAX_WHOLE_ROWS = 4
 
-/** Returns the uncut line of a fact, with labels that are equally wide. */
+/**
+ * Returns the uncut line of a fact. Labels are equally wide. A section with longer ones, such as the labels of a proxy,
+ * has a width of its own, which gives way to a long value.
+ */
 function useFactRows(facts: readonly Fact[], panelWidth: number): (fact: Fact) => Row {
   const { measure, fit, shorten, toPrintable, glyphs } = useTypesetter()
-  const labels = labelsOf(facts)
-  const widest = useMemo(() => labels.reduce((most, label) => Math.max(most, measure(label)), 0), [labels, measure])
-  const labelWidth = Math.min(MAX_LABEL_WIDTH, Math.floor(panelWidth / 4), widest)
-  const shortLabel = shorten(labels, labelWidth)
-  return ({ label, parts, command, isHeading }) => [
-    ...(labelWidth === 0 || isHeading ? [] : [...fit([span(shortLabel(label), QUIET)], labelWidth), span('  ')]),
-    ...partsRow(parts, glyphs),
-    ...(command === undefined ? [] : [span(toPrintable(command))]),
-  ]
+  const { labels, widestInSection } = measureLabels(facts, measure)
+  const room = listWidth({ width: panelWidth }) - LABEL_GAP.text.length
+  const maxShared = Math.min(MAX_SHARED_LABEL_WIDTH, Math.floor(room / 3))
+  const shared = Math.max(0, ...[...new Set(widestInSection.values())].filter(widest => widest <= maxShared))
+  return fact => {
+    const { label, parts, command, isHeading } = fact
+    const value = [...partsRow(parts, glyphs), ...(command === undefined ? [] : [span(toPrintable(command))])]
+    const own = Math.min(measure(label), room - Math.min(measure(value), MIN_VALUE_WIDTH))
+    const width = Math.max(shared, Math.min(widestInSection.get(fact.id) ?? 0, Math.max(own, room - measure(value))))
+    if (width === 0 || isHeading) return value
+    const text = measure(label) <= width ? label : shorten(labels, width)(label)
+    return [...fit([span(text, QUIET)], width), LABEL_GAP, ...value]
+  }
 }
 
-const labelsOf = memoize((facts: readonly Fact[]) => facts.map(({ label }) => label))
-const MAX_LABEL_WIDTH = 24
+const measureLabels = memoizePair((facts: readonly Fact[], measure: Typesetter['measure']) => {
+  const widths = listSections(facts).flatMap(section => {
+    const widest = section.reduce((most, { label }) => Math.max(most, measure(label)), 0)
+    return section.map(({ id }) => [id, widest] as const)
+  })
+  return { labels: facts.map(({ label }) => label), widestInSection: new Map(widths) }
+})
+
+export const MAX_SHARED_LABEL_WIDTH = 24
+const MIN_VALUE_WIDTH = 12
+const LABEL_GAP = span('  ')

@@ -10,6 +10,8 @@ type AxisOptions = {
   readonly now: number
   /** Omitted: `now`. */
   readonly nowLabel?: string
+  /** Times without seconds may be closer to each other, for a short axis. */
+  readonly isDense?: boolean
   /** `12:03:15`, and `2026-12-26`. */
   readonly formatTime: (at: number) => string
   readonly formatDay: (at: number) => string
@@ -21,10 +23,11 @@ type AxisOptions = {
 /** Round times below a time line: `┴12:03─────┴12:04────now`. Dots before `now` stand for a time without changes. */
 export function axisRow(
   scale: TimeScale,
-  { now, nowLabel = 'now', formatTime, formatDay, glyphs, line }: AxisOptions,
+  { now, nowLabel = 'now', isDense = false, formatTime, formatDay, glyphs, line }: AxisOptions,
 ): Row {
   const start = scaleStart(scale)
-  const stepMs = STEPS_MS.find(ms => ms / scale.cellMs >= MIN_CELLS_BETWEEN) ?? MAX_STEP_MS
+  const minCells = (ms: number) => (isDense && ms >= MINUTE_MS && ms < DAY_MS ? MIN_DENSE_CELLS : MIN_CELLS_BETWEEN)
+  const stepMs = STEPS_MS.find(ms => ms / scale.cellMs >= minCells(ms)) ?? MAX_STEP_MS
   const end = hasStopped(scale, now) ? ` ${glyphs.waiting.repeat(3)} ${nowLabel}` : ` ${nowLabel}`
   const row: Span[] = []
   let used = 0
@@ -57,3 +60,4 @@ const STEPS_MS = [
 
 /** Fits a tick, `12:03:15` and a piece of the line. */
 const MIN_CELLS_BETWEEN = 14
+const MIN_DENSE_CELLS = 8

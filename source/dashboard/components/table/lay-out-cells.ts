@@ -5,12 +5,15 @@ import { joinRows, span } from '../text/row.ts'
 import type { ShortName } from '../text/short-names.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 import { QUIET } from '../theme/theme.ts'
+import type { Window } from './list-size.ts'
 import type { PlacedColumn, TableColumn } from './place-columns.ts'
 import { COLUMN_GAP, MEASURED_ROWS, measureColumns, placeColumns, textOfCell } from './place-columns.ts'
 
 type TableContent<T> = {
   readonly columns: readonly TableColumn<T>[]
   readonly rows: readonly T[]
+  /** The visible rows. Omitted: all. */
+  readonly window?: Window | undefined
   /** Omitted: `rows`. */
   readonly allRows?: readonly T[] | undefined
 }
@@ -19,9 +22,10 @@ export type TableCells<T> = { readonly heading: Row; readonly rowOf: (row: T) =>
 
 /** Lays out the cells of a table with `width` cells. A row is text, because a `<Box>` for each cell is too slow. */
 export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>, width: number): TableCells<T> {
-  const { columns, rows, allRows = rows } = content
-  const { measure, fit, fitDomain, keepEnd, keepEnds, shorten, toVisible, glyphs } = typesetter
-  const placed = placeColumns(measureColumns(typesetter, columns, rows), width).map(place => ({
+  const { columns, rows, allRows = rows, window } = content
+  const visible = window && rows.slice(window.first, window.end)
+  const { measure, fit, fitDomain, keepEnds, keepTag, shorten, toVisible, glyphs } = typesetter
+  const placed = placeColumns(measureColumns(typesetter, columns, rows, visible), width).map(place => ({
     ...place,
     shortName: lazy(() => createShortName(place)),
   }))
@@ -67,9 +71,8 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
   }
 
   function cutCell(text: string, column: TableColumn<T>, width: number): string {
-    if (!column.isImage) return column.keepsEnds ? keepEnds(text, width) : text
-    const name = text.slice(text.lastIndexOf('/') + 1)
-    return measure(name) < width ? keepEnd(text, width) : keepEnds(name, width)
+    if (column.isImage) return keepTag(text, width)
+    return column.keepsEnds ? keepEnds(text, width) : text
   }
 }
 

@@ -1,5 +1,6 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { textWidth } from '../text/cells.ts'
+import { findTag } from '../text/cut-name.ts'
 import type { Row, Span } from '../text/row.ts'
 import { textOfRow } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'
@@ -20,7 +21,7 @@ export type TableColumn<T> = {
   readonly isRight?: boolean
   /** For cells that change by themselves, such as ages: the column is never narrower, so the next ones do not move. */
   readonly reservedWidth?: number
-  /** Long cells lose their registry and path first, then the middle of the rest. */
+  /** Long cells lose their registry and path first, then the end of their name. The tag stays. */
   readonly isImage?: boolean
   /** Cuts long cells in the middle, because both ends are important. */
   readonly keepsEnds?: boolean
@@ -40,9 +41,12 @@ export type TableColumn<T> = {
 
 export type PlacedColumn<T> = { readonly column: TableColumn<T>; readonly width: number }
 
-/** `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, but domains may be left out. */
+/**
+ * `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, but domains may be left out.
+ * `readableWidth`: a name or an image gets this before another one gets more.
+ */
 export type MeasuredColumn<T> = { readonly column: TableColumn<T> } & Readonly<Record<WidthKind, number>>
-type WidthKind = 'minWidth' | 'wholeWidth' | 'fullWidth'
+type WidthKind = 'minWidth' | 'readableWidth' | 'wholeWidth' | 'fullWidth'
 
 /** Further rows are not measured, because a list can be long. Their cells are cut if they are wider. */
 export const MEASURED_ROWS = 300
@@ -56,7 +60,7 @@ export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: nu
   const widths = new Map(kept.map(({ column, minWidth }) => [column, minWidth]))
   const byRank = kept.toSorted((a, b) => a.column.rank - b.column.rank)
   let left = width - sumWidths(kept, 'minWidth')
-  for (const target of ['wholeWidth', 'fullWidth'] as const) {
+  for (const target of ['readableWidth', 'wholeWidth', 'fullWidth'] as const) {
     for (const { column, ...measured } of byRank) {
       const now = widths.get(column) ?? 0
       const missing = measured[target] - now
@@ -71,24 +75,47 @@ export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: nu
 
 export const COLUMN_GAP = 2
 
+/** `visible`: the rows whose tags must fit. One long tag must not take the room of the names on all pages of a list. */
 export function measureColumns<T>(
   { measure, domain }: Typesetter,
   columns: readonly TableColumn<T>[],
   items: readonly T[],
+  visible = items.slice(0, MEASURED_ROWS),
 ): readonly MeasuredColumn<T>[] {
   return columns.flatMap(column => {
     const { fixedWidth } = column
-    if (fixedWidth !== undefined) return { column, minWidth: fixedWidth, wholeWidth: fixedWidth, fullWidth: fixedWidth }
+    if (fixedWidth !== undefined)
+      return { column, minWidth: fixedWidth, readableWidth: fixedWidth, wholeWidth: fixedWidth, fullWidth: fixedWidth }
     const isName = column.nameOf !== undefined
     const { widest, withoutDomain } = measureCells(column.cell, items, measure, isName ? domain : '')
     if (column.isOptional && widest === 0) return []
     const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
     const fullWidth = Math.max(narrowest, widest)
     const wholeWidth = Math.max(narrowest, withoutDomain)
-    const minWidth = Math.min(wholeWidth, column.minWidth ?? fullWidth)
-    return { column, minWidth, wholeWidth: isName || column.isImage ? wholeWidth : minWidth, fullWidth }
+    const tags = column.isImage ? visible.map(item => findTag(textOfCell(column.cell(item)))) : []
+    const withTag = Math.max(0, ...tags.map(({ length }) => Math.min(MAX_TAG_WIDTH, length) + CUT_SIGN_WIDTH))
+    const minWidth = Math.min(wholeWidth, Math.max(column.minWidth ?? fullWidth, withTag))
+    if (!isName && !column.isImage)
+      return { column, minWidth, readableWidth: minWidth, wholeWidth: minWidth, fullWidth }
+    const readable = isName ? READABLE_NAME_WIDTH : withTag + READABLE_IMAGE_WIDTH
+    return {
+      column,
+      minWidth,
+      readableWidth: Math.max(minWidth, Math.min(wholeWidth, readable)),
+      wholeWidth: isName ? wholeWidth : Math.min(wholeWidth, MAX_WHOLE_IMAGE_WIDTH),
+      fullWidth,
+    }
   })
 }
+
+/** Fits the hash of a commit. A longer tag must not push the images of all rows off the screen. */
+const MAX_TAG_WIDTH = 41
+/** A longer image loses its registry before a minor column is left out. */
+const MAX_WHOLE_IMAGE_WIDTH = 56
+const CUT_SIGN_WIDTH = 1
+const READABLE_NAME_WIDTH = 28
+/** Without the tag. */
+const READABLE_IMAGE_WIDTH = 12
 
 /** Cached, because most columns have the same cells in every frame. */
 const measureCells = memoizeLast(
@@ -130,7 +157,7 @@ function dropUntilFitting<T>(columns: readonly MeasuredColumn<T>[], width: numbe
   )
 }
 
-export function sumWidths<T>(columns: readonly MeasuredColumn<T>[], kind: WidthKind): number {
+function sumWidths<T>(columns: readonly MeasuredColumn<T>[], kind: WidthKind): number {
   return columns.reduce((sum, column) => sum + column[kind], 0) + COLUMN_GAP * Math.max(0, columns.length - 1)
 }
 

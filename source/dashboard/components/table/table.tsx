@@ -13,7 +13,11 @@ export type TableProps<T> = ListProps<T> & {
 
 /** A list with headings. Columns are shortened and left out by their rank until the others fit. */
 export function Table<T>({ columns, allRows, ...list }: TableProps<T>): ReactNode {
-  const { heading, rowOf } = layOutCells(useTypesetter(), { columns, rows: list.rows, allRows }, useListWidth())
+  const { heading, rowOf } = layOutCells(
+    useTypesetter(),
+    { columns, rows: list.rows, window: list.window, allRows },
+    useListWidth(),
+  )
   return (
     <>
       <ListRow>{heading}</ListRow>

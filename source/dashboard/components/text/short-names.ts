@@ -2,6 +2,7 @@ import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { State } from '../../state/state.ts'
 import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from './cells.ts'
+import { cutName } from './cut-name.ts'
 import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Returns a name as it is drawn. */
@@ -12,14 +13,41 @@ export type Spelling = { readonly isAscii: boolean; readonly cutSign: string; re
 
 /**
  * Shortens names to `width` cells so that no two of `names` look alike. A name that fits is kept. Others lose the
- * domain that all nodes share, then their middle. Names that are equal after that keep the part that differs.
+ * domain that all nodes share, then the prefix of their stack, then their middle. Names that are equal after that keep
+ * the part that differs. The number of a slot is never cut.
  */
 export function shortenNames(names: readonly string[], width: number, spelling: Spelling): ShortName {
-  const short = names.length > MAX_COMPARED ? null : shortenTogether(names, width, spelling)
-  return name => short?.get(name) ?? cutMiddle(dropDomainIfTooLong(name, width, spelling), width, spelling.cutSign)
+  const { stems, numberWidth } = splitNumbers(names)
+  if (numberWidth === 0 || width - numberWidth < MIN_STEM_WIDTH) return shortenWhole(names, width, spelling)
+  const shortStem = shortenWhole(stems, width - numberWidth, spelling)
+  return name => {
+    const whole = dropDomainIfTooLong(name, width, spelling)
+    const [number = ''] = SLOT_NUMBER.exec(name) ?? []
+    return textWidth(whole) <= width ? whole : shortStem(name.replace(SLOT_NUMBER, '')) + number
+  }
 }
 
-/** Comparing more names delays a frame. Only lists of tasks are longer, and the numbers of tasks are at the end. */
+/** The name of a service has no dot, so this does not match the end of an IP address. */
+const SLOT_NUMBER = /(?<=^[^.]+)\.\d+$/
+const MIN_STEM_WIDTH = 3
+
+const splitNumbers = memoize((names: readonly string[]) => {
+  const stems = new Set<string>()
+  let numberWidth = 0
+  for (const name of names) {
+    const stem = name.replace(SLOT_NUMBER, '')
+    stems.add(stem)
+    numberWidth = Math.max(numberWidth, name.length - stem.length)
+  }
+  return { stems: [...stems], numberWidth }
+})
+
+function shortenWhole(names: readonly string[], width: number, spelling: Spelling): ShortName {
+  const short = names.length > MAX_COMPARED ? null : shortenTogether(names, width, spelling)
+  return name => short?.get(name) ?? cutName(dropDomainIfTooLong(name, width, spelling), names, width, spelling.cutSign)
+}
+
+/** Comparing more names delays a frame. Only lists of tasks are longer, and their nodes are at the end. */
 const MAX_COMPARED = 2_000
 /** Comparing texts outside ASCII takes fifty times as long. */
 const MAX_NON_ASCII = 200
@@ -56,7 +84,8 @@ const shortenTogether = memoizeLast((names: readonly string[], width: number, sp
   const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE.test(text)).length
   const short = new Map<string, string>()
   if (nonAsciiCount > MAX_NON_ASCII) return short
-  for (const [name, text] of texts) short.set(name, cutMiddle(text, width, cutSign))
+  for (const [name, text] of texts) short.set(name, cutName(text, names, width, cutSign))
+  for (const name of findEqual(short).flat()) short.set(name, cutMiddle(texts.get(name) ?? name, width, cutSign))
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     for (const alike of findEqual(short)) {
       const parts = splitWhereEqual(alike.map(name => texts.get(name) ?? name))

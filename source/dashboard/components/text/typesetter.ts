@@ -5,6 +5,7 @@ import type { Glyphs } from '../theme/glyphs.ts'
 import { GLYPHS } from '../theme/glyphs.ts'
 import { cutEnd, cutMiddle, cutStart, dropCells, textWidth } from './cells.ts'
 import { commandRows, toPrintableCommand } from './command.ts'
+import { cutImage } from './cut-name.ts'
 import type { Passage } from './passage.ts'
 import type { Row, Span } from './row.ts'
 import { joinRows, padRow, span, toRow } from './row.ts'
@@ -37,6 +38,10 @@ export type Typesetter = {
   readonly keepEnd: (text: string, width: number) => string
   /** Both ends of a text, for texts that can differ at either end. */
   readonly keepEnds: (text: string, width: number) => string
+  /** A single name, shortened as in a list. */
+  readonly keepName: (name: string, width: number) => string
+  /** An image with its whole tag. */
+  readonly keepTag: (image: string, width: number) => string
   /** The row without its first cells. */
   readonly dropStart: (row: Row, cells: number) => Row
   /** Removes the node domain from a row that does not fit. Not for commands: pasted names must be complete. */
@@ -148,6 +153,8 @@ export function createTypesetter(charset: Charset, domain = ''): Typesetter {
     isCoarse: charset !== 'unicode',
     keepEnd: (text, width) => cutStart(toVisible(text), width, glyphs.cut),
     keepEnds: (text, width) => cutMiddle(toVisible(text), width, glyphs.cut),
+    keepName: (name, width) => shortenNames([name], width, spelling)(name),
+    keepTag: (image, width) => cutImage(toVisible(image), width, glyphs.cut),
     shorten: (names, width) => shortenNames(names, width, spelling),
     takeFitting: (rows, between, width) => joinRows(rows.slice(0, countFitting(rows, between, width)), between),
     layOut: (passages, width) => passages.flatMap(passage => layOutPassage(passage, width)),

@@ -41,10 +41,9 @@ export type Glyphs = {
   readonly descending: string
   /** Stands before a marked row. */
   readonly mark: string
-  /** Lines of charts, the second one dotted, and the empty part of bars. */
+  /** A solid and a dotted line. */
   readonly line: string
   readonly dotted: string
-  readonly rest: string
   /** The filled and the empty part of a meter. */
   readonly meter: { readonly full: string; readonly empty: string }
   /** The time line of a slot. `start`, `moved`: a task begins to run, on the same node as before or on another one. */
@@ -87,7 +86,6 @@ const UNICODE_GLYPHS: Glyphs = {
   mark: '+',
   line: '─',
   dotted: '·',
-  rest: '░',
   meter: { full: '■', empty: '·' },
   slot: { current: '━', old: '─', start: '●', moved: '◆', starting: '┄', stopped: '■', lost: '░' },
   states: {
@@ -174,7 +172,6 @@ const ASCII_GLYPHS: Glyphs = {
   mark: '+',
   line: '-',
   dotted: '.',
-  rest: '.',
   meter: { full: '#', empty: '.' },
   slot: { current: '=', old: '-', start: '*', moved: '>', starting: '+', stopped: '|', lost: '?' },
   states: {

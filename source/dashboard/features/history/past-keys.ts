@@ -76,6 +76,7 @@ export const PAST_KEYS: readonly Action[] = [
   { name: 'next-event', keys: ['right'], group: 'past', description: 'next event', run: state => goToEvent(state, 1) },
   {
     name: 'now',
+    menuLabel: 'back to now',
     keys: ['end'],
     group: 'past',
     description: 'back to now; in a replay, to the end',

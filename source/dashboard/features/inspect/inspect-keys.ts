@@ -25,14 +25,14 @@ export function openInspect(state: State): State {
   if (focus === 'inspect') return notify(state, 'info', 'You are already looking at the raw object')
   const object = findInspectedObject(state)
   return object === null
-    ? notify(state, 'info', 'Select a node, a service or a task first')
+    ? notify(state, 'info', 'No YAML here. Nodes, services and tasks have it.')
     : push(state, { kind: 'inspect', ref: object })
 }
 
 function documentKey(
   name: string,
   key: string,
-  texts: Pick<Action, 'description' | 'barLabel'>,
+  texts: Pick<Action, 'description' | 'barLabel' | 'menuLabel'>,
   run: (state: State, shown: InspectedDocument, object: object) => Step,
 ): Action {
   const isUseful = (state: State) => findInspectedDocument(state)?.object != null
@@ -58,8 +58,11 @@ export const INSPECT_KEYS: readonly Action[] = [
   documentKey('pager', 'P', { description: 'open in $PAGER' }, (state, shown, object) =>
     openInProgram(state, shown, object, 'pager'),
   ),
-  documentKey('editor', 'e', { description: 'open a copy in $EDITOR; changes are not sent' }, (state, shown, object) =>
-    openInProgram(state, shown, object, 'editor'),
+  documentKey(
+    'editor',
+    'e',
+    { description: 'open a copy in $EDITOR; changes are not sent', menuLabel: 'open in $EDITOR' },
+    (state, shown, object) => openInProgram(state, shown, object, 'editor'),
   ),
 ]
 

@@ -7,6 +7,7 @@ import { parseSearch, retrySearch } from '../../screens/logs/log-search.ts'
 import { logArea, maxTopIndex, topIndex } from '../../screens/logs/log-size.ts'
 import { findWiderSubject, formatLogSubject } from '../../screens/logs/log-sources.ts'
 import { formatWriterName, hasManyWriters, writerName } from '../../screens/logs/writer-name.ts'
+import { findShownNodeId } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
 import { notify, withNavigation, withSwarm, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
@@ -28,9 +29,10 @@ export function openLogs(state: State): Step {
 
 function explainNoSubject(state: State): string {
   const { screen, focus } = currentView(state)
-  return screen.kind === 'node' || focus === 'nodes'
+  const isOnNode = screen.kind === 'node' || focus === 'nodes' || focus === 'maintenance'
+  return isOnNode && findShownNodeId(state) !== null
     ? 'No tasks are running on this node'
-    : 'No logs here. Select a service or a task first.'
+    : 'No logs here. Services, tasks, stacks and nodes have them.'
 }
 
 /** `run`: not called in the past, because logs are not recorded. */

@@ -24,6 +24,7 @@ type MaintenanceAction = 'go-on' | 'skip-check' | 'change-manner' | 'hold' | 'sk
 /** Proposes a maintenance of the selected node. */
 export const OPEN_MAINTENANCE: Action = {
   name: 'maintenance',
+  menuLabel: 'maintenance',
   keys: ['M'],
   group: 'node',
   description: 'maintenance: one node at a time, with checks',
@@ -80,6 +81,7 @@ export const MAINTENANCE_KEYS: readonly Action[] = [
   }),
   maintenanceKey('take-over', {
     name: 'take-over',
+    menuLabel: 'take over',
     keys: ['T'],
     description: "take over someone else's maintenance",
   }),
@@ -92,6 +94,7 @@ export const MAINTENANCE_KEYS: readonly Action[] = [
   }),
   maintenanceKey('leave', {
     name: 'leave-as-is',
+    menuLabel: 'leave as it is',
     keys: ['L'],
     description: 'while aborting: leave the node as it is',
   }),
@@ -102,7 +105,7 @@ function maintenanceKey(
   {
     isUseful = () => true,
     ...key
-  }: Pick<Action, 'name' | 'keys' | 'description' | 'barLabel'> & {
+  }: Pick<Action, 'name' | 'keys' | 'description' | 'barLabel' | 'menuLabel'> & {
     readonly isUseful?: (run: MaintenanceRun, state: State) => boolean
   },
 ): Action {

@@ -10,7 +10,8 @@ import type { State } from '../../state/state.ts'
 /** The key groups that work here. If two groups use the same key, the first one wins. */
 export const activeKeyGroups = memoize((state: State): readonly KeyGroup[] => {
   const own = panelKeyGroups(state)
-  const machine = own.includes('node') && isSimulated(state) ? (['machine'] as const) : []
+  const isOnNode = own.includes('node') || own.includes('maintenance')
+  const machine = isOnNode && isSimulated(state) ? (['machine'] as const) : []
   const past = state.past === null ? [] : (['past'] as const)
   const hasServices = ['overview', 'services'].includes(currentView(state).screen.kind)
   const overview = hasServices && state.past === null ? (['overview'] as const) : []

@@ -29,7 +29,8 @@ function findScreenSubject(state: State, screen: ScreenRef | undefined): string 
   return screen.ref.kind === 'several' ? screen.ref.name : formatRef(state, screen.ref)
 }
 
-function formatRef(state: State, ref: Ref<Exclude<RefKind, 'context'>>): string {
+/** The name of an object. */
+export function formatRef(state: State, ref: Ref<Exclude<RefKind, 'context'>>): string {
   switch (ref.kind) {
     case 'node':
       return nodeName(state, ref.id)

@@ -10,6 +10,7 @@ import { hasOtherScreen, push } from './views.ts'
 export const TASK_KEYS: readonly Action[] = [
   {
     name: 'to-service',
+    menuLabel: 'go to service',
     keys: ['J'],
     group: 'task',
     description: 'go to its service',
@@ -20,6 +21,7 @@ export const TASK_KEYS: readonly Action[] = [
   },
   {
     name: 'to-node',
+    menuLabel: 'go to node',
     keys: ['H'],
     group: 'task',
     description: 'go to its node',

@@ -3,7 +3,7 @@ import { DOCTOR } from '../../screens/doctor/doctor.tsx'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
 import { NO_LEADER_ID } from '../../screens/problems/problem-list.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
-import { findPanel, selectedRow } from '../../screens/registry.ts'
+import { findPanel, selectedId, selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
 import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
@@ -19,7 +19,9 @@ export function openSelected(state: State): State {
   const target = findTarget(state, focus)
   if (target !== null) return push(state, target)
   if (focus === 'doctor') return unfoldFinding(state)
-  return focus === 'events' ? notify(state, 'info', 'Nothing to open for this event') : state
+  return focus === 'events' && selectedId(state, focus) !== null
+    ? notify(state, 'info', 'Nothing to open for this event')
+    : state
 }
 
 /** The screen that Enter opens for the selected row. */

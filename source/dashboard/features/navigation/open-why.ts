@@ -3,7 +3,7 @@ import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/clust
 import { explainDockerCounts } from '../../../swarm/cluster/docker-format.ts'
 import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
 import { findMissingData } from '../../../swarm/cluster/local-data.ts'
-import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
+import { findWorstSlot, hasFailedOrWasLost, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -41,7 +41,11 @@ export function openWhy(before: State): State {
 
   const problemKind = focus === 'problems' ? selectedRow(state, 'problems')?.kind : undefined
   const isOfNode =
-    focus === 'nodes' || problemKind === 'node' || screen.kind === 'node' || findShownSubject(state)?.kind === 'node'
+    focus === 'nodes' ||
+    focus === 'maintenance' ||
+    problemKind === 'node' ||
+    screen.kind === 'node' ||
+    findShownSubject(state)?.kind === 'node'
   const nodeId = isOfNode ? findShownNodeId(state) : null
   if (nodeId !== null) {
     const node = cluster.nodeById.get(nodeId)
@@ -70,6 +74,21 @@ export function openWhy(before: State): State {
   return service !== null && isOfService
     ? openWorstSlot(state, [service], formatNoProblems(service, cluster))
     : openWorstSlot(state, cluster.services, 'No problems in any service')
+}
+
+/**
+ * Whether the selected task has no problem, and neither has its service. `w` shows its story all the same. The page of
+ * a node is not about the other slots of the service.
+ */
+export function isHealthyTaskSelected(state: State): boolean {
+  const task = findSelectedTask(state)
+  const cluster = state.swarm.reading?.cluster
+  const service = cluster?.serviceById.get(task?.serviceId ?? '')
+  if (task === null || cluster === undefined || service === undefined || hasFailedOrWasLost(task)) return false
+  const isNodePage = currentView(state).screen.kind === 'node'
+  const key = slotKeyOf(task, cluster)
+  const slots = isNodePage ? service.slots.filter(slot => slot.key === key) : service.slots
+  return findSlotToExplain({ ...service, slots }, state) === null
 }
 
 /** If the task is running and another slot of its service is not, explains the other slot. */

@@ -1,11 +1,16 @@
 import { isTable } from '../../screens/panels/panel.ts'
+import { measureList } from '../../screens/panels/rows.ts'
+import { placePanels } from '../../screens/place-panels.ts'
 import { focusedPanel, rowIds, selectedId, sortableColumns } from '../../screens/registry.ts'
-import type { PromptCommand } from '../../state/action.ts'
+import { isTopByMemory } from '../../screens/top/top.tsx'
+import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
+import type { Action, PromptCommand } from '../../state/action.ts'
 import { notify, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { bodySize } from '../../state/terminal-size.ts'
 import { moveSelection } from './views.ts'
 
 /**
@@ -30,7 +35,35 @@ const isUsageColumn = (state: State, column: string | undefined): boolean =>
 function sortBy(state: State, column: string | null, isDescending: boolean): State {
   const { focus, sorts } = currentView(state)
   const sort = column === null ? undefined : { column, isDescending }
-  return notifySort(withView(state, { sorts: { ...sorts, [focus]: sort } }))
+  return notifySort(showTop(withView(state, { sorts: { ...sorts, [focus]: sort } })))
+}
+
+/**
+ * The list scrolls to its selection, so the selection moves to the first row unless all rows are visible. An order by
+ * CPU or memory changes when the nodes answer: the first row then stays selected until the next key.
+ */
+function showTop(state: State): State {
+  const { focus, selection } = currentView(state)
+  const { columns, rows } = bodySize(state.ui.size)
+  const placed = placePanels(state, { width: columns, height: rows }).bands.flat()
+  const height = placed.find(({ panel }) => panel.name === focus)?.area.height ?? 0
+  const panel = focusedPanel(state)
+  if (measureList(state, panel) <= height) return state
+  const first =
+    isSortedByUsage(state, panel) && panel.preselected?.(state) == null ? undefined : rowIds(state, focus)[0]
+  return withView(state, { selection: { ...selection, [focus]: first } })
+}
+
+export const SWITCH_TOP: Action = {
+  name: 'switch-top',
+  keys: ['m'],
+  yieldsKeys: true,
+  group: 'top',
+  description: 'sort by memory, or by CPU again',
+  barLabel: 'by memory',
+  formatBarLabel: state => (isTopByMemory(state) ? 'by CPU' : 'by memory'),
+  isUrgent: () => true,
+  run: state => stay(sortBy(state, isTopByMemory(state) ? 'cpu' : 'mem', true)),
 }
 
 /** Tables mark their sort column. For other panels, a notice names it. */
@@ -45,6 +78,7 @@ function notifySort(state: State): State {
 export function flipSort(state: State): State {
   const { focus, sorts } = currentView(state)
   const sort = sorts[focus]
+  if (sortableColumns(focusedPanel(state)).length === 0) return notify(state, 'info', 'Nothing to sort here')
   if (sort === undefined)
     return notify(state, 'info', `Sort by a column first${keyHint(state, 'sort', key => ` (${key})`)}`)
   return sortBy(state, sort.column, !sort.isDescending)

@@ -1,4 +1,5 @@
-import { findScreen, openView, panelNames, rowIds, selectedId, selectedRow } from '../../screens/registry.ts'
+import { findPanel, findScreen, openView, panelNames, rowIds, selectedId, selectedRow } from '../../screens/registry.ts'
+import { isSortedByUsage } from '../../screens/usage/usage-table.ts'
 import { withNavigation, withView } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { NO_FILTER } from '../../state/filter.ts'
@@ -158,14 +159,16 @@ const MAX_SAVED_VIEWS = 100
 
 /**
  * Stores the selected row of every panel, so that the selection does not move when rows are inserted before it. If a
- * row of `before` is gone, selects its neighbour. The newest event stays selected until the user selects another one.
+ * row of `before` is gone, selects its neighbour. The newest event stays selected until the user selects another one,
+ * and readings leave the first row of an order by CPU or memory selected.
  */
 export function storeSelections(state: State, before: State = state): State {
   const { screen, focus, selection } = currentView(state)
   const moved = panelNames(screen).flatMap(panel => {
     const chosen = selection[panel]
     const isGrowing = panel === 'events' || (panel === 'problems' && focus !== panel)
-    if (chosen === undefined && isGrowing) return []
+    const followsTop = before !== state && isSortedByUsage(state, findPanel(panel))
+    if (chosen === undefined && (isGrowing || followsTop)) return []
     const id =
       chosen === undefined
         ? (selectedId(state, panel) ?? undefined)
@@ -202,8 +205,9 @@ export const hasOtherScreen = (before: State, after: State): boolean =>
   !isSameScreen(currentView(before).screen, currentView(after).screen)
 
 /** The saved view of the screen, or a new one. */
-function restoreView({ ui: { navigation } }: State, screen: ScreenRef): View {
-  return navigation.savedViews[screenKey(screen)] ?? openView(screen)
+function restoreView(state: State, screen: ScreenRef): View {
+  const view = state.ui.navigation.savedViews[screenKey(screen)] ?? openView(screen)
+  return findScreen(screen).adjustView?.(view, state) ?? view
 }
 
 const isSameScreen = (one: ScreenRef, other: ScreenRef): boolean => screenKey(one) === screenKey(other)

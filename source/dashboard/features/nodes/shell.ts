@@ -42,6 +42,7 @@ export const SHELL_KEYS: readonly Action[] = [
   },
   {
     name: 'copy-shell',
+    menuLabel: 'shell command',
     keys: ['C'],
     yieldsKeys: true,
     group: 'task',

@@ -1,5 +1,6 @@
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
+import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { type EditLine, editLine, insertText } from '../navigation/line-edit.ts'
@@ -36,8 +37,10 @@ export function answerQuestion(state: State, key: string, isTogether = false): S
   const scrolled = scrollQuestion(state, openQuestion, key, isName)
   if (scrolled !== null) return stay(withQuestion(state, { ...openQuestion, hasDetails: true, scrollOffset: scrolled }))
   const { obstacle } = openQuestion.question
-  if (obstacle !== undefined)
-    return stay(key === 'n' || key === 'q' ? decline(state) : notify(state, 'info', `${obstacle}. Esc closes this.`))
+  if (obstacle !== undefined) {
+    if (key === 'n' || key === 'q') return stay(decline(state))
+    return stay(notify(state, 'info', isNonLatinKey(key) ? LAYOUT_NOTICE : `${obstacle}. Esc closes this.`))
+  }
   if (isName) return pressNameKey(state, openQuestion, key)
   return isTogether ? stay(rejectKey(state, openQuestion, 'typed', key)) : pressAnswerKey(state, openQuestion, key)
 }

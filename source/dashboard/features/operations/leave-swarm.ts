@@ -11,6 +11,7 @@ import { targetNodes } from './targets.ts'
 
 export const LEAVE_SWARM: Action = {
   name: 'leave-swarm',
+  menuLabel: 'leave swarm',
   keys: ['E'],
   yieldsKeys: true,
   group: 'node',

@@ -1,9 +1,11 @@
 import type { ApiMachine, MachineAction } from '../../../swarm/api/simulation.ts'
+import { selectedRow } from '../../screens/registry.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { askForFault } from './ask-question.ts'
 
@@ -11,12 +13,19 @@ const isOn = (state: State): boolean => (findMachine(state)?.power ?? 'off') !==
 const isOff = (state: State): boolean => findMachine(state)?.power === 'off'
 const isCut = (state: State): boolean => findMachine(state)?.isCut === true
 
+const isInMaintenance = (state: State): boolean => currentView(state).screen.kind === 'maintenance'
+const isUsersTurn = (state: State): boolean =>
+  isInMaintenance(state) && selectedRow(state, 'maintenance')?.node?.step === 'in-hand'
+
+/** In a maintenance, the key bar offers a fault only once the node is empty and waits for the user. */
+const canOfferFault = (state: State): boolean => isOn(state) && (!isInMaintenance(state) || isUsersTurn(state))
+
 /** Faults in the machines of a simulation. */
 export const MACHINE_KEYS: readonly Action[] = [
   machineKey('kill', 'K', () => 'kill', {
     description: 'kill its machine',
     effect: 'kills the machine of a node',
-    isUseful: isOn,
+    isUseful: canOfferFault,
   }),
   machineKey('start', 'S', () => 'start', {
     description: 'start its machine',
@@ -27,7 +36,7 @@ export const MACHINE_KEYS: readonly Action[] = [
   machineKey('cut', 'X', cutOrHeal, {
     description: 'cut or heal its network',
     effect: 'cuts the network of a node',
-    isUseful: state => isOn(state) || isCut(state),
+    isUseful: state => canOfferFault(state) || isCut(state),
     isUrgent: isCut,
     formatBarLabel: state => (isCut(state) ? 'heal' : 'cut'),
   }),
@@ -35,7 +44,8 @@ export const MACHINE_KEYS: readonly Action[] = [
     ...machineKey('shut-down', 'P', () => 'stop', {
       description: 'shut its machine down cleanly',
       effect: 'shuts down the machine of a node',
-      isUseful: isOn,
+      isUseful: canOfferFault,
+      isUrgent: isUsersTurn,
     }),
     barLabel: 'shut down',
     yieldsKeys: true,

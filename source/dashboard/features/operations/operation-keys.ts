@@ -20,7 +20,7 @@ import { askForGracefulDrain, askForOperations, preselectNo } from './ask-questi
 import { askForValueOfTargets } from './ask-value.ts'
 import { findObstacle } from './send-operation.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices, targetStacks } from './targets.ts'
-import { type CommandTexts, historyCommand, namedValueCommand, valueCommand } from './value-commands.ts'
+import { type CommandTexts, HISTORY_LIMIT_COMMAND, namedValueCommand, valueCommand } from './value-commands.ts'
 
 /** An operation that needs nothing but its targets: the marked, selected or shown objects. */
 type OperationKey = Omit<Action, 'group' | 'run' | 'whyNot' | 'command'> & {
@@ -78,6 +78,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
 export const NODE_EDIT_KEYS: readonly Action[] = [
   valueKey('label-node', {
     name: 'label-node',
+    menuLabel: 'change labels',
     keys: ['L'],
     description: 'change labels: zone=a sets one, zone- removes it',
     effect: 'changes the labels of a node',
@@ -112,6 +113,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
   }),
   valueKey('change-image', {
     name: 'change-image',
+    menuLabel: 'change image',
     keys: ['e'],
     description: 'change the image tag',
     barLabel: 'image',
@@ -138,6 +140,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
   }),
   valueKey('label-service', {
     name: 'label-service',
+    menuLabel: 'change labels',
     keys: ['L'],
     description: 'change labels: tier=web sets one, tier- removes it',
   }),
@@ -146,6 +149,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
 const REMOVE_SERVICE: Action = {
   ...serviceKey(target => ({ kind: 'remove-service', ...target }), {
     name: 'remove-service',
+    menuLabel: 'remove',
     keys: ['ctrl+d'],
     description: 'remove the service',
   }),
@@ -180,7 +184,7 @@ export const SWARM_KEYS: readonly Action[] = [
       description: 'history limit: tasks to keep per slot',
       barLabel: 'history limit',
     }),
-    command: historyCommand,
+    command: HISTORY_LIMIT_COMMAND,
   },
 ]
 
@@ -230,7 +234,11 @@ function extendToTasks(action: Action): Action {
 
 /** In k9s, the same key deletes one pod, which is then replaced. Its users must not be asked to remove a service. */
 function explainTaskRemoval(state: State): string | null {
-  if (activeKeyGroups(state).includes('service')) return null
+  const groups = activeKeyGroups(state)
+  if (groups.includes('service') || !groups.includes('task')) return null
+  const task = findSelectedTask(state)
+  if (task === null) return 'Nothing is selected here'
+  if (explainNoService(state, task) !== null) return "Swarm can't remove one task."
   const force = keyHint(state, 'force-update', key => ` ${key} force-updates its service.`)
   const goTo = keyHint(state, 'to-service', key => ` ${key} goes to ${force === '' ? 'its service' : 'it'}.`)
   return `Swarm can't remove one task.${force}${goTo}`

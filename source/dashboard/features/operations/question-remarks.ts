@@ -1,6 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { type Consequence, danger, warning } from '../../../operations/consequences/consequence.ts'
 import { formatKey } from '../../state/key-groups.ts'
+import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
 
 /** Sentences above the answers: the new risks, and why the last key was not an answer. */
@@ -17,6 +18,7 @@ export function questionRemarks({ rejectedKey, newRisks, question }: OpenQuestio
 }
 
 function explainRejectedKey({ kind, key }: RejectedKey, isName: boolean): string {
+  if (!isName && isNonLatinKey(key)) return LAYOUT_NOTICE
   const name = formatKey(key)
   switch (kind) {
     case 'early':

@@ -42,7 +42,8 @@ function countVisibleRows(state: State, openQuestion: OpenQuestion): number {
     (sum, { text }) => sum + countLines(state, text, textColumns(size)),
     0,
   )
-  const room = bodySize(state).rows - banner - FIXED_ROWS - remarks - countInputRows(question, textColumns(size))
+  const room =
+    bodySize(state.ui.size).rows - banner - FIXED_ROWS - remarks - countInputRows(question, textColumns(size))
   const shown = fitCommands(question.commands, textColumns(size), room)
   const more = question.commands.length > shown.length ? 1 : 0
   const commands = shown.reduce((sum, command) => sum + countCommandLines(command, textColumns(size)), more)

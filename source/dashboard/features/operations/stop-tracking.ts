@@ -26,7 +26,9 @@ export const OPERATION_LIST_KEYS: readonly Action[] = [
 ]
 
 function stopSelected(state: State): Step {
-  const tracked = selectedRow(state, 'operations')?.tracked ?? null
+  const row = selectedRow(state, 'operations')
+  if (row === null) return stay(notify(state, 'info', 'Nothing is selected here'))
+  const { tracked } = row
   return tracked === null
     ? stay(notify(state, 'info', 'This operation has already finished'))
     : stopTracking(state, tracked)

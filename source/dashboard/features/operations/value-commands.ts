@@ -48,12 +48,15 @@ export function namedValueCommand(operations: OperationByKind, texts: CommandTex
   }
 }
 
-/** `history 5` sets the limit of the swarm. `history api` opens the history of a service, as `time api` does. */
-export const historyCommand: PromptCommand = {
-  name: 'history',
-  aliases: ['history-limit'],
+/**
+ * `history-limit 5` sets the limit of the swarm. With the name of a service, the command does the same as `time api`,
+ * because users type `history api` for that.
+ */
+export const HISTORY_LIMIT_COMMAND: PromptCommand = {
+  name: 'history-limit',
+  unlistedNames: ['history'],
   argument: 'text',
-  description: 'tasks to keep per slot: history 5; or history SERVICE',
+  description: 'tasks to keep per slot: history-limit 5',
   runWith: (state, argument) => {
     const services = findNamedServices(state, argument)
     const [service] = services

@@ -8,10 +8,14 @@ import { formatUnlockCommand, type RecoveryCardContent } from './recovery.ts'
 
 /** The card shows the most detailed version that fits. */
 export const DETAILS = ['whole', 'brief', 'minimal'] as const
-export type Detail = (typeof DETAILS)[number]
+export type RecoveryDetail = (typeof DETAILS)[number]
 
 /** The text of the card about a lost quorum. It begins with the danger, or with the unlock if autolock is on. */
-export function explainRecovery(state: State, { recovery, choices }: LostContent, detail: Detail): readonly Passage[] {
+export function explainRecovery(
+  state: State,
+  { recovery, choices }: LostContent,
+  detail: RecoveryDetail,
+): readonly Passage[] {
   const { command, survivor, locked } = recovery
   const isTight = detail === 'minimal' && choices.length > 0
   const onlyInWhole = (...passages: readonly Passage[]) => (detail === 'whole' ? passages : [])
@@ -54,7 +58,7 @@ function formatCondition({ otherManagers: [first, ...more] }: RecoveryPlan): str
 }
 
 /** A manager that is cut off looks exactly like the only one left. */
-function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: Detail): string {
+function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: RecoveryDetail): string {
   const only = `Maybe only ${survivor?.name ?? 'one manager'} is cut off.`
   if (otherManagers.length === 0)
     return `${survivor?.name ?? 'This node'} is the only manager, but it isn't the leader.`
@@ -67,7 +71,7 @@ function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: Detail)
     : `${only} To check, run docker node ls on another manager: ${named.join(', ')}${more}. If it works, don't run the command below: it deletes what the swarm has done since.`
 }
 
-const MAX_NAMED: Readonly<Record<Detail, number>> = { whole: 6, brief: 4, minimal: 2 }
+const MAX_NAMED: Readonly<Record<RecoveryDetail, number>> = { whole: 6, brief: 4, minimal: 2 }
 
 function explainReturn({ members, majority, up, missing, neededCount, locked }: RecoveryPlan): string {
   if (missing.length === 0) return 'Restart its engine.'

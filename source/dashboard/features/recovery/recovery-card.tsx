@@ -12,7 +12,7 @@ import { Paragraph, Passages, useCountRows } from '../../components/passages.tsx
 import { span } from '../../components/text/row.ts'
 import { GOOD, KEY, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { measureLeaderlessMs } from '../../state/lost-quorum.ts'
-import { DETAILS, type Detail, explainRecovery } from './explain-recovery.ts'
+import { DETAILS, explainRecovery, type RecoveryDetail } from './explain-recovery.ts'
 import { type RecoveryCardContent as Content, type RecoveryChoice, selectedCardLine } from './recovery.ts'
 
 type Props<Kind = Content['kind']> = { readonly body: Area; readonly content: Content & { readonly kind: Kind } }
@@ -32,7 +32,7 @@ function LostQuorum({ body, content }: Props<'lost'>): ReactNode {
   const { forcingOn } = state.swarm.recovery
   const choices = forcingOn === null ? content.choices : []
   const height = body.height - BORDER_ROWS
-  const fits = (detail: Detail) => {
+  const fits = (detail: RecoveryDetail) => {
     const textRows = countRows(...explainRecovery(state, content, detail))
     const lowerRows = forcingOn === null ? countChoiceRows(choices, detail) : 1
     return textRows + lowerRows + KEY_ROWS <= height
@@ -63,7 +63,7 @@ const formatForcing = (machine: string): string =>
 type ChoicesProps = {
   readonly choices: readonly RecoveryChoice[]
   readonly chosen: string | null
-  readonly detail: Detail
+  readonly detail: RecoveryDetail
 }
 
 /** Only a simulation has choices. */
@@ -79,10 +79,10 @@ function Choices({ choices, chosen, detail }: ChoicesProps): ReactNode {
   )
 }
 
-const countChoiceRows = ({ length }: readonly RecoveryChoice[], detail: Detail): number =>
+const countChoiceRows = ({ length }: readonly RecoveryChoice[], detail: RecoveryDetail): number =>
   length === 0 ? 0 : length + ROWS_AROUND_CHOICES[detail]
 
-const ROWS_AROUND_CHOICES: Readonly<Record<Detail, number>> = { whole: 2, brief: 1, minimal: 0 }
+const ROWS_AROUND_CHOICES: Readonly<Record<RecoveryDetail, number>> = { whole: 2, brief: 1, minimal: 0 }
 
 function RemainingSteps({ body, content }: Props<'remaining'>): ReactNode {
   const { pointer } = useGlyphs()

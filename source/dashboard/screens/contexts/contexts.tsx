@@ -3,6 +3,7 @@ import type { ListedContext } from '../../../swarm/connection/docker-context.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
+import type { Passage } from '../../components/text/passage.ts'
 import { span } from '../../components/text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import type { State } from '../../state/state.ts'
@@ -85,3 +86,8 @@ function explainEmpty({ ui: { contexts }, past }: State): string {
   if (contexts?.list != null) return 'No docker contexts'
   return past !== null && past.live === null ? 'A recording has no docker contexts' : 'Loading docker contexts…'
 }
+
+export const describeContext = ({ endpoint, description, problem }: ListedContext): readonly Passage[] =>
+  [{ text: endpoint }, { text: description, look: QUIET }, { text: problem, look: DANGER }].filter(
+    ({ text }) => text !== '',
+  )

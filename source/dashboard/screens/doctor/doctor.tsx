@@ -18,7 +18,7 @@ import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow, listRows } from '../panels/rows.ts'
+import { findSelectedRow, listRows, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { listAllNodes } from '../usage/usage-table.ts'
 import { diagnosisOf } from './diagnosis.ts'
@@ -78,7 +78,8 @@ export const DOCTOR: PanelDefinition<DoctorRow, 'doctor'> = {
   },
   taskOf: ({ subject }, state) => (subject?.kind === 'slot' ? findSlotTask(subject, state) : null),
   nodeNeeds: ({ state }) => ({ health: listAllNodes(state) }),
-  empty: 'No tips',
+  measure: ({ state }) => measureList(state, DOCTOR, 3),
+  empty: 'No problems and no tips',
   Component: Doctor,
 }
 
@@ -115,7 +116,8 @@ function findSubjectScreen(subject: Subject): ScreenRef {
 
 function Doctor(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const explanation = useExplanation(findSelectedRow(state, DOCTOR), listRows(state, DOCTOR).length, pane)
+  const below = useExplanation(findSelectedRow(state, DOCTOR), listRows(state, DOCTOR).length, pane)
+  const explanation = pane.hasDetails ? [] : below
   const table = useTable(DOCTOR, pane, { below: explanation.length })
   return (
     <Panel {...pane} note={noteUnreadNodes(state)} position={table.position}>

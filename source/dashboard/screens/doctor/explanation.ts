@@ -1,6 +1,5 @@
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import type { Remedy } from '../../../operations/remedies/remedy.ts'
-import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { CHECKED_TOPICS } from '../../../swarm/doctor/diagnose.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -14,7 +13,7 @@ import type { Passage } from '../../components/text/passage.ts'
 import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
+import { FAINT, KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
 
@@ -34,9 +33,9 @@ export type DoctorRow = {
  */
 export function useExplanation(selected: DoctorRow | null, count: number, area: Area): readonly Row[] {
   const state = useDashboardState()
-  const cluster = state.swarm.reading?.cluster
   const width = listWidth(area)
-  const passages = selected === null || cluster === undefined ? CHECKED : explainRow(state, cluster, selected, width)
+  const rule = { line: [span(typesetterOf(state).glyphs.rule.repeat(width), FAINT)] }
+  const passages = selected === null ? CHECKED : [rule, ...explainDoctorRow(state, selected, width)]
   const room = area.height - BORDER_ROWS
   const unused = Math.min(ROWS_FOR_COMMANDS, room - TITLE_ROWS - count)
   const height = Math.max(0, unused, Math.min(MAX_USUAL_ROWS, Math.floor(room * MAX_SHARE)))
@@ -49,18 +48,19 @@ const ROWS_FOR_COMMANDS = 12
 const MAX_SHARE = 0.4
 const TITLE_ROWS = 1
 
-const CHECKED: readonly Passage[] = ['Checked:', ...CHECKED_TOPICS.map(topic => `· ${topic}`)].map(text => ({
+export const CHECKED: readonly Passage[] = ['Checked:', ...CHECKED_TOPICS.map(topic => `· ${topic}`)].map(text => ({
   text,
   look: QUIET,
 }))
 
-function explainRow(state: State, cluster: Cluster, row: DoctorRow, width: number): readonly Passage[] {
+export function explainDoctorRow(state: State, row: DoctorRow, width: number): readonly Passage[] {
+  const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return []
   const { finding, subject } = row
   const { text, why } = explainFinding(finding, cluster.snapshot.takenAt)
   const title = row.isPart && subject !== null ? `${subject.name}: ${text}` : text
   const remedies = findRemedies(finding, subject ?? finding.subjects[0], cluster)
   return [
-    { line: [span(typesetterOf(state).glyphs.border.top.repeat(width), QUIET)] },
     { text: title.replace(LAST_LINE_ENDS, ''), look: STRONG },
     { text: `${why}.` },
     ...remedies.flatMap(remedy => explainRemedy(state, remedy, subject, width)),

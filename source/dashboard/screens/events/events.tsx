@@ -4,11 +4,13 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
+import { formatClockTime } from '../../state/calendar.ts'
 import { isRoutine } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { measureList } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { entryRow } from './entry-row.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
@@ -21,12 +23,16 @@ export const EVENTS: PanelDefinition<JournalEntry, 'events'> = {
   command: { aliases: ['event', 'ev', 'timeline'], argument: null, description: 'events' },
   rows: state => (currentView(state).screen.kind === 'events' ? newestFirst : withoutRoutine)(state.swarm.journal),
   idOf: ({ number }) => String(number),
-  fieldsOf: entry => ({ name: [describeEntry(entry).text, ...(entry.repeated?.tasks ?? [])].join(' ') }),
+  fieldsOf: (entry, { ui }) => ({
+    name: [describeEntry(entry).text, ...(entry.repeated?.tasks ?? [])].join(' '),
+    time: formatClockTime(entry.at, ui.preferences.timeZone),
+  }),
   columns: [{ name: 'time', sortBy: ({ at }) => at }],
   preselected: ({ past }) => (past === null || past.foundEntry === null ? null : String(past.foundEntry)),
   opens: (entry, { swarm: { reading } }) => (reading === null ? null : findEventScreen(entry, reading.cluster)),
   inspects: (entry, { swarm: { reading } }) => (reading === null ? null : findEventObject(entry, reading.cluster)),
   copies: entry => describeEntry(entry).text,
+  measure: ({ state }) => measureList(state, EVENTS, 6),
   empty: 'No events yet',
   Component: Events,
 }

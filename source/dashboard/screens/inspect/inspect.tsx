@@ -14,7 +14,7 @@ import type { PaneProps } from '../panels/panel.ts'
 import { type PanelDefinition, type ScreenDefinition, screenWith } from '../panels/panel.ts'
 import { findSelectedId, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
-import { useResourceStatus } from '../resources/resource-status.ts'
+import { measureWithStatus, useResourceStatus } from '../resources/resource-status.ts'
 import { usersOfObject } from '../resources/used-by.ts'
 import { type DocumentLine, textOfLine } from './document.ts'
 import { findObjectName, maskedDocumentOf } from './document-lines.ts'
@@ -38,6 +38,8 @@ const INSPECT: PanelDefinition<DocumentLine, 'inspect'> = {
   rows: listDocumentLines,
   idOf: ({ path }) => path,
   fieldsOf: line => ({ name: textOfLine(line) }),
+  // One more row names the users of the object.
+  measure: ({ state, area }) => measureWithStatus(state, INSPECT, findInspectedDocument(state)?.ref, area) + 1,
   empty: NOT_AN_OBJECT,
   Component: Inspect,
 }
@@ -45,6 +47,7 @@ const INSPECT: PanelDefinition<DocumentLine, 'inspect'> = {
 export const INSPECT_SCREEN = {
   ...screenWith(INSPECT),
   needs: ({ screen }: View) => (screen.kind === 'inspect' && screen.ref !== undefined ? [screen.ref] : []),
+  details: () => [],
 } as const satisfies ScreenDefinition
 
 function Inspect(pane: PaneProps): ReactNode {

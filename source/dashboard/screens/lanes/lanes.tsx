@@ -19,10 +19,12 @@ import { span } from '../../components/text/row.ts'
 import { QUIET } from '../../components/theme/theme.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import type { PanelDefinition, PaneProps, ScreenDefinition } from '../panels/panel.ts'
+import { factsDetail } from '../details/details.tsx'
+import type { PanelDefinition, PanelPlace, PaneProps, ScreenDefinition } from '../panels/panel.ts'
 import { screenWith } from '../panels/panel.ts'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
+import { listOpenSettings } from '../service/service-details.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
 import type { SlotPicture } from '../slots/slot-picture.ts'
@@ -58,6 +60,7 @@ const LANES: PanelDefinition<Lane, 'lanes'> = {
   },
   taskOf: (lane, state) => findTaskInLane(state, lane)?.task ?? null,
   empty: 'No tasks yet',
+  measure: measureLanes,
   timeScale: ({ state, area }) => planLanes(state, area).picture.scale,
   Component: Lanes,
 }
@@ -73,7 +76,11 @@ export function findTaskInLane(state: State, { slot, tasks }: Lane): ObservedTas
   )
 }
 
-export const LANES_SCREEN = { ...screenWith(LANES), exists: hasService } as const satisfies ScreenDefinition
+export const LANES_SCREEN = {
+  ...screenWith(LANES),
+  exists: hasService,
+  details: state => [factsDetail(state, 'Details', listOpenSettings(state))],
+} as const satisfies ScreenDefinition
 
 function Lanes(pane: PaneProps): ReactNode {
   const state = useDashboardState()
@@ -123,6 +130,16 @@ function Lanes(pane: PaneProps): ReactNode {
 
 const LEGEND_ROWS = 1
 const MIN_TASK_ROWS = 6
+
+/** All lanes with their blank rows, and the panel of a task. Failures need more rows there. */
+function measureLanes({ state }: PanelPlace): number {
+  const lanes = listRows(state, LANES)
+  const height = BORDER_ROWS + LEGEND_ROWS + 3 * lanes.length
+  const taskRows = lanes.some(({ failures }) => failures > 0) ? TASK_ROWS.withFailures : TASK_ROWS.usual
+  return height + Math.max(taskRows, Math.ceil(height / 3))
+}
+
+const TASK_ROWS = { usual: 9, withFailures: 14 } as const
 
 /** `rowHeight`: a lane has its time line, the captions of its tasks, and a blank row if there is room. */
 type LanesPlan = { readonly picture: SlotPicture; readonly rowHeight: number; readonly taskHeight: number }

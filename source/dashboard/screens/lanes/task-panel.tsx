@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { capitalise } from '../../../basics/text.ts'
 import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
-import { formatImage } from '../../../swarm/cluster/docker-format.ts'
+import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import {
   createFailureKey,
   type EndedTaskGroup,
@@ -52,8 +52,8 @@ export function TaskPanel({ height, lane, observed }: TaskPanelProps): ReactNode
     )
   }
   const title = [
-    span(`${service.service.name}.${lane.label} `, STRONG),
-    span(observed.removedAt === null ? '' : 'no longer in Swarm', QUIET),
+    span(`Task ${service.service.name}.${lane.label}`, STRONG),
+    span(observed.removedAt === null ? '' : ' no longer in Swarm', QUIET),
   ]
   return (
     <Panel width={width} height={height} title={title}>
@@ -81,7 +81,7 @@ function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, cou
       span(`${formatClockTime(task.createdAt, state.ui.preferences.timeZone)}  `, QUIET),
       ...joinRows([
         [span(formatStateAndNode(task, state), taskStateLook(task.state))],
-        [span(formatImage(task.image))],
+        [span(formatShortImage(task.image))],
         ...(task.error === '' ? [] : [[span(task.error, QUIET)]]),
       ]),
     ])
@@ -119,7 +119,7 @@ function statusRow(observed: ObservedTask, state: State): Row {
         ]
       : [[span(absence, isLive(task.desired) ? DANGER : QUIET)], [span(`last known state: ${task.state}`)]]),
     ...(runtime === null ? [] : [[span(formatRuntime(runtime))]]),
-    [span(formatImage(task.image))],
+    [span(formatShortImage(task.image))],
     [span(task.id, STRONG)],
     ...(removedAt === null ? [] : [[span('no longer in Swarm', QUIET)]]),
   ])

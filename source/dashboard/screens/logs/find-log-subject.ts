@@ -60,7 +60,7 @@ function subjectOfRow(cluster: Cluster, { focus }: View, id: string | null): Log
   if (id === null) return null
   if (focus === 'services' || focus === 'matrix' || focus === 'rebalance') return { kind: 'service', id }
   if (focus === 'stacks') return { kind: 'stack', id }
-  return focus === 'nodes' ? subjectOfNode(cluster, id) : null
+  return focus === 'nodes' || focus === 'maintenance' ? subjectOfNode(cluster, id) : null
 }
 
 function subjectOfScreen(cluster: Cluster, { screen }: View): LogSubject | null {

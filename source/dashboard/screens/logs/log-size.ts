@@ -14,7 +14,7 @@ export const MAX_LOG_PROBLEMS = 3
 export function logArea(state: State, log: OpenLog): { readonly rows: number; readonly columns: number } {
   const problemRows = Math.min(MAX_LOG_PROBLEMS, listLogProblems(state, log).length)
   const isFullScreen = isLogFullScreen(state)
-  const { columns, rows } = bodySize(state, isFullScreen)
+  const { columns, rows } = bodySize(state.ui.size, isFullScreen)
   return isFullScreen
     ? { columns, rows: Math.max(1, rows - 1 - problemRows) }
     : { columns: columns - BORDER_COLUMNS, rows: Math.max(1, rows - BORDER_ROWS - problemRows) }

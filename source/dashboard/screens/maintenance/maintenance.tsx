@@ -8,7 +8,8 @@ import {
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
 import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
+import type { Area } from '../../components/area.ts'
+import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Passages } from '../../components/passages.tsx'
@@ -34,7 +35,7 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow, listRows } from '../panels/rows.ts'
+import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { listNodesToCheck } from './maintenance-inputs.ts'
 import { listMaintainedNodes, type MaintenanceRow } from './maintenance-rows.ts'
@@ -72,7 +73,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
       minWidth: 12,
       sortBy: ({ name }) => name,
       nameOf: ({ name }) => name,
-      cell: ({ name, entry }) => span(`${name}${entry?.isSelf ? ' *' : ''}`, STRONG),
+      cell: ({ name, entry }) => span(`${name}${entry?.isSelf ? ' *' : ''}`),
     },
     { name: 'role', title: 'ROLE', rank: 4, sortBy: ({ entry }) => entry?.node.role ?? '', cell: drawRole },
     {
@@ -123,6 +124,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
   opens: ({ nodeId }) => screenOf({ kind: 'node', id: nodeId }),
   inspects: ({ nodeId }) => ({ kind: 'node', id: nodeId }),
   nodeNeeds: ({ state }) => ({ health: listNodesToCheck(state) }),
+  measure: ({ state, area }) => measureTable(state, area) + measureNow(state, area),
   empty: 'No maintenance running',
   Component: Maintenance,
 }
@@ -136,14 +138,13 @@ function findNodeInTurn({ swarm: { reading, maintenance } }: State): string | nu
 function Maintenance(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const { run } = state.swarm.maintenance
-  const wantedHeight = Math.max(3, listRows(state, MAINTENANCE).length + 1) + BORDER_ROWS
-  const lowerHeight = pane.height - Math.min(wantedHeight, Math.floor(pane.height / 2))
+  const lowerHeight = pane.hasDetails ? measureNow(state, pane) : pane.height - measureTable(state, pane)
   const table = useTable(MAINTENANCE, pane, { below: lowerHeight })
   const manner = run?.maintenance.manner === 'graceful' ? 'graceful' : 'plain'
-  const note = run === null ? table.position : `${manner} drain, by ${run.maintenance.by}`
+  const note = run === null ? '' : `${manner} drain, by ${run.maintenance.by}`
   return (
     <Box flexDirection="column">
-      <Panel {...pane} height={pane.height - lowerHeight} note={note}>
+      <Panel {...pane} height={pane.height - lowerHeight} note={note} position={table.position}>
         <Table {...table} />
       </Panel>
       <Panel width={pane.width} height={lowerHeight} title="Now">
@@ -152,6 +153,17 @@ function Maintenance(pane: PaneProps): ReactNode {
     </Box>
   )
 }
+
+const measureTable = (state: State, { height }: Area): number =>
+  Math.min(measureList(state, MAINTENANCE), Math.floor(height / 2))
+
+/** The height changes in steps, because the checks change with each step of the maintenance. */
+function measureNow(state: State, { width }: Area): number {
+  const rows = typesetterOf(state).layOut(describeNow(state), width - BORDER_COLUMNS).length
+  return BORDER_ROWS + Math.ceil(rows / NOW_STEP_ROWS) * NOW_STEP_ROWS
+}
+
+const NOW_STEP_ROWS = 6
 
 function drawRole({ entry }: MaintenanceRow): Span {
   if (entry === null) return span('')

@@ -7,7 +7,7 @@ import { joinRows, span } from '../../components/text/row.ts'
 import { nodeNames } from '../../components/text/short-names.ts'
 import type { Glyphs } from '../../components/theme/glyphs.ts'
 import type { Look } from '../../components/theme/theme.ts'
-import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import type { MatrixCell, TaskSign } from './matrix.ts'
 import { matrixOf, NO_NODE, TASK_SIGNS } from './matrix.ts'
 import type { MatrixLayout } from './matrix-layout.ts'
@@ -57,15 +57,19 @@ export function useHeading(view: MatrixView, height: number): readonly MatrixLin
 }
 
 const TITLES = {
-  name: [span('SERVICE', STRONG)],
-  withoutNode: [span('NO NODE', STRONG)],
-  sum: [span('RUNNING', STRONG)],
+  name: [span('SERVICE', QUIET)],
+  withoutNode: [span('NO NODE', QUIET)],
+  sum: [span('RUNNING', QUIET)],
 }
 
 const MAX_VERTICAL_NAME_ROWS = 12
 
 /** The states of the nodes, sums of up to three digits, and the legend. */
 const OTHER_ROWS = 6
+
+/** The rows before and after the services, with room for the states of nodes and a longer legend. */
+export const measureFrameRows = ({ hasVerticalNames }: MatrixLayout, longestName: number): number =>
+  hasVerticalNames ? Math.min(longestName, MAX_VERTICAL_NAME_ROWS) + OTHER_ROWS : OTHER_ROWS - 2
 
 /** The range of visible nodes, and the keys that show the others. */
 function formatNodeRange({ cluster, first, nodes }: MatrixView): string {
@@ -88,7 +92,7 @@ export function serviceLine(
   const { cellOf } = matrixOf(cluster)
   const { id } = entry.service
   return {
-    name: [span(name, STRONG)],
+    name: [span(name)],
     cells: nodes.map(({ node }) => cellSpans(cellOf(id, node.id), layout.cellWidth, glyphs)),
     withoutNode: cellSpans(cellOf(id, NO_NODE), NO_NODE_WIDTH, glyphs),
     sum: taskCountSpans(entry),
@@ -107,7 +111,7 @@ function cellSpans(cell: MatrixCell, width: number, glyphs: Glyphs): Row {
 function taskCountSpans(entry: ClusterService): Row {
   const done = isJob(entry.service) ? entry.dockerCounts.completed : entry.running
   const counts = `${done}/${entry.desired}`
-  if (!entry.isBelowTarget) return [span(counts)]
+  if (!entry.isBelowTarget) return [span(counts, entry.desired === 0 ? QUIET : GOOD)]
   return [span(`▲ ${counts}`, entry.running === 0 ? DANGER : WARNING)]
 }
 
@@ -183,8 +187,8 @@ const SIGN_LOOKS: Readonly<Record<TaskSign, Look>> = {
 }
 
 function chooseGlyph(sign: TaskSign, glyphs: Glyphs): string {
-  const { dot, done, leaving, starting, waiting, failed } = glyphs
-  return { running: dot, complete: done, leaving, starting, waiting, lost: NODE_DOWN, failed }[sign]
+  const { dot, done, leaving, halfDot, waiting, cross } = glyphs
+  return { running: dot, complete: done, leaving, starting: halfDot, waiting, lost: NODE_DOWN, failed: cross }[sign]
 }
 
 /** For the node and for its tasks. */

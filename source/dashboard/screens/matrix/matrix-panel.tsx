@@ -8,15 +8,17 @@ import { List, ListRow, ListRows } from '../../components/table/list.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
 import { textWidth } from '../../components/text/cells.ts'
 import { joinRows, mergeSpans, type Row, span, textOfRow } from '../../components/text/row.ts'
+import { measureNodeNames } from '../../components/text/short-names.ts'
 import { PLAIN } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { SERVICES } from '../services/services.tsx'
 import { matrixColumns } from './matrix.ts'
 import { type MatrixLayout, NO_NODE_WIDTH, SUM_WIDTH } from './matrix-layout.ts'
 import type { MatrixLine, MatrixView } from './matrix-lines.ts'
-import { serviceLine, sumLines, useHeading, useLegend } from './matrix-lines.ts'
+import { measureFrameRows, serviceLine, sumLines, useHeading, useLegend } from './matrix-lines.ts'
 
 /** A row for each service, a column for each node, a sign for each task. */
 export const MATRIX: PanelDefinition<ClusterService, 'matrix'> = {
@@ -32,6 +34,8 @@ export const MATRIX: PanelDefinition<ClusterService, 'matrix'> = {
   columns: SERVICES.columns ?? [],
   opens: ({ service }) => screenOf({ kind: 'service', id: service.id }),
   inspects: ({ service }) => ({ kind: 'service', id: service.id }),
+  measure: ({ state }) =>
+    BORDER_ROWS + listRows(state, MATRIX).length + measureFrameRows(matrixColumns(state), measureNodeNames(state)),
   empty: 'No services yet: docker service create makes one',
   Component: MatrixPanel,
 }

@@ -2,16 +2,21 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import { type AddressUse, findAddressUse, isNearlyFull } from '../../../swarm/cluster/address-use.ts'
-import { formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
 import { type Network, readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { fact } from '../../components/facts/fact.ts'
 import { type Span, span } from '../../components/text/row.ts'
-import { DANGER, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { labelFacts } from '../panels/label-facts.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
+import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfNetwork } from '../resources/used-by.ts'
 import { usedByColumn } from '../resources/used-by-column.ts'
@@ -51,7 +56,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       minWidth: 12,
       sortBy: ({ network }) => network.name,
       nameOf: ({ network }) => network.name,
-      cell: ({ network }) => span(network.name, STRONG),
+      cell: ({ network }) => span(network.name),
     },
     {
       name: 'driver',
@@ -65,6 +70,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       name: 'scope',
       title: 'SCOPE',
       rank: 4,
+      isMinor: true,
       sortBy: ({ network }) => network.scope,
       cell: ({ network }) => span(network.scope, network.scope === 'swarm' ? PLAIN : QUIET),
     },
@@ -89,6 +95,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       name: 'flags',
       title: 'FLAGS',
       rank: 5,
+      isMinor: true,
       minWidth: 10,
       isOptional: true,
       sortBy: ({ network }) => networkFlags(network).join(' '),
@@ -99,6 +106,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       name: 'id',
       title: 'ID',
       rank: 6,
+      isMinor: true,
       minWidth: 12,
       sortBy: ({ network }) => network.id,
       cell: ({ network }) => span(network.id.slice(0, 12), QUIET),
@@ -107,20 +115,40 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       name: 'labels',
       title: 'LABELS',
       rank: 7,
+      isMinor: true,
       minWidth: 12,
       isOptional: true,
       sortBy: ({ network }) => labelField(network.labels),
-      cell: ({ network }) => span(formatLabels(network.labels), QUIET),
+      cell: ({ network }) => span(formatOwnLabels(network.labels), QUIET),
     },
   ],
   opens: ({ network }) => ({ kind: 'inspect', ref: { kind: 'network', id: network.id } }),
   inspects: ({ network }) => ({ kind: 'network', id: network.id }),
   empty: 'No networks yet: docker network create --driver overlay makes one',
+  measure: ({ state, area }) => measureWithStatus(state, NETWORKS, { kind: 'networks' }, area),
   Component: Networks,
 }
 
 function Networks(pane: PaneProps): ReactNode {
   return <ResourceTable panel={NETWORKS} pane={pane} resource={{ kind: 'networks' }} />
+}
+
+export function networkRowFacts(state: State, row: NetworkRow): readonly Fact[] {
+  const { network, addresses } = row
+  const flags = networkFlags(network).join(', ')
+  return [
+    fact(
+      'driver',
+      span(network.driver),
+      span(network.scope === 'swarm' ? '  between the nodes' : '  on one engine', QUIET),
+    ),
+    fact('subnets', span(subnetsOf(network) || 'none')),
+    ...(addresses === null ? [] : [fact('free IPs', drawFreeAddresses(row))]),
+    ...(flags === '' ? [] : [fact('flags', span(flags))]),
+    fact('created', span(formatAge(network.createdAt, swarmNow(state)) || 'unknown')),
+    fact('ID', span(network.id)),
+    ...labelFacts('Labels', network.labels),
+  ]
 }
 
 function drawFreeAddresses({ addresses }: NetworkRow): Span {

@@ -20,39 +20,57 @@ import type { FactPart } from '../../components/facts/fact.ts'
 import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import type { Look } from '../../components/theme/theme.ts'
-import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
-import { currentView, screenOf } from '../../state/screen.ts'
+import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { labelFacts } from '../panels/label-facts.ts'
+import { findShownNodeId } from '../shown-service.ts'
 import { healthFacts } from './health-facts.ts'
 import { measureNodeStateAgeMs } from './node-state-age.ts'
 
 /** The page about a node: status, health, tasks, resources, labels and engine. */
 export function nodeFacts(state: State): readonly Fact[] {
-  const { ref } = currentView(state).screen
+  const nodeId = findShownNodeId(state) ?? ''
   const cluster = state.swarm.reading?.cluster
-  if (ref?.kind !== 'node' || cluster === undefined) return []
-  const entry = cluster.nodeById.get(ref.id)
-  if (entry === undefined) return []
+  const entry = cluster?.nodeById.get(nodeId)
+  if (cluster === undefined || entry === undefined) return []
   return factsOf(
     entry,
     cluster,
-    state.swarm.statusTimes.nodes[ref.id],
-    roundToSeconds(measureNodeStateAgeMs(state, ref.id) ?? 0),
+    state.swarm.statusTimes.nodes[nodeId],
+    roundToSeconds(measureNodeStateAgeMs(state, nodeId) ?? 0),
     state.swarm.statusTimes.leader,
     roundToSeconds(displayNow(state)),
     roundToSeconds(swarmNow(state)),
-    findResource(state, ref),
-    findNodeUsage(state, ref.id),
-    findAllHealth(state).get(ref.id),
-    findNodeProblem(state, ref.id, 'health'),
+    findResource(state, { kind: 'node', id: nodeId }),
+    findNodeUsage(state, nodeId),
+    findAllHealth(state).get(nodeId),
+    findNodeProblem(state, nodeId, 'health'),
     state.settings.bindings,
     state.past === null,
   )
+}
+
+/** The facts that need no further request, without the ages that count seconds: each would cost a frame. */
+export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluster): readonly Fact[] {
+  const health = findAllHealth(state).get(entry.node.id)
+  return [
+    ...statusFacts(entry, undefined, 0, null, 0),
+    ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
+    ...taskFacts(entry, cluster),
+    // A column has no room for the free amounts.
+    ...resourceFacts(entry, cluster, null, findNodeUsage(state, entry.node.id)).map(line => ({
+      ...line,
+      parts: line.parts.slice(0, 3),
+    })),
+    ...labelFacts('Labels', entry.node.labels),
+    ...engineFacts(entry),
+  ]
 }
 
 /** The page shows ages in seconds, so the cached facts are valid for a whole second. */
@@ -79,8 +97,9 @@ const factsOf = memoizeLast(
     ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
     ...resourceFacts(entry, cluster, resource, usage),
-    ...labelFacts('Labels', 'label', entry.node.labels),
-    ...engineFacts(entry, resource),
+    ...labelFacts('Labels', entry.node.labels),
+    ...engineFacts(entry),
+    ...pluginFacts(resource),
     ...ageFacts(entry, now),
   ],
 )
@@ -206,37 +225,45 @@ function resourceFacts(
   const used = usage === null ? null : sumUsage(usage)
   const details = detailsOf(resource)
   return [
-    heading('Resources', span(`  reserved${used === null ? '' : ' and used'} by tasks`, QUIET)),
-    amountFact('CPU', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
-    ...(used === null ? [] : [usedFact('CPU used', used.nanoCpus, capacity.nanoCpus, formatCores)]),
-    amountFact('memory', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
-    ...(used === null ? [] : [usedFact('memory used', used.memoryBytes, capacity.memoryBytes, formatMemory)]),
+    heading('Resources', span('  of tasks', QUIET)),
+    amountFact('CPU reserved', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
+    ...(used === null ? [] : [usedFact('CPU in use', used.nanoCpus, capacity.nanoCpus, formatCores, CPU_LOOK)]),
+    amountFact('memory reserved', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
+    ...(used === null
+      ? []
+      : [usedFact('memory in use', used.memoryBytes, capacity.memoryBytes, formatMemory, MEMORY_LOOK)]),
     ...genericResourceFacts(details?.genericResources ?? [], entry, cluster),
   ]
 }
 
 function amountFact(label: string, reserved: number, capacity: number, format: (amount: number) => string): Fact {
-  if (capacity === 0) return fact(label, span(`${format(reserved)} reserved, total unknown`))
+  if (capacity === 0) return fact(label, span(`${format(reserved)}, total unknown`))
   const share = reserved / capacity
-  const look: Look = share > 0.9 ? WARNING : GOOD
+  const look: Look = share > 0.9 ? WARNING : QUIET
   const free = reserved > capacity ? 'over' : 'free'
   return fact(
     label,
     meter(share, look),
     span(`${formatPercent(share).padStart(4)}  `, share > 0.9 ? WARNING : PLAIN),
-    span(`${format(reserved)} of ${format(capacity)} reserved, `),
-    span(`${format(Math.abs(capacity - reserved))} ${free}`, STRONG),
+    span(`${format(reserved)} of ${format(capacity)}`),
+    span(`  ${format(Math.abs(capacity - reserved))} ${free}`, STRONG),
   )
 }
 
-function usedFact(label: string, used: number | null, capacity: number, format: (amount: number) => string): Fact {
+function usedFact(
+  label: string,
+  used: number | null,
+  capacity: number,
+  format: (amount: number) => string,
+  look: Look,
+): Fact {
   if (used === null) return fact(label, span('not reported', QUIET))
-  if (capacity === 0) return fact(label, span(`${format(used)} used`))
+  if (capacity === 0) return fact(label, span(format(used)))
   const share = used / capacity
   return fact(
     label,
-    meter(share, share > 0.9 ? WARNING : GOOD),
-    span(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)} used`),
+    meter(share, share > 0.9 ? WARNING : look),
+    span(`${formatPercent(share).padStart(4)}  ${format(used)} of ${format(capacity)}`),
   )
 }
 
@@ -253,29 +280,14 @@ function genericResourceFacts(
       ({ serviceId }) => cluster.serviceById.get(serviceId)?.service.settings.genericReservations ?? [],
     )
     const reserved = sum(reservations.filter(reservation => reservation.kind === kind).map(({ count }) => count))
-    return amountFact(kind, reserved, capacity, String)
+    return amountFact(`${kind} reserved`, reserved, capacity, String)
   })
 }
 
 const detailsOf = (resource: Resource | null) =>
   resource === null || resource.receivedAt === null ? null : readNodeDetails(resource.value)
 
-function labelFacts(title: string, label: string, labels: Readonly<Record<string, string>>): readonly Fact[] {
-  const entries = Object.entries(labels)
-  if (entries.length === 0) return [heading(title), fact(`${label}s`, span('none', QUIET))]
-  return [
-    heading(title),
-    ...entries.map(([name, value]) => ({
-      id: `${label} ${name}`,
-      label: name,
-      parts: [span(value === '' ? '(no value)' : maskSetting(name, value), value === '' ? QUIET : PLAIN)],
-      copies: value === '' ? name : `${name}=${maskSetting(name, value)}`,
-    })),
-  ]
-}
-
-function engineFacts({ node }: ClusterNode, resource: Resource | null): readonly Fact[] {
-  const details = detailsOf(resource)
+function engineFacts({ node }: ClusterNode): readonly Fact[] {
   return [
     heading('Engine'),
     fact('engine', span(node.engineVersion || 'unknown')),
@@ -287,8 +299,12 @@ function engineFacts({ node }: ClusterNode, resource: Resource | null): readonly
         parts: [span(`${name}=${maskSetting(name, value)}`)],
       })),
     ),
-    ...(details === null ? [unreadPluginsFact(resource)] : detailFacts(details)),
   ]
+}
+
+function pluginFacts(resource: Resource | null): readonly Fact[] {
+  const details = detailsOf(resource)
+  return details === null ? [unreadPluginsFact(resource)] : detailFacts(details)
 }
 
 function unreadPluginsFact(resource: Resource | null): Fact {

@@ -4,11 +4,12 @@ import { useDashboardState } from '../../components/contexts.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { factsDetail } from '../details/details.tsx'
 import { factsPanel } from '../panels/facts-panel.tsx'
 import { findPanelNamed, placeSideBySide, summaryHeight, WIDE_COLUMNS } from '../panels/layout.ts'
-import type { PanelDefinition, ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
-import { Panes } from '../panels/panes.tsx'
+import type { PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { findShownNodeId } from '../shown-service.ts'
+import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { nodeFacts } from './node-facts.ts'
 import { NodeSummary } from './node-summary.tsx'
@@ -34,19 +35,17 @@ export const NODE_SCREEN = {
   needs: ({ screen }) => (screen.ref?.kind === 'node' ? [screen.ref] : []),
   exists: ({ ref }, cluster) => ref?.kind === 'node' && cluster.nodeById.has(ref.id),
   layout: layoutNode,
-  Component: NodeScreen,
+  Summary: ShownNodeSummary,
+  details: (state, shown) => [
+    ...selectedTaskDetails(state, shown),
+    ...(shown.includes(NODE_DETAILS.name) ? [] : [factsDetail(state, 'Details', nodeFacts(state))]),
+  ],
 } as const satisfies ScreenDefinition
 
-function NodeScreen({ body }: ScreenProps): ReactNode {
+function ShownNodeSummary({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
   const entry = state.swarm.reading?.cluster.nodeById.get(findShownNodeId(state) ?? '')
-  const { top, bands } = layoutNode(state, body)
-  return (
-    <>
-      {entry !== undefined && <NodeSummary entry={entry} height={top} />}
-      <Panes bands={bands} />
-    </>
-  )
+  return entry === undefined ? null : <NodeSummary entry={entry} height={height} />
 }
 
 function layoutNode(state: State, body: Area): ScreenLayout {

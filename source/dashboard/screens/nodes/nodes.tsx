@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { formatPercent } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
 import { readLock } from '../../../operations/maintenance/lock.ts'
@@ -12,15 +13,20 @@ import {
 } from '../../../swarm/cluster/docker-format.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import { meterRow } from '../../components/meter.ts'
 import { Panel, useFooter } from '../../components/panel.tsx'
 import { MEASURED_ROWS } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
 import type { Passage } from '../../components/text/passage.ts'
-import { type Span, span } from '../../components/text/row.ts'
+import type { Row } from '../../components/text/row.ts'
+import { addMargins, type Span, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
 import {
   availabilityLook,
+  CPU_LOOK,
   DANGER,
   GOOD,
+  MEMORY_LOOK,
   nodeStateLook,
   PLAIN,
   QUIET,
@@ -53,9 +59,10 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
     name,
     node: name,
     state: node.state,
-    availability: node.availability,
+    availability: AVAILABILITY_WORDS[node.availability],
     role: node.role,
     image: node.engineVersion,
+    address: node.address,
     label: labelField(node.labels),
     problem: formatProblem(state, node.id),
   }),
@@ -164,6 +171,9 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
   Component: Nodes,
 }
 
+/** The overview says `Drained` and `Paused`. */
+const AVAILABILITY_WORDS = { active: 'active', pause: 'paused', drain: 'drained' } as const
+
 function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
   return {
     name,
@@ -176,17 +186,32 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
     sortBy: (entry, state) =>
       findUsedShare(state, entry, resource) ??
       (isOwnScreen(state) ? -1 : entry.reserved[resource] / (entry.node.capacity[resource] || 1)),
-    cell: (entry, { state }) => drawUsedShare(state, entry, resource),
+    cell: (entry, { state }) => drawUsage(state, entry, resource),
   }
 }
 
+/** A wide terminal has room for a meter. */
+function drawUsage(state: State, entry: ClusterNode, resource: keyof Usage): Span | Row {
+  const share = findUsedShare(state, entry, resource)
+  if (share === null || state.ui.size.columns < MIN_COLUMNS_FOR_METERS) return drawUsedShare(state, entry, resource)
+  const look = resource === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK
+  return meterRow(typesetterOf(state), { share, label: formatPercent(share), look }, METER_WIDTH)
+}
+
+const MIN_COLUMNS_FOR_METERS = 140
+const METER_WIDTH = 15
+
 function Nodes(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const selected = isOwnScreen(state) && pane.height >= MIN_HEIGHT_WITH_USAGE ? findSelectedRow(state, NODES) : null
+  const selected = !pane.hasDetails && pane.height >= MIN_HEIGHT_WITH_USAGE ? findSelectedRow(state, NODES) : null
   const footer = useFooter(selected === null ? [] : describeUsage(state, selected), MAX_USAGE_ROWS)
+  // The details may have no room for these numbers.
+  const entry = pane.hasDetails ? findSelectedRow(state, NODES) : null
+  const used = entry === null ? [] : drawReservedAndUsed(state, entry)
+  const caption = used.length === 0 ? [] : addMargins(used)
   const table = useTable(NODES, pane, { below: footer.length })
   return (
-    <Panel {...pane} note={notePartialOrder(state, NODES)} position={table.position} footer={footer}>
+    <Panel {...pane} note={notePartialOrder(state, NODES)} position={table.position} caption={caption} footer={footer}>
       <Table {...table} />
     </Panel>
   )

@@ -22,7 +22,7 @@ import type { JournalEntry } from '../../state/observations.ts'
 import { findOperationScreen } from '../events/event-target.ts'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow } from '../panels/rows.ts'
+import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProgressBar } from './progress-row.ts'
 import { formatTrackedProgress, type TrackedOperation, trackedOperations } from './tracked-operations.ts'
@@ -103,16 +103,20 @@ export const OPERATIONS_PANEL: PanelDefinition<OperationRow, 'operations'> = {
   ],
   opens: ({ operation }, { swarm: { reading } }) =>
     operation === null || reading === null ? null : findOperationScreen(operation, reading.cluster),
-  empty: 'No operations yet',
+  measure: ({ state }) => measureList(state, OPERATIONS_PANEL, 4),
+  empty: 'No operations yet: drains, updates and your other changes appear here',
   Component: Operations,
 }
 
 function Operations(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const { layOut } = useTypesetter()
-  const selected = pane.height < MIN_HEIGHT_WITH_DETAILS ? null : findSelectedRow(state, OPERATIONS_PANEL)
+  const selected =
+    pane.hasDetails || pane.height < MIN_HEIGHT_WITH_DETAILS ? null : findSelectedRow(state, OPERATIONS_PANEL)
   const details =
-    selected === null ? [] : cutRows(layOut(describeRow(selected), listWidth(pane)), Math.floor(pane.height / 2))
+    selected === null
+      ? []
+      : cutRows(layOut([BLANK_LINE, ...describeOperationRow(selected)], listWidth(pane)), Math.floor(pane.height / 2))
   const table = useTable(OPERATIONS_PANEL, pane, { below: details.length })
   return (
     <Panel {...pane} position={table.position}>
@@ -173,10 +177,9 @@ function drawTime({ at, tracked }: OperationRow, { state }: CellContext): Span {
 }
 
 /** An operation in full. */
-function describeRow({ name, state, text, command, tracked }: OperationRow): readonly Passage[] {
+export function describeOperationRow({ name, state, text, command, tracked }: OperationRow): readonly Passage[] {
   const steps = tracked?.sequence?.sequence.operations.map(formatOperation) ?? []
   return [
-    BLANK_LINE,
     { text: `${name}: ${state}`, look: STRONG },
     ...(text === '' ? [] : [{ text, look: STATE_LOOKS[state] }]),
     ...(steps.length === 0 ? [] : [{ text: `in this order: ${formatList(steps)}`, look: QUIET }]),

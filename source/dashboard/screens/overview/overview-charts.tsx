@@ -2,6 +2,7 @@ import type { ReactNode } from 'react'
 import { formatPercent } from '../../../basics/amounts.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { AreaChart, countAreaPoints } from '../../components/chart/area-chart.tsx'
+import { COUNT, roundUp } from '../../components/chart/value-axis.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
@@ -38,7 +39,7 @@ const CPU_CHART = chartPanel('cpu-chart', 'CPU in use', usageCurve('usedCpu', CP
 const MEMORY_CHART = chartPanel('memory-chart', 'Memory in use', usageCurve('usedMemory', MEMORY_LOOK))
 const TASKS_CHART = chartPanel('tasks-chart', 'Running tasks', {
   numberOf: ({ running }) => running,
-  topOf: highest => Math.max(1, highest),
+  topOf: highest => roundUp(COUNT, highest),
   unit: '',
   look: GOOD,
   note: ({ swarm: { reading } }) =>
@@ -48,7 +49,7 @@ const TASKS_CHART = chartPanel('tasks-chart', 'Running tasks', {
 function usageCurve(name: 'usedCpu' | 'usedMemory', look: Look): Curve {
   return {
     numberOf: point => (point[name] === undefined ? null : point[name] * 100),
-    topOf: highest => [10, 25, 50].find(top => top >= highest) ?? 100,
+    topOf: highest => [10, 25, 50, 75].find(top => top >= highest) ?? 100,
     unit: '%',
     look,
     note: state => {

@@ -36,7 +36,6 @@ import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
 import { useTable } from '../panels/use-list.ts'
 import type { Problems } from '../problems/problems.ts'
 import { problemsOf } from '../problems/problems.ts'
-import { hasReservations } from '../trends/reserved.tsx'
 import { findShownUsage } from '../usage/node-usage.ts'
 import { isSortedByUsage, listAllNodes } from '../usage/usage-table.ts'
 import { listCharts } from './overview-charts.tsx'
@@ -107,9 +106,13 @@ function findMeterKind(state: State, shown: readonly ClusterNode[]): MeterKind {
   const up = shown.filter(({ node }) => node.state !== 'down')
   const measuredCount = up.filter(({ node }) => findShownUsage(state, node.id) !== null).length
   if (measuredCount > 0) return measuredCount === up.length ? 'used' : 'mixed'
-  const cluster = state.swarm.reading?.cluster
-  return cluster !== undefined && hasReservations(cluster) ? 'reserved' : 'none'
+  return state.swarm.reading?.cluster.nodes.some(hasReservations) ? 'reserved' : 'none'
 }
+
+const hasReservations = ({ node, reserved }: ClusterNode): boolean =>
+  node.state === 'ready' &&
+  node.capacity.nanoCpus + node.capacity.memoryBytes > 0 &&
+  reserved.nanoCpus + reserved.memoryBytes > 0
 
 /** Says how to measure, or why a node reports nothing. The list of nodes has the whole reason. */
 function explainMeters(state: State, shown: readonly ClusterNode[], meters: MeterKind): Row {

@@ -1,22 +1,19 @@
 import type { ReactNode } from 'react'
-import { memoize, memoizeLast } from '../../../basics/memoize.ts'
-import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
-import { formatCompletions, formatImage, formatRatio } from '../../../swarm/cluster/docker-format.ts'
-import { findUpdateSlots, isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import { memoizeLast } from '../../../basics/memoize.ts'
+import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { formatCompletions, formatRatio, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
 import { COLUMN_GAP } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
-import type { TaskCounts } from '../../components/task-signs.ts'
-import { taskSignsRow } from '../../components/task-signs.ts'
 import type { Row, Span } from '../../components/text/row.ts'
 import { addMargins, span } from '../../components/text/row.ts'
 import type { Typesetter } from '../../components/text/typesetter.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
-import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../panels/column.ts'
@@ -25,6 +22,7 @@ import { findSelectedRow } from '../panels/rows.ts'
 import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
 import { useTable } from '../panels/use-list.ts'
 import { problemsOf } from '../problems/problems.ts'
+import { countMostTasks, drawServiceSigns } from '../services/service-signs.ts'
 import { drawUpdate, formatChangingTasks, lookOfService, SERVICES } from '../services/services.tsx'
 
 /** The services on the overview, with a sign for each task. */
@@ -77,13 +75,13 @@ const MIN_WIDTH_WITH_BOTH_NOTES = 56
 
 /** A table without room for changes has one in its border: that of the selected service, or else the first. */
 function noteChange(state: State, rows: readonly ClusterService[], width: number): Row {
-  const { measure, keepEnds } = typesetterOf(state)
+  const { measure, keepName } = typesetterOf(state)
   const selected = findSelectedRow(state, SERVICES)
   const isChanging = (entry: ClusterService) => isUpdating(entry.service) || formatChangingTasks(entry, state) !== ''
   const entry = selected !== null && isChanging(selected) ? selected : rows.find(isChanging)
   if (entry === undefined) return []
   const change = drawChange(entry, { state, isNarrow: true })
-  return addMargins([span(`${keepEnds(entry.service.name, width - measure(change.text) - 1)} `), change])
+  return addMargins([span(`${keepName(entry.service.name, width - measure(change.text) - 1)} `), change])
 }
 
 function noteTasks(state: State): Row {
@@ -105,7 +103,7 @@ function chooseColumns(state: State, width: number): readonly Column<ClusterServ
   const ofList = (...names: readonly string[]) => (SERVICES.columns ?? []).filter(({ name }) => names.includes(name))
   const tasks: readonly Column<ClusterService>[] = [
     { name: 'replicas', title: 'REPLICAS', narrowTitle: 'TASKS', rank: 1, isRight: true, cell: drawRatio },
-    { name: 'signs', rank: 2, fixedWidth: signsWidth, cell: entry => drawTaskSigns(state, entry, signsWidth) },
+    { name: 'signs', rank: 2, fixedWidth: signsWidth, cell: entry => drawServiceSigns(state, entry, signsWidth) },
   ]
   const changes: readonly Column<ClusterService>[] =
     spare - signsWidth >= MIN_SPARE_FOR_CHANGES
@@ -120,7 +118,7 @@ function chooseColumns(state: State, width: number): readonly Column<ClusterServ
             cell: drawChangeOrMode,
           },
         ]
-      : [{ name: 'image', title: 'IMAGE', rank: 3, minWidth: changeWidth, keepsEnds: true, cell: drawChangeOrImage }]
+      : [{ name: 'image', title: 'IMAGE', rank: 3, minWidth: changeWidth, isImage: true, cell: drawChangeOrImage }]
   return [
     ...ofList('name').map(column => ({
       ...column,
@@ -140,10 +138,6 @@ const COUNTED_SIGNS_WIDTH = 10
 /** A name is cut to this before the signs are left out. */
 const READABLE_NAME_WIDTH = 20
 const MIN_SPARE_FOR_CHANGES = 32
-
-const countMostTasks = memoize((services: readonly ClusterService[]): number =>
-  services.reduce((most, { desired }) => Math.max(most, desired), 0),
-)
 
 function drawRatio(entry: ClusterService, { state }: CellContext): Span {
   const { id } = entry.service
@@ -169,21 +163,5 @@ function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {
 function drawChangeOrImage(entry: ClusterService, context: CellContext): Span {
   const change = drawChange(entry, context)
   const isDone = entry.service.update?.state === 'completed' && change.look === QUIET
-  return change.text === '' || isDone ? span(formatImage(entry.service.image).replace(/^.*\//, '')) : change
+  return change.text === '' || isDone ? span(formatShortImage(entry.service.image)) : change
 }
-
-function drawTaskSigns(state: State, entry: ClusterService, width: number): Row {
-  return lacksTasks(state) ? [] : taskSignsRow(countTasks(entry), typesetterOf(state).glyphs, width)
-}
-
-const countTasks = memoize((entry: ClusterService): TaskCounts => {
-  const old = new Set(findUpdateSlots(entry).flatMap(({ slot, stage }) => (stage === 'new' ? [] : [slot])))
-  const kinds = entry.slots.flatMap((slot): readonly (keyof TaskCounts)[] => {
-    if (slot.isRunning) return [old.has(slot) ? 'old' : 'running']
-    if (slot.downReason === null) return []
-    return [slot.downReason.kind === 'on-down-node' ? 'lost' : hasStopped(slot.downReason) ? 'failing' : 'starting']
-  })
-  return Object.fromEntries([...Map.groupBy(kinds, kind => kind)].map(([kind, all]) => [kind, all.length]))
-})
-
-const hasStopped = ({ kind }: DownReason): boolean => kind === 'failing' || kind === 'ended'

@@ -4,6 +4,7 @@ import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { EVENTS } from '../events/events.tsx'
+import { EVENTS_BELOW } from '../events/recent-events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
 import { placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
@@ -11,7 +12,6 @@ import { SERVICES } from '../services/services.tsx'
 import { countSlots } from '../slots/other-slots.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
 import { listCharts } from './overview-charts.tsx'
-import { OVERVIEW_EVENTS } from './overview-events.tsx'
 import { measureChartsBelowNodes, measureNarrowNodes, OVERVIEW_NODES } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
 import { PROBLEMS } from './problems-panel.tsx'
@@ -87,18 +87,18 @@ function placeRest(state: State, { width, height }: Area, hasCharts: boolean): r
   const left = height - slotsHeight
   const wantsEvents = currentView(state).focus === EVENTS.name
   if (left < MIN_BAND_HEIGHT || lacksTasks(state))
-    return [[placeAlone(wantsEvents ? OVERVIEW_EVENTS : SLOTS, { width, height })]]
+    return [[placeAlone(wantsEvents ? EVENTS_BELOW : SLOTS, { width, height })]]
   const slots = [placeAlone(SLOTS, { width, height: slotsHeight })]
   const charts = hasCharts ? listCharts(state) : []
   if (charts.length > 0 && left >= CHART_HEIGHT + MIN_BAND_HEIGHT + 2) {
-    const events = [placeAlone(OVERVIEW_EVENTS, { width, height: left - CHART_HEIGHT })]
+    const events = [placeAlone(EVENTS_BELOW, { width, height: left - CHART_HEIGHT })]
     return [slots, shareWidth(charts, { width, height: CHART_HEIGHT }), events]
   }
   const hasRoomForBoth = width >= MIN_COLUMNS_FOR_EVENTS_BESIDE
   if (charts.length === 0 || (wantsEvents && !hasRoomForBoth))
-    return [slots, [placeAlone(OVERVIEW_EVENTS, { width, height: left })]]
+    return [slots, [placeAlone(EVENTS_BELOW, { width, height: left })]]
   const chartsWidth = hasRoomForBoth ? Math.floor(width * 0.55) : width
-  const events = hasRoomForBoth ? [placeAlone(OVERVIEW_EVENTS, { width: width - chartsWidth, height: left })] : []
+  const events = hasRoomForBoth ? [placeAlone(EVENTS_BELOW, { width: width - chartsWidth, height: left })] : []
   return [slots, [...shareWidth(charts, { width: chartsWidth, height: left }), ...events]]
 }
 

@@ -68,3 +68,6 @@ export function toTableColumns<T>(columns: readonly Column<T>[], context: CellCo
     }
   })
 }
+
+/** From this width on, headings and errors are those of the docker CLI. */
+export const MIN_WIDTH_FOR_DOCKER_TITLES = 100

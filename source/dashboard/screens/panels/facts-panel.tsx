@@ -7,14 +7,14 @@ import { Panel, useFooter } from '../../components/panel.tsx'
 import type { Row } from '../../components/text/row.ts'
 import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from './panel.ts'
-import { findSelectedRow, listRows } from './rows.ts'
+import { findSelectedRow, listRows, measureList } from './rows.ts'
 import { useList } from './use-list.ts'
 
 type PageOptions<Name extends string> = Pick<PanelDefinition<Fact, Name>, 'name' | 'title' | 'empty'> &
   Partial<
     Pick<
       PanelDefinition<Fact, Name>,
-      'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'Component'
+      'longTitle' | 'command' | 'keys' | 'needs' | 'nodeNeeds' | 'inspects' | 'taskOf' | 'measure' | 'Component'
     >
   > & {
     readonly facts: (state: State) => readonly Fact[]
@@ -31,6 +31,7 @@ export function factsPanel<Name extends string>(options: PageOptions<Name>): Pan
     fieldsOf: fact => ({ name: `${fact.label} ${textOfFact(fact)}` }),
     opens: ({ opens }) => opens ?? null,
     copies: fact => fact.copies ?? fact.command ?? textOfFact(fact),
+    measure: ({ state }) => measureList(state, panel) + WHOLE_FACT_ROWS,
     Component: pane => <FactsPage panel={panel} pane={pane} hasNodeNames={hasNodeNames} />,
     ...rest,
   }
@@ -53,10 +54,12 @@ export function FactsPage({ panel, pane, hasNodeNames = false, note = [], footer
   const whole = useFooter(useWholeFact(listRows(state, panel), selected), Math.floor(height / 2))
   const list = useList(panel, pane, { below: whole.length + footer.length })
   return (
-    <Panel {...pane} note={note.length > 0 ? note : list.position} footer={[...whole, ...footer]}>
+    <Panel {...pane} note={note} position={list.position} footer={[...whole, ...footer]}>
       <Facts {...list} marks={[]} hasNodeNames={hasNodeNames} />
     </Panel>
   )
 }
 
 const MIN_HEIGHT_WITH_WHOLE = 9
+/** Room for a selected fact that is longer than its line. */
+export const WHOLE_FACT_ROWS = 2

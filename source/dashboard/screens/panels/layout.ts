@@ -74,3 +74,15 @@ export function shareWidth(panels: readonly PanelDefinition[], { width, height }
   const edgeOf = (index: number) => Math.round((width * index) / panels.length)
   return panels.map((panel, index) => placeAlone(panel, { width: edgeOf(index + 1) - edgeOf(index), height }))
 }
+
+/** Shares `total` rows: small wishes are met, and the others get equal parts of the rest. */
+export function shareFairly(wishes: readonly number[], total: number): readonly number[] {
+  const shares = wishes.map(() => 0)
+  let left = total
+  for (const [served, [index, wish]] of [...wishes.entries()].toSorted(([, one], [, other]) => one - other).entries()) {
+    const share = Math.min(wish, Math.floor(left / (wishes.length - served)))
+    shares[index] = share
+    left -= share
+  }
+  return shares
+}

@@ -1,4 +1,4 @@
-import type { ComponentType } from 'react'
+import type { ComponentType, ReactNode } from 'react'
 import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -16,8 +16,8 @@ import type { Column } from './column.ts'
 /** `area`: with the border. */
 export type PanelPlace = { readonly state: State; readonly area: Area }
 
-/** The props of a panel's component, which it passes on to its `<Panel>`. */
-export type PaneProps = Area & { readonly title: Row; readonly isFocused: boolean }
+/** The props of a panel's component, which it passes on to its `<Panel>`. `hasDetails`: they replace its footer. */
+export type PaneProps = Area & { readonly title: Row; readonly isFocused: boolean; readonly hasDetails?: boolean }
 
 /**
  * A part of a screen, with everything that belongs to it. `T`: one of its rows.
@@ -59,6 +59,8 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly needs?: readonly ResourceRef[]
   /** The nodes whose own engines are read while the panel is visible. */
   readonly nodeNeeds?: (place: PanelPlace) => Partial<NodeNeeds>
+  /** The height that shows everything, with the border. Omitted: a line for each row. */
+  readonly measure?: (place: PanelPlace) => number
   /** The scale of the time lines in the panel. */
   readonly timeScale?: (place: PanelPlace) => TimeScale
   /** The panel is shown while the tasks of a large swarm are still being read. Others only say that. */
@@ -92,15 +94,24 @@ export type PlacedPanel = {
   readonly panel: PanelDefinition
   readonly area: Area
   readonly tabs: readonly PanelDefinition[]
+  /** In the rows that the panel does not need, below its area. */
+  readonly details?: readonly PlacedDetail[]
 }
+
+/** A panel about the selected row. It cannot have the focus. `measure`: the height that shows everything. */
+export type Detail = {
+  readonly name: string
+  readonly measure: (width: number) => number
+  readonly draw: (area: Area) => ReactNode
+}
+
+export type PlacedDetail = { readonly detail: Detail; readonly height: number }
 
 /** Panels side by side, all of one height. Bands follow each other from top to bottom. */
 export type Band = readonly PlacedPanel[]
 
 /** Drawing, clicks and the requests to nodes use the same layout. `top`: the rows above the panels, for a summary. */
 export type ScreenLayout = { readonly top: number; readonly bands: readonly Band[] }
-
-export type ScreenProps = { readonly body: Area }
 
 export type ScreenDefinition = {
   readonly name: string
@@ -111,13 +122,21 @@ export type ScreenDefinition = {
   readonly keys?: readonly KeyGroup[]
   /** The name of the panel that has the focus first. Omitted: the first one. */
   readonly firstFocus?: string
+  readonly firstSorts?: View['sorts']
+  /** Changes the view with which the screen opens. `view`: the saved one, or a new one. */
+  readonly adjustView?: (view: View, state: State) => View
   readonly needs?: (view: View) => readonly ResourceRef[]
   /** Whether the object of the screen is in this reading. If not, a message replaces the screen. */
   readonly exists?: (screen: ScreenRef, cluster: Cluster) => boolean
   /** Omitted: the first panel fills the body. */
   readonly layout?: (state: State, body: Area) => ScreenLayout
-  /** Renders `layout`, and the parts above its panels. */
-  readonly Component?: ComponentType<ScreenProps>
+  /** Fills the `top` rows of the layout. */
+  readonly Summary?: ComponentType<{ readonly height: number }>
+  /**
+   * Stand below the last panel if that is short, the most important first. Events fill the rest. `shown`: the names of
+   * the visible panels.
+   */
+  readonly details?: (state: State, shown: readonly string[]) => readonly Detail[]
 }
 
 /** The screen that shows one panel. */

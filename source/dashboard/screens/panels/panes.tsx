@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { Fragment } from 'react'
 import { titleWidth } from '../../components/area.ts'
 import { useDashboardState, useWidth, WidthContext } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
@@ -16,14 +17,21 @@ export function Panes({ bands }: { readonly bands: readonly Band[] }): ReactNode
   return bands.map(band => (
     <Box key={band[0]?.panel.name} flexShrink={0}>
       {band.map(placed => (
-        <Pane key={placed.panel.name} {...placed} />
+        <Box key={placed.panel.name} flexDirection="column" flexShrink={0}>
+          <WidthContext value={placed.area.width}>
+            <Pane {...placed} />
+            {placed.details?.map(({ detail, height }) => (
+              <Fragment key={detail.name}>{detail.draw({ width: placed.area.width, height })}</Fragment>
+            ))}
+          </WidthContext>
+        </Box>
       ))}
     </Box>
   ))
 }
 
 /** Renders the component of a panel with its size, its title and its focus. */
-function Pane({ panel, area, tabs }: PlacedPanel): ReactNode {
+function Pane({ panel, area, tabs, details }: PlacedPanel): ReactNode {
   const state = useDashboardState()
   const isFocused = currentView(state).focus === panel.name
   if (lacksTasks(state) && panel.worksWithoutTasks !== true) {
@@ -35,11 +43,8 @@ function Pane({ panel, area, tabs }: PlacedPanel): ReactNode {
       </Panel>
     )
   }
-  return (
-    <WidthContext value={area.width}>
-      <panel.Component {...area} title={panelTitle(state, { panel, tabs }, titleWidth(area))} isFocused={isFocused} />
-    </WidthContext>
-  )
+  const title = panelTitle(state, { panel, tabs }, titleWidth(area))
+  return <panel.Component {...area} title={title} isFocused={isFocused} hasDetails={details !== undefined} />
 }
 
 type SummaryProps = {

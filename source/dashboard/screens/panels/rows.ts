@@ -1,10 +1,14 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
+import { textOfCell } from '../../components/table/place-columns.ts'
 import { type Filter, NO_FILTER, passesFilter, searchesProblems } from '../../state/filter.ts'
 import { currentView, type Sort } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { problemsOf } from '../problems/problems.ts'
+import { MIN_WIDTH_FOR_DOCKER_TITLES } from './column.ts'
 import type { PanelDefinition } from './panel.ts'
+import { isTable } from './panel.ts'
 
 /** The rows as on the screen. */
 export function listRows<T>(state: State, panel: PanelDefinition<T>): readonly T[] {
@@ -57,17 +61,30 @@ function arrangeRows<T>(
   if (filter.terms.length === 0 && sort === undefined) return all
   const isByUsage = panel.columns?.some(({ name, isUsage }) => isUsage && name === sort?.column)
   const { reading, nodeReports } = state.swarm
-  // The texts of problems and the validity of usage depend on time. Other fields can contain the names of nodes.
-  const source = isByUsage || searchesProblems(filter) ? reading : reading?.cluster.snapshot.nodes
+  // Cells, problems and the validity of usage depend on time. Other fields can contain the names of nodes.
+  const searchesCells = filter.terms.length > 0 && all.length <= MAX_SEARCHED_BY_CELLS
+  const source = isByUsage || searchesCells || searchesProblems(filter) ? reading : reading?.cluster.snapshot.nodes
   const cached = arrangedRowsOf(all, problemsOf(state), source, isByUsage ? nodeReports : null)
   const key = JSON.stringify([filter.terms, sort])
   const known = cached.get(key) as readonly T[] | undefined
   if (known !== undefined) return known
-  const passing = all.filter(row => passesFilter(filter, panel.fieldsOf(row, state)))
+  const passing = all.filter(row =>
+    passesFilter(filter, panel.fieldsOf(row, state), () => (searchesCells ? readCells(state, panel, row) : [])),
+  )
   const arranged = sort === undefined ? passing : sortRows(panel, passing, sort, state)
   if (cached.size >= MAX_CACHED) cached.clear()
   cached.set(key, arranged)
   return arranged
+}
+
+/** Drawing more rows would delay each typed character. Only the fields of longer lists are searched. */
+const MAX_SEARCHED_BY_CELLS = 2_000
+
+function readCells<T>(state: State, panel: PanelDefinition<T>, row: T): readonly string[] {
+  const context = { state, isNarrow: state.ui.size.columns < MIN_WIDTH_FOR_DOCKER_TITLES }
+  return (panel.columns ?? []).flatMap(column =>
+    column.cell === undefined || column.isShown?.(state) === false ? [] : textOfCell(column.cell(row, context)),
+  )
 }
 
 /** Keys are pressed more often than rows change. Filter and order can also depend on the other arguments. */
@@ -97,3 +114,9 @@ export const labelField = (labels: Readonly<Record<string, string>>): string =>
   Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
     .join(' ')
+
+/** The height of a panel with a line for each row. `step`: a list that grows by itself gets several lines at once. */
+export function measureList<T>(state: State, panel: PanelDefinition<T>, step = 1): number {
+  const lines = Math.max(1, Math.ceil(listRows(state, panel).length / step) * step)
+  return BORDER_ROWS + Number(isTable(panel)) + lines
+}

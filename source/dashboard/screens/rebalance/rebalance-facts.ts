@@ -10,7 +10,7 @@ import {
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { commandLine, type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { PLAIN, STRONG, weightLook } from '../../components/theme/theme.ts'
+import { GOOD, PLAIN, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'
@@ -55,7 +55,7 @@ function taskCountFact({ node, now, after }: NodeTaskCount, maxTasks: number): F
     id: `node ${node.node.id}`,
     label: node.name,
     parts: [
-      meter(after / maxTasks),
+      meter(after / maxTasks, GOOD),
       span(now === after ? String(now) : `${now} → ${after}`, now === after ? PLAIN : STRONG),
     ],
     opens: screenOf({ kind: 'node', id: node.node.id }),

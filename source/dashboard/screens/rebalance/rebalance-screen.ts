@@ -1,8 +1,10 @@
 import type { Area } from '../../components/area.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { factsDetail, slotsDetail } from '../details/details.tsx'
 import { findPanelNamed, MIN_ROWS_FOR_TWO, placeAlone } from '../panels/layout.ts'
-import type { Band, ScreenDefinition } from '../panels/panel.ts'
+import type { Band, Detail, ScreenDefinition } from '../panels/panel.ts'
+import { findSelectedRow } from '../panels/rows.ts'
 import { REBALANCE } from './rebalance.tsx'
 import { PLACEMENT } from './rebalance-facts.ts'
 
@@ -13,7 +15,16 @@ export const REBALANCE_SCREEN = {
   command: { aliases: ['rb', 'spread'], argument: null, description: 'rebalance tasks across nodes' },
   panels: PANELS,
   layout: (state, body) => ({ top: 0, bands: layoutRebalance(state, body) }),
+  details: (state, shown) => {
+    const entry = findSelectedRow(state, REBALANCE)?.entry
+    return entry === undefined
+      ? []
+      : [...placementDetails(state, shown), ...slotsDetail(`Slots of ${entry.service.name}`, [entry])]
+  },
 } as const satisfies ScreenDefinition
+
+const placementDetails = (state: State, shown: readonly string[]): readonly Detail[] =>
+  shown.includes(PLACEMENT.name) ? [] : [factsDetail(state, 'Placement', PLACEMENT.rows(state))]
 
 /** The services, and below them the placement of the selected one. With few rows, they take turns. */
 function layoutRebalance(state: State, { width, height }: Area): readonly Band[] {

@@ -13,10 +13,11 @@ import { Panel } from '../../components/panel.tsx'
 import { ListRow } from '../../components/table/list.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { span } from '../../components/text/row.ts'
-import { GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 
 /** The services that a rebalance updates, in this order, then those that can be chosen, then all others. */
@@ -42,7 +43,7 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
       minWidth: 12,
       sortBy: ({ entry }) => entry.service.name,
       nameOf: ({ entry }) => entry.service.name,
-      cell: ({ entry }) => span(entry.service.name, STRONG),
+      cell: ({ entry }) => span(entry.service.name),
     },
     {
       name: 'apart',
@@ -81,11 +82,13 @@ export const REBALANCE: PanelDefinition<RebalanceRow, 'rebalance'> = {
     },
   ],
   inspects: ({ entry }) => ({ kind: 'service', id: entry.service.id }),
+  measure: ({ state }) => measureList(state, REBALANCE) + SUMMARY_ROWS,
   empty: 'No services',
   Component: RebalancePanel,
 }
 
 const NONE: readonly RebalanceRow[] = []
+const SUMMARY_ROWS = 1
 
 /** The rebalance with the user's choices on this screen. `null` before the first reading. */
 export function findRebalance(state: State): Rebalance | null {
@@ -98,7 +101,7 @@ const planCached = memoizeLast(planRebalance)
 /** The marks show the chosen services. */
 function RebalancePanel(pane: PaneProps): ReactNode {
   const rebalance = findRebalance(useDashboardState())
-  const table = useTable(REBALANCE, pane, { above: rebalance === null ? 0 : 1 })
+  const table = useTable(REBALANCE, pane, { above: rebalance === null ? 0 : SUMMARY_ROWS })
   const chosen = rebalance?.rows.filter(({ isChosen }) => isChosen) ?? []
   return (
     <Panel {...pane} position={table.position}>

@@ -1,12 +1,15 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import { type EngineProblem, explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import type { Area } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { useFooter } from '../../components/panel.tsx'
 import { type Row, span } from '../../components/text/row.ts'
 import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
+import type { PanelDefinition } from '../panels/panel.ts'
+import { measureList } from '../panels/rows.ts'
 
 /** The state of data that a screen reads in addition to the regular readings. */
 export type ResourceStatus = {
@@ -46,3 +49,14 @@ const formatProblem = (problem: EngineProblem): string =>
 /** Three refresh intervals. */
 const STALE_AFTER_MS = 15_000
 const MAX_PROBLEM_ROWS = 3
+
+/** The height of a list with its footer. It keeps its whole area until the first answer, so that nothing flickers. */
+export function measureWithStatus(
+  state: State,
+  panel: PanelDefinition,
+  ref: ResourceRef | undefined,
+  area: Area,
+): number {
+  const { receivedAt = null, problem = null } = (ref && findResource(state, ref)) ?? {}
+  return receivedAt === null ? area.height : measureList(state, panel) + (problem === null ? 0 : MAX_PROBLEM_ROWS)
+}

@@ -1,16 +1,21 @@
 import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { AGE_WIDTH, formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { AGE_WIDTH, formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
 import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { QUIET, STRONG } from '../../components/theme/theme.ts'
+import { QUIET } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
+import type { State } from '../../state/state.ts'
 import type { Column } from '../panels/column.ts'
+import { labelFacts } from '../panels/label-facts.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
+import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfConfig, usersOfSecret } from '../resources/used-by.ts'
 import { usedByColumn } from '../resources/used-by-column.ts'
@@ -26,7 +31,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     minWidth: 16,
     sortBy: ({ secret }) => secret.name,
     nameOf: ({ secret }) => secret.name,
-    cell: ({ secret }) => span(secret.name, STRONG),
+    cell: ({ secret }) => span(secret.name),
   },
   {
     name: 'created',
@@ -40,6 +45,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     name: 'updated',
     title: 'UPDATED',
     rank: 3,
+    isMinor: true,
     sortBy: ({ secret }) => -secret.updatedAt,
     reservedWidth: AGE_WIDTH,
     cell: ({ secret }, { state }) => span(formatAge(secret.updatedAt, swarmNow(state))),
@@ -48,6 +54,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     name: 'driver',
     title: 'DRIVER',
     rank: 4,
+    isMinor: true,
     minWidth: 8,
     isOptional: true,
     sortBy: ({ secret }) => secret.driver,
@@ -58,6 +65,7 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     name: 'id',
     title: 'ID',
     rank: 6,
+    isMinor: true,
     minWidth: 12,
     sortBy: ({ secret }) => secret.id,
     cell: ({ secret }) => span(secret.id, QUIET),
@@ -66,10 +74,11 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     name: 'labels',
     title: 'LABELS',
     rank: 5,
+    isMinor: true,
     minWidth: 12,
     isOptional: true,
     sortBy: ({ secret }) => labelField(secret.labels),
-    cell: ({ secret }) => span(formatLabels(secret.labels), QUIET),
+    cell: ({ secret }) => span(formatOwnLabels(secret.labels), QUIET),
   },
 ]
 
@@ -80,6 +89,7 @@ export const SECRETS: PanelDefinition<SecretRow, 'secrets'> = {
   empty: 'No secrets yet: docker secret create makes one',
   opens: ({ secret }) => ({ kind: 'inspect', ref: { kind: 'secret', id: secret.id } }),
   inspects: ({ secret }) => ({ kind: 'secret', id: secret.id }),
+  measure: ({ state, area }) => measureWithStatus(state, SECRETS, { kind: 'secrets' }, area),
   Component: Secrets,
   ...listLikeSecrets('secrets', usersOfSecret),
 }
@@ -91,6 +101,7 @@ export const CONFIGS: PanelDefinition<SecretRow, 'configs'> = {
   empty: 'No configs yet: docker config create makes one',
   opens: ({ secret }) => ({ kind: 'inspect', ref: { kind: 'config', id: secret.id } }),
   inspects: ({ secret }) => ({ kind: 'config', id: secret.id }),
+  measure: ({ state, area }) => measureWithStatus(state, CONFIGS, { kind: 'configs' }, area),
   Component: Configs,
   ...listLikeSecrets('configs', usersOfConfig),
 }
@@ -102,6 +113,14 @@ function Secrets(pane: PaneProps): ReactNode {
 function Configs(pane: PaneProps): ReactNode {
   return <ResourceTable panel={CONFIGS} pane={pane} resource={{ kind: 'configs' }} />
 }
+
+export const secretFacts = (state: State, secret: Secret): readonly Fact[] => [
+  fact('created', span(formatAge(secret.createdAt, swarmNow(state)) || 'unknown')),
+  fact('last change', span(formatAge(secret.updatedAt, swarmNow(state)) || 'unknown')),
+  fact('driver', secret.driver === '' ? span('the swarm itself', QUIET) : span(secret.driver)),
+  fact('ID', span(secret.id)),
+  ...labelFacts('Labels', secret.labels),
+]
 
 /** The API describes secrets and configs in the same way. */
 function listLikeSecrets(kind: 'secrets' | 'configs', usersOf: (id: string, cluster: Cluster) => readonly string[]) {

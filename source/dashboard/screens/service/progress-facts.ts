@@ -37,8 +37,7 @@ import { findShownService } from '../shown-service.ts'
 import { finishFacts } from './finish-update.ts'
 
 /** The page about the progress of an update, a rollback or a job, slot by slot. */
-export function progressFacts(state: State): readonly Fact[] {
-  const service = findShownService(state)
+export function progressFacts(state: State, service = findShownService(state)): readonly Fact[] {
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
   return factsOf(service, cluster, Math.floor(swarmNow(state) / 1000) * 1000, listChangeBindings(state))

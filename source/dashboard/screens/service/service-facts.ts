@@ -5,14 +5,14 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import { MASK, maskSetting, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
 import type { Mount } from '../../../swarm/snapshot/mount.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
+import type { Resources } from '../../../swarm/snapshot/node.ts'
 import { type FileReference, type Port, type Service, stackOf } from '../../../swarm/snapshot/service.ts'
 import type { HealthCheck, ServiceSettings, UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
 import type { FactPart } from '../../components/facts/fact.ts'
-import { type Fact, type FactLine, fact, factList, heading } from '../../components/facts/fact.ts'
+import { type Fact, type FactLine, fact, factList, heading, imageFact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { PLAIN, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -20,12 +20,12 @@ import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { labelFacts } from '../panels/label-facts.ts'
 import { findShownService } from '../shown-service.ts'
 import { placementFacts } from './placement-facts.ts'
 
 /** The page about a service's spec: ports, mounts, networks, constraints and the nodes that match them. */
-export function serviceFacts(state: State): readonly Fact[] {
-  const service = findShownService(state)
+export function serviceFacts(state: State, service = findShownService(state)): readonly Fact[] {
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
   const now = Math.floor(swarmNow(state) / 1000) * 1000
@@ -47,8 +47,8 @@ const factsOf = memoizeLast(
       ...updateSettingFacts('update', service.settings.updateConfig),
       heading('Rollback'),
       ...updateSettingFacts('rollback', service.settings.rollbackConfig),
-      ...labelFacts('Labels', 'label', service.labels),
-      ...labelFacts('Container labels', 'container label', service.settings.containerLabels),
+      ...labelFacts('Labels', service.labels),
+      ...labelFacts('Container labels', service.settings.containerLabels),
     ]
   },
 )
@@ -57,7 +57,7 @@ function identityFacts(service: Service, now: number): readonly Fact[] {
   const [, digest = ''] = service.image.split('@')
   const stack = stackOf(service)
   return [
-    { ...fact('image', span(formatImage(service.image), STRONG)), copies: service.image },
+    imageFact(service.image),
     ...(digest === '' ? [] : [{ ...fact('digest', span(digest, QUIET)), copies: digest }]),
     fact('mode', span(formatMode(service))),
     ...(stack === '' ? [] : [{ ...fact('stack', span(stack)), opens: screenOf({ kind: 'stack', id: stack }) }]),
@@ -172,8 +172,10 @@ function containerFacts({ settings }: Service, hasStartInterval: boolean): reado
     ),
     ...healthCheckFacts(settings.healthCheck, hasStartInterval),
   ]
-  return facts.length === 0 ? [] : [heading('Container'), ...facts]
+  return facts.length === 0 ? [] : [CONTAINER_HEADING, ...facts]
 }
+
+export const CONTAINER_HEADING = heading('Container')
 
 const textFact = (label: string, text: string): readonly Fact[] => (text === '' ? [] : [fact(label, span(text))])
 
@@ -217,10 +219,6 @@ function formatCheckInterval(
 
 function resourceFacts({ reservation, settings }: Service): readonly Fact[] {
   const { limits, pidsLimit, swapBytes, swappiness, genericReservations } = settings
-  const formatAmounts = ({ nanoCpus, memoryBytes }: typeof limits) => [
-    ...(nanoCpus === 0 ? [] : [`${formatCores(nanoCpus)} CPU`]),
-    ...(memoryBytes === 0 ? [] : [formatMemory(memoryBytes)]),
-  ]
   const generic = genericReservations.map(({ kind, count, name }) => `${kind} ${name || count}`)
   const reserved = [...formatAmounts(reservation), ...generic]
   const limited = [
@@ -235,6 +233,12 @@ function resourceFacts({ reservation, settings }: Service): readonly Fact[] {
     ...(swappiness === null ? [] : [fact('swappiness', span(String(swappiness)))]),
   ]
 }
+
+/** `0.5 CPU`, `256 MiB`. Leaves out amounts that are not set. */
+export const formatAmounts = ({ nanoCpus, memoryBytes }: Resources): readonly string[] => [
+  ...(nanoCpus === 0 ? [] : [`${formatCores(nanoCpus)} CPU`]),
+  ...(memoryBytes === 0 ? [] : [formatMemory(memoryBytes)]),
+]
 
 function lifecycleFacts(settings: ServiceSettings, condition: Service['restartCondition']): readonly Fact[] {
   const { stopGraceMs, stopSignal, logDriver } = settings
@@ -296,18 +300,4 @@ function formatFailureAction({ failureAction, monitorMs, maxFailureRatio }: Upda
   const condition =
     maxFailureRatio === 0 ? 'a new task fails' : `more than ${formatPercent(maxFailureRatio)} of the new tasks fail`
   return `${action} if ${condition} within ${formatDuration(monitorMs)}`
-}
-
-function labelFacts(title: string, label: string, labels: Readonly<Record<string, string>>): readonly Fact[] {
-  const entries = Object.entries(labels)
-  if (entries.length === 0) return []
-  return [
-    heading(title),
-    ...entries.map(([name, value]) => ({
-      id: `${label} ${name}`,
-      label: name,
-      parts: [span(maskSetting(name, value))],
-      copies: `${name}=${maskSetting(name, value)}`,
-    })),
-  ]
 }

@@ -4,7 +4,7 @@ import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   explainDockerCounts,
   formatImage,
-  formatLabels,
+  formatOwnLabels,
   formatReplicas,
   formatServiceMode,
   formatServicePorts,
@@ -17,11 +17,12 @@ import {
   formatNoProgress,
   type UpdateDescription,
 } from '../../../swarm/cluster/updates.ts'
-import { type ServiceUpdate, STACK_LABEL, stackOf } from '../../../swarm/snapshot/service.ts'
+import { type ServiceUpdate, stackOf } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
-import { DANGER, KEY, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../components/theme/theme.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { DANGER, GOOD, KEY, PLAIN, QUIET, updateLook, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
@@ -36,10 +37,14 @@ export function ServiceSummary({ height }: { readonly height: number }): ReactNo
   const cluster = state.swarm.reading?.cluster
   const entry = findShownService(state)
   if (cluster === undefined || entry === null) return null
+  const image = typesetterOf(state).keepTag(
+    formatImage(entry.service.image),
+    Math.floor(state.ui.size.columns * IMAGE_SHARE),
+  )
   const load = findLoad(state, entry.service.name)
   return (
     <Summary height={height} title={`Service ${entry.service.name}`}>
-      <Line>{statusRow(entry, cluster)}</Line>
+      <Line>{statusRow(entry, cluster, image)}</Line>
       <Line>{updateRow(entry, cluster, state)}</Line>
       <Line>{settingsRow(entry)}</Line>
       {load !== null && <Line>{loadRow(load)}</Line>}
@@ -47,14 +52,17 @@ export function ServiceSummary({ height }: { readonly height: number }): ReactNo
   )
 }
 
-function statusRow(entry: ClusterService, cluster: Cluster): Row {
+/** Leaves room for the mode and the replicas before it. */
+const IMAGE_SHARE = 0.55
+
+function statusRow(entry: ClusterService, cluster: Cluster, image: string): Row {
   const { service, running, isBelowTarget } = entry
   const ports = formatServicePorts(service)
   const replicas = explainDockerCounts(entry, cluster)
-  const look = isBelowTarget ? (running === 0 ? DANGER : WARNING) : STRONG
+  const look = isBelowTarget ? (running === 0 ? DANGER : WARNING) : GOOD
   return joinRows([
     [span(`${formatServiceMode(service)} ${formatReplicas(entry)}`, look)],
-    [span(formatImage(service.image))],
+    [span(image)],
     ...(ports === '' ? [] : [[span(ports)]]),
     ...(replicas === '' ? [] : [[span(replicas, QUIET)]]),
   ])
@@ -62,8 +70,7 @@ function statusRow(entry: ClusterService, cluster: Cluster): Row {
 
 function settingsRow({ service }: ClusterService): Row {
   const stack = stackOf(service)
-  const { [STACK_LABEL]: _, ...others } = service.labels
-  const labels = formatLabels(others)
+  const labels = formatOwnLabels(service.labels)
   return joinRows([
     ...(service.constraints.length === 0 ? [] : [[span(service.constraints.join(', '))]]),
     [span(`restart ${service.restartCondition}`)],

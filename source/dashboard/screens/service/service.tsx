@@ -1,20 +1,22 @@
-import type { ReactNode } from 'react'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import type { Area } from '../../components/area.ts'
-import { useDashboardState } from '../../components/contexts.ts'
 import type { Fact } from '../../components/facts/fact.ts'
-import { currentView } from '../../state/screen.ts'
+import { NO_FILTER } from '../../state/filter.ts'
+import type { View } from '../../state/screen.ts'
+import { currentView, serviceIdOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { factsDetail } from '../details/details.tsx'
 import { factsPanel } from '../panels/facts-panel.tsx'
 import { layoutTwo } from '../panels/layout.ts'
-import type { PanelDefinition, ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
-import { Panes } from '../panels/panes.tsx'
+import type { PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
+import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { lastChangeFacts } from './last-change.ts'
 import { progressFacts } from './progress-facts.ts'
+import { listOpenSettings } from './service-details.ts'
 import { serviceFacts } from './service-facts.ts'
 import { findLoad } from './service-load.ts'
 import { ServiceSummary } from './service-summary.tsx'
@@ -53,18 +55,13 @@ export const SERVICE_SCREEN = {
   ],
   exists: hasService,
   layout: layoutService,
-  Component: ServiceScreen,
+  adjustView: focusProgress,
+  Summary: ServiceSummary,
+  details: (state, shown) => [
+    ...selectedTaskDetails(state, shown),
+    ...(shown.includes(SERVICE_DETAILS.name) ? [] : [factsDetail(state, 'Details', listOpenSettings(state))]),
+  ],
 } as const satisfies ScreenDefinition
-
-function ServiceScreen({ body }: ScreenProps): ReactNode {
-  const { top, bands } = layoutService(useDashboardState(), body)
-  return (
-    <>
-      <ServiceSummary height={top} />
-      <Panes bands={bands} />
-    </>
-  )
-}
 
 function layoutService(state: State, body: Area): ScreenLayout {
   const hasLoad = findLoad(state, findShownService(state)?.service.name ?? '') !== null
@@ -81,4 +78,11 @@ function layoutService(state: State, body: Area): ScreenLayout {
 function hasProgress(state: State): boolean {
   const service = findShownService(state)?.service
   return service !== undefined && (isUpdating(service) || isJob(service))
+}
+
+/** A service that is updating opens on its progress, and on its tasks again when the update is over. */
+function focusProgress(view: View, { swarm: { reading } }: State): View {
+  const service = reading?.cluster.serviceById.get(serviceIdOf(view.screen) ?? '')?.service
+  if (service === undefined || isJob(service) || isUpdating(service) === (view.focus === PROGRESS.name)) return view
+  return { ...view, focus: isUpdating(service) ? PROGRESS.name : TASKS.name, filter: NO_FILTER }
 }

@@ -4,13 +4,13 @@ import { formatCount } from '../../../basics/text.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
+  formatCompletions,
   formatImage,
-  formatLabels,
+  formatOwnLabels,
   formatPublishedPorts,
-  formatReplicas,
+  formatRatio,
   formatServiceMode,
   formatServicePorts,
-  formatShortReplicas,
 } from '../../../swarm/cluster/docker-format.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
@@ -31,6 +31,7 @@ import { labelField } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
+import { drawServiceSigns } from './service-signs.ts'
 
 /** The services as `docker service ls` lists them. On the screen of a stack, only those of the stack. */
 export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
@@ -49,6 +50,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
     mode: service.mode.kind,
     image: service.image,
     state: service.update?.state ?? '',
+    port: formatServicePorts(service),
     label: labelField(service.labels),
     problem: formatProblem(state, service.id),
   }),
@@ -78,6 +80,13 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       rank: 1,
       sortBy: ({ running, desired }) => (desired === 0 ? 1 : running / desired),
       cell: drawReplicas,
+    },
+    {
+      name: 'signs',
+      rank: 5,
+      isMinor: true,
+      isOptional: true,
+      cell: (entry, { state }) => drawServiceSigns(state, entry, MAX_SIGNS),
     },
     {
       name: 'image',
@@ -120,6 +129,14 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       cell: (entry, { state }) => span(formatChangingTasks(entry, state), GOOD),
     },
     {
+      name: 'limit',
+      title: 'PER NODE',
+      rank: 6,
+      isOptional: true,
+      isMinor: true,
+      cell: ({ service: { maxReplicasPerNode } }) => span(maxReplicasPerNode === 0 ? '' : `max ${maxReplicasPerNode}`),
+    },
+    {
       name: 'labels',
       title: 'LABELS',
       rank: 6,
@@ -128,7 +145,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       isMinor: true,
       isShown: isOwnScreen,
       sortBy: ({ service }) => labelField(service.labels),
-      cell: ({ service }) => span(formatLabels(service.labels)),
+      cell: ({ service }) => span(formatOwnLabels(service.labels), QUIET),
     },
   ],
   preselected: state => (isOverview(state) ? findWorstServiceId(state) : null),
@@ -138,6 +155,8 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
     `No services yet${canChangeSwarm(state) ? keyHint(state, 'create-service', key => `: ${key} creates one`) : ''}`,
   Component: Services,
 }
+
+const MAX_SIGNS = 10
 
 function Services(pane: PaneProps): ReactNode {
   const note = noteProblems(useDashboardState())
@@ -200,13 +219,14 @@ export function lookOfService(state: State, id: string): Look {
   return problem === undefined ? PLAIN : problemLook(problem)
 }
 
-/** A service whose tasks are only starting gets no warning. */
-function drawReplicas(entry: ClusterService, { state }: CellContext): Span {
+/** A job has its completions. A service whose tasks are only starting gets no warning. */
+function drawReplicas(entry: ClusterService, { state }: CellContext): Row {
   const { service } = entry
-  const counts = isOwnScreen(state) ? formatReplicas(entry) : formatShortReplicas(entry)
   const mode = hasModeColumn(state) || service.mode.kind === 'replicated' ? '' : isJob(service) ? ' job' : ' global'
+  const isGood = entry.desired > 0 && !entry.isBelowTarget && !problemsOf(state).has(service.id)
   const mark = problemsOf(state).has(service.id) ? '▲' : ' '
-  return span(`${mark} ${counts}${mode}`, lookOfService(state, service.id))
+  const counts = formatCompletions(entry) ?? formatRatio(entry)
+  return [span(`${mark} ${counts}`, isGood ? GOOD : lookOfService(state, service.id)), span(mode, QUIET)]
 }
 
 /** The overview shows a completed update only for some minutes. */

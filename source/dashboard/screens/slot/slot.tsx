@@ -1,14 +1,13 @@
-import type { ReactNode } from 'react'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
-import { useDashboardState } from '../../components/contexts.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { slotsDetail } from '../details/details.tsx'
 import { layoutTwo, lowerBand, MIN_ROWS_FOR_TWO, placeAlone, summaryHeight } from '../panels/layout.ts'
-import type { ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
-import { Panes } from '../panels/panes.tsx'
+import type { ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { ServiceSummary } from '../service/service-summary.tsx'
-import { hasService } from '../shown-service.ts'
+import { findShownService, hasService } from '../shown-service.ts'
+import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { measureFacts, WHY } from './why-panel.tsx'
 
@@ -20,18 +19,13 @@ export const SLOT_SCREEN = {
   needs: () => [{ kind: 'networks' }],
   exists: hasService,
   layout: layoutSlot,
-  Component: SlotScreen,
+  Summary: ServiceSummary,
+  details: (state, shown) => {
+    const service = findShownService(state)
+    const slots = service === null ? [] : slotsDetail(`Slots of ${service.service.name}`, [service])
+    return [...selectedTaskDetails(state, shown), ...slots]
+  },
 } as const satisfies ScreenDefinition
-
-function SlotScreen({ body }: ScreenProps): ReactNode {
-  const { top, bands } = layoutSlot(useDashboardState(), body)
-  return (
-    <>
-      <ServiceSummary height={top} />
-      <Panes bands={bands} />
-    </>
-  )
-}
 
 /** The explanation is shown in full if it has the focus. In a small window, the other panels are then as small as possible. */
 function layoutSlot(state: State, body: Area): ScreenLayout {

@@ -95,7 +95,7 @@ function chooseScale(
 }
 
 /** A late reading is still on its way. */
-const isStale = ({ swarm: { polling } }: State): boolean =>
+export const isStale = ({ swarm: { polling } }: State): boolean =>
   polling.link.kind === 'no-leader' || polling.link.kind === 'failed'
 
 /** The time lines end with the last reading if no other one follows. */

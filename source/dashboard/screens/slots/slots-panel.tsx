@@ -16,7 +16,7 @@ import type { ShortName } from '../../components/text/short-names.ts'
 import { QUIET, STRONG } from '../../components/theme/theme.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { WIDE_COLUMNS } from '../panels/layout.ts'
+import { shareFairly, WIDE_COLUMNS } from '../panels/layout.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
@@ -24,7 +24,7 @@ import { formatSlotProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
-import { chooseOtherSlots, rankSlots } from './other-slots.ts'
+import { chooseOtherSlots, countSlots, rankSlots } from './other-slots.ts'
 import { orderSlots } from './slot-order.ts'
 import type { ShownSlot, SlotPicture } from './slot-picture.ts'
 import { drawAxisCaption, drawSlot, formatScale, planPicture, showSlot } from './slot-picture.ts'
@@ -82,18 +82,10 @@ function openSlot({ key }: Slot, state: State): ScreenRef | null {
 
 function SlotsPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const { shorten } = useTypesetter()
   const { picture, anchorId, own, others } = planSlots(state, pane)
   const list = useList(SLOTS, pane, { selectedId: anchorId })
   const services = [...new Set([...own, ...others].map(({ service }) => service))]
-  const shortName = shorten(
-    services.map(({ service }) => service.name),
-    picture.columns.service,
-  )
-  const drawRow = (shown: ShownSlot, index: number, all: readonly ShownSlot[]) => {
-    const service = drawServiceLabel(state, all, index, shortName)
-    return <SlotRow key={index} columns={picture.columns} parts={{ service, ...drawSlot(state, picture, shown) }} />
-  }
+  const drawRow = useSlotRows(picture, services)
   const more = services.length < 2 ? [] : [span(` and ${formatCount(services.length - 1, 'other service')}`, QUIET)]
   return (
     <Panel
@@ -109,6 +101,51 @@ function SlotsPanel(pane: PaneProps): ReactNode {
       {others.map(drawRow)}
     </Panel>
   )
+}
+
+type SlotsOfServicesProps = Area & { readonly title: string; readonly services: readonly ClusterService[] }
+
+/** The slots of some services, without a selection. If they do not all fit, each service shows its first ones. */
+export function SlotsOfServices({ services, ...panel }: SlotsOfServicesProps): ReactNode {
+  const state = useDashboardState()
+  const room = panel.height - BORDER_ROWS
+  const count = countSlots(services)
+  const first = services.filter(({ slots }) => slots.length > 0).slice(0, room)
+  const shares = shareFairly(
+    first.map(({ slots }) => slots.length),
+    room,
+  )
+  const slots = first.flatMap((service, index) =>
+    orderSlots(state, service)
+      .slice(0, shares[index])
+      .map(slot => showSlot(state, service, slot)),
+  )
+  const picture = planPicture(state, slots, panel, panel.width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0)
+  const drawRow = useSlotRows(picture, first)
+  return (
+    <Panel
+      {...panel}
+      note={formatScale(state, picture.scale)}
+      position={slots.length < count ? `${slots.length} of ${count}` : ''}
+      caption={drawAxisCaption(state, picture, false)}
+    >
+      {slots.map(drawRow)}
+    </Panel>
+  )
+}
+
+type DrawRow = (shown: ShownSlot, index: number, all: readonly ShownSlot[]) => ReactNode
+
+function useSlotRows(picture: SlotPicture, services: readonly ClusterService[]): DrawRow {
+  const state = useDashboardState()
+  const shortName = useTypesetter().shorten(
+    services.map(({ service }) => service.name),
+    picture.columns.service,
+  )
+  return (shown, index, all) => {
+    const service = drawServiceLabel(state, all, index, shortName)
+    return <SlotRow key={index} columns={picture.columns} parts={{ service, ...drawSlot(state, picture, shown) }} />
+  }
 }
 
 /** The name beside the first slot of a service. The second row says if slots are left out. */

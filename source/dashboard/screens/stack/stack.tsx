@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { formatImage } from '../../../swarm/cluster/docker-format.ts'
+import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import type { Area } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -11,13 +11,15 @@ import { joinRows, span } from '../../components/text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../components/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { slotsDetail } from '../details/details.tsx'
 import { NETWORKS } from '../networks/networks.tsx'
 import { layoutTwo } from '../panels/layout.ts'
-import type { ScreenDefinition, ScreenLayout, ScreenProps } from '../panels/panel.ts'
-import { Panes, Summary } from '../panels/panes.tsx'
+import type { ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
+import { Summary } from '../panels/panes.tsx'
 import { SERVICES, servicesByStack } from '../services/services.tsx'
 import type { StackRow } from '../stacks/stacks.tsx'
 import { findStack } from '../stacks/stacks.tsx'
+import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 
 /** The page of a stack. */
@@ -27,26 +29,23 @@ export const STACK_SCREEN = {
   needs: () => [{ kind: 'networks' }],
   exists: ({ ref }, cluster) => ref?.kind === 'stack' && servicesByStack(cluster).has(ref.id),
   layout: layoutStack,
-  Component: StackScreen,
+  Summary: StackSummary,
+  details: (state, shown) => [...selectedTaskDetails(state, shown), ...slotsDetail('Slots', SERVICES.rows(state))],
 } as const satisfies ScreenDefinition
 
-function StackScreen({ body }: ScreenProps): ReactNode {
+function StackSummary({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
   const { ref } = currentView(state).screen
   const cluster = state.swarm.reading?.cluster
   const stack = ref?.kind === 'stack' ? findStack(state, ref.id) : null
   if (stack === null || cluster === undefined) return null
-  const { top, bands } = layoutStack(state, body)
-  const images = new Set(stack.services.map(({ service }) => formatImage(service.image)))
+  const images = new Set(stack.services.map(({ service }) => formatShortImage(service.image)))
   return (
-    <>
-      <Summary height={top} title={stack.id === '' ? 'Services without a stack' : `Stack ${stack.id}`}>
-        <Line>{countsRow(stack)}</Line>
-        <Line>{problemRow(stack, cluster)}</Line>
-        <Line>{[span('images ', QUIET), span([...images].join(', '))]}</Line>
-      </Summary>
-      <Panes bands={bands} />
-    </>
+    <Summary height={height} title={stack.id === '' ? 'Services without a stack' : `Stack ${stack.id}`}>
+      <Line>{countsRow(stack)}</Line>
+      <Line>{problemRow(stack, cluster)}</Line>
+      <Line>{[span('images ', QUIET), span([...images].join(', '))]}</Line>
+    </Summary>
   )
 }
 
@@ -56,7 +55,7 @@ function layoutStack(state: State, body: Area): ScreenLayout {
     rows: SERVICES.rows(state).length + 1,
     lower: [TASKS],
     beside: [NETWORKS],
-    shownBeside: NETWORKS,
+    shownBeside: null,
   })
 }
 

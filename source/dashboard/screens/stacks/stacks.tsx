@@ -11,7 +11,7 @@ import { isJob, readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { type Span, span } from '../../components/text/row.ts'
-import { DANGER, GOOD, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
@@ -66,7 +66,7 @@ export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
       minWidth: 12,
       sortBy: ({ id }) => id,
       nameOf: ({ id }) => id,
-      cell: ({ id }) => (id === '' ? span('(no stack)', QUIET) : span(id, STRONG)),
+      cell: ({ id }) => (id === '' ? span('(no stack)', QUIET) : span(id)),
     },
     {
       name: 'services',
@@ -88,6 +88,7 @@ export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
       name: 'tasks',
       title: 'TASKS',
       rank: 5,
+      isMinor: true,
       isRight: true,
       sortBy: ({ tasks }) => tasks,
       cell: ({ tasks }) => span(String(tasks)),
@@ -96,6 +97,7 @@ export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
       name: 'networks',
       title: 'NETWORKS',
       rank: 6,
+      isMinor: true,
       isRight: true,
       sortBy: ({ networks }) => networks ?? -1,
       cell: ({ networks }) => (networks === null ? span('…', QUIET) : span(String(networks))),

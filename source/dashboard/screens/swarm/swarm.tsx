@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react'
 import type { Fact } from '../../components/facts/fact.ts'
-import { FactsPage, factsPanel } from '../panels/facts-panel.tsx'
+import { FactsPage, factsPanel, WHOLE_FACT_ROWS } from '../panels/facts-panel.tsx'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { useResourceStatus } from '../resources/resource-status.ts'
+import { measureWithStatus, useResourceStatus } from '../resources/resource-status.ts'
 import { swarmFacts } from './swarm-facts.ts'
 
 /** The settings of the swarm. If they cannot be read, the last known ones stay, with their age. */
@@ -14,6 +14,7 @@ export const SWARM: PanelDefinition<Fact, 'swarm-facts'> = factsPanel({
   keys: ['swarm'],
   facts: swarmFacts,
   empty: 'The engine sent something that is not a swarm',
+  measure: ({ state, area }) => measureWithStatus(state, SWARM, { kind: 'swarm' }, area) + WHOLE_FACT_ROWS,
   Component: Swarm,
 })
 

@@ -19,7 +19,7 @@ import type { Area } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { FOOTER_MARGINS } from '../../components/panel.tsx'
 import { cutRows } from '../../components/text/command.ts'
-import type { Prose } from '../../components/text/passage.ts'
+import type { Passage, Prose } from '../../components/text/passage.ts'
 import type { Row } from '../../components/text/row.ts'
 import { DANGER, downReasonLook, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
@@ -39,10 +39,7 @@ export function useTaskFooter(selected: TaskRow | null, area: Area): readonly Ro
   const { task } = selected
   const width = area.width - FOOTER_MARGINS
   const reasons = listReasons(state, selected).map(reason => layOut([reason], width))
-  if (reasons.length === 0) {
-    const usage = [...describeTaskTrend(state, task, width), ...explainMissingUsage(state, task.nodeId)]
-    return cutRows(layOut(usage, width), MAX_REASON_ROWS + 1)
-  }
+  if (reasons.length === 0) return cutRows(layOut(describeUsage(state, task, width), width), MAX_REASON_ROWS + 1)
   // Reasons are shown in full or not at all, except the first one.
   const room = area.height >= HEIGHT_FOR_MORE ? MAX_REASON_ROWS + 2 : MAX_REASON_ROWS
   return reasons
@@ -50,6 +47,17 @@ export function useTaskFooter(selected: TaskRow | null, area: Area): readonly Ro
     .flat()
     .slice(0, room)
 }
+
+/** The same and more, for the details of a task. */
+export const describeTask = (state: State, row: TaskRow, width: number): readonly Passage[] => [
+  ...listReasons(state, row),
+  ...(row.task.state === 'running' ? describeUsage(state, row.task, width) : []),
+]
+
+const describeUsage = (state: State, task: Task, width: number): readonly Passage[] => [
+  ...describeTaskTrend(state, task, width),
+  ...explainMissingUsage(state, task.nodeId),
+]
 
 const MIN_HEIGHT_WITH_REASONS = 9
 const MAX_REASON_ROWS = 4

@@ -2,6 +2,7 @@ import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
 import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
+import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
 import { findMostRelevantTask, hasFailedOrWasLost, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
 import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
@@ -31,6 +32,7 @@ export function taskFields(cluster: Cluster, task: Task, name: string) {
     image: task.image,
     slot: String(task.slot),
     error: task.error,
+    port: formatTaskPorts(task),
   }
 }
 
@@ -60,9 +62,18 @@ export function listTaskRows(state: State): readonly TaskRow[] {
       return node === undefined ? NONE : tasksOfNode(cluster)(node)
     }
     default:
-      return allTasks(cluster)
+      return isTopScreen(state) ? runningTasks(cluster) : allTasks(cluster)
   }
 }
+
+export const isTopScreen = (state: State): boolean => currentView(state).screen.kind === 'top'
+
+/** A task on a node that is down only has `running` as its last known state. */
+const runningTasks = memoizeUntilChanged((cluster): readonly TaskRow[] =>
+  [...cluster.services.flatMap(tasksOfService), ...tasksWithoutService(cluster)]
+    .filter(({ task }) => task.state === 'running' && cluster.nodeById.get(task.nodeId)?.node.state !== 'down')
+    .map(clearHistoryMark),
+)
 
 const NONE: readonly TaskRow[] = []
 

@@ -23,15 +23,17 @@ import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import type { CellContext, Column } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow } from '../panels/rows.ts'
+import { findSelectedRow, measureList } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatTaskProblem } from '../problems/explain-problem.ts'
 import { drawTaskUsage } from '../usage/task-usage.ts'
 import { isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { useTaskFooter } from './task-footer.ts'
-import { listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
+import { isTopScreen, listTaskRows, type TaskRow, taskFields } from './task-rows.ts'
 
 const IMAGE_RANK = 5
+/** Longer names of tasks and nodes are cut before a column is left out. */
+const KEPT_NAME_WIDTH = 20
 
 /** Tasks as `docker service ps` and `docker node ps` list them. */
 export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
@@ -43,7 +45,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
     argument: ['task'],
     description: 'all tasks, or one by name or ID: ping.3',
   },
-  keys: ['task'],
+  keys: state => (isTopScreen(state) ? ['top', 'task'] : ['task']),
   rows: listTaskRows,
   idOf: ({ task }) => task.id,
   fieldsOf: ({ task, name }, state) => {
@@ -57,7 +59,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       name: 'name',
       title: 'NAME',
       rank: 0,
-      minWidth: 12,
+      minWidth: state => Math.min(KEPT_NAME_WIDTH, Math.floor(state.ui.size.columns / 4)),
       sortBy: ({ name }) => name,
       nameOf: ({ name }) => name,
       cell: ({ name, isHistory }) => span(isHistory ? ` \\_ ${name}` : name, isHistory ? QUIET : PLAIN),
@@ -75,7 +77,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       name: 'node',
       title: 'NODE',
       rank: 2,
-      minWidth: 8,
+      minWidth: state => Math.min(KEPT_NAME_WIDTH, Math.floor(state.ui.size.columns / 6)),
       isShown: state => currentView(state).screen.kind !== 'node',
       among: ({ swarm: { reading } }) => (reading === null ? [] : nodeNames(reading.cluster)),
       sortBy: ({ task }, state) => formatNode(task, state),
@@ -126,14 +128,22 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
   nodeNeeds: place => ({
     usage: listMeasuredNodes(TASKS, place, ({ task }) => (task.state === 'running' ? task.nodeId : '')),
   }),
-  empty: 'No tasks',
-  Component: Tasks,
+  measure: ({ state }) => measureList(state, TASKS, 4),
+  empty: state => (isTopScreen(state) ? 'No task is running' : 'No tasks yet'),
+  Component: pane => <TaskTable pane={pane} panel={TASKS} />,
 }
 
-function Tasks(pane: PaneProps): ReactNode {
+/** `panel`: has the columns. */
+export function TaskTable({
+  pane,
+  panel,
+}: {
+  readonly pane: PaneProps
+  readonly panel: PanelDefinition<TaskRow>
+}): ReactNode {
   const state = useDashboardState()
-  const footer = useTaskFooter(findSelectedRow(state, TASKS), pane)
-  const table = useTable(TASKS, pane, { below: footer.length })
+  const footer = useTaskFooter(pane.hasDetails ? null : findSelectedRow(state, TASKS), pane)
+  const table = useTable(panel, pane, { below: footer.length })
   return (
     <Panel {...pane} note={notePartialOrder(state, TASKS)} position={table.position} footer={footer}>
       <Table {...table} />
@@ -157,7 +167,7 @@ function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
 /** On the pages of a service, the image shows how far an update is, so it comes first. */
 function rankUsage(state: State): number {
   if (isSortedByUsage(state, TASKS)) return 0.5
-  return ['tasks', 'node'].includes(currentView(state).screen.kind) ? 3.5 : 5.5
+  return ['tasks', 'node', 'nodes'].includes(currentView(state).screen.kind) ? 3.5 : 5.5
 }
 
 /** The slot of a task. Tasks without a service have no slot, and are inspected. */
@@ -184,7 +194,7 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
   const cluster = state.swarm.reading?.cluster
   const absentState = cluster === undefined ? null : findAbsentNodeState(task, cluster)
   if (absentState !== null) return span(`Node ${absentState}`, isLive(task.desired) ? DANGER : QUIET)
-  return span(formatTaskState(task, swarmNow(state)), task.state === 'running' ? PLAIN : taskStateLook(task.state))
+  return span(formatTaskState(task, swarmNow(state)), taskStateLook(task.state))
 }
 
 function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {

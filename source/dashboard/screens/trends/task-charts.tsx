@@ -1,122 +1,141 @@
 import type { ReactNode } from 'react'
-import { formatShortDuration } from '../../../basics/durations.ts'
-import { Bar } from '../../components/bar.tsx'
-import { Sparkline } from '../../components/chart/bars.tsx'
-import { axisTop, Chart, countChartPoints } from '../../components/chart/chart.tsx'
-import { useGlyphs, useTypesetter, useWidth } from '../../components/contexts.ts'
-import { Line } from '../../components/line.tsx'
-import type { Row } from '../../components/text/row.ts'
-import { span } from '../../components/text/row.ts'
-import { DANGER, GOOD, PLAIN, QUIET, SERIES, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { sum } from '../../../basics/amounts.ts'
+import { COUNT, MILLISECONDS, PER_SECOND } from '../../components/chart/value-axis.ts'
+import { useDashboardState, useGlyphs } from '../../components/contexts.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { DANGER, GOOD, QUIET, SERIES, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { formatClockTime } from '../../state/calendar.ts'
 import type { TrendSample } from '../../state/observations.ts'
-import type { TimeRange } from './trend-points.ts'
-import { trendPoints } from './trend-points.ts'
+import { formatRate } from '../../state/trends.ts'
+import { type ChartPlace, TrendChart } from './trend-chart.tsx'
+import { type TimeRange, type TrendPoint, trendPoints } from './trend-points.ts'
 
-/** `samples`: all of them. The range selects those that are drawn. */
-export type TrendData = { readonly samples: readonly TrendSample[]; readonly range: TimeRange }
-
-/** `height`: without the title. */
-export type TrendChartProps = TrendData & { readonly height: number }
-
-/** Running and desired tasks, below a title with the current numbers. */
-export function RunningChart({ samples, range, height }: TrendChartProps): ReactNode {
-  const { dotted } = useGlyphs()
-  const width = useWidth()
-  const shown = samplesIn(samples, range)
-  const max = axisTop(Math.max(...shown.flatMap(({ running, desired }) => [running, desired])))
-  const points = trendPoints(samples, range, countChartPoints(width, max))
-  const desired = { values: points.map(point => point?.desired ?? null), pen: { look: PLAIN, sign: dotted } }
+/** Running tasks against their target. The target shows where it differs. An area would need an axis from 0. */
+export function RunningChart(place: ChartPlace): ReactNode {
+  const { line } = useGlyphs()
+  const { shown, listValues } = useSamples(place.range)
+  const { running = 0, desired = 0 } = shown.at(-1) ?? {}
+  const counts = [span(`running ${running}`, GOOD), span(`  ${line}`, WARNING), span(` target ${desired}`)]
+  const missing = running < desired ? [span(`  ▲ ${desired - running} below`, running === 0 ? DANGER : WARNING)] : []
   return (
-    <>
-      <RunningTitle samples={shown} range={range} />
-      <Chart
-        height={height}
-        spanMs={range.to - range.from}
-        max={max}
-        first={points.map(point => point?.running ?? null)}
-        look={GOOD}
-        second={desired}
-      />
-    </>
+    <TrendChart
+      {...place}
+      title="Tasks"
+      notes={[[...counts, ...missing], counts, [span(`${running} of ${desired}`)]]}
+      quantity={COUNT}
+      findLowest={(lowest, highest) => Math.min(highest - MIN_TASKS_ON_AXIS, lowest - 1)}
+      listCurves={columns => [
+        {
+          values: listValues(columns, point => (point.desired === point.running ? null : point.desired)),
+          look: WARNING,
+          sign: line,
+        },
+        { values: listValues(columns, point => point.running), look: GOOD },
+      ]}
+    />
   )
 }
 
-function RunningTitle({ samples, range }: TrendData): ReactNode {
-  const { measure, glyphs } = useTypesetter()
-  const width = useWidth()
-  const now = samples.at(-1)
-  if (now === undefined) return <Line>{[]}</Line>
-  const missing = now.desired - now.running
-  const worst = samples.reduce((one, other) =>
-    other.desired - other.running >= one.desired - one.running ? other : one,
-  )
-  const worstMissing = worst.desired - worst.running
-  const left: Row = [
-    span('Tasks  ', STRONG),
-    span(`${glyphs.line.repeat(2)} running ${now.running}`, GOOD),
-    span(`   ${glyphs.dotted.repeat(2)} target ${now.desired}`),
-    ...(missing > 0 ? [span(`   ▲ ${missing} below target`, now.running === 0 ? DANGER : WARNING)] : []),
-  ]
-  const right = [span(`worst: ${worstMissing} below target, ${formatAgo(range.to - worst.at)}`, QUIET)]
-  const hasWorst = worstMissing > Math.max(0, missing) && measure(left) + measure(right) + 3 <= width
-  return hasWorst ? <Bar left={left} right={right} /> : <Line>{left}</Line>
-}
+/** One missing task must not look like an outage. */
+const MIN_TASKS_ON_AXIS = 4
 
-export function FailureBars({ samples, range }: TrendData): ReactNode {
-  const points = trendPoints(samples, range, useWidth())
-  const shown = samplesIn(samples, range)
-  const count = shown.reduce((sum, { failures }) => sum + failures, 0)
+/** A bar for the tasks that failed during each column. */
+export function FailuresChart(place: ChartPlace): ReactNode {
+  const { timeZone } = useDashboardState().ui.preferences
+  const { shown, listValues } = useSamples(place.range)
   const last = shown.findLast(({ failures }) => failures > 0)
-  const summary =
-    last === undefined
-      ? [span('no task failed')]
-      : [
-          span(`${count} ${count === 1 ? 'task' : 'tasks'} failed`, DANGER),
-          span(`, last ${formatAgo(range.to - last.at)}`),
+  const count = span(`${sum(shown.map(({ failures }) => failures))} failed`, DANGER)
+  return (
+    <TrendChart
+      {...place}
+      title="Failures"
+      notes={
+        last === undefined
+          ? [[span('no task failed', GOOD)], [span('none', GOOD)]]
+          : [[count, span(`, last ${formatClockTime(last.at, timeZone)}`, QUIET)], [count]]
+      }
+      quantity={COUNT}
+      listCurves={columns => {
+        const values = listValues(columns, point => point.failures)
+        return [
+          { values, look: DANGER, shape: 'bars' },
+          { values: values.map(value => value && 0), look: GOOD },
         ]
-  return (
-    <>
-      <Line>{[span('Failures  ', STRONG), ...summary]}</Line>
-      <Sparkline values={points.map(point => point?.failures ?? null)} look={DANGER} />
-    </>
+      }}
+    />
   )
 }
 
-export function RoundTripChart({ height, ...data }: TrendChartProps): ReactNode {
-  const { samples, range } = data
-  const max = axisTop(Math.max(1, ...samplesIn(samples, range).map(({ roundTripMs }) => roundTripMs)))
-  const values = listRoundTrips(data, countChartPoints(useWidth(), max))
+/** Served and failed requests of a simulation. */
+export function RequestsChart(place: ChartPlace): ReactNode {
+  const { failed: sign } = useGlyphs()
+  const { shown, listValues } = useSamples(place.range)
+  const rates = shown.flatMap(({ requests }) => requests ?? [])
+  const { served = 0, failed = 0 } = rates.at(-1) ?? {}
+  const peak = formatRate(Math.max(0, ...rates.map(rate => rate.failed)))
+  const servedText = span(`served ${formatRate(served)}`, GOOD)
+  const failedText = span(`${sign} failed ${formatRate(failed)}`, failed > 0 ? DANGER : QUIET)
+  const peakText = peak === formatRate(failed) ? [] : [span(`, peak ${peak}`, QUIET)]
+  const both = [servedText, span('  '), failedText]
+  const calm = peakText.length === 0 ? servedText : span(`failures: peak ${peak}`, QUIET)
   return (
-    <>
-      <Line>{roundTripTitle(data)}</Line>
-      <Chart height={height} spanMs={range.to - range.from} max={max} first={values} look={ROUND_TRIP_LOOK} />
-    </>
+    <TrendChart
+      {...place}
+      title="Requests"
+      notes={[[...both, ...peakText], [failed > 0 ? failedText : calm]]}
+      quantity={PER_SECOND}
+      listCurves={columns => [
+        { values: listValues(columns, point => point.requests?.failed || null), look: DANGER, sign },
+        { values: listValues(columns, point => point.requests?.served ?? null), look: GOOD, shape: 'area' },
+      ]}
+    />
   )
 }
 
-export function RoundTripBars(data: TrendData): ReactNode {
+export function ResponseTimeChart(place: ChartPlace): ReactNode {
+  const { trends } = useDashboardState().swarm
+  const note = formatResponseTime(trends, place.range)
   return (
-    <>
-      <Line>{roundTripTitle(data)}</Line>
-      <Sparkline values={listRoundTrips(data, useWidth())} look={ROUND_TRIP_LOOK} />
-    </>
+    <TrendChart
+      {...place}
+      title={RESPONSE_TIME}
+      notes={[note, note.slice(0, 1)]}
+      quantity={MILLISECONDS}
+      listCurves={columns => [
+        {
+          values: trendPoints(trends, place.range, columns).map(point => point && Math.round(point.roundTripMs)),
+          look: RESPONSE_TIME_LOOK,
+          shape: 'area',
+        },
+      ]}
+    />
   )
 }
 
+/** Replaces the chart if there is no room for it. */
+export const drawResponseTime = (samples: readonly TrendSample[], range: TimeRange): Row => [
+  span(`  ${RESPONSE_TIME}  `, STRONG),
+  ...formatResponseTime(samples, range),
+]
+
+const RESPONSE_TIME = 'Engine response time'
 /** Response times are neither good nor bad. */
-const [ROUND_TRIP_LOOK] = SERIES
+const [RESPONSE_TIME_LOOK] = SERIES
 
-const listRoundTrips = ({ samples, range }: TrendData, count: number): readonly (number | null)[] =>
-  trendPoints(samples, range, count).map(point => (point === null ? null : Math.round(point.roundTripMs)))
-
-function roundTripTitle({ samples, range }: TrendData): Row {
-  const trips = samplesIn(samples, range).map(({ roundTripMs }) => Math.round(roundTripMs))
-  const [min, max] = [Math.min(...trips), Math.max(...trips)]
-  const spread = min === max ? '' : `, from ${min} to ${max} ms`
-  return [span('Engine response time  ', STRONG), span(`${trips.at(-1) ?? '?'} ms`, ROUND_TRIP_LOOK), span(spread)]
+/** Leaves out the samples after the range: each has another time, and would cost a frame. */
+function formatResponseTime(samples: readonly TrendSample[], range: TimeRange): Row {
+  const times = listSamplesIn(samples, range).flatMap(({ from, roundTripMs }) =>
+    from <= range.to ? Math.round(roundTripMs) : [],
+  )
+  return [span(`${times.at(-1) ?? '?'} ms`, RESPONSE_TIME_LOOK), span(`, peak ${Math.max(0, ...times)} ms`, QUIET)]
 }
 
-export const samplesIn = (samples: readonly TrendSample[], { from, to }: TimeRange): readonly TrendSample[] =>
-  samples.filter(({ at }) => at > from && at <= to)
+export const listSamplesIn = (samples: readonly TrendSample[], { from }: TimeRange): readonly TrendSample[] =>
+  samples.filter(({ at }) => at > from)
 
-const formatAgo = (ms: number): string => (ms < 1000 ? 'just now' : `${formatShortDuration(ms)} ago`)
+function useSamples(range: TimeRange) {
+  const shown = listSamplesIn(useDashboardState().swarm.trends, range)
+  const listValues = (columns: number, read: (point: NonNullable<TrendPoint>) => number | null) =>
+    trendPoints(shown, range, columns, Number.POSITIVE_INFINITY).map(point => point && read(point))
+  return { shown, listValues }
+}

@@ -1,112 +1,200 @@
 import { Box } from 'ink'
-import type { ReactNode } from 'react'
-import { memo, useMemo } from 'react'
-import { formatShortDuration } from '../../../basics/durations.ts'
-import { BORDER_ROWS } from '../../components/area.ts'
-import { WithCharts } from '../../components/chart/with-charts.tsx'
-import { Columns } from '../../components/columns.tsx'
-import { useDashboardState, useWidth } from '../../components/contexts.ts'
-import { Line } from '../../components/line.tsx'
+import type { ComponentType, ReactNode } from 'react'
+import { type Area, BORDER_COLUMNS, BORDER_ROWS, TITLE_COLUMN } from '../../components/area.ts'
+import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
+import { Line, Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
-import { QUIET } from '../../components/theme/theme.ts'
-import { fixedWindowMs } from '../../state/time-window.ts'
-import type { PaneProps } from '../panels/panel.ts'
-import { type PanelDefinition, WITHOUT_ROWS } from '../panels/panel.ts'
-import { listAllNodes } from '../usage/usage-table.ts'
-import { RequestBars, RequestChart } from './request-charts.tsx'
-import { hasReservations, Reserved, sharePercents } from './reserved.tsx'
-import type { TrendData } from './task-charts.tsx'
-import { FailureBars, RoundTripBars, RoundTripChart, RunningChart } from './task-charts.tsx'
+import type { Passage } from '../../components/text/passage.ts'
+import { addMargins, type Row, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { borderLook, QUIET } from '../../components/theme/theme.ts'
+import { findNodeProblem } from '../../state/node-reports.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { fixedWindowMs, formatTimeWindow } from '../../state/time-window.ts'
+import { findPanelNamed, placeAlone } from '../panels/layout.ts'
+import type { PanelDefinition, PaneProps, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
+import { WITHOUT_ROWS } from '../panels/panel.ts'
+import { explainMissingUsage, listAllNodes } from '../usage/usage-table.ts'
+import {
+  drawResponseTime,
+  FailuresChart,
+  listSamplesIn,
+  RequestsChart,
+  ResponseTimeChart,
+  RunningChart,
+} from './task-charts.tsx'
+import type { ChartPlace } from './trend-chart.tsx'
 import { type TimeRange, trendRange } from './trend-points.ts'
-import { CHART_GAP, layoutTrends, type TrendsLayout } from './trends-layout.ts'
-import { UsageBars } from './usage-bars.tsx'
+import { divide, hasRoomFor, placeCharts } from './trends-layout.ts'
+import { NodesChart, ServicesChart } from './usage-charts.tsx'
 
-/** Charts of running tasks, simulated requests, failures, response times, and used and reserved resources. */
-export const TRENDS: PanelDefinition<never, 'trends'> = {
+const [NODE_TRENDS, SERVICE_TRENDS, TASK_TRENDS] = createSections(false)
+const SECTIONS_WITH_TABS = createSections(true)
+
+/** Charts of the CPU and memory in use by nodes and services, of running tasks, and of failures. */
+export const TRENDS_SCREEN = {
   name: 'trends',
-  title: 'Trends',
-  hasCharts: true,
   command: { aliases: ['trend', 'charts'], argument: null, description: 'trends' },
-  ...WITHOUT_ROWS,
-  nodeNeeds: ({ state }) => ({ usage: listAllNodes(state) }),
-  Component: Trends,
+  panels: [NODE_TRENDS, SERVICE_TRENDS, TASK_TRENDS],
+  layout: layoutTrends,
+} as const satisfies ScreenDefinition
+
+/** `hasTabs`: the sections take turns. */
+type SectionPane = PaneProps & { readonly hasTabs: boolean }
+
+function createSections(hasTabs: boolean) {
+  const create = <Name extends string>(
+    name: Name,
+    title: string,
+    Component: ComponentType<SectionPane>,
+  ): PanelDefinition<never, Name> => ({
+    name,
+    title,
+    hasCharts: true,
+    ...WITHOUT_ROWS,
+    // The tasks need no measurements, but the hidden sections would get gaps.
+    nodeNeeds: ({ state }) => ({ usage: listAllNodes(state) }),
+    Component: pane => <Component {...pane} hasTabs={hasTabs} />,
+  })
+  return [
+    create('trends', 'Nodes', pane => <UsageSection pane={pane} charts={NODE_CHARTS} />),
+    create('service-trends', 'Services', pane => <UsageSection pane={pane} charts={SERVICE_CHARTS} />),
+    create('task-trends', 'Tasks', TaskSection),
+  ] as const
 }
 
-function Trends(pane: PaneProps): ReactNode {
+/** All sections, or one at a time. Without measurements, the tasks take the rows that the explanation leaves. */
+function layoutTrends(state: State, { width, height }: Area): ScreenLayout {
+  const { focus } = currentView(state)
+  const sections: readonly PanelDefinition[] = TRENDS_SCREEN.panels
+  if (isUnmeasured(state)) {
+    const tabs = [NODE_TRENDS, SERVICE_TRENDS]
+    const area = { width, height: BORDER_ROWS + explainNoCharts(state, width).length }
+    const tasks = placeAlone(TASK_TRENDS, { width, height: height - area.height })
+    return { top: 0, bands: [[{ panel: findPanelNamed(focus, tabs) ?? NODE_TRENDS, area, tabs }], [tasks]] }
+  }
+  if (width < MIN_COLUMNS_FOR_ALL || height < MIN_ROWS_FOR_ALL) {
+    const panel = findPanelNamed(focus, SECTIONS_WITH_TABS) ?? SECTIONS_WITH_TABS[0]
+    return { top: 0, bands: [[{ panel, area: { width, height }, tabs: SECTIONS_WITH_TABS }]] }
+  }
+  const heights = divide(height, sections.length)
+  return { top: 0, bands: sections.map((panel, index) => [placeAlone(panel, { width, height: heights[index] ?? 0 })]) }
+}
+
+const MIN_COLUMNS_FOR_ALL = 110
+const MIN_ROWS_FOR_ALL = 27
+
+const findUsageRange = (state: State): TimeRange | null =>
+  trendRange(state.swarm.trends, fixedWindowMs(state), ({ usage }) => usage !== undefined)
+
+/** No measurement is there to show, and none is on its way. */
+function isUnmeasured(state: State): boolean {
+  const { nodeRequests, polling } = state.swarm
+  if (findUsageRange(state) !== null) return false
+  if (state.past !== null || polling.link.kind !== 'live') return true
+  return nodeRequests.needs.usage.every(id => findNodeProblem(state, id, 'usage') !== null)
+}
+
+function explainNoCharts(state: State, width: number): readonly Row[] {
+  const passages: readonly Passage[] = isUnmeasured(state)
+    ? [{ text: 'CPU and memory in use were not measured', look: QUIET }, ...explainMissingUsage(state, '')]
+    : [{ text: 'Measuring CPU and memory in use…', look: QUIET }]
+  return typesetterOf(state)
+    .layOut(passages, width - BORDER_COLUMNS)
+    .slice(0, MAX_EXPLANATION_ROWS)
+}
+
+const MAX_EXPLANATION_ROWS = 4
+
+type ChartComponent = ComponentType<ChartPlace>
+
+const NodesCpu: ChartComponent = place => <NodesChart {...place} resource="nanoCpus" />
+const NodesMemory: ChartComponent = place => <NodesChart {...place} resource="memoryBytes" />
+const ServicesCpu: ChartComponent = place => <ServicesChart {...place} resource="nanoCpus" />
+const ServicesMemory: ChartComponent = place => <ServicesChart {...place} resource="memoryBytes" />
+const NODE_CHARTS = [NodesCpu, NodesMemory]
+const SERVICE_CHARTS = [ServicesCpu, ServicesMemory]
+
+function UsageSection({
+  pane,
+  charts,
+}: {
+  readonly pane: SectionPane
+  readonly charts: readonly ChartComponent[]
+}): ReactNode {
   const state = useDashboardState()
-  const { swarm } = state
-  const windowMs = fixedWindowMs(state)
-  const range = useMemo(() => trendRange(swarm.trends, windowMs), [swarm.trends, windowMs])
-  return (
-    <Panel {...pane} note={formatWindow(windowMs, range)}>
-      <WithCharts>
-        <AllCharts range={range} height={pane.height - BORDER_ROWS} />
-      </WithCharts>
-    </Panel>
+  const { layOut } = useTypesetter()
+  const range = findUsageRange(state)
+  if (range === null) {
+    return (
+      <Panel {...pane}>
+        <Lines rows={explainNoCharts(state, pane.width)} />
+      </Panel>
+    )
+  }
+  const isExplained = charts === NODE_CHARTS || pane.hasTabs
+  const advice = isExplained ? layOut(explainMissingUsage(state, ''), pane.width - BORDER_COLUMNS) : []
+  const footer = advice
+    .slice(0, pane.height < MIN_ROWS_FOR_LONG_ADVICE ? 2 : MAX_EXPLANATION_ROWS)
+    .map(row => [span('  '), ...row])
+  return <Section {...{ pane, range, charts, footer }} />
+}
+
+const MIN_ROWS_FOR_LONG_ADVICE = 18
+
+function TaskSection(pane: SectionPane): ReactNode {
+  const state = useDashboardState()
+  const { trends } = state.swarm
+  const range = trendRange(trends, fixedWindowMs(state))
+  if (range === null) {
+    return (
+      <Panel {...pane}>
+        <Line look={QUIET}>No numbers yet</Line>
+      </Panel>
+    )
+  }
+  const hasRequests = listSamplesIn(trends, range).some(({ requests }) => requests !== undefined)
+  const charts = [RunningChart, FailuresChart, ...(hasRequests ? [RequestsChart] : [])]
+  return hasRoomFor(charts.length + 1, pane) ? (
+    <Section {...{ pane, range }} charts={[...charts, ResponseTimeChart]} footer={[]} />
+  ) : (
+    <Section {...{ pane, range, charts }} footer={[drawResponseTime(trends, range)]} />
   )
 }
 
-function AllCharts({ range, height }: { readonly range: TimeRange | null; readonly height: number }): ReactNode {
-  const { trends, reading } = useDashboardState().swarm
-  const width = useWidth()
-  const cluster = reading?.cluster ?? null
-  const usageRows = height >= MIN_HEIGHT_WITH_USAGE ? USAGE_ROWS : 0
-  const gauges = cluster !== null && hasReservations(cluster) ? cluster.nodes.length : 0
-  const hasRings = cluster !== null && sharePercents(cluster).some(percent => percent >= MIN_RING_PERCENT)
-  const hasRequests = trends.some(({ at, requests }) => requests !== undefined && at > (range?.from ?? 0))
-  const layout = useMemo(
-    () => layoutTrends({ width, height }, { gauges, hasRings, usageRows, hasRequests }),
-    [width, height, gauges, hasRings, usageRows, hasRequests],
-  )
+type SectionProps = {
+  readonly pane: SectionPane
+  readonly range: TimeRange
+  readonly charts: readonly ChartComponent[]
+  readonly footer: readonly Row[]
+}
+
+/** Charts of one time span. Sections that take turns have their titles in a row above. */
+function Section({ pane, range, charts, footer }: SectionProps): ReactNode {
+  const { hasTabs } = pane
+  const areas = placeCharts(charts.length, { width: pane.width, height: pane.height - footer.length - Number(hasTabs) })
   return (
-    <>
-      {/* The rows below do not move when the first data arrives. */}
-      <Box flexDirection="column" minHeight={layout.overTimeRows}>
-        {range === null || range.to === range.from ? (
-          <Line look={QUIET}>Not enough data yet</Line>
-        ) : (
-          <OverTime samples={trends} range={range} layout={layout} />
-        )}
+    <Box flexDirection="column" flexShrink={0} width={pane.width}>
+      {hasTabs && <SectionTabs {...pane} />}
+      <Box flexWrap="wrap" flexShrink={0}>
+        {areas.map(area => {
+          const position = areas.indexOf(area)
+          const Chart = charts[position]
+          return Chart && <Chart key={position} {...area} range={range} isFocused={pane.isFocused && !hasTabs} />
+        })}
       </Box>
-      {cluster !== null && usageRows > 0 && <UsageBars range={range} />}
-      {cluster !== null && layout.reserved !== null && (
-        <Reserved cluster={cluster} height={layout.reserved.height} ringRows={layout.ringRows} />
-      )}
-    </>
+      <Lines rows={footer} />
+    </Box>
   )
 }
 
-const USAGE_ROWS = 2
-
-const MIN_HEIGHT_WITH_USAGE = 12
-/** A smaller share looks like an empty ring. */
-const MIN_RING_PERCENT = 5
-
-/** Charts are drawn again only if their data or their size changes. */
-const OverTime = memo(function OverTime({ layout, ...data }: TrendData & { readonly layout: TrendsLayout }): ReactNode {
-  const { running, second, hasRequestBars, barsWidth, hasBarsSideBySide } = layout
-  const SecondChart = second?.name === 'requests' ? RequestChart : RoundTripChart
-  return (
-    <>
-      <Columns widths={[running.width, second?.area.width ?? 0]} gap={CHART_GAP}>
-        <RunningChart {...data} height={running.height} />
-        <SecondChart {...data} height={running.height} />
-      </Columns>
-      {hasRequestBars && <RequestBars {...data} />}
-      <Columns widths={[barsWidth, hasBarsSideBySide ? barsWidth : 0]} gap={CHART_GAP}>
-        <FailureBars {...data} />
-        <RoundTripBars {...data} />
-      </Columns>
-      {second === null && !hasBarsSideBySide && <RoundTripBars {...data} />}
-    </>
-  )
-})
-
-/** The time span of the charts, and how much of it has data. */
-function formatWindow(windowMs: number | null, range: TimeRange | null): string {
-  const seenMs = range === null ? 0 : range.to - range.from
-  if (windowMs === null) return `all data: ${formatShortDuration(seenMs)} so far`
-  const minutes = windowMs / 60_000
-  const wanted = minutes < 60 ? `last ${minutes} min` : `last ${minutes / 60} h`
-  return seenMs < windowMs - 1000 ? `${wanted}: ${formatShortDuration(seenMs)} so far` : wanted
+/** The titles are in the columns of a panel's title, where clicks find them. */
+function SectionTabs({ title, width }: PaneProps): ReactNode {
+  const state = useDashboardState()
+  const { glyphs, measure } = useTypesetter()
+  const rule = (cells: number) => span(glyphs.focusedBorder.top.repeat(Math.max(0, cells)), borderLook(true))
+  const left = [rule(TITLE_COLUMN - 1), ...addMargins(title)]
+  const right = [...addMargins([span(formatTimeWindow(state), QUIET)]), rule(TITLE_COLUMN - 1)]
+  return <Line>{[...left, rule(width - measure(left) - measure(right)), ...right]}</Line>
 }

@@ -2,11 +2,11 @@ import { formatMemory } from '../../../basics/amounts.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
-import { formatBars } from '../../components/chart/bars.tsx'
+import { formatBars } from '../../components/chart/bars.ts'
 import type { Passage } from '../../components/text/passage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { CPU_LOOK, MEMORY_LOOK, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findTaskUsage, readTaskUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
@@ -49,7 +49,11 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
     const peak = Math.max(0, ...known)
     const top = Math.max(peak, task.limit[name], name === 'nanoCpus' ? MIN_CPU_TOP : 0)
     const text = known.length === 0 ? '?' : ` peak ${FORMATS[name](peak)}`
-    return [span(`${label} `, QUIET), span(formatBars(values, top, typesetterOf(state).isCoarse)), span(`${text}   `)]
+    return [
+      span(`${label} `, QUIET),
+      span(formatBars(values, top, typesetterOf(state).isCoarse), name === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK),
+      span(`${text}   `),
+    ]
   }
   const during = last.at === first.at ? '' : `in ${formatShortDuration(last.at - first.at)}`
   return [{ line: [...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)] }]

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../basics/text.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { visibleWindow } from '../../components/table/list-size.ts'
 import type { Passage } from '../../components/text/passage.ts'
@@ -61,8 +62,11 @@ export function explainMissingUsage(state: State, selectedNodeId: string): reado
   return [{ text, look, maxRows: 3 }, ...(command === '' ? [] : [{ command, look: PLAIN }])]
 }
 
-/** Warns that an order by CPU or memory covers only a part of a large swarm. */
+/** Warns that an order by CPU or memory covers only a part of the swarm. */
 export function notePartialOrder<T>(state: State, panel: PanelDefinition<T>): Row {
-  const isPartial = state.swarm.nodeRequests.needs.usage.length >= MAX_READ_NODES && isSortedByUsage(state, panel)
-  return isPartial ? [span(`only ${MAX_READ_NODES} nodes are measured`, WARNING)] : []
+  const { usage: needed } = state.swarm.nodeRequests.needs
+  if (!isSortedByUsage(state, panel)) return []
+  if (needed.length >= MAX_READ_NODES) return [span(`only ${MAX_READ_NODES} nodes are measured`, WARNING)]
+  const failedCount = needed.filter(id => findNodeProblem(state, id, 'usage') !== null).length
+  return failedCount === 0 ? [] : [span(`${formatCount(failedCount, 'node')} not measured`, WARNING)]
 }

@@ -1,16 +1,20 @@
 import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
-import { AGE_WIDTH, formatAge, formatLabels } from '../../../swarm/cluster/docker-format.ts'
+import { AGE_WIDTH, formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { readVolumeList, type Volume } from '../../../swarm/snapshot/volume.ts'
 import { useDashboardState } from '../../components/contexts.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { QUIET, STRONG } from '../../components/theme/theme.ts'
+import { QUIET } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
+import { labelFacts } from '../panels/label-facts.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
+import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfVolume } from '../resources/used-by.ts'
 import { usedByColumn } from '../resources/used-by-column.ts'
@@ -47,7 +51,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       minWidth: 16,
       sortBy: ({ volume }) => volume.name,
       nameOf: ({ volume }) => volume.name,
-      cell: ({ volume }) => span(volume.name, STRONG),
+      cell: ({ volume }) => span(volume.name),
     },
     {
       name: 'driver',
@@ -61,6 +65,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       name: 'scope',
       title: 'SCOPE',
       rank: 6,
+      isMinor: true,
       isOptional: true,
       sortBy: ({ volume }) => volume.scope,
       // Nearly all volumes are local.
@@ -71,6 +76,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       name: 'created',
       title: 'CREATED',
       rank: 4,
+      isMinor: true,
       isOptional: true,
       sortBy: ({ volume }) => -volume.createdAt,
       reservedWidth: AGE_WIDTH,
@@ -80,6 +86,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       name: 'mount',
       title: 'MOUNT POINT',
       rank: 3,
+      isMinor: true,
       minWidth: 16,
       keepsEnds: true,
       sortBy: ({ volume }) => volume.mountPoint,
@@ -89,15 +96,17 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       name: 'labels',
       title: 'LABELS',
       rank: 5,
+      isMinor: true,
       minWidth: 12,
       isOptional: true,
       sortBy: ({ volume }) => labelField(volume.labels),
-      cell: ({ volume }) => span(formatLabels(volume.labels), QUIET),
+      cell: ({ volume }) => span(formatOwnLabels(volume.labels), QUIET),
     },
   ],
   opens: ({ volume }) => ({ kind: 'inspect', ref: { kind: 'volume', id: volume.name } }),
   inspects: ({ volume }) => ({ kind: 'volume', id: volume.name }),
   empty: state => `No volumes on ${engineName(state)}: docker volume create makes one`,
+  measure: ({ state, area }) => measureWithStatus(state, VOLUMES, { kind: 'volumes' }, area),
   Component: Volumes,
 }
 
@@ -105,5 +114,13 @@ function Volumes(pane: PaneProps): ReactNode {
   const note = `on ${engineName(useDashboardState())} only`
   return <ResourceTable panel={VOLUMES} pane={pane} resource={{ kind: 'volumes' }} note={note} />
 }
+
+export const volumeFacts = (state: State, volume: Volume): readonly Fact[] => [
+  fact('node', span(engineName(state))),
+  fact('driver', span(volume.driver)),
+  fact('created', span(formatAge(volume.createdAt, swarmNow(state)) || 'unknown')),
+  fact('mount point', span(volume.mountPoint)),
+  ...labelFacts('Labels', volume.labels),
+]
 
 const engineName = ({ swarm: { reading } }: State): string => reading?.cluster.snapshot.self.name ?? ''

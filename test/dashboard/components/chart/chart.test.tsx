@@ -1,83 +1,95 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { Sparkline } from '../../../../source/dashboard/components/chart/bars.tsx'
-import { Chart, countChartPoints } from '../../../../source/dashboard/components/chart/chart.tsx'
+import { Chart } from '../../../../source/dashboard/components/chart/chart.tsx'
+import { type LegendEntry, layOutLegend } from '../../../../source/dashboard/components/chart/legend.ts'
 import { loadCharts } from '../../../../source/dashboard/components/chart/load-charts.ts'
+import { drawMarks } from '../../../../source/dashboard/components/chart/marks.ts'
+import type { Curve } from '../../../../source/dashboard/components/chart/plot.ts'
+import { COUNT, fitAxis } from '../../../../source/dashboard/components/chart/value-axis.ts'
 import { WithCharts } from '../../../../source/dashboard/components/chart/with-charts.tsx'
-import { Line } from '../../../../source/dashboard/components/line.tsx'
+import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
+import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { PLAIN } from '../../../../source/dashboard/components/theme/theme.ts'
-import { MINUTE } from '../../../helpers/api-builders.ts'
 import { renderLines } from '../../../helpers/render-component.tsx'
 
 before(loadCharts)
 
-const WIDTH = 36
-const COUNT = countChartPoints(WIDTH, 10)
-const level = (value: number) => Array.from({ length: COUNT }, () => value)
+const typesetter = createTypesetter('unicode')
 
-const chartOf = (props: Partial<Parameters<typeof Chart>[0]>, isAscii = false) =>
+const draw = (props: Partial<Parameters<typeof Chart>[0]>, isAscii = false) =>
   renderLines(
     <WithCharts>
-      <Chart height={8} spanMs={3 * MINUTE} first={level(8)} look={PLAIN} max={10} {...props} />
-    </WithCharts>,
-    { columns: WIDTH, isAscii },
-  )
-
-const sparklineOf = (values: readonly (number | null)[], isAscii = false) =>
-  renderLines(
-    <WithCharts>
-      <Sparkline values={values} look={PLAIN} />
+      <Chart axis={fitAxis(COUNT, 3, 10)} axisWidth={3} columns={6} curves={[]} marks={[]} {...props} />
     </WithCharts>,
     { isAscii },
   )
 
-test('a chart has its height, with the time axis in the last row', () => {
-  assert.deepEqual(chartOf({}), [
-    '  9  ⡇⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀',
-    '     ⡇',
-    '  6  ⡇',
-    '  3  ⡇',
-    '     ⡇',
-    '  0  ⡇',
-    '     ⠓⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒⠒',
-    '          -2 min    -1 min       now',
+const curve = (values: Curve['values'], fields: Partial<Curve> = {}): Curve => ({ values, look: PLAIN, ...fields })
+
+test('a line is in the row of its label, and unknown values leave a gap', () => {
+  const curves = [curve([10, 10, null, null, 10, 10]), curve([null, 5, null, 0, 0, 0])]
+  assert.deepEqual(draw({ curves }), ['', '10 ⠤⠤· ⠤⠤', ' 5 ·⠤· ·', ' 0 · ·⠤⠤⠤'])
+  assert.deepEqual(draw({ curves }, true), ['', '10 --. --', ' 5 .-. .', ' 0 . .---'])
+})
+
+test('a sign stands over an area, and the guide of a mark crosses the area but not its edge', () => {
+  const curves = [
+    curve([null, null, null, 10, 10, null], { sign: '─' }),
+    curve([10, 10, 10, 5, 5, null], { shape: 'area' }),
+  ]
+  const marks = [{ column: 1, sign: '↑', labels: ['web'], look: PLAIN }]
+  assert.deepEqual(draw({ curves, marks }), ['    ↑ web', '10 ⣤⣤⣤──', ' 5 ⣿│⣿⣤⣤', ' 0 ⣿│⣿⣿⣿'])
+})
+
+test('marks have no guides if these would hide the curves', () => {
+  const marks = [1, 3].map(column => ({ column, sign: '↑', labels: [], look: PLAIN }))
+  assert.match(draw({ marks, columns: 12 }).join(), /│/)
+  assert.doesNotMatch(draw({ marks, columns: 11 }).join(), /│/)
+})
+
+test('bars are drawn for values above 0', () => {
+  assert.deepEqual(draw({ curves: [curve([0, 5, 0, 10, 0, 0], { shape: 'bars' })] }), [
+    '',
+    '10 · ·▄·',
+    ' 5 ·▄·█·',
+    ' 0 ·█·█·',
   ])
 })
 
-test('the time axis has round times that are at least 10 columns apart', () => {
-  assert.equal(chartOf({ spanMs: 3 * MINUTE }).at(-1), '          -2 min    -1 min       now')
-  assert.equal(chartOf({ spanMs: 3 * MINUTE + 1 }).at(-1), '          -2 min                 now')
-})
+for (const [columns, row] of [
+  [[0], '↑ update web'],
+  [[19], '        update web ↑'],
+  [[0, 6], '↑ web ↑ update web'],
+  [[0, 5], '↑    ↑ update web'],
+  [[0, 1, 19], '↑↑ update web  web ↑'],
+] as const) {
+  test(`marks in the columns ${columns.join(', ')} have the labels that fit`, () => {
+    const marks = columns.map(column => ({ column, sign: '↑', labels: ['update web', 'web'], look: PLAIN }))
+    assert.equal(textOfRow(drawMarks(typesetter, marks, 20)), row)
+  })
+}
 
-test('unknown values leave a gap in the line', () => {
-  const first = level(8).map((value, index) => (index >= 10 && index < 15 ? null : value))
-  assert.equal(chartOf({ first })[0], '  9  ⡇⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀     ⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀⣀')
-})
-
-test('a second line is drawn with its own sign in ASCII', () => {
-  assert.deepEqual(chartOf({ second: { values: level(3), pen: { look: PLAIN, sign: 'x' } } }, true).slice(0, 4), [
-    '  9  |______________________________',
-    '     |',
-    '  6  |',
-    '  3  |xxxxxxxxxxxxxxxxxxxxxxxxxxxxxx',
-  ])
-})
-
-test('a sparkline goes from the smallest value to the largest, also in ASCII', () => {
-  assert.deepEqual(sparklineOf([0, 1, 2, 3, 4, 5, 6, 7]), ['▁▂▃▄▅▆▇█'])
-  assert.deepEqual(sparklineOf([0, 4, 7], true), ['_=#'])
-})
-
-test('a small value is higher than a zero, and an unknown value is blank', () => {
-  assert.deepEqual(sparklineOf([0, 1, null, 1000]), ['▁▂ █'])
-  assert.deepEqual(sparklineOf([1, 1000]), ['▁█'])
-})
-
-test('WithCharts shows only its children when the charts are loaded', () => {
-  const lines = renderLines(
-    <WithCharts>
-      <Line>Failures</Line>
-    </WithCharts>,
+function drawLegendOf(count: number, width: number): readonly string[] {
+  const entries = Array.from(
+    { length: count },
+    (_, index): LegendEntry => ({
+      name: `node${index + 1}`,
+      lineLook: index === 0 ? PLAIN : null,
+      share: 0.5,
+      text: '50%',
+      textLook: PLAIN,
+    }),
   )
-  assert.deepEqual(lines, ['Failures'])
+  const legend = layOutLegend(typesetter, entries, { width, height: 4 }, ({ length }) => `${length} more`)
+  return draw({ legend }).map(line => line.slice(11))
+}
+
+test('a legend counts the entries that do not fit, and takes a second column if it has the room', () => {
+  assert.equal(drawLegendOf(4, 18).at(-1), '  node4 ■■·· 50%')
+  assert.equal(drawLegendOf(5, 35).at(-1), '2 more')
+  assert.equal(drawLegendOf(5, 36).at(0), '● node1 ■■·· 50%    node5 ■■·· 50%')
+})
+
+test('a narrow legend has no gauges', () => {
+  assert.equal(drawLegendOf(1, 17).at(0), '● node1 50%')
 })

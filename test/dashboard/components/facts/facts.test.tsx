@@ -23,18 +23,18 @@ test('facts without labels have no column for them', () => {
   assert.deepEqual(linesOf([fact('', span('Never updated'))]), ['  Never updated'])
 })
 
-test('a label takes at most a quarter of the panel', () => {
-  const facts = [fact('heartbeats', span('5 s'))]
-  assert.deepEqual(linesOf(facts, 36), ['  heartbeats  5 s'])
-  assert.deepEqual(linesOf(facts, 35), ['  hear…eats  5 s'])
+test('a long label is cut before its value gets fewer than 12 cells', () => {
+  const facts = [fact('heartbeat period', span('5 s, at most'))]
+  assert.deepEqual(linesOf(facts, 32), ['  heartbeat period  5 s, at most'])
+  assert.deepEqual(linesOf(facts, 31), ['  heartbe… period  5 s, at most'])
 })
 
 test('only the shares 0 and 1 look empty and full', () => {
   assert.deepEqual(linesOf([0, 0.01, 0.99, 1].map(share => fact('', meter(share)))), [
-    '  ▕················▏',
-    '  ▕█···············▏',
-    '  ▕███████████████·▏',
-    '  ▕████████████████▏',
+    '  ··········',
+    '  ■·········',
+    '  ■■■■■■■■■·',
+    '  ■■■■■■■■■■',
   ])
 })
 

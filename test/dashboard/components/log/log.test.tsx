@@ -38,7 +38,7 @@ test('the column of writers has room for writers that are scrolled away', () => 
 test('a writer takes at most 30% of the width', () => {
   const log = <Log lines={[line('ready', { writer: 'shop_api.1@w' })]} height={1} writers={['shop_api.1@w']} />
   assert.deepEqual(renderLines(log, { columns: 40 }), [' shop_api.1@w | ready'])
-  assert.deepEqual(renderLines(log, { columns: 39 }), [' shop_…i.1@w | ready'])
+  assert.deepEqual(renderLines(log, { columns: 39 }), [' sh…_api.1@w | ready'])
 })
 
 test('a long line is cut, or wrapped below its text', () => {

@@ -57,7 +57,7 @@ test('a minor column is left out before an image is cut', () => {
 test('the less important columns are cut first', () => {
   assert.deepEqual(drawTable(30), [
     'NAME         COUNT  IMAGE',
-    'api              3  …y/api:1.9',
+    'api              3  …/api:1.9',
     'a-long-name    120  web:1',
   ])
 })

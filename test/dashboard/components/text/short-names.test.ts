@@ -24,11 +24,11 @@ const CASES: readonly {
     short: ['ip-10-20-130-11', 'ip-10-20-130-12'],
   },
   {
-    rule: 'node names lose their middle if they do not fit without the domain',
+    rule: 'node names lose their shared start if they do not fit without the domain',
     names: [`ip-10-20-130-11${DOMAIN}`, `ip-10-20-130-12${DOMAIN}`],
     width: 12,
     nodeDomain: DOMAIN,
-    short: ['ip-10-…30-11', 'ip-10-…30-12'],
+    short: ['…20-130-11', '…20-130-12'],
   },
   {
     rule: 'names that differ only in the middle keep it',

@@ -108,7 +108,7 @@ describe('the log key', () => {
   })
 
   test('shows a notice on a screen without logs', () => {
-    assert.equal(openServices().press('7', 'l').notice, 'No logs here. Select a service or a task first.')
+    assert.equal(openServices().press('7', 'l').notice, 'No logs here. Services, tasks, stacks and nodes have them.')
   })
 })
 

@@ -135,8 +135,8 @@ describe('the filter', () => {
 test('a key that does nothing here shows where it works', () => {
   const app = appWith(reading)
   assert.equal(app.press('&').notice, '& only works in logs; l opens them')
-  assert.equal(app.press('2', 'J').notice, 'J goes to the service of a task. Select a task first.')
-  assert.equal(app.press('3', 'm').notice, 'm demotes a manager. Select a node first.')
+  assert.equal(app.press('2', 'J').notice, 'J goes to the service of a task. Go to the tasks with 4 first.')
+  assert.equal(app.press('3', 'm').notice, 'm demotes a manager. Go to the nodes with 2 first.')
 })
 
 test('a list without columns shows its sort order in a notice', () => {

@@ -24,7 +24,8 @@ test('a node shows its use beside its reservations', async t => {
   const program = await startSimulatedProgram(t, 'full-disk')
   await program.press('2')
   assert.match(program.screen(), row('node1', 'Ready', 'Active', 'Leader', '2', '78%', '\\d\\d%', '15%'))
-  assert.match(program.screen(), /node1 +CPU reserved 63%, used \d\d% +memory reserved 78%, used 15%/)
+  assert.match(program.screen(), /CPU reserved +\S+ +63% .*\n.*CPU in use +\S+ +\d\d% /)
+  assert.match(program.screen(), /memory reserved +\S+ +78% .*\n.*memory in use +\S+ +15% /)
 })
 
 test('tasks are sorted by their use, and tasks without a number come last', async t => {

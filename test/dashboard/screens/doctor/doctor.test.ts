@@ -108,7 +108,7 @@ describe('a key on a finding', () => {
     assert.deepEqual(rows(app), ['node-drained …'])
     app.press('a')
     assert.equal(titleOf(app), undefined)
-    assert.match(app.notice, /^a activates a node. Select a node first.$/)
+    assert.match(app.notice, /^a activates a node. Go to the nodes with 2 first.$/)
     assert.deepEqual(rows(app.press('enter')), ['node-drained …', '  node-drained w1', '  node-drained w2'])
     app.press('down', 'down', 'a')
     assert.equal(titleOf(app), 'Activate w2?')

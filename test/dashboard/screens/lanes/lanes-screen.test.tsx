@@ -15,7 +15,7 @@ const lanes = (name: string, fields: StateFields = {}) =>
 test('the panel of the selected task takes its rows from the lanes, but never the last lane', () => {
   const borders = (position: string) => [
     `┏━ History of api ━ 1 min, then no change for 59 min ${position}━┓`,
-    '┌─ api.1 ─┐',
+    '┌─ Task api.1 ─┐',
   ]
   assert.deepEqual(upperBorders(renderScreen(lanes('api'), 15)), borders(''))
   assert.deepEqual(upperBorders(renderScreen(lanes('api'), 14)), borders('1-2 of 3 '))
@@ -43,7 +43,7 @@ test('the pointers and the panel of the task follow the selected lane', () => {
     '┃ › 2 w1 ● 1 ━ Running 60 min ┃',
     '┃ ↑ w1 ┃',
   ])
-  assert.equal(lines[9], '┌─ api.2 ─┐')
+  assert.equal(lines[9], '┌─ Task api.2 ─┐')
   assert.match(lines[10], /^│ Running 60 min on w1 · api:1 /)
 })
 
@@ -62,7 +62,7 @@ test('the cursor moves to earlier tasks with their details, and the span grows t
   const frame = frameOf(app.press('left', 'left').state)
   assert.match(readRows(frame, 'History')[0], /on w2 ━+✗◆ moved to w1 ━+●/)
   assert.equal(readRows(frame, 'History')[1], '↑ w2 w1')
-  const details = readRows(frame, 'api.1')
+  const details = readRows(frame, 'Task api.1')
   assert.match(details[0], /^Failed 40 min ago on w2 /)
   assert.match(details[2], /non-zero exit \(137\)/)
   assert.match(details.at(-1) ?? '', /^› 10:00:00 Failed 40 min ago on w2 · api:1 /)

@@ -32,7 +32,7 @@ test('the list takes the rows that its nodes need, up to half of the screen', ()
 test('without a maintenance, the lower panel explains how to start one', () => {
   const lines = renderScreen(stateOn({ kind: 'maintenance' }), 10)
   assert.equal(lines[2], '┃ No maintenance running ┃')
-  assert.deepEqual(lines.slice(5, 7), [
+  assert.deepEqual(lines.slice(4, 6), [
     '┌─ Now ─┐',
     '│ You have no maintenance running. Select or mark nodes, then press M. │',
   ])

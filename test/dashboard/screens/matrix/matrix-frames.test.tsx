@@ -96,7 +96,7 @@ test('the legend explains the numbers and the sign of each node state', () => {
     node.ID === nodeIdOf('worker-07') ? { ...node, Status: { ...node.Status, State: 'disconnected' } } : node,
   )
   const frame = frameOf(stateOf({ columns: 120, rows: 36, reading: { ...crowdedReading, nodes }, view: matrix }))
-  for (const entry of ['3 = 3 tasks', '++ = 100 or more', 'x failed', '! down', '? unknown', '- disconnected']) {
+  for (const entry of ['3 = 3 tasks', '++ = 100 or more', '✗ failed', '! down', '? unknown', '- disconnected']) {
     assert.ok(frame.includes(entry), entry)
   }
 })

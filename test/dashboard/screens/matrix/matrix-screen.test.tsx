@@ -17,7 +17,7 @@ test('the sums and the legend stay at the bottom, whether the list is shorter or
   for (const height of [9, 14]) {
     assert.deepEqual(renderScreen(troubled, height).slice(-3), [
       '┃ running 2 2 0 0 2 6/10 ┃',
-      '┃ ● running ▒ starting · waiting ! node down x failed ┃',
+      '┃ ● running ◐ starting · waiting ! node down ✗ failed ┃',
       '┗━┛',
     ])
   }

@@ -86,9 +86,9 @@ test('reserved and free resources are shown, including generic resources', () =>
   const object = { kind: 'node', id: nodeIdOf('m1') } as const
   const value = { Description: { Resources: { GenericResources } } }
   const facts = factsOf('m1', reading, { resources: answered(object, value) })
-  assert.deepEqual(textsUnder(facts, 'CPU'), ['[50]  50%  1 of 2 reserved, 1 free'])
-  assert.deepEqual(textsUnder(facts, 'memory'), ['[50]  50%  2 GiB of 4 GiB reserved, 2 GiB free'])
-  assert.deepEqual(textsUnder(facts, 'gpu'), ['[50]  50%  2 of 4 reserved, 2 free'])
+  assert.deepEqual(textsUnder(facts, 'CPU reserved'), ['[50]  50%  1 of 2  1 free'])
+  assert.deepEqual(textsUnder(facts, 'memory reserved'), ['[50]  50%  2 GiB of 4 GiB  2 GiB free'])
+  assert.deepEqual(textsUnder(facts, 'gpu reserved'), ['[50]  50%  2 of 4  2 free'])
   assert.deepEqual(textsUnder(facts, 'tasks'), ['2 running, 1 failed'])
 })
 
@@ -96,10 +96,10 @@ test('a node can have more reserved than its total, and a new node has no total 
   const reservations = { NanoCPUs: 3e9 }
   const tasks = [apiTask({ service: 'api', slot: 1, node: 'm1', reservations })]
   const reading = { nodes: [apiManager('m1', { isLeader: true }), { ID: nodeIdOf('new') }], tasks }
-  assert.deepEqual(textsUnder(factsOf('m1', reading), 'CPU'), ['[100] 150%  3 of 2 reserved, 1 over'])
+  assert.deepEqual(textsUnder(factsOf('m1', reading), 'CPU reserved'), ['[100] 150%  3 of 2  1 over'])
   const newNode = factsOf('new', reading)
   assert.deepEqual(textsUnder(newNode, 'hostname'), ['unknown'])
-  assert.deepEqual(textsUnder(newNode, 'CPU'), ['0 reserved, total unknown'])
+  assert.deepEqual(textsUnder(newNode, 'CPU reserved'), ['0, total unknown'])
   assert.deepEqual(textsUnder(newNode, 'joined'), ['unknown'])
 })
 

@@ -32,5 +32,8 @@ test('the details take rows from the list from 12 rows on, and are left out with
 })
 
 test('an empty list has a placeholder', () => {
-  assert.equal(renderScreen(stateOn({ kind: 'operations' }), 12)[2], '┃ No operations yet ┃')
+  assert.equal(
+    renderScreen(stateOn({ kind: 'operations' }), 12)[2],
+    '┃ No operations yet: drains, updates and your other changes appear here ┃',
+  )
 })

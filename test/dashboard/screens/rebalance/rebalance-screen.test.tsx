@@ -23,8 +23,11 @@ test('the summary is above the table, and only the chosen service is marked', ()
 test('the placement is below the services from 14 rows on, and a tab otherwise', () => {
   const lines = renderScreen(uneven, 14)
   assert.deepEqual(upperBorders(lines), ['┏━ Rebalance 2 ━┓', '┌─ Placement ─ 1-6 of 7 ─┐'])
-  assert.ok(lines.includes('│ w1 ▕████████········▏ 0 → 2 │'))
-  assert.deepEqual(upperBorders(renderScreen(uneven, 13)), ['┏━ [Rebalance 2] Placement ━┓'])
+  assert.ok(lines.includes('│ w1 ■■■■■····· 0 → 2 │'))
+  assert.deepEqual(upperBorders(renderScreen(uneven, 13)), [
+    '┏━ [Rebalance 2] Placement ━┓',
+    '┌─ Placement ─ 1-5 of 7 ─┐',
+  ])
 })
 
 test('the summary takes a row from the list', () => {

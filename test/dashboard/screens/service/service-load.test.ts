@@ -33,8 +33,8 @@ for (const [service, hasFailures] of [
     assert.equal(isLoud, hasFailures, rows.join('\n'))
     assert.match(rows.at(-1) ?? '', hasFailures ? /none failing/ : /none failed/)
     assert.equal(failuresOf(program.screen()) > 0, hasFailures)
-    await program.press('9')
-    assert.match(program.screen(), /Requests served {2}200\/s +Requests failed {2}0\/s/)
+    await program.press('9 tab tab')
+    assert.match(program.screen(), hasFailures ? /Requests ─+ failures: peak/ : /Requests ─+ served 200\/s/)
     assert.equal(program.screen().includes('peak 100/s'), hasFailures)
   })
 }

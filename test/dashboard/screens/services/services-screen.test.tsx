@@ -22,8 +22,8 @@ test('the list scrolls to the selected service, and the border has the position'
   assert.deepEqual(renderScreen(services({ reading, view: { selection: { services: serviceIdOf('web') } } }), 5), [
     '┏━ Services 3 ━ 2-3 of 3 ━┓',
     '┃ NAME REPLICAS IMAGE ┃',
-    '┃ db 1/1 db:1 ┃',
-    '┃ › web 1/1 web:1 ┃',
+    '┃ db 1/1 ● db:1 ┃',
+    '┃ › web 1/1 ● web:1 ┃',
     '┗━┛',
   ])
 })

@@ -32,8 +32,8 @@ test('the border has the age of old settings', () => {
 test('from 9 rows on, a selected setting that is cut is repeated below the border', () => {
   const change = resourcesWith({ kind: 'swarm' }, { value: { ...value, ID: 'x7k2mq9w4hfz0b5tn8c3rj6yd' } })
   const state = stateOn({ kind: 'swarm' }, { change, view: { selection: { 'swarm-facts': 'id' } } })
-  const lines = renderScreen(state, 9, 40)
+  const lines = renderScreen(state, 9, 34)
   assert.match(lines[0], /^┏━ Swarm ━ 1-6 of /)
   assert.deepEqual(lines.slice(-2), ['┗━┛', ' x7k2mq9w4hfz0b5tn8c3rj6yd'])
-  assert.equal(renderScreen(state, 8, 40).at(-1), '┗━┛')
+  assert.equal(renderScreen(state, 8, 34).at(-1), '┗━┛')
 })

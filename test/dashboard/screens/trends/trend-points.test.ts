@@ -8,17 +8,38 @@ const sample = (from: number, at: number, running: number, failures = 0, roundTr
 
 const runningOf = (points: ReturnType<typeof trendPoints>) => points.map(point => point?.running ?? null)
 
-test('there is no range with fewer than two samples or without time between them', () => {
+/** A reading every second, from one second to another. */
+const everySecond = (first: number, last: number) =>
+  Array.from({ length: last - first + 1 }, (_, index) => sample((first + index - 1) * 1000, (first + index) * 1000, 5))
+
+test('there is no range without a sample that has the numbers', () => {
   assert.equal(trendRange([], null), null)
-  assert.equal(trendRange([sample(0, 1000, 5)], null), null)
-  assert.equal(trendRange([sample(5, 5, 5), sample(5, 5, 5)], null), null)
+  assert.equal(
+    trendRange(everySecond(1, 100), 60_000, ({ at }) => at <= 40_000),
+    null,
+  )
+  assert.notEqual(
+    trendRange(everySecond(1, 100), 60_000, ({ at }) => at <= 41_000),
+    null,
+  )
 })
 
-test('the range covers the window, but does not begin before the first sample', () => {
-  const samples = [sample(1000, 1000, 5), sample(1000, 2000, 5), sample(2000, 9000, 5)]
-  assert.deepEqual(trendRange(samples, 3000), { from: 6000, to: 9000 })
-  assert.deepEqual(trendRange(samples, 60_000), { from: 999, to: 9000 })
-  assert.deepEqual(trendRange(samples, null), { from: 999, to: 9000 })
+for (const [name, last, windowMs, from, to] of [
+  ['one sample has a range', 101, 60_000, 100, 101],
+  ['the first seconds are followed', 110, 60_000, 100, 110],
+  ['after that the range stands still', 119, 60_000, 100, 110],
+  ['and moves every ten seconds', 120, 60_000, 100, 120],
+  ['the range is not longer than the window', 205, 60_000, 140, 200],
+  ['without a window it has all samples', 205, null, 100, 200],
+  ['a long range moves in longer steps', 3839, 3_600_000, 220, 3820],
+] as const) {
+  test(name, () => assert.deepEqual(trendRange(everySecond(101, last), windowMs), { from: from * 1000, to: to * 1000 }))
+}
+
+test('samples after the range count in the last point, if it reaches that far', () => {
+  const samples = [sample(0, 10, 5), sample(10, 20, 5), sample(20, 30, 2)]
+  assert.deepEqual(runningOf(trendPoints(samples, { from: 0, to: 20 }, 2)), [5, 5])
+  assert.deepEqual(runningOf(trendPoints(samples, { from: 0, to: 20 }, 2, 30)), [5, 2])
 })
 
 test('each point has the worst values of its interval, and each failure is counted once', () => {
@@ -38,4 +59,8 @@ test('each point has the worst values of its interval, and each failure is count
 test('an interval without a sample has no point', () => {
   const samples = [sample(0, 10, 5), sample(30, 30, 4), sample(30, 40, 4)]
   assert.deepEqual(runningOf(trendPoints(samples, { from: 0, to: 40 }, 4)), [5, null, 4, 4])
+})
+
+test('the first sample fills the chart, although it has no length', () => {
+  assert.deepEqual(runningOf(trendPoints([sample(50, 50, 5)], { from: 49, to: 50 }, 3)), [5, 5, 5])
 })

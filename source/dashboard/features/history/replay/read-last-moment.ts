@@ -11,7 +11,7 @@ export type LastMoment = {
 }
 
 type LastMomentResult =
-  | { readonly ok: true; readonly moment: LastMoment }
+  | { readonly ok: true; readonly moment: LastMoment; readonly notices: readonly string[] }
   /** `text`: why there is no such state, in one sentence with the file name. */
   | { readonly ok: false; readonly text: string }
 
@@ -32,5 +32,6 @@ export async function readLastMoment(file: string, options: ReadOptions = {}): P
   if (!read.ok) return read
   const swarmAtEnd = swarm as RecordedSwarm | null
   if (swarmAtEnd === null) return { ok: false, text: `${file} has no data of a swarm: record for longer` }
-  return { ok: true, moment: { reading: swarmAtEnd.toReading(), otherResources: swarmAtEnd.otherResources, link } }
+  const moment = { reading: swarmAtEnd.toReading(), otherResources: swarmAtEnd.otherResources, link }
+  return { ok: true, moment, notices: read.notices }
 }

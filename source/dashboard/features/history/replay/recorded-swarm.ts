@@ -108,6 +108,10 @@ export class RecordedSwarm {
     return Array.from(this.#nodes.values(), readNodeCached)
   }
 
+  findServiceId(taskId: string): string | undefined {
+    return this.#tasks.get(taskId)?.ServiceID
+  }
+
   /** Like `patch`, but returns the differences. This is slower, because the changed tasks have to be read. */
   patchAndCompare(patch: Patch): SwarmDifference {
     const { nodes, tasks } = patchesByField(patch)

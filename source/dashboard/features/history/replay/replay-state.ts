@@ -17,6 +17,7 @@ import {
   type ReadingContext,
 } from '../../../state/task-history.ts'
 import { addCountsToTrends, countEndedTasks } from '../../../state/trends.ts'
+import { sampleUsage } from '../../../state/usage-sample.ts'
 import { clockSetBackMs } from './clock-history.ts'
 import { type OtherResources, RecordedSwarm, restoreResources, type SwarmDifference } from './recorded-swarm.ts'
 
@@ -242,7 +243,14 @@ export class ReplayState {
         isSameSwarm: before?.snapshot.clusterId === clusterId,
         link: derived.link,
         loads: facts.loads,
-        counts: { running, desired, failures: 0, roundTripMs, ...measureUsedShares(derived.nodeReports, this.at) },
+        counts: {
+          running,
+          desired,
+          failures: 0,
+          roundTripMs,
+          ...measureUsedShares(derived.nodeReports, this.at),
+          ...sampleUsage(derived.nodeReports, this.at, derived.trends.at(-1)?.usage, id => swarm.findServiceId(id)),
+        },
       }),
       taskHistory: nodes === null ? history : addNodeAbsences(history, nodes, takenAt, this.#ownCollections),
       ...(nodes === null ? {} : { statusTimes: updateStatusTimes(derived.statusTimes, toClusterStatus(nodes), at) }),

@@ -1,29 +1,3 @@
-import { mergeSpans, type Row, span } from '../text/row.ts'
-import { type Look, PLAIN } from '../theme/theme.ts'
-
-/** The content of a chart cell: an axis or the empty part of a ring, one of two series, a label, or nothing. */
-export type ChartInk = 'axis' | 'first' | 'second' | 'text' | null
-
-export type DrawingCell = { readonly character: string; readonly ink: ChartInk }
-
-/** The rows of a chart. */
-export type Drawing = readonly (readonly DrawingCell[])[]
-
-/** How cells with an ink are drawn. `sign`: replaces the character of the chart. */
-export type Pen = { readonly look: Look; readonly sign?: string }
-
-/** Converts a chart to rows with the looks of `penOf`. `isCoarse`: ASCII replaces the Braille dots. */
-export function drawingRows(drawing: Drawing, penOf: (ink: ChartInk) => Pen, isCoarse: boolean): readonly Row[] {
-  return drawing.map(cells => {
-    let pen: Pen = { look: PLAIN }
-    const spans = cells.map(({ character, ink }) => {
-      pen = character === ' ' ? { look: pen.look } : penOf(ink)
-      return span(pen.sign ?? (isCoarse ? asciiOf(character) : character), pen.look)
-    })
-    return mergeSpans(spans)
-  })
-}
-
 const BRAILLE = 0x2800
 
 /** The bits of the left and the right dots of a Braille character, from top to bottom. */

@@ -1,0 +1,86 @@
+import type { Row } from '../components/text/row.ts'
+import { span } from '../components/text/row.ts'
+import { STRONG } from '../components/theme/theme.ts'
+import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { FIRST_SCREENS } from '../screens/registry.ts'
+import type { PromptCommand } from '../state/action.ts'
+import type { KeyBinding } from '../state/key-bindings.ts'
+import { formatKey, formatKeyGroup } from '../state/key-groups.ts'
+import type { State } from '../state/state.ts'
+import { PROMPT_COMMANDS } from './commands.ts'
+import { actionOf } from './key-actions.ts'
+
+/** A key or a command in the help. `id`: unique on its page. `words`: its other names, which the search finds too. */
+export type HelpEntry = {
+  readonly id: string
+  readonly keys: readonly string[]
+  readonly text: string
+  readonly words: readonly string[]
+  readonly choice: HelpChoice
+}
+
+/** The effect of Enter. `typed`: the start of a command, for the user to complete. `refusal`: why nothing happens. */
+export type HelpChoice =
+  | { readonly key: string }
+  | { readonly command: string }
+  | { readonly typed: string }
+  | { readonly refusal: string }
+
+/** An entry in its line. `keys` end with blanks. A long `label` continues in the next lines, whose `keys` are blank. */
+export type HelpCell = {
+  readonly entry: HelpEntry
+  readonly keys: string
+  readonly label: string
+  readonly isPossible: boolean
+}
+
+/** A line of the help: entries side by side, or a text that cannot be selected. */
+export type HelpLine = { readonly cells: readonly HelpCell[] } | { readonly row: Row }
+
+export const titleLine = (title: string): HelpLine => ({ row: [span(title, STRONG)] })
+
+export const BLANK_HELP_LINE: HelpLine = { row: [] }
+
+export function keyEntry(state: State, binding: KeyBinding): HelpEntry {
+  const { name, keys, description, barLabel = '', group } = binding
+  const { name: command = '', aliases = [] } = actionOf(binding).command ?? {}
+  return {
+    id: `key ${name}`,
+    keys: keys.map(formatKey),
+    text: description,
+    words: [name, barLabel, group, command, ...aliases],
+    choice: chooseForKey(state, binding),
+  }
+}
+
+/** A key that has another meaning here, or none, is replaced by its command. */
+function chooseForKey(state: State, binding: KeyBinding): HelpChoice {
+  const key = findActiveKey(state, binding)
+  if (key !== undefined) return { key }
+  const name = actionOf(binding).command?.name ?? binding.name
+  const command = PROMPT_COMMANDS.find(other => other.name === name)
+  if (command !== undefined) return chooseForCommand(command)
+  const place = binding.group === 'everywhere' ? 'on other screens' : formatKeyGroup(binding.group)
+  return { refusal: `${formatKey(binding.keys[0] ?? '')} only does this ${place}` }
+}
+
+export const findActiveKey = (state: State, binding: KeyBinding): string | undefined =>
+  binding.keys.find(key => findActiveBinding(state, key) === binding)
+
+export function commandEntry(command: PromptCommand): HelpEntry {
+  const { name, aliases = [], description } = command
+  const others = aliases.length === 0 ? '' : ` (${aliases.map(alias => `:${alias}`).join(' ')})`
+  return {
+    id: `command ${name}`,
+    keys: [`:${name}`],
+    text: description + others,
+    words: [],
+    choice: chooseForCommand(command),
+  }
+}
+
+/** Without a name, a command such as `drain` would act on an object that the user cannot see. */
+function chooseForCommand({ name, argument, run }: PromptCommand): HelpChoice {
+  const isComplete = argument === undefined || FIRST_SCREENS.includes(name) || name === 'create'
+  return run !== undefined && isComplete ? { command: name } : { typed: `${name} ` }
+}

@@ -1,0 +1,111 @@
+import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import type { ScreenRef } from '../../state/screen.ts'
+import { serviceIdOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { CONTEXTS, describeContext } from '../contexts/contexts.tsx'
+import { DOCTOR } from '../doctor/doctor.tsx'
+import { CHECKED, explainDoctorRow } from '../doctor/explanation.ts'
+import { EVENTS } from '../events/events.tsx'
+import { MAINTENANCE } from '../maintenance/maintenance.tsx'
+import { MATRIX } from '../matrix/matrix-panel.tsx'
+import { NETWORKS, networkRowFacts } from '../networks/networks.tsx'
+import { nodeDetails } from '../node/node-details.ts'
+import { NODES } from '../nodes/nodes.tsx'
+import { describeOperationRow, OPERATIONS_PANEL } from '../operations/operations.tsx'
+import type { Detail, PanelDefinition } from '../panels/panel.ts'
+import { screenWith } from '../panels/panel.ts'
+import { findSelectedRow } from '../panels/rows.ts'
+import { CONFIGS, SECRETS, secretFacts } from '../secrets/secrets.tsx'
+import { serviceDetails } from '../service/service-details.ts'
+import { SERVICES } from '../services/services.tsx'
+import { STACKS } from '../stacks/stacks.tsx'
+import { taskAndServiceDetails } from '../tasks/task-details.ts'
+import { TASKS } from '../tasks/tasks.tsx'
+import { VOLUMES, volumeFacts } from '../volumes/volumes.tsx'
+import { factsDetail, slotsDetail, tableDetail, textDetail } from './details.tsx'
+
+/** The screen of a list, with the details of the selected row below it. */
+function screenWithDetails<T, Name extends string>(
+  panel: PanelDefinition<T, Name>,
+  listDetails: (state: State, row: T) => readonly Detail[],
+) {
+  const details = (state: State): readonly Detail[] => {
+    const row = findSelectedRow(state, panel)
+    return row === null ? [] : listDetails(state, row)
+  }
+  return { ...screenWith(panel), details } as const
+}
+
+export const NODES_SCREEN = screenWithDetails(NODES, nodeDetails)
+export const SERVICES_SCREEN = screenWithDetails(SERVICES, serviceDetails)
+export const MATRIX_SCREEN = screenWithDetails(MATRIX, serviceDetails)
+export const TASKS_SCREEN = { ...screenWith(TASKS), details: taskAndServiceDetails } as const
+
+export const STACKS_SCREEN = screenWithDetails(STACKS, (state, { id, services }) =>
+  servicesDetails(state, id === '' ? 'Services without a stack' : `Services of ${id}`, services),
+)
+
+export const NETWORKS_SCREEN = screenWithDetails(NETWORKS, (state, row) =>
+  resourceDetails(state, `Network ${row.network.name}`, networkRowFacts(state, row), row.usedBy),
+)
+export const VOLUMES_SCREEN = screenWithDetails(VOLUMES, (state, { volume, usedBy }) =>
+  resourceDetails(state, `Volume ${volume.name}`, volumeFacts(state, volume), usedBy),
+)
+export const SECRETS_SCREEN = screenWithDetails(SECRETS, (state, { secret, usedBy }) =>
+  resourceDetails(state, `Secret ${secret.name}`, secretFacts(state, secret), usedBy),
+)
+export const CONFIGS_SCREEN = screenWithDetails(CONFIGS, (state, { secret, usedBy }) =>
+  resourceDetails(state, `Config ${secret.name}`, secretFacts(state, secret), usedBy),
+)
+
+export const CONTEXTS_SCREEN = screenWithDetails(CONTEXTS, (state, context) => [
+  textDetail(state, `Context ${context.name}`, () => describeContext(context)),
+])
+
+export const EVENTS_SCREEN = screenWithDetails(EVENTS, (state, entry) =>
+  objectDetails(state, EVENTS.opens?.(entry, state)),
+)
+
+export const DOCTOR_SCREEN = {
+  ...screenWith(DOCTOR),
+  details: (state: State): readonly Detail[] => {
+    const row = findSelectedRow(state, DOCTOR)
+    if (row === null) return [textDetail(state, 'Details', () => CHECKED)]
+    const explanation = textDetail(state, 'Details', width => explainDoctorRow(state, row, width))
+    return [explanation, ...objectDetails(state, DOCTOR.opens?.(row, state))]
+  },
+} as const
+
+export const OPERATIONS_SCREEN = screenWithDetails(OPERATIONS_PANEL, (state, row) => [
+  textDetail(state, 'Details', () => describeOperationRow(row)),
+  ...objectDetails(state, OPERATIONS_PANEL.opens?.(row, state)),
+])
+
+export const MAINTENANCE_SCREEN = screenWithDetails(MAINTENANCE, (state, { entry }) => nodeDetails(state, entry))
+
+/** The node or the service that a row opens. */
+function objectDetails(state: State, screen: ScreenRef | null | undefined): readonly Detail[] {
+  const cluster = state.swarm.reading?.cluster
+  if (screen == null || cluster === undefined) return []
+  return screen.ref?.kind === 'node'
+    ? nodeDetails(state, cluster.nodeById.get(screen.ref.id))
+    : serviceDetails(state, cluster.serviceById.get(serviceIdOf(screen) ?? ''))
+}
+
+/** `usedBy`: names of services. */
+function resourceDetails(
+  state: State,
+  title: string,
+  facts: readonly Fact[],
+  usedBy: readonly string[],
+): readonly Detail[] {
+  const names = new Set(usedBy)
+  const users = state.swarm.reading?.cluster.services.filter(({ service }) => names.has(service.name)) ?? []
+  return [factsDetail(state, title, facts), ...servicesDetails(state, 'Used by', users)]
+}
+
+const servicesDetails = (state: State, title: string, services: readonly ClusterService[]): readonly Detail[] => [
+  ...tableDetail(state, title, SERVICES, services),
+  ...slotsDetail('Slots', services),
+]

@@ -1,0 +1,20 @@
+import { maskSetting } from '../../../swarm/masking/masking.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { heading } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { QUIET } from '../../components/theme/theme.ts'
+
+/** A section with one line for each label. Empty if there are none. */
+export function labelFacts(title: string, labels: Readonly<Record<string, string>>): readonly Fact[] {
+  const entries = Object.entries(labels)
+  if (entries.length === 0) return []
+  return [
+    heading(title),
+    ...entries.map(([name, value]) => ({
+      id: `${title} ${name}`,
+      label: name,
+      parts: [value === '' ? span('(no value)', QUIET) : span(maskSetting(name, value))],
+      copies: value === '' ? name : `${name}=${maskSetting(name, value)}`,
+    })),
+  ]
+}

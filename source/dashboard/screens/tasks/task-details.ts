@@ -1,0 +1,51 @@
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { fact, imageFact } from '../../components/facts/fact.ts'
+import { span } from '../../components/text/row.ts'
+import { QUIET } from '../../components/theme/theme.ts'
+import { formatClockTime, formatDate } from '../../state/calendar.ts'
+import type { Preferences, State } from '../../state/state.ts'
+import { factsDetail } from '../details/details.tsx'
+import type { Detail } from '../panels/panel.ts'
+import { findSelectedRow } from '../panels/rows.ts'
+import { serviceDetails } from '../service/service-details.ts'
+import { formatAmounts } from '../service/service-facts.ts'
+import { describeTask } from './task-footer.ts'
+import { TASKS } from './tasks.tsx'
+
+/** The selected task, if the tasks are among the visible panels. */
+export function selectedTaskDetails(state: State, shown: readonly string[]): readonly Detail[] {
+  const row = shown.includes(TASKS.name) ? findSelectedRow(state, TASKS) : null
+  const cluster = state.swarm.reading?.cluster
+  if (row === null || cluster === undefined) return []
+  const facts = taskFacts(row.task, cluster, state.ui.preferences.timeZone)
+  const detail = factsDetail(state, `Task ${row.name}`, facts, width => describeTask(state, row, width))
+  return [{ ...detail, name: 'task' }]
+}
+
+/** For lists with the tasks of all services: the selected task, then its service. */
+export function taskAndServiceDetails(state: State, shown: readonly string[]): readonly Detail[] {
+  const serviceId = findSelectedRow(state, TASKS)?.task.serviceId ?? ''
+  return [
+    ...selectedTaskDetails(state, shown),
+    ...serviceDetails(state, state.swarm.reading?.cluster.serviceById.get(serviceId)),
+  ]
+}
+
+/** An age would cost a frame each second. */
+function taskFacts(task: Task, cluster: Cluster, timeZone: Preferences['timeZone']): readonly Fact[] {
+  const orNone = (text: string) => (text === '' ? span('none', QUIET) : span(text))
+  return [
+    imageFact(task.image),
+    fact('node', orNone(task.nodeId && formatNodeName(task.nodeId, cluster))),
+    fact('created', span(`${formatDate(task.createdAt, timeZone)} ${formatClockTime(task.createdAt, timeZone)}`)),
+    fact('ID', span(task.id)),
+    fact('container', orNone(task.containerId.slice(0, SHORT_ID_LENGTH))),
+    fact('limits', orNone(formatAmounts(task.limit).join(', '))),
+  ]
+}
+
+/** As `docker ps` shows it. */
+const SHORT_ID_LENGTH = 12

@@ -1,0 +1,107 @@
+import { isSameList } from '../../basics/objects.ts'
+import { measureUsedShare, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
+import type { NodeReports, TrendSample, UsageSample, UsageTable } from './observations.ts'
+
+/** `undefined` if the reading does not list the task. */
+type FindServiceId = (taskId: string, nodeId: string) => string | undefined
+
+/**
+ * The use by node and by service, for a sample of the trends. Empty if no node is measured. `now`: by this machine's
+ * clock. `previous` is kept until the next round is due, so the samples of one round share an object.
+ */
+export function sampleUsage(
+  { usage }: NodeReports,
+  now: number,
+  previous: UsageSample | undefined,
+  findServiceId: FindServiceId,
+): Pick<TrendSample, 'usage'> {
+  const reports = [...usage].flatMap(([nodeId, all]) => {
+    const last = all.at(-1)
+    return last !== undefined && Math.abs(now - last.at) < VALID_MS ? { nodeId, ...last } : []
+  })
+  if (reports.length === 0) return {}
+  const ids = reports.map(({ nodeId }) => nodeId)
+  const hasSameNodes = previous !== undefined && isSameList(previous.nodes.ids, ids)
+  if (hasSameNodes && !isDue(previous, reports, now)) return { usage: previous }
+  const listShares = (name: keyof Usage) => reports.map(({ value }) => measureUsedShare([value], name) ?? Number.NaN)
+  const nodes = {
+    ids: hasSameNodes ? previous.nodes.ids : ids,
+    nanoCpus: listShares('nanoCpus'),
+    memoryBytes: listShares('memoryBytes'),
+  }
+  return { usage: { takenAt: now, nodes, services: keepLargest(sumByService(reports, findServiceId)) } }
+}
+
+/** Nodes are measured every 10 s. One late report leaves no gap. */
+const VALID_MS = 25_000
+
+/** A round waits for all nodes, but not for long. A round from the future means that the clock was set back. */
+function isDue({ takenAt }: UsageSample, reports: readonly { readonly at: number }[], now: number): boolean {
+  const newCount = reports.filter(({ at }) => at > takenAt).length
+  return now < takenAt || newCount === reports.length || (newCount > 0 && now - takenAt >= MAX_ROUND_MS)
+}
+
+const MAX_ROUND_MS = 12_000
+
+/** `null` if the table has no number for this node or service. */
+export function readUsed(table: UsageTable, id: string, name: keyof Usage): number | null {
+  const used = table[name][table.ids.indexOf(id)]
+  return used === undefined || Number.isNaN(used) ? null : used
+}
+
+/** Keeps the peak of each node and service. */
+export function mergeUsage(one: UsageSample | undefined, other: UsageSample | undefined): Pick<TrendSample, 'usage'> {
+  if (one === undefined || other === undefined || one === other) {
+    const usage = other ?? one
+    return usage === undefined ? {} : { usage }
+  }
+  const [nodes, services] = [mergeTables(one.nodes, other.nodes), mergeTables(one.services, other.services)]
+  return { usage: { takenAt: other.takenAt, nodes, services: keepLargest(services) } }
+}
+
+function mergeTables(one: UsageTable, other: UsageTable): UsageTable {
+  const ids = isSameList(one.ids, other.ids) ? one.ids : [...new Set([...one.ids, ...other.ids])]
+  return createTable(ids, (id, name) => {
+    const known = [one, other].flatMap(table => readUsed(table, id, name) ?? [])
+    return known.length === 0 ? null : Math.max(...known)
+  })
+}
+
+function sumByService(
+  reports: readonly { readonly nodeId: string; readonly value: NodeUsage }[],
+  findServiceId: FindServiceId,
+): UsageTable {
+  const sums = new Map<string, Usage>()
+  for (const { nodeId, value } of reports) {
+    for (const [taskId, used] of Object.entries(value.tasks)) {
+      const serviceId = findServiceId(taskId, nodeId)
+      if (serviceId === undefined) continue
+      const known = sums.get(serviceId)
+      const add = (name: keyof Usage) =>
+        used[name] === null ? (known?.[name] ?? null) : used[name] + (known?.[name] ?? 0)
+      sums.set(serviceId, { nanoCpus: add('nanoCpus'), memoryBytes: add('memoryBytes') })
+    }
+  }
+  return createTable([...sums.keys()], (id, name) => sums.get(id)?.[name] ?? null)
+}
+
+function keepLargest(table: UsageTable): UsageTable {
+  if (table.ids.length <= KEPT_SERVICES) return table
+  const listLargest = (name: keyof Usage) =>
+    table.ids
+      .map((id, index) => ({ id, used: table[name][index] || 0 }))
+      .sort((one, other) => other.used - one.used)
+      .slice(0, KEPT_SERVICES)
+      .map(({ id }) => id)
+  const ids = [...new Set([...listLargest('nanoCpus'), ...listLargest('memoryBytes')])]
+  return createTable(ids, (id, name) => readUsed(table, id, name))
+}
+
+/** By CPU, and as many by memory. More than the charts show, so that a service that grows has a past. */
+export const KEPT_SERVICES = 30
+
+const createTable = (ids: readonly string[], read: (id: string, name: keyof Usage) => number | null): UsageTable => ({
+  ids,
+  nanoCpus: ids.map(id => read(id, 'nanoCpus') ?? Number.NaN),
+  memoryBytes: ids.map(id => read(id, 'memoryBytes') ?? Number.NaN),
+})

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
+
+const { shorten } = createTypesetter('unicode')
+
+for (const [rule, names, width, expected] of [
+  ['the prefix of the stack goes first', ['invoiceninja_mariadb.1'], 14, ['inv…_mariadb.1']],
+  ['the service outlasts its prefix', ['invoiceninja_mariadb.1'], 10, ['…mariadb.1']],
+  ['the number of the slot stays', ['a-long-name.7', 'a-long-name.1234'], 9, ['a-…e.7', 'a-…e.1234']],
+  [
+    'a prefix does not look like another stack',
+    ['billing_db', 'billing-staging_cache'],
+    14,
+    ['billing_db', '…staging_cache'],
+  ],
+  [
+    'a service of two stacks keeps both',
+    ['blog_invoice-worker', 'shop_invoice-worker'],
+    12,
+    ['blog_inv…ker', 'shop_inv…ker'],
+  ],
+  [
+    'the start of all names goes by words',
+    ['prod-app-fsn1-01', 'prod-db-fsn1-01'],
+    13,
+    ['…app-fsn1-01', '…db-fsn1-01'],
+  ],
+] as const) {
+  test(`${rule}: ${expected.join(' ')}`, () => assert.deepEqual(names.map(shorten(names, width)), expected))
+}

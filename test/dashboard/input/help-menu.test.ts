@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { findHelpPage } from '../../../source/dashboard/input/help-keys.ts'
+import { pressKey } from '../../../source/dashboard/input/key-press.ts'
+import { currentView } from '../../../source/dashboard/state/screen.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { appWith } from '../../helpers/app.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { frameOf } from '../../helpers/frame.tsx'
+import { openPlace, PLACES } from '../../helpers/places.ts'
+import { readPanel, readRows } from '../../helpers/read-panels.ts'
+import { stateOf } from '../../helpers/state-builders.ts'
+
+const SMALL = { columns: 80, rows: 24 }
+
+const readMenu = (state: State) => readRows(frameOf(state), 'Help: menu')
+const listCells = (state: State) => findHelpPage(state).lines.flatMap(line => ('cells' in line ? line.cells : []))
+const pressAll = (state: State, ...keys: readonly string[]) =>
+  keys.reduce((next, key) => pressKey(next, key).state, state)
+
+describe('at 80x24, the menu fits without scrolling and cuts no label', () => {
+  for (const place of PLACES) {
+    test(place, async t => {
+      const program = await openPlace(t, place, 'quiet-day', SMALL)
+      const expectFitting = () => {
+        const frame = frameOf(pressAll(program.state(), '?'))
+        const menu = frame.slice(frame.indexOf('Help: menu'), frame.indexOf('Ctrl+C quit'))
+        assert.match(menu, /^Help: menu ━+┓\n[^…]*Everywhere[^…]*$/)
+      }
+      const first = currentView(program.state()).focus
+      do {
+        expectFitting()
+        await program.press('tab')
+      } while (currentView(program.state()).focus !== first)
+      await program.press(',')
+      expectFitting()
+    })
+  }
+})
+
+test('the menu begins with the selected object, and ends with twenty keys', async t => {
+  for (const [place, title] of [
+    ['1', 'Service checkout'],
+    ['2 j', 'Node node2'],
+    ['2 space space', '2 marked nodes'],
+    ['3 enter', 'Task checkout.1'],
+    ['5', 'Stack shop'],
+    [':secrets', 'Secret db-password'],
+    ['3 l', 'Logs'],
+  ] as const) {
+    const state = pressAll((await openPlace(t, place)).state(), '?')
+    assert.equal(readMenu(state)[0], title)
+    if (place !== '1') continue
+    const useful = listCells(state).filter(({ entry }) => entry.id.startsWith('useful'))
+    assert.equal(useful.filter(({ entry }) => 'key' in entry.choice).length, 20)
+  }
+})
+
+test('the overview offers drain, promote and force update, and only what is possible', () => {
+  const text = (...keys: readonly string[]) => readMenu(appWith(wellReading).press(...keys, '?').state).join('\n')
+  assert.match(text(), /f force update.*Node m1\nd drain/s)
+  assert.doesNotMatch(text('2'), /promote|activate/)
+  assert.match(text('2', 'G'), /p promote/)
+  const readOnly = stateOf({ reading: wellReading })
+  const state = pressAll({ ...readOnly, settings: { ...readOnly.settings, isReadOnly: true } }, '2', '?')
+  assert.doesNotMatch(readMenu(state).join(), /drain|force|remove|:prune/)
+})
+
+test('the arrows reach every entry, and Enter does what its key does', async t => {
+  const before = (await openPlace(t, '2', 'quiet-day', SMALL)).state()
+  const reached = new Map([[null as string | null, pressAll(before, '?')]])
+  for (const state of reached.values()) {
+    for (const next of ['down', 'up', 'left', 'right'].map(key => pressAll(state, key))) {
+      if (!reached.has(next.ui.navigation.helpSelection)) reached.set(next.ui.navigation.helpSelection, next)
+    }
+  }
+  for (const { entry } of listCells(pressAll(before, '?'))) {
+    const state = reached.get(entry.id)
+    assert.ok(state, entry.id)
+    assert.ok(readPanel(frameOf(state), 'Help').caption.startsWith(entry.text.slice(0, 40)), entry.id)
+    if ('key' in entry.choice)
+      assert.equal(frameOf(pressAll(state, 'enter')), frameOf(pressAll(before, entry.choice.key)))
+  }
+})
+
+test('the key of an entry runs it, and asks first', () => {
+  const { state } = appWith(wellReading).press('2', 'G', '?', 'd')
+  assert.match(frameOf(state), /Drain w2\?/)
+  assert.equal(state.ui.navigation.isHelpOpen, false)
+})
+
+test('a key that has another meaning on this screen is replaced by its command', async t => {
+  const program = await openPlace(t, '3 l ?')
+  assert.match(readMenu(program.state()).join('\n'), /^:nodes nodes/m)
+})
+
+test('Enter without a selection, Esc, q and ? close the menu and do nothing else', () => {
+  for (const key of ['enter', 'esc', 'q', '?']) {
+    const app = appWith(wellReading).press('3')
+    const before = frameOf(app.state)
+    assert.equal(frameOf(app.press('?', key).state), before, key)
+  }
+})
+
+test('an entry that is no longer offered does not run', () => {
+  const app = appWith(wellReading).press('2', 'G', '?', 'down', 'down')
+  assert.match(readMenu(app.state).join(), /› d drain/)
+  app.readNext({
+    ...wellReading,
+    nodes: wellReading.nodes.map(node => ({ ...node, Spec: { ...node.Spec, Availability: 'drain' } })),
+  })
+  assert.equal(app.press('enter').state.ui.navigation.notice?.text, 'That is no longer possible')
+  assert.equal(app.state.swarm.operations.question, null)
+})
+
+test('the smallest terminal scrolls the menu to its last entry', () => {
+  const app = appWith(wellReading).happen({ kind: 'resized', columns: 60, rows: 16 }).press('?', 'G')
+  assert.match(readMenu(app.state).at(-1) ?? '', /› Ctrl\+C quit/)
+})
+
+test('with marks, each action stands under the object on which it acts', async t => {
+  const text = readMenu((await openPlace(t, '2 space j ?')).state()).join('\n')
+  const [marked = '', selected = ''] = text.split(/^(?:Node node3|Everywhere)$/m)
+  assert.match(marked, /^1 marked node\nd drain/)
+  assert.doesNotMatch(marked, /kill|YAML|:prune/)
+  for (const label of ['K kill', 'i show as YAML', ':prune']) assert.ok(selected.includes(label), label)
+})
+
+test('a key that would scroll runs its entry, because the menu has nothing to scroll', async t => {
+  const { swarm } = (await openPlace(t, '2 G M')).state()
+  const program = await openPlace(t, '2 G M')
+  await program.press('? g')
+  assert.deepEqual(
+    [swarm, program.state().swarm].map(({ maintenance }) => maintenance.run?.maintenance.manner),
+    ['plain', 'graceful'],
+  )
+})

@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { shareFairly } from '../../../../source/dashboard/screens/panels/layout.ts'
+import { apiManager, apiService, apiTask } from '../../../helpers/api-builders.ts'
+import { appWith } from '../../../helpers/app.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+import { openPlace, PLACES } from '../../../helpers/places.ts'
+import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+
+const listTitles = (frame: string) => readPanels(frame).map(({ heading }) => heading)
+
+for (const size of [
+  { columns: 120, rows: 36 },
+  { columns: 200, rows: 50 },
+]) {
+  describe(`at ${size.columns}x${size.rows}, most lines of the panels have text`, () => {
+    for (const place of PLACES.filter(place => ![':trends', '3 l'].includes(place))) {
+      test(place, async t => {
+        const frame = (await openPlace(t, place, 'quiet-day', size)).screen()
+        const lines = readPanels(frame).flatMap(({ rows }) => rows)
+        assert.ok(lines.filter(line => line.trim() !== '').length >= 0.6 * lines.length, frame)
+      })
+    }
+  })
+}
+
+test('the details are those of the selected row', async t => {
+  for (const [place, title, text] of [
+    ['2 j', 'Tasks on node2', /^edge-proxy /m],
+    ['2 j', 'Node node2', /address 10\.0\.1\.2/],
+    ['3 G', 'Service storefront', /image shop\/storefront/],
+    ['3 G', 'Slots of storefront', /^6 node\d/m],
+    ['5', 'Services of shop', /orders-db 1\/1/],
+    ['8 j', 'Slots of edge-proxy', /node5/],
+    ['4 enter', 'Task checkout.1', /container \w{12}/],
+    [':secrets', 'Used by', /checkout.*\norders-db/],
+    [':doctor', 'Service orders-db', /constraints/],
+    ['2 G M', 'Tasks on node5', /^edge-proxy /m],
+  ] as const) {
+    assert.match(readRows((await openPlace(t, place)).screen(), title).join('\n'), text, place)
+  }
+})
+
+test('a long list keeps the whole screen, until a filter shortens it', async t => {
+  const program = await openPlace(t, '3', 'real-stacks')
+  assert.equal(listTitles(program.screen()).length, 1)
+  await program.enter('/shop_redis')
+  assert.ok(listTitles(program.screen()).some(title => title.startsWith('Service shop_redis')))
+})
+
+test('the list does not move with its selection', async t => {
+  const program = await openPlace(t, '3')
+  const { place } = readPanel(program.screen(), 'Services')
+  await program.press('G')
+  assert.equal(readPanel(program.screen(), 'Services').place, place)
+})
+
+test('arguments of a container, which can be passwords, are only on the Details tab of their service', () => {
+  const db = apiService({ name: 'db' })
+  const TaskTemplate = { ContainerSpec: { Image: 'redis:7', Args: ['pin-4711'] } }
+  const reading = {
+    nodes: [apiManager('m1', { isLeader: true })],
+    services: [{ ...db, Spec: { ...db.Spec, TaskTemplate } }],
+    tasks: [apiTask({ service: 'db', slot: 1, node: 'm1' })],
+  }
+  const show = (keys: string) =>
+    frameOf(
+      appWith(reading)
+        .happen({ kind: 'resized', columns: 120, rows: 60 })
+        .press(...keys.split(' ')).state,
+    )
+  for (const keys of ['3', '3 enter', '3 t', '4', '8']) {
+    assert.match(show(keys), /mode +replicated/, keys)
+    assert.doesNotMatch(show(keys), /pin-/, keys)
+  }
+  assert.match(show('3 enter tab tab'), /pin-4711/)
+})
+
+test('a service opens on its progress while it is updating, and on its tasks afterwards', async t => {
+  const program = await startSimulatedProgram(t, 'quiet-day', { columns: 80, rows: 24 })
+  await program.pass(5000)
+  await program.press('3 G')
+  assert.match(program.screen(), /Slots of storefront/)
+  await program.press('enter')
+  assert.match(program.screen(), /\[Progress\]/)
+  await program.press('esc')
+  await program.pass(60_000)
+  await program.press('enter')
+  assert.match(program.screen(), /\[Tasks \d+\]/)
+})
+
+for (const [wishes, total, shares] of [
+  [[3, 4], 10, [3, 4]],
+  [[20, 3, 20], 14, [5, 3, 6]],
+  [[9, 9], 1, [0, 1]],
+  [[], 5, []],
+] as const) {
+  test(`${total} rows are shared as [${shares}] among [${wishes}]`, () =>
+    assert.deepEqual(shareFairly(wishes, total), shares))
+}

@@ -1,0 +1,145 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { findTag } from '../../../source/dashboard/components/text/cut-name.ts'
+import { pressKey } from '../../../source/dashboard/input/key-press.ts'
+import { listRows } from '../../../source/dashboard/screens/panels/rows.ts'
+import { rowIds, selectedId, selectedRow } from '../../../source/dashboard/screens/registry.ts'
+import { SERVICES } from '../../../source/dashboard/screens/services/services.tsx'
+import { findShownService } from '../../../source/dashboard/screens/shown-service.ts'
+import { withView } from '../../../source/dashboard/state/change-state.ts'
+import { parseFilter } from '../../../source/dashboard/state/filter.ts'
+import { currentView } from '../../../source/dashboard/state/screen.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { formatImage } from '../../../source/swarm/cluster/docker-format.ts'
+import { expectFrame } from '../../helpers/expect-frame.ts'
+import { frameOf } from '../../helpers/frame.tsx'
+import { openPlace } from '../../helpers/places.ts'
+import { readPanel, readRows } from '../../helpers/read-panels.ts'
+import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+
+const SMALL = { columns: 80, rows: 24 }
+
+for (const size of [SMALL, { columns: 160, rows: 44 }]) {
+  test(`the frames of 60 services in real stacks at ${size.columns}x${size.rows}`, async t => {
+    const program = await startSimulatedProgram(t, 'real-stacks', { ...size, preferences: { timeZone: 'utc' } })
+    await program.pass(30_000)
+    await program.press('\\')
+    assert.equal(program.state().swarm.reading?.cluster.services.length, 60)
+    for (const [name, place] of [
+      ['overview', ':overview'],
+      ['menu', '?'],
+      ['nodes', 'esc 2'],
+      ['services', '3'],
+      ['updating', ':service shop_storefront'],
+      ['tasks', '4'],
+      ['top', ':top'],
+      ['stacks', '5'],
+      ['matrix', '8'],
+      ['secrets', ':secrets'],
+      ['networks', ':networks'],
+    ] as const) {
+      await (place.startsWith(':') ? program.enter(place) : program.press(place))
+      expectFrame(`real-stacks-${name}.${size.columns}x${size.rows}`, program.state())
+    }
+  })
+}
+
+/** Moves through a list, and returns each row as the screen shows it while it is selected. */
+function readEachRow<Name extends 'services' | 'tasks'>(first: State, name: Name, title: string) {
+  let state = first
+  return rowIds(first, name).map(() => {
+    const shown = {
+      row: selectedRow(state, name),
+      text: readRows(frameOf(state), title).find(row => row.startsWith('›')) ?? '',
+    }
+    state = pressKey(state, 'j').state
+    return shown
+  })
+}
+
+test('at 80 columns, every service has its whole tag and a name of its own', async t => {
+  const rows = readEachRow((await openPlace(t, '3', 'real-stacks', SMALL)).state(), 'services', 'Services')
+  for (const { row, text } of rows)
+    assert.ok(`${text} `.includes(`${findTag(formatImage(row?.service.image ?? ''))} `), text)
+  assert.equal(new Set(rows.map(({ text }) => text.split(' ')[1])).size, 60)
+})
+
+test('at 80 columns, every task has the number of its slot', async t => {
+  const rows = readEachRow((await openPlace(t, ':top', 'real-stacks', SMALL)).state(), 'tasks', 'Top')
+  for (const { row, text } of rows) if (row?.task.slot) assert.match(text, new RegExp(`^› \\S+\\.${row.task.slot} `))
+})
+
+test('at 80 columns, the page of a service has the tag of a long image, and a stack has its network', async t => {
+  const program = await openPlace(t, ':service customer-analytics_event-stream-consumer', 'real-stacks', SMALL)
+  await program.press('tab tab')
+  for (const title of ['Service', 'Tasks'])
+    assert.match(readRows(program.screen(), title)[0] ?? '', /consumer:20250412-c4e1f9a/)
+  await program.press('5')
+  assert.equal(selectedRow(program.state(), 'stacks')?.networks, 1)
+})
+
+test('at 80 columns, the names of proxy labels are whole', async t => {
+  const program = await openPlace(t, ':service nextcloud_app', 'real-stacks', SMALL)
+  await program.press('tab tab')
+  await program.enter('/traefik')
+  const labels = Object.keys(findShownService(program.state())?.service.labels ?? {}).filter(name =>
+    name.includes('.routers.'),
+  )
+  assert.ok(labels.length > 1)
+  for (const label of labels) assert.ok(program.screen().includes(`${label}  `), label)
+})
+
+describe('a sort', () => {
+  test('shows the top of a long list, also when the numbers arrive later', async t => {
+    for (const command of [':sort mem desc', ':sort name desc']) {
+      const program = await openPlace(t, '4 G', 'real-stacks', SMALL)
+      await program.enter(command)
+      await program.pass(15_000)
+      assert.match(readPanel(program.screen(), 'Tasks').heading, / 1-\d+ of /, command)
+    }
+  })
+
+  test('keeps the selection in a list that is visible as a whole', async t => {
+    const program = await openPlace(t, '2 j')
+    await program.enter(':sort hostname desc')
+    assert.equal(selectedRow(program.state(), 'nodes')?.name, 'node2')
+  })
+})
+
+describe('a filter', () => {
+  const findNames = (state: State, text: string) =>
+    listRows(withView(state, { filter: parseFilter(text) }), SERVICES).map(({ service }) => service.name)
+
+  test('finds a published port, also without its column', async t => {
+    const state = (await openPlace(t, '3', 'real-stacks', SMALL)).state()
+    assert.deepEqual(findNames(state, '8081'), ['adminer'])
+    assert.deepEqual(findNames(state, 'port:8081'), ['adminer'])
+  })
+
+  test('finds a digest by six characters, and not by chance', async t => {
+    const state = (await openPlace(t, '3', 'real-stacks')).state()
+    const { name = '', image = '' } =
+      SERVICES.rows(state).find(({ service }) => service.image.includes('@'))?.service ?? {}
+    assert.ok(findNames(state, image.slice(-6)).includes(name))
+    assert.ok(!findNames(state, image.slice(-5)).includes(name))
+  })
+
+  for (const place of ['2', '3', '4', '5', ':top', ':networks', ':secrets', ':configs', ':volumes', ':doctor', 'B']) {
+    test(`finds each word of the selected row after ${place}`, async t => {
+      const program = await openPlace(t, place, 'real-stacks', { columns: 300, rows: 50 })
+      const state = program.state()
+      const { focus } = currentView(state)
+      const shown =
+        program
+          .screen()
+          .split('\n')
+          .find(line => line.startsWith('┃ ›')) ?? ''
+      const words = shown.split(/[\s┃]+/).filter(word => /^[!-~]{3,}$/.test(word))
+      assert.ok(words.length > 0)
+      for (const word of words) {
+        const found = rowIds(withView(state, { filter: parseFilter(word) }), focus)
+        assert.ok(found.includes(selectedId(state, focus) ?? ''), word)
+      }
+    })
+  }
+})
