@@ -8,7 +8,8 @@ import type { Typesetter } from '../dashboard/components/text/typesetter.ts'
 import { createTypesetter } from '../dashboard/components/text/typesetter.ts'
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { wrapRow } from '../dashboard/components/text/wrap.ts'
-import type { Cluster, ClusterNode, ClusterService, SwarmProblem } from '../swarm/cluster/cluster.ts'
+import type { Judgement } from '../operations/remedies/judge-cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
 import {
   formatImage,
   formatManagerStatus,
@@ -18,6 +19,9 @@ import {
   formatServicePorts,
 } from '../swarm/cluster/docker-format.ts'
 import { describeUpdate } from '../swarm/cluster/updates.ts'
+import type { Severity } from '../swarm/doctor/finding.ts'
+import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
+import { determineVerdict } from '../swarm/doctor/verdict.ts'
 import { explainEngineState } from '../swarm/snapshot/snapshot.ts'
 import type { AdviceReport } from '../swarm/status-report.ts'
 
@@ -28,11 +32,12 @@ import type { AdviceReport } from '../swarm/status-report.ts'
  */
 export function formatStatus(
   cluster: Cluster,
-  advice: readonly AdviceReport[],
+  { problems, advice }: Judgement,
   sourceName: string,
   { isAscii = false, columns = null }: { readonly isAscii?: boolean; readonly columns?: number | null } = {},
 ): string {
-  const { snapshot, nodes, services, verdict, problems } = cluster
+  const { snapshot, nodes, services } = cluster
+  const verdict = determineVerdict(problems)
   const size = `${formatCount(nodes.length, 'node')}, ${formatCount(services.length, 'service')}`
   const typesetter = createTypesetter(isAscii ? 'ascii' : 'unicode', nodeDomain(cluster))
   const engineState = explainEngineState(snapshot)
@@ -80,7 +85,7 @@ const nodeColumns = ({ snapshot }: Cluster): readonly PrintedColumn<ClusterNode>
 const serviceColumns = (cluster: Cluster): readonly PrintedColumn<ClusterService>[] => [
   { title: 'NAME', cell: ({ service }) => service.name, nameOf: ({ service }) => service.name },
   { title: 'MODE', cell: ({ service }) => formatServiceMode(service) },
-  { title: 'REPLICAS', cell: formatReplicas },
+  { title: 'REPLICAS', cell: entry => formatReplicas(entry, cluster.snapshot.takenAt) },
   { title: 'IMAGE', cell: ({ service }) => formatImage(service.image) },
   { title: 'UPDATE', cell: entry => formatUpdate(entry, cluster) },
   { title: 'PORTS', cell: ({ service }) => formatServicePorts(service) },
@@ -190,7 +195,7 @@ function formatProblem({ severity, text }: SwarmProblem): string {
   return `${PROBLEM_SIGNS[severity]} ${text}`
 }
 
-const PROBLEM_SIGNS: Readonly<Record<SwarmProblem['severity'], string>> = {
+const PROBLEM_SIGNS: Readonly<Record<Severity, string>> = {
   critical: '!!',
   degraded: '! ',
   advice: '- ',

@@ -9,7 +9,7 @@ import { addressUseOf } from '../dashboard/state/address-use.ts'
 import { withSwarm } from '../dashboard/state/change-state.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
 import type { State } from '../dashboard/state/state.ts'
-import { reportAdvice } from '../operations/remedies/report-advice.ts'
+import { judgeCluster } from '../operations/remedies/judge-cluster.ts'
 import {
   createNoLeaderReport,
   createStatusReport,
@@ -36,8 +36,8 @@ export async function runStatus(
 }
 
 /**
- * Adds the networks to a verdict, for the advice about their addresses. They are read after the verdict. If they take
- * too long, the advice leaves them out.
+ * Adds the networks to a verdict, for the check of their addresses. They are read after the tasks. If they take too
+ * long, that check is left out.
  */
 export async function waitForNetworks(
   program: Pick<Program, 'state' | 'subscribe'>,
@@ -72,9 +72,11 @@ export function printVerdict(
   const about = { source: { kind: source.kind, name: source.name }, time: new Date(state.now).toISOString() }
   if (state.swarm.reading !== null) {
     const { cluster } = state.swarm.reading
-    const advice = reportAdvice(cluster, { addressUse: addressUseOf(state) })
-    const report = createStatusReport({ ...about, cluster, advice })
-    print(asJson ? toJson(report) : formatStatus(cluster, advice, source.name, { isAscii, columns: terminalColumns() }))
+    const judgement = judgeCluster(cluster, { addressUse: addressUseOf(state) })
+    const report = createStatusReport({ ...about, ...judgement, cluster })
+    print(
+      asJson ? toJson(report) : formatStatus(cluster, judgement, source.name, { isAscii, columns: terminalColumns() }),
+    )
     return findExitCode(report)
   }
   if (link.kind === 'failed') {

@@ -1,7 +1,8 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../basics/clock.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { withPolling } from '../dashboard/features/connection/polling.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
-import { haveAllHostsFailed } from '../dashboard/state/hosts.ts'
+import { findReadingSource, haveAllHostsFailed } from '../dashboard/state/hosts.ts'
 import {
   isLeaderUncertain,
   judgeLeaderlessPhase,
@@ -18,12 +19,14 @@ import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 /** Together with its other steps, a command ends within 100 s. */
 const MAX_WAIT_MS = 96_000
 const PING_EVERY_MS = 5000
+/** After this time without data, a command says that it waits: at the next tick, which comes within a second. */
+const NOTICE_AFTER_MS = 1500
 
 export type WaitOptions = {
   /** How long to wait for a leader. */
   readonly waitMs?: number
-  /** Called once when the wait for a leader begins. Left out: prints a message to standard error. */
-  readonly onWait?: () => void
+  /** Called once for each reason to wait. Left out: prints the notice to standard error. */
+  readonly onWait?: (notice: string) => void
   readonly clock?: Clock
 }
 
@@ -38,19 +41,19 @@ type PolledConnection = {
  */
 export function waitForVerdict(
   { program, engines }: PolledConnection,
-  { waitMs = MAX_ELECTION_MS, onWait = () => printWaiting(waitMs), clock = SYSTEM_CLOCK }: WaitOptions = {},
+  { waitMs = MAX_ELECTION_MS, onWait = printNotice, clock = SYSTEM_CLOCK }: WaitOptions = {},
 ): Promise<State> {
   const startedAt = clock.now()
   const end = new AbortController()
   /** The number of hosts that do not answer a ping. Null before the first pings are done. */
   let silentHosts: number | null = null
   let isPinging = false
-  let isWaiting = false
+  const announced = new Set<WaitReason>()
 
   return new Promise(resolve => {
     const unsubscribe = program.subscribe(state => {
       const verdict = judge(state)
-      if (verdict === null) return
+      if (verdict === null) return announceWait(state)
       unsubscribe()
       end.abort()
       resolve(verdict)
@@ -58,13 +61,15 @@ export function waitForVerdict(
   })
 
   function judge(state: State): State | null {
-    const { link } = state.swarm.polling
+    const { link, inFlight } = state.swarm.polling
     const { hosts: known, namedHostCount: hosts = known.length } = state.settings
     const waitedMs = state.now - startedAt
     if (haveAllHostsFailed(state) || waitedMs >= MAX_WAIT_MS) return state
     if (state.swarm.reading !== null && !isLeaderUncertain(state)) return state
     if (link.kind === 'live' && waitedMs >= Math.min(waitMs, MAX_STEP_DOWN_MS)) return state
     if (link.kind !== 'no-leader') return null
+    // Data arrives again. A large swarm may need the rest of the time to send it.
+    if (inFlight?.hasData === true) return null
     if (hosts > 1 && !isPinging) {
       isPinging = true
       void countSilentHosts(hosts)
@@ -73,10 +78,24 @@ export function waitForVerdict(
     if (isLost) return withPolling(state, { link: { ...link, phase: 'no-quorum' } })
     const isSimulationUnseen = state.swarm.simulation !== null && state.swarm.simulation.lastAnsweredId === 0
     if (isSimulationUnseen || (hosts > 1 && silentHosts === null)) return null
-    if (measureLeaderlessMs(state) >= waitMs) return state
-    if (!isWaiting) onWait()
-    isWaiting = true
+    // An engine that has reported nothing for all of an election hangs. The polling finds that with its next ping.
+    const mayHang = waitMs >= MAX_ELECTION_MS && state.swarm.polling.leaderless?.reportedAtMs === null
+    if (measureLeaderlessMs(state) >= waitMs && !mayHang) return state
+    if (link.problem !== undefined) announce('election', state)
     return null
+  }
+
+  function announceWait(state: State): void {
+    const { inFlight } = state.swarm.polling
+    const silentSince = inFlight?.hasData === true ? inFlight.lastDataAt : startedAt
+    if (announced.size > 0) return
+    if (state.swarm.reading !== null) announce('majority', state)
+    else if (state.now - silentSince >= NOTICE_AFTER_MS) announce('data', state)
+  }
+
+  function announce(reason: WaitReason, state: State): void {
+    if (!announced.has(reason)) onWait(formatWait(reason, findReadingSource(state).name, waitMs))
+    announced.add(reason)
   }
 
   async function countSilentHosts(hosts: number): Promise<void> {
@@ -88,16 +107,27 @@ export function waitForVerdict(
   }
 }
 
-function printWaiting(waitMs: number): void {
+/** Silence alone may be a slow login or a slow engine, so only an engine's report makes it an `election`. */
+type WaitReason = 'data' | 'majority' | 'election'
+
+function formatWait(reason: WaitReason, name: string, waitMs: number): string {
+  if (reason === 'data') return `Waiting for ${name} to answer`
+  if (reason === 'majority') return 'The leader reaches too few managers; waiting for them or for an election'
   const hint = waitMs < MAX_ELECTION_MS ? '' : ' (--wait SECONDS to wait less)'
-  process.stderr.write(`swarmtop: The swarm has no leader; waiting up to ${waitMs / 1000} s for an election${hint}\n`)
+  return `The swarm has no leader; waiting up to ${waitMs / 1000} s for an election${hint}`
+}
+
+function printNotice(notice: string): void {
+  process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
 }
 
 /** Explains a connection that has neither a reading nor a failure. */
-export const explainMissingReading = ({ kind }: ConnectionStatus): string =>
-  kind === 'no-leader'
+export function explainMissingReading(link: ConnectionStatus): string {
+  if (link.kind !== 'no-leader') return 'no complete answer in time; check the engine and the connection to it'
+  return link.phase === 'election'
     ? 'the swarm has no leader yet; an election can take 90 s, so try again'
-    : 'no complete answer in time; check the engine and the connection to it'
+    : 'the swarm has lost its quorum; start or reconnect its other managers'
+}
 
 /** Counts each host that the user named as a manager. At the address of a found host, there may be no engine at all. */
 function areTooManySilent(state: State, silentHosts: number): boolean {

@@ -124,7 +124,7 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'reading-received':
       return onReadingReceived(state, event)
     case 'reading-failed':
-      return onReadingFailed(addSimulation(state, event), event.requestId, event.problem)
+      return onReadingFailed(addSimulation(state, event), event.requestId, event.problem, event.waitedMs)
     case 'ping-answered':
       return onPingAnswered(state, event.requestId)
     case 'ping-failed':

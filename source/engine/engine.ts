@@ -39,13 +39,15 @@ export type Engine = {
    * `undefined` reads all tasks.
    *
    * `onEarlyReading` receives the reading without its tasks before they are requested, if the swarm has many.
+   *
+   * `waitedMs`: over ssh, how long a call has waited for the answer that there is no leader, without the login.
    */
   readonly readSwarm: (
     signal: AbortSignal,
     onProgress: () => void,
     serviceIds?: readonly string[] | null,
     onEarlyReading?: (reading: ApiReading) => void,
-  ) => Promise<EngineResult<ApiReading>>
+  ) => Promise<EngineResult<ApiReading> & { readonly waitedMs?: number }>
   /** Calls `/_ping` on a separate connection, so that it works while other calls hang. */
   readonly ping: (signal: AbortSignal) => Promise<EngineResult<{ readonly roundTripMs: number }>>
   /**

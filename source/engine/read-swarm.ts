@@ -6,6 +6,7 @@ import type { ApiService } from '../swarm/api/service.ts'
 import { hasManyTasks } from '../swarm/cluster/early-cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { addNodeDetails, diagnoseSwarmState } from './answer-problem.ts'
+import { CallQueue } from './call-queue.ts'
 import type { EngineClient } from './client.ts'
 import { type Engine, type EngineResult, failedResult, okResult } from './engine.ts'
 import { HangingCallDetector } from './hanging-calls.ts'
@@ -31,8 +32,10 @@ export function createSwarmReader(
     hanging: new HangingCallDetector(clock, isOneByOne),
   }
   return async (signal, onProgress, serviceIds = null, onEarlyReading) => {
+    const queue = isOneByOne ? new CallQueue(clock) : null
     const reading = await readSwarm(client, state, {
       signal,
+      queue,
       onProgress: throttle(onProgress, clock),
       serviceIds,
       onEarlyReading,
@@ -43,7 +46,8 @@ export function createSwarmReader(
       version: reading.ok ? reading.value.version : null,
       clusterId: reading.ok ? getClusterId(reading.value.info) : state.clusterId,
     }
-    return reading
+    const hasNoLeader = !reading.ok && reading.problem.kind === 'no-leader'
+    return queue !== null && hasNoLeader ? { ...reading, waitedMs: queue.failedAfterMs } : reading
   }
 }
 
@@ -59,6 +63,8 @@ type ReaderState = {
 
 type ReadOptions = {
   readonly signal: AbortSignal
+  /** `null` if the calls run in parallel. */
+  readonly queue: CallQueue | null
   readonly onProgress: () => void
   readonly serviceIds: readonly string[] | null
   readonly onEarlyReading: ((reading: ApiReading) => void) | undefined
@@ -74,29 +80,36 @@ async function readSwarm(
   const signal = AbortSignal.any([options.signal, abortController.signal])
   const calls = state.hanging.startReading(() => abortController.abort())
   const get = { method: 'GET', signal, clock: options.clock } as const
+  const send: CallQueue['send'] = (call, findProblem) => options.queue?.send(call, findProblem) ?? call()
   /** Makes a call that the engine answers only if the swarm has a leader. */
   const callLeader = async <T>(path: string, call: (onProgress: () => void) => Promise<EngineResult<T>>) => {
     const answer = await calls.observeCall(path, onAnswer =>
-      call(() => {
-        onAnswer()
-        options.onProgress()
-      }),
+      send(() =>
+        call(() => {
+          onAnswer()
+          options.onProgress()
+        }),
+      ),
     )
     if (answer.ok) calls.reportLeader()
     return answer
   }
+  const readVersion = (): Promise<EngineResult<ApiVersion>> =>
+    state.version === null
+      ? calls.observeCall('/version', () => send(() => requestObject<ApiVersion>(client, { ...get, path: '/version' })))
+      : Promise.resolve(okResult(state.version))
+  // The first call of a queue includes the login. `/version` needs no leader, so the two waits stay apart.
+  const firstCall = options.queue === null ? null : readVersion()
   const earlyCalls: EarlyCalls = [
     calls.observeCall('/info', async () => {
-      const answer = await readInfo(client, signal, abortController)
+      const answer = await send(() => readInfo(client, signal, abortController), findMissingLeader)
       if (answer.ok && hasLeader(answer.value)) {
         calls.reportLeader()
         options.onProgress()
       }
       return answer
     }),
-    state.version === null
-      ? calls.observeCall('/version', () => requestObject<ApiVersion>(client, { ...get, path: '/version' }))
-      : Promise.resolve(okResult(state.version)),
+    firstCall ?? readVersion(),
     callLeader('/nodes', onProgress => requestList(client, { ...get, onProgress, path: '/nodes' }, state.nodes)),
     callLeader('/services', onProgress =>
       requestList(client, { ...get, onProgress, path: '/services', query: { status: true } }, state.services),
@@ -168,6 +181,11 @@ const getClusterId = ({ Swarm }: ApiInfo): string => Swarm?.Cluster?.ID ?? ''
  * instead.
  */
 const hasLeader = (info: ApiInfo): boolean => getClusterId(info) !== '' && !info.Swarm?.Error
+
+function findMissingLeader(info: ApiInfo): EngineProblem | null {
+  const problem = getClusterId(info) === '' ? diagnoseSwarmState(info) : null
+  return problem?.kind === 'no-leader' ? problem : null
+}
 
 /** Reads `/info`. If it fails, aborts the other calls: they would fail too, and each of them would start ssh again. */
 async function readInfo(

@@ -1,7 +1,7 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { isImageReference, repositoryOf } from '../swarm/rules/images.ts'
-import { isJob, type Service } from '../swarm/snapshot/service.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { type Consequence, info, warning } from './consequences/consequence.ts'
@@ -78,7 +78,7 @@ function explainImage({ image }: ChangeImage, entry: ClusterService, cluster: Cl
       ? []
       : [warning(`A different image, not just a new tag: ${repositoryOf(service.image)} → ${repositoryOf(image)}`)]),
     ...explainRenewal(entry, cluster, keepsSome),
-    ...(isJob(service) ? [] : [info(`If a new task fails, ${formatFailureAction(service)}`)]),
+    ...(entry.kind === 'job' ? [] : [info(`If a new task fails, ${formatFailureAction(service)}`)]),
     ...(image.includes('@') ? [] : [info("The image isn't pinned: nodes may pull different builds of this tag")]),
   ]
 }

@@ -10,7 +10,15 @@ import { RUNS_COMMAND } from './commands/follow-services.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import type { OperationDefinition } from './definition.ts'
 import { buildServiceSpec, pairOptions, SERVICE_OPTIONS, type ServiceArguments } from './new-service/service-options.ts'
-import { AWAITING_READING, converged, failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+import {
+  AWAITING_READING,
+  converged,
+  describeReplicas,
+  failed,
+  formatReplicaProgress,
+  type Progress,
+  type WatchedOperation,
+} from './progress/progress.ts'
 
 /** `name`: `''` lets the engine choose one. `isPartial`: arguments that can contain secrets were removed. */
 export type CreateService = { readonly kind: 'create-service'; readonly isPartial: boolean } & ServiceArguments
@@ -104,8 +112,8 @@ function followCreation(operation: CreateService, watch: WatchedOperation): Prog
     return wasSeen ? failed({ kind: 'service-removed', service: operation.name }) : AWAITING_READING
   }
   const progress = RUNS_COMMAND.follow({ services: [entry.service.name] }, watch)
-  if (progress.kind === 'converged') return converged({ kind: 'running', running: entry.running })
-  return progress.kind === 'running' ? { ...progress, text: `${entry.running} of ${entry.desired} running` } : progress
+  if (progress.kind === 'converged') return converged(describeReplicas(entry))
+  return progress.kind === 'running' ? { ...progress, text: formatReplicaProgress(entry) } : progress
 }
 
 /** Recordings have no commands of services and no values of variables. */

@@ -5,7 +5,13 @@ import { isLive } from '../swarm/rules/task-states.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { type Consequence, danger, guess, info, remark, warning } from './consequences/consequence.ts'
 import { checkOtherNodes, findOpenNodes, findOtherOpenNodes } from './consequences/open-nodes.ts'
-import { listAllTasks, type TaskOnNode, type TasksOnNode, tasksOnNode } from './consequences/tasks-on-node.ts'
+import {
+  findNextRuns,
+  listAllTasks,
+  type TaskOnNode,
+  type TasksOnNode,
+  tasksOnNode,
+} from './consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from './consequences/tolerance.ts'
 import { findDataLeftBehind } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
@@ -48,7 +54,8 @@ const explainContainers = (nodes: readonly ClusterNode[]): Consequence =>
 
 function explainTasksOf(node: ClusterNode, drained: readonly ClusterNode[], cluster: Cluster): readonly Consequence[] {
   const tasks = tasksOnNode(node, cluster)
-  const tied = findTied(tasks, drained, cluster)
+  const nextRuns = findNextRuns(node, cluster)
+  const tied = findTied(tasks.moving, drained, cluster)
   const others = { ...tasks, moving: tasks.moving.filter(task => !tied.includes(task)) }
   return [
     ...explainMissingRoom(node, tasks, cluster),
@@ -58,13 +65,39 @@ function explainTasksOf(node: ClusterNode, drained: readonly ClusterNode[], clus
       count =>
         `Stops ${count} until ${node.name} is active again, since no other node can run ${tied.length === 1 ? 'it' : 'them'}`,
     ),
-    ...(tied.length > 0 && tied.length === listAllTasks(tasks).length ? [] : explainOtherTasks(others)),
+    ...(tied.length + nextRuns.length > 0 && tied.length === listAllTasks(tasks).length
+      ? []
+      : explainOtherTasks(others)),
     ...explainGaps(node, others, cluster),
+    ...explainNextRuns(node, nextRuns, findTied(nextRuns, drained, cluster)),
+  ]
+}
+
+/** A plan ends before these runs are due, so it does not show them. */
+function explainNextRuns(
+  { name }: ClusterNode,
+  nextRuns: readonly TaskOnNode[],
+  tied: readonly TaskOnNode[],
+): readonly Consequence[] {
+  const free = nextRuns.filter(task => !tied.includes(task))
+  return [
+    ...(tied.length === 0
+      ? []
+      : [warning(`The next run of ${formatNames(serviceNames(tied))} can't start until ${name} is active again`)]),
+    ...(free.length === 0
+      ? []
+      : [
+          info(`The next run of ${formatNames(serviceNames(free))} starts on another node if ${name} is still drained`),
+        ]),
   ]
 }
 
 /** Tasks that no other node can run. If no other node is open at all, `explainMissingRoom` covers all tasks. */
-function findTied({ moving }: TasksOnNode, drained: readonly ClusterNode[], cluster: Cluster): readonly TaskOnNode[] {
+function findTied(
+  moving: readonly TaskOnNode[],
+  drained: readonly ClusterNode[],
+  cluster: Cluster,
+): readonly TaskOnNode[] {
   const closed = new Set(drained.map(({ node }) => node.id))
   if (findOpenNodes(cluster).every(({ node }) => closed.has(node.id))) return []
   const services = new Set(moving.map(({ service }) => service))
@@ -116,7 +149,9 @@ function explainTasks(
  * (moby/swarmkit manager/orchestrator/restart/restart.go). A service without tasks on other nodes is down in between.
  */
 function explainGaps(node: ClusterNode, { moving }: TasksOnNode, cluster: Cluster): readonly Consequence[] {
-  const running = moving.filter(({ task }) => task.state === 'running')
+  const active = moving.filter(({ task }) => task.state === 'running')
+  const running = active.filter(({ service }) => service.kind === 'server')
+  const runs = active.filter(({ service }) => service.kind !== 'server')
   const interrupted = running.filter(({ service }) => !runsElsewhere(service, node, cluster))
   const startFirst = running.filter(({ service }) => service.service.settings.updateConfig.order === 'start-first')
   return [
@@ -128,6 +163,11 @@ function explainGaps(node: ClusterNode, { moving }: TasksOnNode, cluster: Cluste
               `Down for a moment, since no other node runs a task of it: ${formatNames(serviceNames(interrupted))}`,
             ),
           ),
+        ]),
+    ...(runs.length === 0
+      ? []
+      : [
+          warning(`Stops the current run of ${formatNames(serviceNames(runs))}, which starts again from the beginning`),
         ]),
     ...(startFirst.length === 0
       ? []

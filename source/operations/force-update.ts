@@ -1,7 +1,6 @@
 import { incrementCounter } from '../basics/exact-json.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { asUint64 } from '../swarm/snapshot/read-field.ts'
-import { isJob } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
@@ -52,5 +51,5 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
 
 export const explainForceUpdate = (entry: ClusterService, cluster: Cluster): readonly Consequence[] => [
   ...explainRenewal(entry, cluster),
-  ...(isJob(entry.service) ? [] : [info(`Image stays the same: ${entry.service.image}`)]),
+  ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${entry.service.image}`)]),
 ]

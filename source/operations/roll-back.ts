@@ -3,12 +3,14 @@ import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ClusterService } from '../swarm/cluster/cluster.ts'
 import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
 import { MASK } from '../swarm/masking/masking.ts'
+import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
+import { asObject } from '../swarm/snapshot/read-field.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { type Consequence, effect, info, warning } from './consequences/consequence.ts'
-import { mayReplaceTasks } from './consequences/renewal.ts'
+import { explainNewRun, mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
@@ -56,12 +58,15 @@ function explainRollback(entry: ClusterService): readonly Consequence[] {
     ...shown.map(explainChange),
     ...(changes.length > shown.length ? [effect(`${formatCount(changes.length - shown.length, 'more setting')}`)] : []),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
+    ...(isSameSpec(templateOf(present), templateOf(previous)) ? [] : explainNewRun(entry)),
     { ...info('Roll back again to return to this version'), needsObjects: true },
     ...explainCancelledUpdate(entry),
   ]
 }
 
 const SHOWN_SETTINGS = 8
+
+const templateOf = (spec: unknown): ApiServiceSpec['TaskTemplate'] => asObject(spec as ApiServiceSpec).TaskTemplate
 
 /** Some tasks may still be replaced; the plan shows which. */
 const NOTHING_DIFFERS = {

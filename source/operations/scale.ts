@@ -16,9 +16,17 @@ import type { DataEffect } from './data/data-effect.ts'
 import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
-import { followJob } from './progress/follow-update.ts'
-import { converged, failed, type Progress, running, type WatchedOperation } from './progress/progress.ts'
-import { describeSlot, formatSlotState, isStuck } from './progress/slot-state.ts'
+import { followJob, isReadingFinal } from './progress/follow-update.ts'
+import {
+  converged,
+  describeReplicas,
+  failed,
+  formatReplicaProgress,
+  type Progress,
+  running,
+  type WatchedOperation,
+} from './progress/progress.ts'
+import { describeSlot, formatSlotState, hasEnded, isStuck } from './progress/slot-state.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `replicas`: for a job, the number of completions. */
@@ -88,8 +96,11 @@ function explainScale({ replicas }: Scale, entry: ClusterService): readonly Cons
   }
   return [
     info(`Replicas: ${mode.kind === 'replicated' ? mode.replicas : entry.desired} → ${replicas}`),
-    ...(replicas === 0 ? [danger(`Stops all tasks of ${name}`)] : []),
-    ...(replicas === 1 ? [warning('One replica: if its node fails, the service is down')] : []),
+    ...(replicas === 0 && entry.idle < entry.desired ? [danger(`Stops all tasks of ${name}`)] : []),
+    ...(replicas === 0 && entry.kind === 'timer' ? [warning(`${name} does not run again until you scale it up`)] : []),
+    ...(replicas === 1 && entry.kind === 'server'
+      ? [warning('One replica: if its node fails, the service is down')]
+      : []),
     ...explainRunningUpdate(entry, 'Also resumes'),
   ]
 }
@@ -135,10 +146,11 @@ function explainUnusedData(replicas: number, data: ServiceData): readonly Conseq
 
 /**
  * A scale has converged when the extra tasks have stopped, and the desired number of tasks has run for the monitor time
- * of updates without a failure.
+ * of updates without a failure. Tasks that are not meant to keep running must have completed instead.
  * Source: docker/cli cli/command/service/progress/progress.go (ServiceProgress)
  */
-function followScale({ replicas }: Scale, entry: ClusterService, { after, previous }: WatchedOperation): Progress {
+function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedOperation): Progress {
+  const { after, previous, isReview } = watch
   const { mode, settings } = entry.service
   if (mode.kind === 'replicated-job') {
     return mode.totalCompletions === replicas ? followJob(entry, after) : changedByOthers(mode.totalCompletions)
@@ -147,13 +159,18 @@ function followScale({ replicas }: Scale, entry: ClusterService, { after, previo
   const waiting = entry.slots.filter(({ downReason }) => downReason !== null)
   const leaving = findStoppingTasks(entry, after)
   const [first] = leaving
-  if (entry.running < replicas || waiting.length > 0) {
-    return running(`${entry.running} of ${replicas} running${formatReason(waiting, after)}`, entry.running, replicas)
+  const ended = waiting.every(hasEnded) && isReadingFinal(entry.service, after) ? waiting[0] : undefined
+  const slot = ended === undefined ? null : describeSlot(ended, after)
+  if (slot !== null) return failed({ kind: 'task-failed', slot })
+  const done = entry.kind === 'server' ? entry.running : entry.idle
+  if (done < replicas || waiting.length > 0) {
+    return running(`${formatReplicaProgress(entry)}${formatReason(waiting, after)}`, done, replicas)
   }
   if (first !== undefined) {
     const text = `${formatCount(leaving.length, 'extra task')}, ${formatTaskName(first, after)} is stopping`
     return running(text, entry.running, entry.running + leaving.length)
   }
+  if (entry.kind !== 'server' || isReview) return converged(describeReplicas(entry))
   return monitor(replicas, after.snapshot.takenAt, settings.updateConfig.monitorMs, previous)
 }
 

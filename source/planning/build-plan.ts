@@ -9,8 +9,10 @@ import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
 import { createNodeNames, readNode } from '../swarm/snapshot/node.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
+import { readUpdateState } from './read-copy.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 import {
+  findLastTasks,
   isCrashLooping,
   keepsFailing,
   latestReplicaCount,
@@ -129,7 +131,7 @@ function findUpdateResults(runs: SimulationRuns, baseline: SimulationRun | null)
       {
         serviceId: id,
         service: spec.Name ?? '',
-        state: isRolledBack ? 'rollback_completed' : RESULTS[status.state],
+        state: isRolledBack ? 'rollback_completed' : RESULTS[readUpdateState(copy, id) ?? status.state],
         message: formatUpdateMessage(runs, id),
       },
     ]
@@ -208,7 +210,10 @@ function findShortages(
     }
     const baselineSummary = summariseBaseline(history, baseline)
     const isPermanent =
-      leastRunningAfter < desired && (leastRunningAfter < baselineSummary.running || desired > baselineSummary.desired)
+      leastRunningAfter < desired &&
+      (leastRunningAfter < baselineSummary.running ||
+        desired > baselineSummary.desired ||
+        hasLostNewTask(runs[0], serviceId))
     const isTemporary =
       temporaryShortage.durationMs > 0 &&
       !(
@@ -237,6 +242,13 @@ function findShortages(
   return shortages.toSorted(
     (one, other) => shortageLengthMs(other) - shortageLengthMs(one) || compareNaturally(one.service, other.service),
   )
+}
+
+/** Whether a task that the operations have started fails and is not replaced. Its slot may have been empty before, too. */
+function hasLostNewTask({ copy, changedServiceIds, failedTasks }: SimulationRun, serviceId: string): boolean {
+  const isLost = (task: Task): boolean =>
+    failedTasks.has(task.id) && !Object.hasOwn(copy.initial.tasks, task.id) && !isLiveTask(task)
+  return changedServiceIds.has(serviceId) && findLastTasks(copy.swarm, serviceId).some(isLost)
 }
 
 type ReplicaSummary = {

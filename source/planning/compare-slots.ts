@@ -11,12 +11,19 @@ import {
   slotKey,
   type Task,
 } from '../simulator/state/objects.ts'
+import { tasksOfSlot } from '../simulator/state/store.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
+import { endsByItself } from '../swarm/cluster/service-kind.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
+import type { SwarmCopy } from './copy-swarm.ts'
+import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
-import { hasEndedUnexpectedly, isCrashLooping, type SlotFailures } from './track-services.ts'
+import { isCrashLooping, type SlotFailures } from './track-services.ts'
 
-/** The live tasks of one slot before the operations, after them, and at the same time without them (`baseline`). */
+/**
+ * The live tasks of one slot before the operations, after them, and at the same time without them (`baseline`). A run
+ * that began and completed during the simulation counts as live, or the plan would not show it.
+ */
 export type ComparedSlot = {
   readonly serviceId: string
   readonly sample: Task
@@ -31,18 +38,19 @@ type TasksById = Readonly<Record<string, Task>>
  * Returns the slots that have other tasks after the operations. Compares references first, because a changed object is
  * always a new one.
  */
-export function compareSlots(before: TasksById, after: TasksById, baseline: TasksById | null): readonly ComparedSlot[] {
+export function compareSlots(copy: SwarmCopy, baseline: SwarmCopy | null): readonly ComparedSlot[] {
+  const [before, after] = [copy.initial.tasks, copy.swarm.tasks]
   const keys = new Set([...findChangedKeys(before, after), ...findChangedKeys(after, before)])
   const slots = {
-    before: groupLiveTasks(before, keys),
-    after: groupLiveTasks(after, keys),
-    baseline: groupLiveTasks(baseline ?? before, keys),
+    before: groupLiveTasks(before, keys, copy.swarm),
+    after: groupLiveTasks(after, keys, copy.swarm),
+    baseline: groupLiveTasks(baseline?.swarm.tasks ?? before, keys, (baseline ?? copy).swarm),
   }
   return [...keys].flatMap(key => {
     const compared = {
       before: slots.before.get(key) ?? [],
-      after: slots.after.get(key) ?? [],
-      baseline: slots.baseline.get(key) ?? [],
+      after: slots.after.get(key) ?? findCompletedRun(copy, key),
+      baseline: slots.baseline.get(key) ?? (baseline === null ? [] : findCompletedRun(baseline, key)),
     }
     const [sample] = [...compared.after, ...compared.before]
     if (sample === undefined || hasSameTasks(compared.before, compared.after)) return []
@@ -57,16 +65,27 @@ function* findChangedKeys(some: TasksById, others: TasksById): Generator<string>
   }
 }
 
-function groupLiveTasks(tasks: TasksById, keys: ReadonlySet<string>): ReadonlyMap<string, readonly Task[]> {
+function groupLiveTasks(
+  tasks: TasksById,
+  keys: ReadonlySet<string>,
+  swarm: Swarm,
+): ReadonlyMap<string, readonly Task[]> {
   const slots = new Map<string, Task[]>()
   if (keys.size === 0) return slots
   for (const id in tasks) {
     const task = tasks[id]
-    if (task === undefined || !isLiveTask(task) || (isTerminalTask(task) && !hasEndedUnexpectedly(task))) continue
+    if (task === undefined || !isLiveTask(task) || (isTerminalTask(task) && !hasFailedInCopy(swarm, task))) continue
     const key = slotKey(task)
     if (keys.has(key)) slots.set(key, [...(slots.get(key) ?? []), task])
   }
   return slots
+}
+
+/** The last task of a slot, if it got its node during the simulation and has completed as it should. Otherwise empty. */
+export function findCompletedRun({ swarm, initial }: SwarmCopy, key: string): readonly Task[] {
+  const last = tasksOfSlot(swarm, key).at(-1)
+  if (last?.status.state !== 'complete' || initial.tasks[last.id]?.nodeId === last.nodeId) return []
+  return endsByItself(findKindInCopy(swarm, last.serviceId)) ? [last] : []
 }
 
 const hasSameTasks = (some: readonly Task[], others: readonly Task[]): boolean =>

@@ -3,7 +3,10 @@ import { behaviourOfCommand } from '../simulator/agent/behaviour.ts'
 import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import { behaviourKey, findBehaviour, type ImageBehaviour, type Range } from '../simulator/state/images.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
+import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
+import { hasEndedByItself } from '../swarm/cluster/task-life.ts'
 import { findMissingObjectId } from './copy-resources.ts'
+import { decideKind } from './service-kinds.ts'
 import { measureTaskTimes, PREPARE_DELAY_MS, type TaskTimes } from './task-times.ts'
 
 type EstimateInput = {
@@ -23,9 +26,12 @@ export function estimateBehaviours(
   const tasksByService = Map.groupBy(tasks, ({ serviceId }) => serviceId)
   return newRecord(
     [...groupByBehaviour(tasks)].map(([key, group]) => {
+      const serviceId = group[0]?.serviceId ?? ''
+      const ofService = tasksByService.get(serviceId) ?? []
       // Containers that have never run take as long to start as others of their service.
-      const startMs = times.startMs(group) ?? times.startMs(tasksByService.get(group[0]?.serviceId ?? '') ?? [])
-      return [key, estimateBehaviour(group, input, times, startMs)]
+      const startMs = times.startMs(group) ?? times.startMs(ofService)
+      const kind = decideKind(input.services[serviceId], () => ofService)
+      return [key, estimateBehaviour(group, kind, input, times, startMs)]
     }),
   )
 }
@@ -44,6 +50,7 @@ function groupByBehaviour(tasks: readonly Task[]): ReadonlyMap<string, readonly 
 
 function estimateBehaviour(
   tasks: readonly Task[],
+  kind: ServiceKind,
   { services, images }: EstimateInput,
   times: TaskTimes,
   startMs: number | null,
@@ -56,7 +63,7 @@ function estimateBehaviour(
     ...image,
     ...estimateStart(startMs, times.healthyMs(tasks)),
     ...estimateStop(times.stopMs(tasks, isStartFirst)),
-    ...estimateFailure(tasks, startMs ?? 0),
+    ...(estimateCompletion(tasks, kind, startMs ?? 0) ?? estimateFailure(tasks, kind, startMs ?? 0)),
   }
   return hasOutlivedCommand(tasks, behaviour) ? { ...behaviour, exit: null, exitPattern: [] } : behaviour
 }
@@ -72,17 +79,26 @@ function estimateStop(stopMs: number | null): Partial<ImageBehaviour> {
 
 const exactRange = (ms: number): Range => [Math.round(ms), Math.round(ms)]
 
+/** If the last run has completed as it should, the next one completes after the same time. `null` otherwise. */
+function estimateCompletion(
+  tasks: readonly Task[],
+  kind: ServiceKind,
+  startMs: number,
+): Partial<ImageBehaviour> | null {
+  if (!endsByItself(kind)) return null
+  const [last] = tasks.filter(({ status }) => hasEndedByItself(status)).toSorted((a, b) => b.createdAt - a.createdAt)
+  if (last?.status.state !== 'complete') return null
+  return { exit: { chance: 1, afterMs: exactRange(Math.max(0, lifetimeMs(last) - startMs)), code: 0 }, exitPattern: [] }
+}
+
 /**
  * If several tasks failed recently and none has stayed up, the next ones fail like the last one. A task that has run
  * for longer than the failed ones shows that they did not fail by themselves: their machine was switched off.
  */
-function estimateFailure(tasks: readonly Task[], startMs: number): Partial<ImageBehaviour> {
+function estimateFailure(tasks: readonly Task[], kind: ServiceKind, startMs: number): Partial<ImageBehaviour> {
+  if (kind === 'job') return {}
   const failed = tasks.filter(
-    ({ status, jobIteration }) =>
-      jobIteration === null &&
-      ['failed', 'rejected', 'complete'].includes(status.state) &&
-      status.at > -RECENT_MS &&
-      !hasLackedObject(status),
+    ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -RECENT_MS && !hasLackedObject(status),
   )
   const longestMs = Math.max(...failed.map(lifetimeMs)) + LIFETIME_TOLERANCE_MS
   if (failed.length < 2 || tasks.some(task => hasRunFor(task, Math.min(longestMs, STABLE_AFTER_MS)))) return {}

@@ -7,6 +7,7 @@ import type { NodeIdentity } from '../swarm/cluster/cluster.ts'
 import {
   type ComparedSlot,
   compareSlots,
+  findCompletedRun,
   findEffect,
   findFailure,
   findNewlyPendingTask,
@@ -160,7 +161,7 @@ type SlotChange = {
 type SlotChanges = ReadonlyMap<string, SlotChange>
 
 function findSlotChanges(run: SimulationRun, baseline: SimulationRun | null): SlotChanges {
-  const slots = compareSlots(run.copy.initial.tasks, run.copy.swarm.tasks, baseline?.copy.swarm.tasks ?? null)
+  const slots = compareSlots(run.copy, baseline?.copy ?? null)
   return new Map(
     slots.map(slot => [
       slotKey(slot.sample),
@@ -230,8 +231,8 @@ function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: re
   return keys => {
     const lists = runs.flatMap(({ copy, possibleNodeIds }) =>
       keys
-        .flatMap(key => tasksOfSlot(copy.swarm, key))
-        .filter(task => task.nodeId !== '' && isLiveTask(task) && copy.initial.tasks[task.id]?.nodeId !== task.nodeId)
+        .flatMap(key => [...tasksOfSlot(copy.swarm, key).filter(isLiveTask), ...findCompletedRun(copy, key)])
+        .filter(task => task.nodeId !== '' && copy.initial.tasks[task.id]?.nodeId !== task.nodeId)
         .flatMap(({ id, nodeId }) => {
           const possible = sortValidNodes(copy, possibleNodeIds.get(id) ?? [])
           return possible?.some(node => node.nodeId === nodeId) ? [possible] : [possible, toSortedNodes([nodeId])]

@@ -8,8 +8,10 @@ import {
   slotKey,
   type Task,
 } from '../simulator/state/objects.ts'
-import { tasksOfNode, tasksOfService } from '../simulator/state/store.ts'
+import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
+import { hasEndedByItself } from '../swarm/cluster/task-life.ts'
+import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 
 /** The number of failures of tasks with the same spec version, by `slotKey`. */
 export type SlotFailures = Map<string, { readonly specVersion: number; readonly count: number }>
@@ -19,12 +21,6 @@ export function countFailure(failures: SlotFailures, task: Task): void {
   const previous = failures.get(key)
   const { specVersion } = task
   failures.set(key, { specVersion, count: previous?.specVersion === specVersion ? previous.count + 1 : 1 })
-}
-
-/** A task that exits with code 0 counts too, unless it belongs to a job. */
-export function hasEndedUnexpectedly({ status, jobIteration }: Task): boolean {
-  const { state } = status
-  return state === 'failed' || state === 'rejected' || (state === 'complete' && jobIteration === null)
 }
 
 export function isCrashLooping(failures: SlotFailures, task: Task): boolean {
@@ -49,7 +45,7 @@ const STABLE_AFTER_MS = 60_000
 /**
  * Returns whether a service has converged: no task is being started, stopped or replaced. Tasks that keep failing do
  * not delay this. Nor do tasks that wait for a suitable node or for a removed network, and updates that wait for such
- * tasks.
+ * tasks. Nor do the later runs of a timer.
  */
 export function isServiceSettled(swarm: Swarm, serviceId: string, failures: SlotFailures): boolean {
   const update = swarm.leaderMemory.updates[serviceId]
@@ -58,7 +54,16 @@ export function isServiceSettled(swarm: Swarm, serviceId: string, failures: Slot
     const awaited = Object.keys(update.awaitedTasks).map(id => swarm.tasks[id])
     return awaited.length === update.busyWorkers && awaited.every(task => task !== undefined && isStuck(swarm, task))
   }
-  return tasks.every(task => isTaskSettled(swarm, task, failures))
+  const isTimer = findKindInCopy(swarm, serviceId) === 'timer'
+  return tasks.every(task => isTaskSettled(swarm, task, failures) || (isTimer && isLaterRun(swarm, task)))
+}
+
+/** The task follows one that has ended by itself, so it starts after the restart delay, whatever the operations do. */
+function isLaterRun(swarm: Swarm, task: Task): boolean {
+  const previous = tasksOfSlot(swarm, slotKey(task)).findLast(
+    other => other.id !== task.id && other.createdAt <= task.createdAt,
+  )
+  return isLiveTask(task) && previous !== undefined && hasEndedByItself(previous.status)
 }
 
 function isTaskSettled(swarm: Swarm, task: Task, failures: SlotFailures): boolean {
@@ -156,13 +161,27 @@ function isServing(swarm: Swarm, task: Task): boolean {
   return task.status.state === 'running' && swarm.nodes[task.nodeId]?.status.state !== 'down'
 }
 
-/** For a global service, the number of nodes with a live task. For a job 0, because its tasks are expected to end. */
+/**
+ * For a global service, the number of nodes with a live task. Tasks that are meant to end are not missed when they do not
+ * run, unless the last one of a slot has failed and is not replaced.
+ */
 function countDesired(swarm: Swarm, service: Service): number {
-  if (service.job !== null) return 0
+  const kind = findKindInCopy(swarm, service.id)
+  if (kind === 'job') return 0
+  if (kind !== 'server')
+    return findLastTasks(swarm, service.id).filter(
+      task => hasFailedInCopy(swarm, task) && task.desiredState === 'shutdown',
+    ).length
   if (isReplicated(service)) return replicasOf(service)
   return new Set(
     tasksOfService(swarm, service.id)
       .filter(isLiveTask)
       .map(({ nodeId }) => nodeId),
   ).size
+}
+
+/** The newest task of each slot of a service. */
+export function findLastTasks(swarm: Swarm, serviceId: string): readonly Task[] {
+  const oldestFirst = tasksOfService(swarm, serviceId).toSorted((one, other) => one.createdAt - other.createdAt)
+  return [...new Map(oldestFirst.map(task => [slotKey(task), task])).values()]
 }

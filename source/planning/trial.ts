@@ -4,10 +4,10 @@ import { createSimulator, nextAdvanceAt, type OnChanges, type Simulator, settle 
 import { isLiveTask, isTerminalTask, type Node, slotKey, type Task } from '../simulator/state/objects.ts'
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
+import { hasFailedInCopy } from './service-kinds.ts'
 import {
   countFailure,
   findAffectedServices,
-  hasEndedUnexpectedly,
   isServiceSettled,
   type ReplicaHistory,
   type SlotFailures,
@@ -120,7 +120,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
       if (kind !== 'task' || before === null || isTerminalTask(before)) continue
       if (isLiveTask(before) && (after === null || (!isLiveTask(after) && !isTerminalTask(after))))
         stoppedSlots.add(slotKey(before))
-      if (after === null || !hasEndedUnexpectedly(after)) continue
+      if (after === null || !hasFailedInCopy(swarm, after)) continue
       countFailure(failures, after)
       countFailure(newFailures, after)
       failedTasks.set(after.id, after)
@@ -192,10 +192,13 @@ export function currentTolerance({ world, swarm }: SwarmCopy): Tolerance {
   return toleranceOf(members.length, members.filter(id => isMemberReachable(world, swarm, id)).length)
 }
 
+/** A task that has completed as it should ends the failures of its slot. The tasks are stored oldest first. */
 function countRecentFailures(swarm: Swarm): SlotFailures {
   const failures: SlotFailures = new Map()
   for (const task of Object.values(swarm.tasks)) {
-    if (task.status.at > -RECENT_MS && hasEndedUnexpectedly(task)) countFailure(failures, task)
+    if (task.status.at <= -RECENT_MS) continue
+    if (hasFailedInCopy(swarm, task)) countFailure(failures, task)
+    else if (task.status.state === 'complete') failures.delete(slotKey(task))
   }
   return failures
 }

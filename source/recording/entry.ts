@@ -7,10 +7,18 @@ import type { SequenceStop, SequenceTitle } from '../operations/sequence.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 
-/** `asked`: the operation was requested. `left`: swarmtop stopped tracking it before it had a result. */
+/**
+ * `asked`: the operation was requested. `left`: swarmtop stopped tracking it before it had a result. `isAfterFailure`: the
+ * result replaces the last failure of the same operation.
+ */
 export type OperationResult =
   | { readonly kind: 'asked' }
-  | { readonly kind: 'converged'; readonly detail: ResultDetail; readonly afterMs: number }
+  | {
+      readonly kind: 'converged'
+      readonly detail: ResultDetail
+      readonly afterMs: number
+      readonly isAfterFailure?: true
+    }
   | { readonly kind: 'failed'; readonly detail: ResultDetail }
   | { readonly kind: 'left' }
 

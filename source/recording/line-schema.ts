@@ -108,7 +108,7 @@ const happening = unionOf<SwarmEvent>({
     at: timeSchema,
     task: text,
     node: text,
-    state: oneOf({ failed: true, rejected: true, orphaned: true }),
+    state: oneOf({ failed: true, rejected: true, orphaned: true, complete: true }),
     error: text,
     exitCode: count.nullable(),
   },
@@ -178,6 +178,7 @@ const problem = unionOf<EngineProblem>({
 })
 
 const placed = { nodeId: text, since: timeSchema }
+const isProbablyUnhealthy = z.literal(true).exactOptional()
 const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
   reason: unionOf<SlotState['reason']>({
@@ -185,8 +186,8 @@ const slotState: z.ZodType<SlotState> = z.object({
     'under-way': { ...placed, state: taskState as z.ZodType<StartupState> },
     'waiting-to-start': placed,
     'on-down-node': placed,
-    failing: { ...placed, error: text, exitCode: count.nullable(), times: count },
-    ended: { ...placed, error: text, exitCode: count.nullable(), state: taskState },
+    failing: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, times: count },
+    ended: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, state: taskState },
     'no-task': {},
     'new-task': { state: taskState, error: text },
   }),
@@ -293,7 +294,7 @@ const currentEntry = unionOf<RecordedEntry>({
     operation,
     result: unionOf<OperationResult>({
       asked: {},
-      converged: { detail, afterMs: span },
+      converged: { detail, afterMs: span, isAfterFailure: z.literal(true).exactOptional() },
       failed: { detail },
       left: {},
     }),

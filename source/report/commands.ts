@@ -1,8 +1,7 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
-import { describeEntry } from '../dashboard/state/journal-text.ts'
-import { formatResultDetail } from '../operations/progress/result-detail.ts'
+import { describeEntry, formatOperationResult } from '../dashboard/state/journal-text.ts'
 import type { RecordedEntry } from '../recording/line.ts'
 import type { ReportFacts, SentCommand } from './facts.ts'
 import { codeSpan, commandSpan, type TimeFormat } from './markdown.ts'
@@ -18,11 +17,12 @@ export function trackCommands(from: number) {
         commands.push({ sentAt: at, command, outcome: { kind: 'open' }, key })
         return
       }
-      const sent = commands.findLast(other => other.key === key && other.outcome.kind === 'open')
+      const replaced = result.kind === 'converged' && result.isAfterFailure ? 'failed' : 'open'
+      const sent = commands.findLast(other => other.key === key && other.outcome.kind === replaced)
       const outcome =
         result.kind === 'left'
           ? { kind: result.kind, at }
-          : { kind: result.kind, at, text: formatResultDetail(result.detail) }
+          : { kind: result.kind, at, text: formatOperationResult(result) }
       if (sent !== undefined) sent.outcome = outcome
       // The entry about sending it was in an old segment that has been deleted.
       else commands.push({ sentAt: at, command, outcome, key })

@@ -2,8 +2,9 @@ import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Visibility } from '../dashboard/features/history/replay/visibility.ts'
 import { describeEntry, type EntryText } from '../dashboard/state/journal-text.ts'
-import { formatFailureReason } from '../swarm/cluster/failures.ts'
+import { formatFailureReason } from '../swarm/cluster/task-end.ts'
 import type { ReportFacts } from './facts.ts'
+import { formatEndState } from './failures.ts'
 import { formatFencedLine, type TimeFormat } from './markdown.ts'
 
 /** Formats the most important events in order of time. */
@@ -73,7 +74,7 @@ function createFailureLines({ failures }: ReportFacts): readonly Line[] {
       return {
         at: firstAt,
         weight: 'danger',
-        text: `${subject} ${state}: ${formatFailureReason(group)}${frequency}`,
+        text: `${subject} ${formatEndState(state)}: ${formatFailureReason(group)}${frequency}`,
       } as const
     }),
   )

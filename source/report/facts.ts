@@ -2,6 +2,7 @@ import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/featur
 import type { HeaderLine, RecordedEntry } from '../recording/line.ts'
 import type { SwarmEvent } from '../swarm/cluster/cluster.ts'
 import type { EndedTaskGroup } from '../swarm/cluster/failures.ts'
+import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
 
 /**
  * The facts about one swarm in a span of a recording. Times are milliseconds since 1970, by the recorder's clock or by
@@ -19,6 +20,8 @@ export type ReportFacts = {
   readonly visibilityPeriods: readonly VisibilityPeriod[]
   /** The numbers at the last reading; `null` if there was no reading. */
   readonly size: { readonly nodes: number; readonly services: number } | null
+  /** One for each object, in the order in which they began. */
+  readonly problems: readonly RecordedProblem[]
   readonly services: readonly ServiceShortage[]
   readonly failures: readonly ServiceFailures[]
   /** Without failures, and without tasks that started, stopped or finished normally. */
@@ -29,6 +32,13 @@ export type ReportFacts = {
   readonly journalEntries: readonly { readonly at: number; readonly entry: RecordedEntry }[]
 }
 
+/** The worst problem of an object. `totalMs`: how long it had any. `isOpen`: it still had one at the last reading. */
+export type RecordedProblem = SwarmProblem & {
+  readonly firstAt: number
+  readonly totalMs: number
+  readonly isOpen: boolean
+}
+
 /**
  * The time that a service was below target, by the rule of the dashboard's verdict. Only the time in which the swarm
  * answered counts.
@@ -36,7 +46,7 @@ export type ReportFacts = {
 export type ServiceShortage = {
   readonly name: string
   readonly belowTargetMs: number
-  /** The part of `belowTargetMs` in which no slot was running. */
+  /** The part of `belowTargetMs` in which a server had no running slot. */
   readonly noneRunningMs: number
   /** The periods below target, oldest first. */
   readonly periods: readonly TimeSpan[]
@@ -108,4 +118,20 @@ export function totalDurationMs(periods: readonly VisibilityPeriod[], ...visibil
   return periods
     .filter(({ visibility }) => visibilities.includes(visibility))
     .reduce((sum, { from, to }) => sum + to - from, 0)
+}
+
+/** Yields the parts of the spans that lie in the periods. Both lists must be in order of time. */
+export function* intersectPeriods<Span extends TimeSpan>(
+  spans: readonly Span[],
+  periods: readonly VisibilityPeriod[],
+): Generator<Span> {
+  let [spanIndex, periodIndex] = [0, 0]
+  for (;;) {
+    const [span, period] = [spans[spanIndex], periods[periodIndex]]
+    if (span === undefined || period === undefined) return
+    const [from, to] = [Math.max(span.from, period.from), Math.min(span.to, period.to)]
+    if (from < to) yield { ...span, from, to }
+    if (span.to < period.to) spanIndex += 1
+    else periodIndex += 1
+  }
 }

@@ -4,8 +4,11 @@ import { compareNaturally, formatCount } from '../basics/text.ts'
 import { slotKeyOf } from '../dashboard/state/task-history.ts'
 import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
-import { createFailureKey, formatFailureReason, formatFailureTiming, groupFailures } from '../swarm/cluster/failures.ts'
-import { hasFailedOrWasLost, type ObservedTask } from '../swarm/cluster/task-life.ts'
+import { createFailureKey, formatFailureTiming, groupEndedTasks } from '../swarm/cluster/failures.ts'
+import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
+import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import type { ObservedTask } from '../swarm/cluster/task-life.ts'
+import type { TaskState } from '../swarm/rules/task-states.ts'
 import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
 import type { FailureGroup, ReportFacts, ServiceFailures } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
@@ -79,8 +82,11 @@ function findNewFailures({
 }: ClusterDiff): readonly { readonly task: Task; readonly previous: Task | null }[] {
   if (before.snapshot.clusterId !== after.snapshot.clusterId) return []
   return diffTasks(before.snapshot, after.snapshot).flatMap(({ before: previous, after: task }) => {
-    const isNew = task !== null && hasFailedOrWasLost(task) && (previous === null || !hasFailedOrWasLost(previous))
-    return isNew && after.serviceById.has(task.serviceId) ? [{ task, previous }] : []
+    const kind = task === null ? undefined : after.serviceById.get(task.serviceId)?.kind
+    if (task === null || kind === undefined) return []
+    return countsAsFailure(task, kind) && (previous === null || !countsAsFailure(previous, kind))
+      ? [{ task, previous }]
+      : []
   })
 }
 
@@ -144,7 +150,7 @@ const needsNoTask = ({ liveTask, downReason, isRunning }: Slot): boolean =>
 
 function groupByCause(failures: readonly Failure[], names: ReadonlyMap<string, { readonly name: string }>) {
   const byKey = Map.groupBy(failures, ({ observed }) => createFailureKey(observed))
-  const groups = groupFailures(
+  const groups = groupEndedTasks(
     failures.map(({ observed }) => observed),
     { nodeById: names },
   )
@@ -194,6 +200,9 @@ export function formatFailures({ failures }: ReportFacts, time: TimeFormat): rea
 const MAX_SERVICES = 50
 const MAX_CAUSES = 10
 
+/** The task of a server that is `complete` has failed too. */
+export const formatEndState = (state: TaskState): string => (state === 'complete' ? 'exited' : state)
+
 function formatCause(group: FailureGroup, time: TimeFormat): readonly string[] {
   const { count, state, firstAt, lastAt, slots, nodes, images } = group
   const timing = formatFailureTiming(count > 2 ? group : { ...group, typicalIntervalMs: null })
@@ -205,7 +214,7 @@ function formatCause(group: FailureGroup, time: TimeFormat): readonly string[] {
       ? `once, at ${time.format(firstAt)}`
       : `${count} times, first at ${time.format(firstAt)}, last at ${time.format(lastAt)}`
   return [
-    `- ${state}: ${codeSpan(formatFailureReason(group))}`,
+    `- ${formatEndState(state)}: ${codeSpan(formatFailureReason(group))}`,
     `  - ${when}${timing === '' ? '' : `, ${timing}`}`,
     `  - ${formatList(slots.map(codeSpan))}${onNodes}${withImages}`,
     `  - ${formatRecovery(group)}`,

@@ -3,13 +3,14 @@ import { formatList, listNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { TimeSpan, Visibility, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'
-import { formatFailureReason } from '../swarm/cluster/failures.ts'
+import { formatFailureReason } from '../swarm/cluster/task-end.ts'
 import { formatChanges, hasUpdateFailed, isNodeDownEvent } from './changes.ts'
 import { formatSentCommands } from './commands.ts'
 import { formatEvents } from './events.ts'
 import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
 import { formatFailures } from './failures.ts'
 import { codeSpan, createTimeFormat, formatTable, type TimeFormat } from './markdown.ts'
+import { formatRecordedProblems } from './problems.ts'
 import { formatShortages } from './shortages.ts'
 
 /**
@@ -21,6 +22,7 @@ export function formatReport(facts: ReportFacts, zone: TimeZone, recorderSpan: T
   const time = createTimeFormat(facts.span, zone)
   const sections = [
     formatSummary(facts, time, recorderSpan),
+    formatRecordedProblems(facts, time),
     formatEvents(facts, time),
     formatAvailability(facts, time),
     formatShortages(facts, time),
@@ -77,6 +79,10 @@ function formatVerdict(facts: ReportFacts): string {
   const downNodes = new Set(changes.flatMap(({ event }) => (isNodeDownEvent(event) ? [codeSpan(event.node)] : [])))
   const notUpdated = new Set(updates.filter(hasUpdateFailed).map(({ service }) => codeSpan(service)))
   const failedCommands = commands.filter(({ outcome }) => outcome.kind === 'failed').length
+  const named = new Set([...downNodes, ...notUpdated, ...belowTarget.map(({ name }) => codeSpan(name))])
+  const others = facts.problems
+    .map(({ object }) => ('name' in object ? codeSpan(object.name) : `the ${object.kind}`))
+    .filter(name => !named.has(name))
   const problems = [
     ...(noLeaderMs === 0 ? [] : [`the swarm had no leader for ${formatRoundedDuration(noLeaderMs)}`]),
     ...(noAnswerMs === 0 ? [] : [`no engine answered for ${formatRoundedDuration(noAnswerMs)}`]),
@@ -87,11 +93,16 @@ function formatVerdict(facts: ReportFacts): string {
       ? []
       : [`${formatCount(failureCount, 'task')} failed (${formatCount(causeCount, 'cause')})`]),
     ...(notUpdated.size === 0 ? [] : [`updating ${formatList([...notUpdated])} failed`]),
+    ...(others.length === 0
+      ? []
+      : [`${listNames(others, MAX_NAMED_OBJECTS)} had ${others.length === 1 ? 'a problem' : 'problems'}`]),
     ...(failedCommands === 0 ? [] : [`${formatCount(failedCommands, 'command')} failed`]),
   ]
   const verdict = problems.length === 0 ? 'no problems recorded' : problems.join('; ')
   return `${verdict}${notRecordedMs === 0 ? '' : `; not recorded for ${formatRoundedDuration(notRecordedMs)}`}`
 }
+
+const MAX_NAMED_OBJECTS = 5
 
 function formatBelowTarget(belowTarget: readonly ServiceShortage[], serviceCount: number): string {
   const [longest, ...others] = belowTarget.toSorted((one, other) => other.belowTargetMs - one.belowTargetMs)

@@ -7,6 +7,7 @@ import { trackCommands } from './commands.ts'
 import type { ReportFacts, SwarmChange } from './facts.ts'
 import { trackFailures } from './failures.ts'
 import { type ClusterDiff, IncrementalCluster } from './incremental-cluster.ts'
+import { trackProblems } from './problems.ts'
 import { trackShortages } from './shortages.ts'
 
 /**
@@ -18,6 +19,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
   const periodsInSpan = clipPeriods(periods, span)
   const unrecorded = periodsInSpan.filter(({ visibility }) => visibility === 'unseen')
   const cluster = new IncrementalCluster()
+  const problems = trackProblems()
   const services = trackShortages()
   const failures = trackFailures()
   const commands = trackCommands(span.from)
@@ -40,6 +42,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
       failures.add(diff, at, readAt)
       if (readAt !== null) addEvents(diff, at, readAt)
     }
+    problems.add(cluster.troubledParts, at)
     readAt = at
   }
   const addEvents = (diff: ClusterDiff, at: number, previousAt: number) => {
@@ -100,6 +103,7 @@ export function createFactGatherer(periods: readonly VisibilityPeriod[], span: T
       hasCustomPace,
       visibilityPeriods: periodsInSpan,
       size: readAt === null ? null : cluster.size,
+      problems: problems.result(span, periodsInSpan),
       services: services.result(span, periodsInSpan),
       failures: failures.result(),
       changes,

@@ -12,10 +12,10 @@ import { applyPatch, type Patch } from '../recording/patch.ts'
 import type { ApiInfo } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
-import { buildCluster, createNodeLookup } from '../swarm/cluster/build-cluster.ts'
+import { buildCluster, compareServices, createNodeLookup } from '../swarm/cluster/build-cluster.ts'
 import { buildService } from '../swarm/cluster/build-service.ts'
-import type { ClusterNode, ClusterService, ComparableCluster, Quorum } from '../swarm/cluster/cluster.ts'
-import { assessQuorum } from '../swarm/cluster/quorum.ts'
+import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
+import { isTroubled } from '../swarm/cluster/troubled.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
@@ -45,15 +45,17 @@ export class IncrementalCluster {
   /** By service ID, then by task ID. */
   readonly #tasksByService = new Map<string, Map<string, Task>>()
   readonly #clusterServices = new Map<string, ClusterService>()
-  #nodes: readonly ClusterNode[] = []
-  #nodeById: ReadonlyMap<string, ClusterNode> = new Map()
-  #quorum: Quorum = assessQuorum([], '')
+  readonly #troubled = new Map<string, ClusterService>()
+  /** The nodes alone, without their tasks. */
+  #ofNodes: Cluster = buildNodeCluster({}, [])
+  /** `#troubled` as a list; `null` after a change. */
+  #troubledList: readonly ClusterService[] | null = null
   /** At the last `takeDiff`. */
   #swarmInfo = readSwarmInfo({})
 
   /** The numbers at the last `takeDiff`. */
   get size(): { readonly nodes: number; readonly services: number } {
-    return { nodes: this.#nodes.length, services: this.#clusterServices.size }
+    return { nodes: this.#ofNodes.nodes.length, services: this.#clusterServices.size }
   }
 
   replace({ info, nodes, services, tasks, specs }: RecordedState): void {
@@ -84,10 +86,10 @@ export class IncrementalCluster {
     const { nodes, services, tasks } = this.#touched
     if (nodes.size + services.size + tasks.size === 0) return null
     const infoBefore = this.#swarmInfo
-    const nodesBefore = { nodes: this.#nodes, nodeById: this.#nodeById, quorum: this.#quorum }
+    const nodesBefore = this.#ofNodes
     this.#swarmInfo = readSwarmInfo(this.#info)
     const hasChangedNodes = nodes.size > 0
-    if (hasChangedNodes) this.#buildNodes()
+    if (hasChangedNodes) this.#ofNodes = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
     const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
     for (const key of services) this.#updateService(key, affectedServiceIds)
     const changedTasks = Array.from(tasks, key => this.#updateTask(key, affectedServiceIds))
@@ -95,7 +97,8 @@ export class IncrementalCluster {
     for (const keys of [nodes, services, tasks]) keys.clear()
     return {
       before: {
-        ...nodesBefore,
+        nodeById: nodesBefore.nodeById,
+        quorum: nodesBefore.quorum,
         nodes: hasChangedNodes ? nodesBefore.nodes : [],
         services: [...servicesBefore.values()],
         serviceById: servicesBefore,
@@ -103,26 +106,19 @@ export class IncrementalCluster {
       },
       after: {
         ...this.#selectServices(affectedServiceIds),
-        nodes: hasChangedNodes ? this.#nodes : [],
-        nodeById: this.#nodeById,
-        quorum: this.#quorum,
+        nodes: hasChangedNodes ? this.#ofNodes.nodes : [],
+        nodeById: this.#ofNodes.nodeById,
+        quorum: this.#ofNodes.quorum,
         snapshot: { ...this.#swarmInfo, tasks: sortById(changedTasks.map(({ after }) => after)) },
       },
     }
   }
 
-  #buildNodes(): void {
-    const snapshot = readSnapshot({
-      info: this.#info,
-      version: {},
-      nodes: [...this.#recorded.nodes.values()],
-      services: [],
-      tasks: [],
-    })
-    const { nodes, nodeById, quorum } = buildCluster(snapshot)
-    this.#nodes = nodes
-    this.#nodeById = nodeById
-    this.#quorum = quorum
+  /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
+  get troubledParts(): Cluster {
+    this.#troubledList ??= [...this.#troubled.values()].sort(compareServices)
+    const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info) }
+    return { ...this.#ofNodes, snapshot, services: this.#troubledList, serviceById: this.#clusterServices }
   }
 
   /** Ignores a service whose ID is not its key. Only an edited recording has one. */
@@ -161,15 +157,20 @@ export class IncrementalCluster {
   /** Builds these services again and returns their previous versions. */
   #buildServices(ids: ReadonlySet<string>): Map<string, ClusterService> {
     const previousServices = new Map<string, ClusterService>()
-    const nodeLookup = createNodeLookup(this.#nodes, this.#nodeById)
+    const nodeLookup = createNodeLookup(this.#ofNodes.nodes, this.#ofNodes.nodeById)
     for (const id of ids) {
       const previous = this.#clusterServices.get(id)
       if (previous !== undefined) previousServices.set(id, previous)
       const service = this.#services.get(id)
       const tasks = this.#tasksByService.get(id)
-      if (service !== undefined)
-        this.#clusterServices.set(id, buildService(service, sortById([...(tasks?.values() ?? [])]), nodeLookup))
-      else this.#clusterServices.delete(id)
+      const entry = service && buildService(service, sortById([...(tasks?.values() ?? [])]), nodeLookup)
+      if (entry === undefined) this.#clusterServices.delete(id)
+      else this.#clusterServices.set(id, entry)
+      if (this.#troubled.delete(id)) this.#troubledList = null
+      if (entry !== undefined && isTroubled(entry)) {
+        this.#troubled.set(id, entry)
+        this.#troubledList = null
+      }
       if (tasks?.size === 0) this.#tasksByService.delete(id)
     }
     return previousServices
@@ -184,6 +185,9 @@ export class IncrementalCluster {
     return { services: [...serviceById.values()], serviceById }
   }
 }
+
+const buildNodeCluster = (info: ApiInfo, nodes: readonly ApiNode[]): Cluster =>
+  buildCluster(readSnapshot({ info, version: {}, nodes, services: [], tasks: [] }))
 
 /** Snapshots have this order too. */
 function sortById(tasks: readonly (Task | null)[]): readonly Task[] {

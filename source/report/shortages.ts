@@ -3,8 +3,9 @@ import { listNames } from '../basics/name-lists.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
 import type { ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
-import { formatShortageCause } from '../swarm/cluster/problems.ts'
-import { type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
+import { formatShortageCause } from '../swarm/cluster/shortage.ts'
+import { rateShortage } from '../swarm/doctor/finding.ts'
+import { intersectPeriods, type ReportFacts, type ServiceShortage, totalDurationMs } from './facts.ts'
 import type { ClusterDiff } from './incremental-cluster.ts'
 import { codeSpan, formatTable, type TimeFormat, tableCodeSpan } from './markdown.ts'
 
@@ -27,7 +28,11 @@ export function trackShortages() {
         const history = histories.get(id) ?? { name, current: null, worst: null, past: [], causes: new Set() }
         histories.set(id, history)
         history.name = name
-        setShortage(history, entry.isBelowTarget ? { from: at, hasNoneRunning: entry.running === 0 } : null, at)
+        setShortage(
+          history,
+          entry.isBelowTarget ? { from: at, hasNoneRunning: rateShortage(entry) === 'critical' } : null,
+          at,
+        )
         if (entry.isBelowTarget) updateWorst(history, entry, after, at)
       }
       for (const { service: previous } of before.services) {
@@ -58,10 +63,10 @@ type ShortageHistory = {
 }
 
 function updateWorst(history: ShortageHistory, entry: ClusterService, cluster: ComparableCluster, at: number): void {
-  const { running, desired, slots } = entry
+  const { running, desired } = entry
   const { worst } = history
   if (worst === null || desired - running > worst.desired - worst.running) history.worst = { at, running, desired }
-  const cause = formatShortageCause(slots, cluster)
+  const cause = formatShortageCause(entry, cluster)
   if (cause !== '' && history.causes.size < MAX_STORED_CAUSES) history.causes.add(cause)
 }
 
@@ -74,7 +79,7 @@ function sumUpShortages(
 ): ServiceShortage {
   const periods: TimeSpan[] = []
   let [belowTargetMs, noneRunningMs] = [0, 0]
-  for (const { from, to, hasNoneRunning } of intersect(past, seen)) {
+  for (const { from, to, hasNoneRunning } of intersectPeriods(past, seen)) {
     belowTargetMs += to - from
     if (hasNoneRunning) noneRunningMs += to - from
     const last = periods.at(-1)
@@ -88,22 +93,6 @@ function sumUpShortages(
     periods,
     worst: belowTargetMs === 0 ? null : worst,
     causes: [...causes],
-  }
-}
-
-/** Yields the parts of the shortages that lie in the periods. Both lists must be in order of time. */
-function* intersect(
-  shortages: ShortageHistory['past'],
-  periods: readonly VisibilityPeriod[],
-): Generator<ShortageHistory['past'][number]> {
-  let [shortageIndex, periodIndex] = [0, 0]
-  for (;;) {
-    const [shortage, period] = [shortages[shortageIndex], periods[periodIndex]]
-    if (shortage === undefined || period === undefined) return
-    const [from, to] = [Math.max(shortage.from, period.from), Math.min(shortage.to, period.to)]
-    if (from < to) yield { ...shortage, from, to }
-    if (shortage.to < period.to) shortageIndex += 1
-    else periodIndex += 1
   }
 }
 

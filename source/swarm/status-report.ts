@@ -1,12 +1,10 @@
-import type {
-  Cluster,
-  ClusterNode,
-  ClusterService,
-  SwarmProblem,
-  SwarmProblemObject,
-  Verdict,
-} from './cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService } from './cluster/cluster.ts'
+import type { ServiceKind } from './cluster/service-kind.ts'
+import type { Severity } from './doctor/finding.ts'
+import type { SwarmProblem, SwarmProblemObject, Verdict } from './doctor/verdict.ts'
+import { determineVerdict } from './doctor/verdict.ts'
 import { majorityOf } from './rules/quorum.ts'
+import type { UpdateState } from './snapshot/service.ts'
 
 /**
  * The output of `swarmtop status --json`. Scripts depend on it, so keys never change. The values are words of the
@@ -29,7 +27,7 @@ type StatusReport = {
   readonly nodes: readonly NodeReport[]
   readonly services: readonly ServiceReport[]
   readonly problems: readonly ProblemReport[]
-  /** Findings of the doctor, the most severe first. They affect neither the verdict nor the exit code. */
+  /** Findings of the doctor, the most severe first: the reasons and remedies for `problems`, then tips. */
   readonly advice: readonly AdviceReport[]
 }
 
@@ -49,18 +47,22 @@ type NodeReport = {
 type ServiceReport = {
   readonly name: string
   readonly mode: string
+  /** Only a `server` is meant to keep running. */
+  readonly kind: ServiceKind
   readonly running: number
   readonly desired: number
+  /** The slots whose task has completed; `null` for a server. */
+  readonly completed: number | null
   /** The state of the last update; `null` if there was none. */
   readonly update: string | null
 }
 
 /**
- * `object`: `quorum`, `node w1` or `service api`. `text` never changes, because problems have no code and scripts match
- * the text.
+ * `object`: `quorum`, `swarm`, `node w1`, `service api` or `network front`. `text` never changes, because problems have
+ * no code and scripts match the text.
  */
 type ProblemReport = {
-  readonly severity: SwarmProblem['severity']
+  readonly severity: Severity
   readonly object: string
   readonly text: string
 }
@@ -69,7 +71,7 @@ type ProblemReport = {
 export type AdviceReport = {
   /** `node-drained`, `single-replica` …; see swarm/doctor/finding.ts. */
   readonly kind: string
-  readonly severity: SwarmProblem['severity']
+  readonly severity: Severity
   /** `id`: that of the service for a slot; `null` for the swarm and its managers. `note`: only about this subject. */
   readonly subjects: readonly {
     readonly kind: string
@@ -91,17 +93,23 @@ export function createStatusReport({
   cluster,
   source,
   time,
+  problems,
   advice,
-}: ReportSource & Pick<StatusReport, 'advice'> & { readonly cluster: Cluster }): StatusReport {
+}: ReportSource &
+  Pick<StatusReport, 'advice'> & {
+    readonly cluster: Cluster
+    readonly problems: readonly SwarmProblem[]
+  }): StatusReport {
   const { members, reachable, majority, toleratedLosses, leader } = cluster.quorum
+  const updateStates = new Map(cluster.snapshot.services.map(({ id, update }) => [id, update?.state]))
   return {
     time,
     source,
-    verdict: cluster.verdict,
+    verdict: determineVerdict(problems),
     quorum: { managers: members.length, reachable, majority, canLose: toleratedLosses, leader: leader?.name ?? null },
     nodes: cluster.nodes.map(createNodeReport),
-    services: cluster.services.map(createServiceReport),
-    problems: cluster.problems.map(createProblemReport),
+    services: cluster.services.map(entry => createServiceReport(entry, updateStates.get(entry.service.id) ?? null)),
+    problems: problems.map(createProblemReport),
     advice,
   }
 }
@@ -153,13 +161,20 @@ function createNodeReport({ node, name, running }: ClusterNode): NodeReport {
   return { hostname: name, role, status: state, availability, managerStatus, tasks: running }
 }
 
-const createServiceReport = ({ service, running, desired }: ClusterService): ServiceReport => ({
-  name: service.name,
-  mode: service.mode.kind,
-  running,
-  desired,
-  update: service.update?.state ?? null,
-})
+/** `update`: the engine's own word, also for an update that is paused only because a task has completed. */
+function createServiceReport(entry: ClusterService, update: UpdateState | null): ServiceReport {
+  const { service, kind, running, desired, idle, slots } = entry
+  const completed = kind === 'job' ? idle : slots.filter(({ idleReason }) => idleReason !== null).length
+  return {
+    name: service.name,
+    mode: service.mode.kind,
+    kind,
+    running,
+    desired,
+    completed: kind === 'server' ? null : completed,
+    update,
+  }
+}
 
 export const createProblemReport = ({ severity, object, text, jsonText = text }: SwarmProblem): ProblemReport => ({
   severity,
@@ -167,5 +182,4 @@ export const createProblemReport = ({ severity, object, text, jsonText = text }:
   text: jsonText,
 })
 
-const formatObject = (object: SwarmProblemObject) =>
-  object.kind === 'quorum' ? 'quorum' : `${object.kind} ${object.name}`
+const formatObject = (object: SwarmProblemObject) => ('name' in object ? `${object.kind} ${object.name}` : object.kind)

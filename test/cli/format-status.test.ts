@@ -2,16 +2,16 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { formatStatus } from '../../source/cli/format-status.ts'
-import { reportAdvice } from '../../source/operations/remedies/report-advice.ts'
+import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
 import { apiInfo, apiManager, apiNode, nodeIdOf } from '../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
+import { clusterOf, problemsIn, wellReading } from '../helpers/cluster-builders.ts'
 import { expectText } from '../helpers/expect-frame.ts'
 import { hostileText } from '../helpers/hostile-text.ts'
 import { strangeReading, troubledReading } from '../helpers/readings.ts'
 import { readingWithText } from '../helpers/state-with-text.ts'
 
 const print = (reading: Parameters<typeof clusterOf>[0]) =>
-  formatStatus(clusterOf(reading), reportAdvice(clusterOf(reading)), 'prod-eu').replace(/\n$/, '')
+  formatStatus(clusterOf(reading), judgeCluster(clusterOf(reading)), 'prod-eu').replace(/\n$/, '')
 
 test('the status of a healthy swarm shows its tables', () => expectText('status/status-healthy', print(wellReading)))
 
@@ -46,7 +46,7 @@ test('long node names stay distinct in a terminal, and are complete in a file', 
     nodes: names.map((name, index) => (index === 0 ? apiManager(name, { isLeader: true }) : apiNode({ name }))),
   })
   const shown = (columns: number | null) =>
-    formatStatus(cluster, [], 'prod-eu', { columns })
+    formatStatus(cluster, { problems: problemsIn(cluster), advice: [] }, 'prod-eu', { columns })
       .split('\n')
       .filter(line => line.startsWith('ip-'))
   assert.deepEqual(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { printVerdict } from '../../source/cli/run-status.ts'
-import { type WaitOptions, waitForVerdict } from '../../source/cli/wait-for-verdict.ts'
+import { explainMissingReading, type WaitOptions, waitForVerdict } from '../../source/cli/wait-for-verdict.ts'
 import type { Listener } from '../../source/dashboard/runtime/program.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import type { Engine, EngineResult } from '../../source/engine/engine.ts'
@@ -21,17 +21,19 @@ const NO_LEADER: EngineProblem = {
 }
 const REFUSED: EngineResult<never> = { ok: false, problem: { kind: 'refused', address: '' } }
 const TIMEOUTS = { pingAfterMs: 2000, pingTimeoutMs: 2000 }
+const SSH_TIMEOUTS = { pingAfterMs: 75_000, pingTimeoutMs: 15_000 }
 
 /** Runs `status` on several managers. Those in `silent` do not answer pings. */
 class Status {
   readonly app: App
   readonly clock: HeldClock
   verdict: State | null = null
-  waits = 0
+  readonly notices: string[] = []
   #listener: Listener = () => {}
 
   constructor(options: WaitOptions = {}, hosts: readonly string[] = ['m1'], silent: readonly string[] = []) {
-    this.app = new App({ hosts })
+    const hostTimeouts = hosts.map(host => (host.startsWith('ssh:') ? SSH_TIMEOUTS : TIMEOUTS))
+    this.app = new App({ hosts, hostTimeouts })
     this.clock = new HeldClock(this.app.now)
     const at = (host: number) => {
       const answer = silent.includes(hosts[host] ?? '') ? REFUSED : { ok: true, value: { roundTripMs: 1 } }
@@ -43,9 +45,7 @@ class Status {
         this.#listener = () => {}
       }
     }
-    const onWait = () => {
-      this.waits += 1
-    }
+    const onWait = (notice: string) => this.notices.push(notice)
     const verdict = waitForVerdict(
       { program: { subscribe }, engines: { at } },
       { onWait, clock: this.clock, ...options },
@@ -62,6 +62,29 @@ class Status {
     happen()
     this.#listener(this.app.state, { kind: 'ticked', now: this.app.now })
     for (let turn = 0; turn < 3; turn += 1) await setImmediate()
+  }
+
+  async wait(seconds: number, happen: () => unknown = () => {}): Promise<void> {
+    for (let second = 0; second < seconds; second += 1) await this.pass(happen)
+  }
+
+  get requestId(): number {
+    return this.app.state.swarm.polling.inFlight?.requestId ?? -1
+  }
+
+  sendData(): void {
+    this.app.happen({ kind: 'reading-progressed', requestId: this.requestId })
+  }
+
+  /** Fails the reading after a call over ssh has waited its 20 s. */
+  timeOut(): void {
+    this.app.happen({
+      kind: 'reading-failed',
+      requestId: this.requestId,
+      host: 0,
+      problem: NO_LEADER,
+      waitedMs: 20_000,
+    })
   }
 
   /** Fails one reading a second until there is a verdict. Returns the number of seconds. */
@@ -85,7 +108,7 @@ function printResult(context: TestContext, { verdict }: Status): { readonly code
 test('status waits for an election with one notice, and is not critical after it', async context => {
   const status = new Status()
   await status.refuse(70)
-  assert.deepEqual([status.verdict, status.waits], [null, 1])
+  assert.deepEqual([status.verdict, status.notices.length], [null, 1])
   await status.pass(() => status.app.answer())
   assert.notEqual(printResult(context, status).code, 2)
 })
@@ -98,6 +121,67 @@ test('status reports a lost quorum after 90 s without a leader', async context =
     code: 2,
     text: 'prod: critical. The swarm has no leader: 2 of its 3 managers must be up and connected; start or reconnect the others\n',
   })
+})
+
+test('status over ssh says after 2 s that it waits, and names the election when the engine reports it', async () => {
+  const status = new Status({}, ['ssh://m1'])
+  await status.wait(1)
+  assert.deepEqual(status.notices, [])
+  await status.wait(1)
+  assert.match(status.notices.join('\n'), /^Waiting for \S+ to answer$/)
+  await status.refuse(5)
+  assert.deepEqual(status.notices.slice(1), [
+    'The swarm has no leader; waiting up to 90 s for an election (--wait SECONDS to wait less)',
+  ])
+})
+
+for (const loginSeconds of [0, 4]) {
+  test(`status over ssh counts the 90 s from the first call, after a login of ${loginSeconds} s`, async context => {
+    const status = new Status({}, ['ssh://m1'])
+    await status.wait(loginSeconds + 19)
+    await status.pass(() => status.timeOut())
+    await status.wait(20)
+    await status.pass(() => status.timeOut())
+    assert.equal(20 + 21 + (await status.refuse(100)), 91)
+    assert.equal(printResult(context, status).code, 2)
+  })
+}
+
+test('status counts the 90 s from the last data if the leader dies during the first reading', async context => {
+  const status = new Status()
+  await status.pass(() => status.sendData())
+  await status.wait(10, () => status.app.answerPing())
+  assert.equal(10 + (await status.refuse(100)), 90)
+  assert.equal(printResult(context, status).code, 2)
+})
+
+test('status does not call a slow engine leaderless', async context => {
+  const status = new Status()
+  await status.wait(30, () => status.app.answerPing())
+  await status.pass(() => status.app.answer(wellReading))
+  assert.doesNotMatch(status.notices.join('\n'), /leader/)
+  assert.equal(printResult(context, status).code, 0)
+})
+
+test('status prints no notice while data arrives', async () => {
+  const status = new Status()
+  await status.wait(10, () => status.sendData())
+  assert.deepEqual(status.notices, [])
+})
+
+test('status reads a large swarm to the end after a long election', async context => {
+  const status = new Status()
+  await status.refuse(85)
+  await status.wait(8, () => status.sendData())
+  await status.pass(() => status.app.answer(wellReading))
+  assert.equal(printResult(context, status).code, 0)
+})
+
+test('export and plan name a lost quorum, and do not ask to try again', async () => {
+  const status = new Status()
+  await status.refuse(100)
+  assert.ok(status.verdict !== null)
+  assert.match(explainMissingReading(status.verdict.swarm.polling.link), /^the swarm has lost its quorum; start/)
 })
 
 test('status asks to restart the only manager of a swarm without a leader', async context => {
@@ -127,13 +211,13 @@ for (const [waitMs, least] of [
 test('status does not wait if two of three managers do not answer pings', async context => {
   const status = new Status({}, ['m1', 'm2', 'm3'], ['m2', 'm3'])
   assert.ok((await status.refuse(100)) <= 3)
-  assert.deepEqual([printResult(context, status).code, status.waits], [2, 0])
+  assert.deepEqual([printResult(context, status).code, status.notices.length], [2, 0])
 })
 
 test('status waits for an election if one of three managers does not answer pings', async () => {
   const status = new Status({}, ['m1', 'm2', 'm3'], ['m3'])
   await status.refuse(60)
-  assert.deepEqual([status.verdict, status.waits], [null, 1])
+  assert.deepEqual([status.verdict, status.notices.length], [null, 1])
 })
 
 test('status waits for a new leader if the last one reached no majority', async context => {
@@ -141,6 +225,7 @@ test('status waits for a new leader if the last one reached no majority', async 
   const alone = { nodes: [apiManager('m1', { isLeader: true }), ...others] }
   const status = new Status()
   for (let second = 0; second < 14; second += 1) await status.pass(() => status.app.answer(alone))
+  assert.deepEqual(status.notices, ['The leader reaches too few managers; waiting for them or for an election'])
   await status.refuse(40)
   assert.equal(status.verdict, null)
   await status.pass(() => status.app.answer(wellReading))

@@ -105,7 +105,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
   },
   complete: {
     reading: createReading(
-      { restartCondition: 'on-failure' },
+      { restartCondition: 'on-failure', ports: [{ PublishedPort: 80, TargetPort: 80, Protocol: 'tcp' }] },
       { state: 'complete', desired: 'shutdown', node: 'w1', exitCode: 0, createdAgoMs: HOUR },
     ),
     expectedTexts: [/shop\.1 is not running\. Complete, not restarted/, /the restart condition is on-failure/],

@@ -13,6 +13,7 @@ import { HeldClock } from '../helpers/held-clock.ts'
 
 const CLOSED = { ok: false, problem: { kind: 'closed', path: '', detail: 'given up' } } as const
 const SECOND = 1000
+const NO_LEADER = { message: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded' }
 
 /**
  * Creates a manager that answers at once, except for the paths in `silent`, `refused` and `slow`, which has seconds.
@@ -32,7 +33,8 @@ function createManager(isOneByOne = false) {
     const seconds = slow.get(path)
     if (seconds !== undefined) await sleep(clock, seconds * SECOND, signal)
     const body = Readable.from([Buffer.from(JSON.stringify(bodies[path]))])
-    return { ok: true, value: Object.assign(body, { statusCode: 200 }) as unknown as IncomingMessage }
+    const statusCode = bodies[path] === NO_LEADER ? 500 : 200
+    return { ok: true, value: Object.assign(body, { statusCode }) as unknown as IncomingMessage }
   }
   let last: Promise<unknown> = Promise.resolve()
   const answerOneByOne: EngineClient['send'] = call => {
@@ -127,6 +129,20 @@ test('With one call at a time the login does not count', async () => {
   engine.silent.add('/tasks')
   assert.deepEqual(await readFor(60, engine), hangingProblem(['/tasks'], 25))
 })
+
+for (const [path, body] of [
+  ['/info', { Swarm: { LocalNodeState: 'active', ControlAvailable: true, Error: NO_LEADER.message } }],
+  ['/nodes', NO_LEADER],
+] as const) {
+  test(`With one call at a time a reading ends when ${path} finds no leader, and has its wait without the login`, async () => {
+    const engine = createManager(true)
+    engine.slow.set('/version', 7).set(path, 20).set('/services', 20).set('/tasks', 20)
+    engine.bodies[path] = body
+    const answer = await readFor(27, engine)
+    assert.ok(answer?.ok === false)
+    assert.deepEqual([answer.problem.kind, answer.waitedMs], ['no-leader', 20_000])
+  })
+}
 
 test('Without a leader no call hangs: the engine waits for an election', async () => {
   const engine = createManager()

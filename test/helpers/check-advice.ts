@@ -3,10 +3,11 @@ import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { guardOperations } from '../../source/operations/guard-operation.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { findRemedies } from '../../source/operations/remedies/find-remedies.ts'
-import { diagnoseWithMaintenance, reportAdvice } from '../../source/operations/remedies/report-advice.ts'
+import { diagnoseWithMaintenance } from '../../source/operations/remedies/judge-cluster.ts'
 import type { Cluster } from '../../source/swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, formatMountName } from '../../source/swarm/cluster/local-data.ts'
 import { EMPTY_CONTEXT } from '../../source/swarm/doctor/diagnose.ts'
+import { reportAdvice } from './cluster-builders.ts'
 import { readDockerCommand } from './read-docker-command.ts'
 
 /** Commands that match none of swarmtop's operations, and the reason why they do no harm in any swarm. */
@@ -18,6 +19,9 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
     /^docker swarm ca --rotate$/,
     'nodes keep their old certificates until they have new ones; waits for nodes that are Down',
   ],
+  [/^docker inspect /, 'only shows something'],
+  [/^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/, 'continues an update that waits'],
+  [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],
   [/^docker system df$/, 'only shows something'],
   [/^docker pull \S+$/, 'changes no service'],
   [/^docker service update --with-registry-auth \S+$/, 'tasks that run keep running'],
@@ -28,6 +32,9 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^docker service update --replicas-max-per-node \d+ \S+$/, 'a higher limit replaces no task'],
 ]
 
+/** Problems that are over need no remedy. */
+const PAST_KINDS = ['recovered', 'agent-was-stuck']
+
 const KEYS = new Set(KEY_ACTIONS.map(({ name }) => name))
 
 /** Checks that the swarm would accept each command that the doctor and `status` advise. */
@@ -36,7 +43,7 @@ export function checkAdvice(moment: string, cluster: Cluster): void {
     for (const subject of finding.subjects) {
       const remedies = findRemedies(finding, subject, cluster)
       const where = `${moment}: ${finding.kind} ${subject.name}`
-      assert.ok(remedies.length > 0, `${where}: nothing helps`)
+      assert.ok(remedies.length > 0 || PAST_KINDS.includes(finding.kind), `${where}: nothing helps`)
       for (const { keyAction, instruction, command, operations } of remedies) {
         assert.ok(keyAction === null || KEYS.has(keyAction), `${where}: no key is called ${keyAction}`)
         assert.equal(refusalOf(operations, cluster), null, `${where}: ${instruction}`)

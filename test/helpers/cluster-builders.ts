@@ -1,6 +1,8 @@
+import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../source/swarm/cluster/cluster.ts'
+import { determineVerdict } from '../../source/swarm/doctor/verdict.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { apiManager, apiNode, apiReading, apiService, apiTasks } from './api-builders.ts'
 
@@ -41,3 +43,7 @@ function found<T>(value: T | undefined, name: string): T {
   if (value === undefined) throw new Error(`There is no ${name} in this cluster`)
   return value
 }
+
+export const problemsIn = (cluster: Cluster) => judgeCluster(cluster).problems
+export const verdictOf = (cluster: Cluster) => determineVerdict(problemsIn(cluster))
+export const reportAdvice = (...input: Parameters<typeof judgeCluster>) => judgeCluster(...input).advice

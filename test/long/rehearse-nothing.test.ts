@@ -43,7 +43,7 @@ for (const name of SCENARIO_NAMES.filter(name => name !== LARGE)) {
       const copy = copySwarm(reading, {}, 1)
       const restless = restlessServices(copy)
       createSimulator(copy.world).advance(MEANWHILE_MS)
-      const changed = compareSlots(copy.initial.tasks, copy.swarm.tasks, null)
+      const changed = compareSlots(copy, null)
       assert.deepEqual(
         changed
           .filter(({ serviceId }) => !restless.has(serviceId))

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
+import { problemsIn } from '../helpers/cluster-builders.ts'
 import { openForTest } from '../helpers/fake-engine.ts'
 import { MOCK_CASES } from './cases.ts'
 import { clusterOfCase, type MockCase, startMockCase } from './mock-case.ts'
@@ -16,6 +17,6 @@ for (const [name, mock] of READABLE) {
     const { endpoint } = await startMockCase(context, mock)
     const answer = await openForTest(context, endpoint).readSwarm(new AbortController().signal, () => {})
     assert.ok(answer.ok)
-    assert.deepEqual(buildCluster(readSnapshot(answer.value)).problems, clusterOfCase(mock).problems)
+    assert.deepEqual(problemsIn(buildCluster(readSnapshot(answer.value))), problemsIn(clusterOfCase(mock)))
   })
 }

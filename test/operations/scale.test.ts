@@ -168,7 +168,12 @@ describe('the progress', () => {
 
   test('starts the monitor time again after a task has failed', () => {
     const previous = follow(2, [task(1), task(2)])
-    const failed = follow(2, [task(1), task(2, { state: 'failed' })], { previous }, -2 * SECOND)
+    const failed = follow(
+      2,
+      [task(1), task(2, { state: 'failed' }), task(2, { state: 'ready', createdAgoMs: 0 })],
+      { previous },
+      -2 * SECOND,
+    )
     assert.equal(failed.kind === 'running' && failed.steadySince, undefined)
     assert.equal(
       follow(2, [task(1), task(2)], { previous: failed }, -4 * SECOND).text,

@@ -4,6 +4,7 @@ import { describe, suite, test } from 'node:test'
 import fc from 'fast-check'
 import { createVisibilityTracker } from '../../source/dashboard/features/history/replay/visibility.ts'
 import type { RecordedEntry, RecordedLine } from '../../source/recording/line.ts'
+import { parseLine } from '../../source/recording/parse-line.ts'
 import { totalDurationMs } from '../../source/report/facts.ts'
 import { createFactGatherer } from '../../source/report/gather-facts.ts'
 import type { RequestedSpan } from '../../source/report/parse-span.ts'
@@ -706,4 +707,29 @@ suite('the times of a report', () => {
     }
     return lines
   }
+})
+
+test('a command whose failure was withdrawn is reported once, as a success', async () => {
+  const { lines, begin, read, tell } = recordingOf()
+  begin(0)
+  read(0, { nodes: NODES })
+  const operation = { kind: 'deploy', stack: 'shop', name: 'shop', options: [], services: [] } as const
+  const results = [
+    { kind: 'asked' },
+    { kind: 'failed', detail: { kind: 'text', text: 'shop_api.1 rejected' } },
+    { kind: 'converged', detail: { kind: 'services-run', services: 2 }, afterMs: 2000, isAfterFailure: true },
+  ] as const
+  for (const [second, result] of results.entries())
+    tell(second, {
+      at: NOW + second * SECOND,
+      kind: 'operation',
+      operation,
+      command: 'docker stack deploy shop',
+      result,
+    })
+  read(3)
+  const parsed = lines.map(line => parseLine(JSON.stringify(line)))
+  const report = await reportOf(parsed.map(one => (one.kind === 'line' ? one.line : assert.fail(one.kind))))
+  assert.match(report, /`docker stack deploy shop`: `succeeded after all: 2 services run as planned` after 2 s/)
+  assert.doesNotMatch(report, /failed/)
 })

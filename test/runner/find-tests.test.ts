@@ -10,8 +10,12 @@ function testsIn(paths: readonly string[], isFast: boolean): Tests {
 }
 
 test('a path in source/ stands for its tests', () => {
-  const { fast } = testsIn(['source/dashboard/components/text/row.ts', 'source/swarm/doctor/'], false)
-  assert.deepEqual(fast, ['test/dashboard/components/text/row.test.ts', 'test/swarm/doctor/diagnose.test.ts'])
+  const { fast } = testsIn(['source/dashboard/components/text/row.ts', 'source/swarm/logs/'], false)
+  assert.deepEqual(fast, [
+    'test/dashboard/components/text/row.test.ts',
+    'test/swarm/logs/line.test.ts',
+    'test/swarm/logs/merge-lines.test.ts',
+  ])
 })
 
 test('fast tests are all but those of the built program and of real engines', () => {

@@ -3,13 +3,19 @@ import { describe, test } from 'node:test'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { createNoLeaderReport, createStatusReport, findExitCode } from '../../source/swarm/status-report.ts'
 import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks } from '../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
+import { clusterOf, problemsIn, wellReading } from '../helpers/cluster-builders.ts'
 
 const TIME = '2026-11-21T12:00:00.000Z'
 const source = { kind: 'engine', name: 'unix:///var/run/docker.sock' } as const
 
 const report = (overrides: Parameters<typeof clusterOf>[0]) =>
-  createStatusReport({ cluster: clusterOf(overrides), source, time: TIME, advice: [] })
+  createStatusReport({
+    cluster: clusterOf(overrides),
+    problems: problemsIn(clusterOf(overrides)),
+    source,
+    time: TIME,
+    advice: [],
+  })
 
 test('a report contains the quorum, nodes, services and problems', () => {
   const nodes = [
@@ -44,7 +50,9 @@ test('a report contains the quorum, nodes, services and problems', () => {
       },
       { hostname: 'w1', role: 'worker', status: 'ready', availability: 'drain', managerStatus: null, tasks: 0 },
     ],
-    services: [{ name: 'api', mode: 'replicated', running: 2, desired: 2, update: 'completed' }],
+    services: [
+      { name: 'api', mode: 'replicated', kind: 'server', running: 2, desired: 2, completed: null, update: 'completed' },
+    ],
     problems: [
       { severity: 'degraded', object: 'node m3', text: 'm3 is down and unreachable: heartbeat failure' },
       { severity: 'advice', object: 'quorum', text: 'One more manager down stops the control plane' },

@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../swarm/status-report.ts'
-import type { Change, Severity } from './follow-problems.ts'
+import type { AlertSeverity, Change } from './follow-problems.ts'
 
 /** The input of the user's command. Its names are documented in media/scripts.md and do not change. */
 export type Alert = {
   readonly event: Change['event']
   /** The same in all messages about one problem, also after a restart of swarmtop. */
   readonly id: string
-  readonly severity: Severity
+  readonly severity: AlertSeverity
   readonly object: string
   readonly text: string
   /** ISO 8601, as are all times. */

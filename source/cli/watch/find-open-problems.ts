@@ -1,11 +1,14 @@
 import { explainFailure } from '../../dashboard/features/connection/explain-failure.ts'
+import { addressUseOf } from '../../dashboard/state/address-use.ts'
 import { haveAllHostsFailed } from '../../dashboard/state/hosts.ts'
 import { isLeaderUncertain, MAX_ELECTION_MS, MAX_STEP_DOWN_MS } from '../../dashboard/state/lost-quorum.ts'
 import type { Reading } from '../../dashboard/state/observations.ts'
 import type { Settings, State } from '../../dashboard/state/state.ts'
-import type { Cluster, ClusterService, SwarmProblemObject } from '../../swarm/cluster/cluster.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { findStalledUpdate } from '../../swarm/cluster/updates.ts'
+import { diagnose, EMPTY_CONTEXT } from '../../swarm/doctor/diagnose.ts'
+import type { SwarmProblem, SwarmProblemObject } from '../../swarm/doctor/verdict.ts'
+import { listSwarmProblems } from '../../swarm/doctor/verdict.ts'
 import { createNoLeaderReport, createProblemReport, explainNeededManagers } from '../../swarm/status-report.ts'
 import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.ts'
 
@@ -37,15 +40,13 @@ export function findOpenProblems(machine: string): (state: State, now: number) =
   }
 }
 
-/** One problem for each object: the worst severity, and all texts. */
+/** One problem for each object: the worst severity, and all texts. Disks are left out, as by `status`. */
 function problemsIn(state: State, cluster: Cluster, machine: string): readonly OpenProblem[] {
-  const updating = new Set(
-    cluster.services.filter(entry => isUpdating(entry, cluster)).map(({ service }) => service.id),
-  )
+  const findings = diagnose(cluster, { ...EMPTY_CONTEXT, addressUse: addressUseOf(state) })
   const found = new Map<string, OpenProblem>()
-  for (const problem of cluster.problems) {
+  for (const problem of listSwarmProblems(cluster, findings)) {
     const { severity, object, text } = createProblemReport(problem)
-    if (severity === 'advice' || (severity === 'degraded' && updating.has(idOf(problem.object)))) continue
+    if (severity === 'advice' || isPartOfUpdate(problem, cluster)) continue
     const key = problem.object.kind === 'quorum' ? quorumKey(state, machine) : keyOf(problem.object, cluster)
     const known = found.get(key)
     const minDurationMs = object === 'quorum' && isLeaderUncertain(state) ? MAX_STEP_DOWN_MS : 0
@@ -60,14 +61,19 @@ function problemsIn(state: State, cluster: Cluster, machine: string): readonly O
   return [...found.values()]
 }
 
-const idOf = (object: SwarmProblemObject): string => (object.kind === 'quorum' ? '' : object.id)
+/** Some tasks are always missing while an update replaces them. */
+function isPartOfUpdate({ object, severity, isStarting }: SwarmProblem, { serviceById }: Cluster): boolean {
+  const service = object.kind === 'service' ? serviceById.get(object.id)?.service : undefined
+  return isStarting === true && severity === 'degraded' && service !== undefined && isUpdateRunning(service)
+}
 
 /**
  * A service that is removed and created again is the same one to its users. A node that joins again leaves an old entry
  * behind.
  */
-function keyOf(object: SwarmProblemObject & { kind: 'node' | 'service' }, { snapshot }: Cluster): string {
-  return object.kind === 'node' ? `node ${object.id}` : `service ${snapshot.clusterId} ${object.name}`
+function keyOf(object: SwarmProblemObject, { snapshot }: Cluster): string {
+  if (object.kind === 'node') return `node ${object.id}`
+  return `${object.kind} ${snapshot.clusterId} ${'name' in object ? object.name : ''}`
 }
 
 /** Without a leader, an engine does not report the ID of its swarm. */
@@ -81,20 +87,6 @@ function quorumKey({ swarm: { reading }, settings }: State, machine: string): st
  */
 function nameEngine({ source, hosts }: Settings, machine: string): string {
   return /^unix:/i.test(hosts[0] ?? '') ? `${machine} ${source.name}` : source.name
-}
-
-/** Whether an update replaces tasks as it should. Some tasks are always missing then. */
-function isUpdating(entry: ClusterService, cluster: Cluster): boolean {
-  const { service, slots } = entry
-  return (
-    isUpdateRunning(service) &&
-    findStalledUpdate(entry, cluster) === null &&
-    slots.every(
-      ({ downReason }) =>
-        downReason?.kind !== 'on-down-node' &&
-        (downReason === null || !('error' in downReason) || downReason.error === ''),
-    )
-  )
 }
 
 /** Null while a failed connection or a missing leader can still be normal. */

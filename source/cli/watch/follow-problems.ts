@@ -1,10 +1,10 @@
-export type Severity = 'critical' | 'degraded'
+export type AlertSeverity = 'critical' | 'degraded'
 
 /** A problem of one object of the swarm, at one time. */
 export type OpenProblem = {
   /** Identifies the object. The text changes with every number in it. */
   readonly key: string
-  readonly severity: Severity
+  readonly severity: AlertSeverity
   /** `service api`, as in `status --json`. Untrusted text, like `text`. */
   readonly object: string
   readonly text: string
@@ -71,7 +71,7 @@ type Followed = {
   readonly any: Period | null
   readonly critical: Period | null
   /** The object's problem as last seen with each severity. */
-  readonly latest: Readonly<Partial<Record<Severity, OpenProblem>>>
+  readonly latest: Readonly<Partial<Record<AlertSeverity, OpenProblem>>>
   readonly reported: OpenProblem | null
 }
 
@@ -100,7 +100,7 @@ function follow(
 }
 
 /** Null while the problem has not lasted long enough. */
-function severityToReport({ any, critical }: Followed): Severity | null {
+function severityToReport({ any, critical }: Followed): AlertSeverity | null {
   if (any?.isReported !== true) return null
   return critical?.isReported === true ? 'critical' : 'degraded'
 }

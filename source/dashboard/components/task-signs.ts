@@ -2,14 +2,17 @@ import { sum } from '../../basics/amounts.ts'
 import type { Row } from './text/row.ts'
 import { joinRows, span, textOfRow } from './text/row.ts'
 import type { Glyphs } from './theme/glyphs.ts'
-import { DANGER, GOOD, OLD_VERSIONS, WARNING } from './theme/theme.ts'
+import { DANGER, GOOD, OLD_VERSIONS, QUIET, WARNING } from './theme/theme.ts'
 
 /** Numbers of tasks. `old`: running, and not yet replaced by an update. `lost`: on a node that does not report. */
-export type TaskCounts = Readonly<Partial<Record<'running' | 'old' | 'starting' | 'failing' | 'lost', number>>>
+export type TaskCounts = Readonly<
+  Partial<Record<'running' | 'old' | 'starting' | 'failing' | 'lost' | 'completed', number>>
+>
 
 /** A sign for each task: `●●●◐✗`. Too many for `width` are counted, the worst first: `2✗ 1◐ 97●`. */
 export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number): Row {
   const kinds = [
+    { count: counts.completed ?? 0, sign: glyphs.done, look: QUIET },
     { count: counts.running ?? 0, sign: glyphs.dot, look: GOOD },
     { count: counts.starting ?? 0, sign: glyphs.halfDot, look: WARNING },
     { count: counts.old ?? 0, sign: glyphs.circle, look: OLD_VERSIONS[0] },

@@ -263,7 +263,8 @@ export function createPerform(
     if (!answer.ok) {
       // Ends the ping that checks on this reading.
       abandon(requestId)
-      return dispatch({ kind: 'reading-failed', requestId, host, problem: answer.problem })
+      const { problem, waitedMs } = answer
+      return dispatch({ kind: 'reading-failed', requestId, host, problem, ...(waitedMs !== undefined && { waitedMs }) })
     }
     const reading = answer.value
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)

@@ -57,6 +57,8 @@ export type AppEvent = { readonly now: number } & (
       readonly requestId: number
       readonly host: number
       readonly problem: EngineProblem
+      /** As in `Engine.readSwarm`. */
+      readonly waitedMs?: number
     }
   | { readonly kind: 'ping-answered'; readonly requestId: number }
   | { readonly kind: 'ping-failed'; readonly requestId: number; readonly problem: EngineProblem }

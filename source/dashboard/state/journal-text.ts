@@ -6,7 +6,7 @@ import { formatOperation } from '../../operations/operation.ts'
 import { formatResultDetail } from '../../operations/progress/result-detail.ts'
 import type { Fault } from '../../operations/questions/question.ts'
 import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts'
-import type { RecordedEntry } from '../../recording/entry.ts'
+import type { OperationResult, RecordedEntry } from '../../recording/entry.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import { explainUpdateChange } from '../../swarm/cluster/update-progress.ts'
@@ -75,7 +75,9 @@ function describeOperation(entry: RecordedEntry & { kind: 'operation' }): EntryT
     case 'asked':
       return info(entry.command)
     case 'converged':
-      return good(`${formatOperation(entry.operation)}: ${formatResultDetail(result.detail)}`)
+      return good(
+        `${formatOperation(entry.operation)}${result.isAfterFailure ? ` ${AFTER_ALL}` : ''}: ${formatResultDetail(result.detail)}`,
+      )
     case 'failed':
       return danger(`${formatOperation(entry.operation)} failed: ${formatResultDetail(result.detail)}`)
     case 'left':
@@ -83,6 +85,14 @@ function describeOperation(entry: RecordedEntry & { kind: 'operation' }): EntryT
     default:
       return assertNever(result)
   }
+}
+
+const AFTER_ALL = 'succeeded after all'
+
+/** The result of an operation, without its name. */
+export function formatOperationResult(result: OperationResult & { readonly kind: 'converged' | 'failed' }): string {
+  const text = formatResultDetail(result.detail)
+  return result.kind === 'converged' && result.isAfterFailure ? `${AFTER_ALL}: ${text}` : text
 }
 
 function describeSequence({ title, result }: RecordedEntry & { kind: 'sequence' }): EntryText {
@@ -229,6 +239,7 @@ function describeDataLeft({ task, from, to, what, isBack }: SwarmEvent & { kind:
 
 /** Adds the exit code unless the error contains it. */
 function formatTaskEnd({ task, state, error, exitCode }: SwarmEvent & { kind: 'task-ended' }, where: string): string {
+  if (state === 'complete') return `${task} exited${where} with code 0`
   const why = error === '' ? '' : `: ${error}`
   const needsNoExitCode = exitCode === null || exitCode === 0 || error.includes(String(exitCode))
   return `${task} ${state}${where}${why}${needsNoExitCode ? '' : ` (exit code ${exitCode})`}`

@@ -22,7 +22,7 @@ export function appendEntries(
   for (const entry of entries) {
     const recent = kept.slice(-MERGED_WITHIN)
     const merge = mergeWithRecent(recent, entry, copies)
-    const replaced = merge?.existing ?? findOutdatedEntry(recent, entry)
+    const replaced = merge?.existing ?? findWithdrawnFailure(kept, entry) ?? findOutdatedEntry(recent, entry)
     if (merge === null) highest += 1
     if (replaced !== null) kept.splice(kept.lastIndexOf(replaced), 1)
     kept.push(merge?.merged ?? ({ ...entry, number: highest } as JournalEntry))
@@ -169,6 +169,15 @@ const isOperationOnService = ({ operation }: JournalEntry & { readonly kind: 'op
 function serviceOfEvent(happening: SwarmEvent): string | null {
   if ('service' in happening) return happening.service
   return 'task' in happening ? serviceOfTaskName(happening.task) : null
+}
+
+/** The failure of an operation, if the new entry says that the operation has succeeded after all. */
+function findWithdrawnFailure(journal: readonly JournalEntry[], entry: RecordedEntry): JournalEntry | null {
+  if (entry.kind !== 'operation' || entry.result.kind !== 'converged' || !entry.result.isAfterFailure) return null
+  const key = JSON.stringify(entry.operation)
+  const isFailure = (other: JournalEntry): boolean =>
+    other.kind === 'operation' && other.result.kind === 'failed' && JSON.stringify(other.operation) === key
+  return journal.findLast(isFailure) ?? null
 }
 
 /** The entry about the end of an update, if the new entry is the result of the operation that started this update. */

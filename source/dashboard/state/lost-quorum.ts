@@ -71,14 +71,22 @@ export function measureLeaderlessMs(state: State): number {
 
 /**
  * Adds a sign that the swarm has no leader. `isReported`: an engine reported the missing leader. Otherwise the engine
- * answered only a ping.
+ * answered only a ping. `waitedMs`: how long its calls have been without an answer, not counting a login.
  */
-export function addLeaderlessSign(state: State, isReported: boolean): LeaderlessTime {
+export function addLeaderlessSign(
+  state: State,
+  { isReported, waitedMs }: { readonly isReported: boolean; readonly waitedMs: number },
+): LeaderlessTime {
   const { leaderless, link, lastStartedAt } = state.swarm.polling
   const known = leaderless !== null && state.now - leaderless.lastSignAt <= MAX_GAP_MS ? leaderless : null
   // A connected engine has waited for a leader since the reading started.
-  const waitedMs = link.kind === 'live' || link.kind === 'late' ? (state.now - lastStartedAt) * swarmPace(state) : 0
-  const durationMs = known === null ? Math.max(waitedMs, measureLostMajorityMs(state)) : measureLeaderlessMs(state)
+  const readingMs = link.kind === 'live' || link.kind === 'late' ? state.now - lastStartedAt : 0
+  const silentMs = Math.max(readingMs, Math.min(waitedMs, MAX_CALL_MS))
+  const pace = swarmPace(state)
+  const durationMs =
+    known === null
+      ? Math.max(silentMs * pace, measureLostMajorityMs(state))
+      : Math.max(measureLeaderlessMs(state), known.durationMs + Math.min(silentMs, state.now - known.lastSignAt) * pace)
   return {
     durationMs,
     lastSignAt: state.now,
@@ -86,6 +94,12 @@ export function addLeaderlessSign(state: State, isReported: boolean): Leaderless
     phase: known?.phase ?? 'election',
   }
 }
+
+/**
+ * A call waits this long for a leader. A longer silence has another cause.
+ * Source: moby/moby daemon/cluster/cluster.go (swarmRequestTimeout)
+ */
+const MAX_CALL_MS = 20_000
 
 /** Source: moby/swarmkit manager/state/raft/raft.go (DefaultRaftConfig: CheckQuorum looks once in 10 ticks) */
 export const MAX_STEP_DOWN_MS = 20_000

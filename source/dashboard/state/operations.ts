@@ -6,6 +6,7 @@ import type { InitSwarm, LeaveSwarm, MembershipChange } from '../../operations/m
 import type { Operation, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
+import type { FailureReview } from '../../operations/progress/review-failure.ts'
 import type { Fault, NewCluster, Question } from '../../operations/questions/question.ts'
 import type { Sequence } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
@@ -27,6 +28,8 @@ export type OperationsState = {
   readonly commandPlanId: number | null
   /** The last deploy or command that failed, while it has services to roll back. */
   readonly failedCommand: FailedCommand | null
+  /** Failed operations that may still succeed, oldest first. */
+  readonly reviewed: readonly ReviewedOperation[]
   /** The init, join or leave that has no answer yet. */
   readonly pendingMembership: MembershipChange | null
 }
@@ -37,6 +40,8 @@ export type FailedCommand = {
   readonly failedAt: number
 }
 
+export type ReviewedOperation = { readonly failed: RunningOperation; readonly review: FailureReview }
+
 export const NO_OPERATIONS: OperationsState = {
   lastId: 0,
   question: null,
@@ -45,6 +50,7 @@ export const NO_OPERATIONS: OperationsState = {
   quitWarnedAt: null,
   commandPlanId: null,
   failedCommand: null,
+  reviewed: [],
   pendingMembership: null,
 }
 

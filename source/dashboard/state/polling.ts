@@ -50,6 +50,8 @@ export type ReadingInFlight = {
   readonly hasData: boolean
   /** Whether the engine had just answered a ping. Calls made while an engine is down may never be answered. */
   readonly followsPing: boolean
+  /** How long the reading that this one repeats had been without data. */
+  readonly earlierSilenceMs?: number
   readonly ping: 'not-yet' | 'asked' | 'answered'
   /** When the last ping was sent or answered. */
   readonly pingAt: number

@@ -135,7 +135,7 @@ function formatTasks({ slots, parallelism, lowestRunning, durationMs }: PlannedT
   const duration = formatRoughDuration(durationMs)
   return [
     ...(count === 0 ? [] : replaced),
-    formatStarted(slots, 'task', ' added'),
+    formatStarted(slots, 'task', parallelism === null ? ' added' : ' started'),
     formatStopped(slots),
     count < 2 || parallelism === null ? '' : parallelism === 0 ? 'all at once' : `${parallelism} at a time`,
     count === 0 || duration === A_MOMENT ? '' : `about ${duration}`,

@@ -1,14 +1,26 @@
 import { formatCount } from '../../basics/text.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { findUpdateStop } from '../../swarm/cluster/update-progress.ts'
+import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
+import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
-import { isJob, type Service, stackOf } from '../../swarm/snapshot/service.ts'
-import type { Task } from '../../swarm/snapshot/task.ts'
+import { asObject } from '../../swarm/snapshot/read-field.ts'
+import { type Service, stackOf } from '../../swarm/snapshot/service.ts'
+import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import type { OperationDefinition } from '../definition.ts'
-import { followJob } from '../progress/follow-update.ts'
-import { converged, failed, type Progress, running, type WatchedOperation } from '../progress/progress.ts'
+import { followJob, isReadingFinal, mayPauseBeHarmless } from '../progress/follow-update.ts'
+import {
+  converged,
+  failed,
+  formatReplicaProgress,
+  type Progress,
+  running,
+  type WatchedOperation,
+} from '../progress/progress.ts'
 import type { ResultDetail } from '../progress/result-detail.ts'
+import { describeSlot, hasEnded } from '../progress/slot-state.ts'
 
 /** `services`: the names of those in the plan. `stack`: other changed services of it are followed too. */
 type FollowedCommand = { readonly services: readonly string[]; readonly stack?: string }
@@ -21,27 +33,43 @@ export const RUNS_COMMAND = {
   follow: followServices,
 } as const satisfies Partial<OperationDefinition<FollowedCommand, null>>
 
-/** Follows the services of a command that has ended, until all of them have run for a while or the first one fails. */
-function followServices(command: FollowedCommand, { before, after, previous }: WatchedOperation): Progress {
+/**
+ * Follows the services of a command that has ended, until the first one fails, or until all of them have run for a while
+ * or have completed.
+ */
+function followServices(command: FollowedCommand, { before, after, previous, isReview }: WatchedOperation): Progress {
   const entries = findCommandServices(command, before, after)
   for (const entry of entries) {
-    const failure = findFailure(entry, before, after)
+    const failure =
+      (isReview ? null : findFailedTask(entry, before, after)) ??
+      findStoppedUpdate(entry, before, after) ??
+      findEndedSlot(entry, after)
     if (failure !== null) return failed(failure)
   }
-  const open = entries.filter(entry => !hasConverged(entry, after))
+  const open = entries.filter(entry => !hasConverged(entry, before, after))
   const [first] = open
   const [done, total] = [entries.length - open.length, entries.length]
   if (first !== undefined) return running(`${first.service.name}: ${formatState(first, before)}`, done, total)
+  if (isReview) return converged(describeServices(entries))
   // The first reading may have begun before the command ended, and a task may fail soon after its start.
   const { takenAt } = after.snapshot
   const steadySince = (previous?.kind === 'running' ? previous.steadySince : undefined) ?? takenAt
   const leftMs = steadySince + MONITOR_MS - takenAt
-  if (leftMs <= 0) return converged({ kind: 'services-run', services: total })
+  if (leftMs <= 0) return converged(describeServices(entries))
   return { kind: 'running', text: `${Math.ceil(leftMs / 1000)} s of monitoring left`, done, total, steadySince }
 }
 
+/** A cron service that is scaled to 0 is not counted: it neither runs nor has completed. */
+function describeServices(entries: readonly ClusterService[]): ResultDetail {
+  const running = entries.filter(({ kind, idle, desired }) => kind === 'server' || idle < desired).length
+  const completed = entries.filter(({ idle, desired }) => desired > 0 && idle >= desired).length
+  return completed === 0
+    ? { kind: 'services-run', services: running }
+    : { kind: 'services-completed', running, completed }
+}
+
 /** As in the docker CLI. */
-const MONITOR_MS = 5_000
+export const MONITOR_MS = 5_000
 /** The scheduler needs a moment to notice room that has just become free. */
 const PLACEMENT_MS = 10_000
 
@@ -60,14 +88,13 @@ export function findCommandServices(
 
 const findOld = ({ id }: Service, before: Cluster): Service | undefined => before.serviceById.get(id)?.service
 
-function findFailure(entry: ClusterService, before: Cluster, after: Cluster): ResultDetail | null {
-  const { service, slots } = entry
+function findFailedTask(entry: ClusterService, before: Cluster, after: Cluster): ResultDetail | null {
+  const { service, kind, slots } = entry
   const old = findOld(service, before)
   const isNew = createNewTaskCheck(entry, before)
   const isMakingRoom = slots.some(({ tasks }) => tasks.some(task => isStopping(task, after)))
   const hasFailed = (task: Task): boolean =>
-    task.state === 'failed' ||
-    task.state === 'rejected' ||
+    hasEndedUnexpectedly(task, kind) ||
     (isWaiting(task) && !isMakingRoom && after.snapshot.takenAt - task.createdAt > PLACEMENT_MS)
   // An unchanged service does not get new tasks for those that have no place.
   const isUnchanged = isSameSpec(service.specs.present, old?.specs.present)
@@ -77,15 +104,25 @@ function findFailure(entry: ClusterService, before: Cluster, after: Cluster): Re
       .map(task => ({ slot, task })),
   )
   const [first] = failures.toSorted((one, other) => one.task.stateAt - other.task.stateAt)
-  if (first !== undefined) return describeTask(first.slot, first.task, after)
+  return first === undefined ? null : describeTask(first.slot, first.task, service, after)
+}
 
+function findStoppedUpdate(entry: ClusterService, before: Cluster, after: Cluster): ResultDetail | null {
+  const { service } = entry
   const { state } = service.update ?? {}
-  if (state === undefined || service.version === old?.version) return null
+  if (state === undefined || service.version === findOld(service, before)?.version) return null
   // Swarm's own rollback drops the previous spec. A requested one keeps it.
   const isRolledBack = state.startsWith('rollback') && service.specs.previous == null
-  return isRolledBack || state.endsWith('paused')
+  return isRolledBack || (state.endsWith('paused') && !mayPauseBeHarmless(entry, after))
     ? { kind: 'update-stopped', service: service.name, stop: findUpdateStop(entry, after) }
     : null
+}
+
+/** A task from before the command has ended although it should not have, and neither Swarm nor the command replaces it. */
+function findEndedSlot({ service, slots }: ClusterService, after: Cluster): ResultDetail | null {
+  const ended = isUpdateRunning(service) || !isReadingFinal(service, after) ? undefined : slots.find(hasEnded)
+  const slot = ended === undefined ? null : describeSlot(ended, after)
+  return slot === null ? null : { kind: 'task-failed', slot }
 }
 
 /** Tasks with the old spec can fail until the update begins. The deploy may be the fix for that. */
@@ -104,24 +141,50 @@ const isWaiting = ({ state, desired, error }: Task): boolean =>
 const isStopping = ({ state, desired, nodeId }: Task, { nodeById }: Cluster): boolean =>
   !isLive(desired) && !isTerminal(state) && nodeById.get(nodeId)?.node.state === 'ready'
 
-const describeTask = ({ name }: Slot, { state, error }: Task, { snapshot }: Cluster): ResultDetail => ({
-  kind: 'task-failed',
-  slot: { slot: name, reason: { kind: 'new-task', state, error }, node: '', at: snapshot.takenAt },
-})
-
-function hasConverged(entry: ClusterService, after: Cluster): boolean {
-  if (isJob(entry.service)) return followJob(entry, after).kind === 'converged'
-  const { state = 'completed' } = entry.service.update ?? {}
-  return state.endsWith('completed') && entry.running + entry.slots.filter(hasEnded).length >= entry.desired
+function describeTask({ name }: Slot, task: Task, service: Service, after: Cluster): ResultDetail {
+  const at = after.snapshot.takenAt
+  const { state, error, nodeId, stateAt: since } = task
+  if (state === 'complete') {
+    const reason = { kind: 'failing', ...describeTaskEnd(task, service), nodeId, since, times: 1 } as const
+    return { kind: 'task-failed', slot: { slot: name, reason, node: formatNodeName(nodeId, after), at } }
+  }
+  return { kind: 'task-failed', slot: { slot: name, reason: { kind: 'new-task', state, error }, node: '', at } }
 }
 
-/** The restart policy does not replace the task, as for a migration that runs once. */
-const hasEnded = ({ downReason }: Slot): boolean => downReason?.kind === 'ended'
+function hasConverged(entry: ClusterService, before: Cluster, after: Cluster): boolean {
+  const { service, kind, running, desired } = entry
+  if (kind === 'job') return followJob(entry, after).kind === 'converged'
+  const { state = 'completed' } = service.update ?? {}
+  return state.endsWith('completed') && (kind === 'server' ? running >= desired : !isRunAwaited(entry, before))
+}
+
+/**
+ * A command waits for the run that it has started. It does not wait for a run that was due anyway, nor for the next run
+ * of a timer.
+ */
+function isRunAwaited(entry: ClusterService, before: Cluster): boolean {
+  const { service, slots } = entry
+  const old = findOld(service, before)
+  const isSameRun = isSameSpec(runSettingsOf(service), old && runSettingsOf(old))
+  const isNew = createNewTaskCheck(entry, before)
+  const hasCompleted = ({ tasks }: Slot): boolean => tasks.some(task => isNew(task) && task.state === 'complete')
+  return slots.some(slot =>
+    isSameRun
+      ? hasEnded(slot)
+      : (slot.liveTask ?? slot.downReason) !== null && slot.idleReason === null && !hasCompleted(slot),
+  )
+}
+
+function runSettingsOf({ specs }: Service): ApiServiceSpec {
+  const { TaskTemplate = {}, Mode = {} } = asObject(specs.present as ApiServiceSpec)
+  return { TaskTemplate, Mode }
+}
 
 function formatState(entry: ClusterService, before: Cluster): string {
-  const { service, slots, running, desired } = entry
-  if (isJob(service)) return 'the job runs'
-  if (service.update === null || service.update.state.endsWith('completed')) return `${running} of ${desired} running`
+  const { service, kind, slots, desired } = entry
+  if (kind === 'job') return 'the job runs'
+  if (kind !== 'server' || service.update === null || service.update.state.endsWith('completed'))
+    return formatReplicaProgress(entry)
   const isNew = createNewTaskCheck(entry, before)
   const replaced = slots.filter(({ tasks }) => tasks.some(task => isNew(task) && task.state === 'running')).length
   return `${replaced} of ${formatCount(desired, 'task')} replaced`

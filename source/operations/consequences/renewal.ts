@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { type Consequence, danger, guess, info, warning } from './consequence.ts'
@@ -17,6 +18,7 @@ export function explainRenewal(entry: ClusterService, cluster: Cluster, keepsSom
       return [
         ...explainPace(entry, mode.replicas, { keepsSome }),
         ...explainInterruption(entry),
+        ...explainUpdatedRun(entry),
         ...explainShortage(entry),
         ...explainRunningUpdate(entry, 'Replaces'),
       ]
@@ -37,6 +39,7 @@ function explainGlobal(entry: ClusterService, paused: readonly string[], keepsSo
   return [
     ...explainPace(entry, tasks, { keepsSome, where: ` on ${formatCount(tasks, 'node')}` }),
     ...(paused.length === 0 ? explainInterruption(entry) : [info(`Skips paused nodes: ${formatNames(paused)}`)]),
+    ...explainUpdatedRun(entry),
     ...explainShortage(entry),
     ...explainRunningUpdate(entry, 'Replaces'),
   ]
@@ -86,12 +89,36 @@ const formatDelay = (ms: number): string => (ms % 60_000 === 0 ? `${ms / 60_000}
  * If all running tasks stop at once, the service is down until the new ones run. With a single task this is
  * unavoidable. With several tasks the settings cause it, which is rarely intended.
  */
-function explainInterruption({ service, running }: ClusterService): readonly Consequence[] {
+function explainInterruption({ service, kind, running }: ClusterService): readonly Consequence[] {
+  if (kind !== 'server') return []
   if (service.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(service, running) < running)
     return []
   return running === 1
     ? [guess(warning(`Down for a moment: the only running task of ${service.name} stops before the new one starts`))]
     : [guess(danger(`All ${running} tasks of ${service.name} are down at the same time until the new ones run`))]
+}
+
+/** A new task of a service that is not meant to keep running does its work at once, even if none was due. */
+export function explainNewRun({ service, kind, running, desired }: ClusterService): readonly Consequence[] {
+  if (!endsByItself(kind) || desired === 0) return []
+  const { name } = service
+  return [warning(running === 0 ? `Runs ${name} again now` : `Stops the current run of ${name}, and starts a new one`)]
+}
+
+function explainUpdatedRun(entry: ClusterService): readonly Consequence[] {
+  const run = explainNewRun(entry)
+  const rollback = run.length === 0 ? null : explainRollbackOfRun(entry.service)
+  return rollback === null ? run : [...run, warning(rollback)]
+}
+
+/**
+ * Swarm counts every task that ends within the monitor time as failed.
+ * Source: moby/swarmkit manager/orchestrator/update/updater.go (Run: failureTriggersAction)
+ */
+export function explainRollbackOfRun({ settings: { updateConfig } }: Service): string | null {
+  return updateConfig.failureAction === 'rollback'
+    ? `Swarm rolls the update back if the task completes within ${formatDelay(updateConfig.monitorMs)}: set the failure action to continue`
+    : null
 }
 
 function explainShortage({ slots, isBelowTarget, running, desired }: ClusterService): readonly Consequence[] {

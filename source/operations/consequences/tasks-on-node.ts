@@ -4,11 +4,10 @@ import { findPlacementObstacle, nodeMeetsConstraints } from '../../swarm/cluster
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
-import { isJob } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { type Consequence, guess, warning } from './consequence.ts'
 
-/** The running and starting tasks of a node, grouped by the effect of a drain. */
+/** The running and starting tasks of a node, grouped by the effect of a drain. `findNextRuns` has those that wait. */
 export type TasksOnNode = {
   /** Tasks of replicated services. Swarm starts another one elsewhere when such a task has stopped. */
   readonly moving: readonly TaskOnNode[]
@@ -25,19 +24,33 @@ export type TaskOnNode = { readonly task: Task; readonly service: ClusterService
 /**
  * Source: moby/swarmkit manager/orchestrator/replicated/tasks.go, global/global.go and restart/restart.go (shouldRestart).
  */
-export function tasksOnNode({ tasks }: ClusterNode, cluster: Cluster): TasksOnNode {
-  const living = tasks.flatMap(task => {
-    const service = cluster.serviceById.get(task.serviceId)
-    return service !== undefined && isLive(task.desired) && !isTerminal(task.state) ? [{ task, service }] : []
-  })
+export function tasksOnNode(node: ClusterNode, cluster: Cluster): TasksOnNode {
+  const living = findLivingTasks(node, cluster).filter(task => !isNextRun(task))
   const replicated = living.filter(isOf('replicated'))
   return {
     moving: replicated.filter(({ service }) => service.service.restartCondition !== 'none'),
     lost: replicated.filter(({ service }) => service.service.restartCondition === 'none'),
     global: living.filter(isOf('global')),
-    jobs: living.filter(({ service }) => isJob(service.service)),
+    jobs: living.filter(({ service }) => service.kind === 'job'),
   }
 }
+
+/**
+ * The tasks of timers that wait for their restart delay. They run nothing, and Swarm leaves them on a drained node until
+ * the delay is over. Then it replaces them on another node.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go (Restart, waitRestart)
+ */
+export const findNextRuns = (node: ClusterNode, cluster: Cluster): readonly TaskOnNode[] =>
+  findLivingTasks(node, cluster).filter(isNextRun)
+
+const isNextRun = ({ task, service }: TaskOnNode): boolean =>
+  service.kind === 'timer' && service.service.mode.kind === 'replicated' && task.desired === 'ready'
+
+const findLivingTasks = ({ tasks }: ClusterNode, { serviceById }: Cluster): readonly TaskOnNode[] =>
+  tasks.flatMap(task => {
+    const service = serviceById.get(task.serviceId)
+    return service !== undefined && isLive(task.desired) && !isTerminal(task.state) ? [{ task, service }] : []
+  })
 
 /** Jobs last. */
 export const listAllTasks = ({ moving, lost, global, jobs }: TasksOnNode): readonly TaskOnNode[] => [

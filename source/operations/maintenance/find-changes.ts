@@ -1,7 +1,6 @@
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { formatBelowTarget, formatShortageCause, formatStuckJob } from '../../swarm/cluster/problems.ts'
-import { isJob } from '../../swarm/snapshot/service.ts'
+import { formatShortage, formatShortageCause } from '../../swarm/cluster/shortage.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { findForeignLock } from './lock.ts'
 import {
@@ -86,12 +85,9 @@ function listServiceChanges(standing: SwarmBaseline | undefined, cluster: Cluste
   )
   return [
     ...removed.map(({ name }) => `the service ${name} was removed`),
-    ...belowTarget.map(({ service, slots, running, desired }) => {
-      const cause = formatShortageCause(slots, cluster)
-      return isJob(service)
-        ? formatStuckJob(service.name, cause)
-        : formatBelowTarget(service.name, { running, desired, cause })
-    }),
+    ...belowTarget.map(entry =>
+      formatShortage(entry.service.name, { ...entry, cause: formatShortageCause(entry, cluster) }),
+    ),
   ]
 }
 

@@ -6,7 +6,7 @@ import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { NodeAvailability } from '../../swarm/snapshot/node.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
-import { tasksOnNode } from '../consequences/tasks-on-node.ts'
+import { findNextRuns, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import type { Operation } from '../operation.ts'
 import { followUpdate } from '../progress/follow-update.ts'
 import { formatResultDetail, type ResultDetail } from '../progress/result-detail.ts'
@@ -239,7 +239,7 @@ function drainNode(maintenance: Maintenance, node: MaintainedNode, entry: Cluste
     : startOperation({ kind: 'drain', nodeId: node.nodeId, name: entry.name, labels: addLockLabel(maintenance) })
 }
 
-/** A drain does not stop tasks of jobs. They end when the machine is switched off. */
+/** A drain does not stop tasks of jobs. They end when the machine is switched off. The next run of a timer starts elsewhere. */
 function waitUntilEmpty(
   maintenance: Maintenance,
   node: MaintainedNode,
@@ -247,7 +247,8 @@ function waitUntilEmpty(
   { cluster, readAt }: MaintenanceInput,
 ): NextAction {
   const jobs = tasksOnNode(entry, cluster).jobs.map(({ task }) => task)
-  const left = findUnfinishedTasks(entry).filter(task => !jobs.includes(task))
+  const nextRuns = findNextRuns(entry, cluster).map(({ task }) => task)
+  const left = findUnfinishedTasks(entry).filter(task => !jobs.includes(task) && !nextRuns.includes(task))
   const formatTaskNames = (tasks: readonly Task[]) => formatNames(tasks.map(task => formatTaskName(task, cluster)))
   if (left.length > 0) return waitFor(`${formatCount(left.length, 'task')} still stopping: ${formatTaskNames(left)}`)
   if (jobs.length > 0 && !node.accepted.includes('jobs')) {

@@ -2,17 +2,16 @@ import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
-import { isJob } from '../../swarm/snapshot/service.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
-import { type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
+import { findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
 import type { ResultDetail } from './result-detail.ts'
 import { describeSlot, formatSlotState, hasEnded, isStuck } from './slot-state.ts'
 
 /**
- * A drain has converged when only tasks of jobs are left on the node and every slot that ran there runs again. A slot
- * that did not run before only has to leave the node.
+ * A drain has converged when only tasks of jobs and next runs of timers are left on the node, and every slot that ran
+ * there runs again or has completed. A slot that did not run before only has to leave the node.
  */
 export function followDrain(
   node: ClusterNode,
@@ -45,10 +44,13 @@ const NEEDS_TIME = 0
 const STUCK = 1
 const ENDED = 2
 
-/** Tasks of jobs are left out. A node that is down does not report when a task has stopped. */
-function findRemainingTasks({ node, tasks }: ClusterNode, after: Cluster): readonly Task[] {
+/** A node that is down does not report when a task has stopped. */
+function findRemainingTasks(entry: ClusterNode, after: Cluster): readonly Task[] {
+  const { node, tasks } = entry
+  const nextRuns = new Set(findNextRuns(entry, after).map(({ task }) => task))
+  const stays = (task: Task): boolean => nextRuns.has(task) || after.serviceById.get(task.serviceId)?.kind === 'job'
   return tasks.filter(
-    task => !isTerminal(task.state) && !isOfJob(task, after) && (node.state !== 'down' || isLive(task.desired)),
+    task => !isTerminal(task.state) && !stays(task) && (node.state !== 'down' || isLive(task.desired)),
   )
 }
 
@@ -91,8 +93,3 @@ function describeDrained({ moving, lost, global }: TasksOnNode, node: ClusterNod
 
 const slotOf = (task: Task, cluster: Cluster): Slot | undefined =>
   cluster.serviceById.get(task.serviceId)?.slots.find(({ number }) => number === task.slot)
-
-function isOfJob(task: Task, cluster: Cluster): boolean {
-  const entry = cluster.serviceById.get(task.serviceId)
-  return entry !== undefined && isJob(entry.service)
-}

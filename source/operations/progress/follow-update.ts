@@ -1,9 +1,10 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
-import { hasFailedOrWasLost } from '../../swarm/cluster/task-life.ts'
-import { findUpdateStop } from '../../swarm/cluster/update-progress.ts'
+import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
+import { hasEndedByItself, hasFailedOrWasLost } from '../../swarm/cluster/task-life.ts'
+import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
-import { isJob, type Service, type ServiceUpdate, type UpdateState } from '../../swarm/snapshot/service.ts'
+import type { Service, ServiceUpdate, UpdateState } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
 import type { SlotState } from './recorded-fields.ts'
@@ -38,10 +39,10 @@ const BEGINS_WITHIN_MS = 2_000
 /**
  * An update has converged when Swarm reports it as completed and every slot runs a new task. Swarm reports this after
  * it has monitored the last new task. There is no status if nothing had to be changed, or if the service was updated
- * again.
+ * again. If the service is not meant to keep running, the new tasks must have completed.
  */
 export function followUpdate(entry: ClusterService, after: Cluster, requested: RequestedUpdate): Progress {
-  if (isJob(entry.service)) return followJob(entry, after)
+  if (entry.kind === 'job') return followJob(entry, after)
   const replacement = findReplacement(entry, after, requested)
   const { update } = entry.service
   if (update === null) {
@@ -56,7 +57,9 @@ export function followUpdate(entry: ClusterService, after: Cluster, requested: R
     case 'completed':
       return followCompletedUpdate(replacement, update, after, requested)
     case 'paused':
-      return failed({ kind: 'update-paused', stop: findUpdateStop(entry, after) })
+      return mayPauseBeHarmless(entry, after)
+        ? reportReplacing(replacement, after, requested)
+        : failed({ kind: 'update-paused', stop: findUpdateStop(entry, after) })
     case 'rolled-back':
       return failed({ kind: 'rolled-back', stop: findUpdateStop(entry, after) })
     case 'replaced':
@@ -65,6 +68,26 @@ export function followUpdate(entry: ClusterService, after: Cluster, requested: R
       return assertNever(stage)
   }
 }
+
+/**
+ * Swarm also pauses an update when a new task completes as it should. Such an update counts as completed as soon as the
+ * reading shows this for each slot. Until then the pause is no verdict: the tasks may have been read before the service,
+ * and the new tasks of other slots may still run.
+ */
+export function mayPauseBeHarmless(entry: ClusterService, after: Cluster): boolean {
+  const { service, kind, slots } = entry
+  if (isAlwaysServer(service)) return false
+  const cause = findTaskThatStoppedUpdate(entry)?.task
+  if (cause === undefined || !isTerminal(cause.state)) return !isReadingFinal(service, after)
+  if (kind === 'server' || cause.state !== 'complete') return false
+  const isUnderWay = ({ liveTask, idleReason }: Slot): boolean =>
+    idleReason === null && liveTask !== null && liveTask.createdAt >= (service.update?.startedAt ?? 0)
+  return slots.some(isUnderWay) && !slots.some(isStuck)
+}
+
+/** Whether the tasks of the reading show what has followed from the last change of the service. */
+export const isReadingFinal = ({ updatedAt }: Service, { snapshot }: Cluster): boolean =>
+  snapshot.takenAt - updatedAt >= SETTLES_MS
 
 type Stage = 'running' | 'completed' | 'paused' | 'rolled-back' | 'replaced'
 
@@ -88,30 +111,46 @@ function stageOf(state: UpdateState, { isRollback }: RequestedUpdate): Stage {
   }
 }
 
-/** The slots whose tasks the update replaces. `open`: those without a new task. */
-type Replacement = { readonly done: number; readonly total: number; readonly open: readonly Slot[] }
+/** The slots whose tasks the update replaces. `open`: those whose new task has not reached the `goal`. */
+type Replacement = {
+  readonly goal: 'replaced' | 'completed'
+  readonly done: number
+  readonly total: number
+  readonly open: readonly Slot[]
+}
 
 function findReplacement(
-  { service, slots }: ClusterService,
+  { service, kind, slots }: ClusterService,
   after: Cluster,
   { isNew, before }: RequestedUpdate,
 ): Replacement {
   const oldIds = new Set(before?.serviceById.get(service.id)?.slots.flatMap(({ tasks }) => tasks.map(({ id }) => id)))
+  const isOld = ({ id }: Task): boolean => oldIds.has(id)
+  const runsNew = (task: Task): boolean => isNew(task) && task.state === 'running' && isLive(task.desired)
+  const isDone = (slot: Slot): boolean =>
+    kind === 'server' ? slot.tasks.some(runsNew) : hasCompletedRun(slot, isNew, isOld)
   const wanted = slots.filter(
     slot =>
-      (slot.liveTask !== null || slot.downReason !== null) &&
+      (slot.liveTask ?? slot.downReason ?? slot.idleReason) !== null &&
       !isSkipped(slot, service, after, isNew) &&
-      !slot.tasks.some(task => oldIds.has(task.id) && isReplaced(task, service, isNew)),
+      !(kind === 'server' && slot.tasks.some(task => isOld(task) && runsNew(task))),
   )
-  const open = wanted.filter(slot => !slot.tasks.some(task => isReplaced(task, service, isNew)))
-  return { done: wanted.length - open.length, total: wanted.length, open }
+  const open = wanted.filter(slot => !isDone(slot))
+  const goal = kind === 'server' || wanted.length === 0 ? 'replaced' : 'completed'
+  return { goal, done: wanted.length - open.length, total: wanted.length, open }
 }
 
-/** A completed task that is not restarted counts like a running one. */
-function isReplaced(task: Task, service: Service, isNew: RequestedUpdate['isNew']): boolean {
-  if (!isNew(task)) return false
-  if (task.state === 'complete') return service.restartCondition !== 'any'
-  return task.state === 'running' && isLive(task.desired)
+/**
+ * Only the last run counts, because an earlier one may have had the same image. A timer with a short delay may have begun
+ * its next run.
+ */
+function hasCompletedRun(
+  { tasks, idleReason }: Slot,
+  isNew: RequestedUpdate['isNew'],
+  isOld: (task: Task) => boolean,
+): boolean {
+  const last = tasks.find(hasEndedByItself)
+  return last?.state === 'complete' && isNew(last) && (idleReason !== null || !isOld(last))
 }
 
 /** Source: moby/swarmkit manager/orchestrator/global/global.go, where updates leave out nodes that are paused. */
@@ -154,11 +193,11 @@ function isRetried({ liveTask, tasks }: Slot, { completedAt }: ServiceUpdate): b
   return liveTask !== null && !isTerminal(liveTask.state) && failedAt <= (completedAt ?? 0)
 }
 
-const reportReplaced = ({ done }: Replacement): Progress => converged({ kind: 'tasks-replaced', tasks: done })
+const reportReplaced = ({ goal, done }: Replacement): Progress => converged({ kind: `tasks-${goal}`, tasks: done })
 
 function reportReplacing(replacement: Replacement, after: Cluster, requested: RequestedUpdate): Progress {
-  const { done, total } = replacement
-  return running(formatReplaced(replacement, findBlockedSlot(replacement, after, requested)), done, total)
+  const { goal, done, total } = replacement
+  return running(formatReplaced(replacement, findBlockedSlot(replacement, after, requested), goal), done, total)
 }
 
 /** The number of replaced tasks, and the slot that the update waits for. */

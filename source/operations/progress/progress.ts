@@ -1,5 +1,6 @@
 import type { Integer } from '../../basics/exact-json.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatResultDetail, type ResultDetail } from './result-detail.ts'
 
 /**
@@ -28,6 +29,14 @@ export const AWAITING_READING = running('accepted, waiting for new data', 0, 1)
 export const formatProgress = (progress: Progress): string =>
   progress.kind === 'running' ? progress.text : formatResultDetail(progress.detail)
 
+/** `2 of 3 running`, or `0 of 1 task completed` for a service that is not meant to keep running. */
+export const formatReplicaProgress = ({ kind, running, idle, desired }: ClusterService): string =>
+  kind === 'server' ? `${running} of ${desired} running` : `${idle} of ${formatCount(desired, 'task')} completed`
+
+/** The result for a service whose slots all run, or have all completed. */
+export const describeReplicas = ({ kind, running, desired }: ClusterService): ResultDetail =>
+  kind === 'server' || desired === 0 ? { kind: 'running', running } : { kind: 'tasks-completed', tasks: desired }
+
 /** An accepted operation, with the data to find its progress. */
 export type WatchedOperation = {
   /** The cluster when the operation was requested, and now. */
@@ -40,4 +49,6 @@ export type WatchedOperation = {
   readonly elapsedMs: number
   /** The progress at the previous reading; left out at the first one. */
   readonly previous?: Progress
+  /** The operation was reported as failed. Only the present state counts, and the caller monitors it. */
+  readonly isReview?: true
 }

@@ -31,12 +31,19 @@ export const RESULT_DETAILS = {
     running === 0 ? 'no tasks left' : `${running} of ${running} running`,
   ),
   'tasks-replaced': detail({ tasks: 'count' }, ({ tasks }) => `${formatCount(tasks, 'task')} replaced`),
+  'tasks-completed': detail({ tasks: 'count' }, ({ tasks }) => `${formatCount(tasks, 'task')} completed`),
   'job-completed': detail(
     { done: 'count', desired: 'count' },
     ({ done, desired }) => `ran again: ${done} of ${desired} completed`,
   ),
   'services-run': detail({ services: 'count' }, ({ services }) =>
     services === 0 ? 'done' : `${formatCount(services, 'service')} ${services === 1 ? 'runs' : 'run'} as planned`,
+  ),
+  /** `completed`: the services that are not meant to keep running. `running`: the others. */
+  'services-completed': detail({ running: 'count', completed: 'count' }, ({ running, completed }) =>
+    running === 0
+      ? `${formatCount(completed, 'service')} completed`
+      : `${formatCount(running, 'service')} ${running === 1 ? 'runs' : 'run'} as planned, ${completed} completed`,
   ),
   'node-drained': detail({ moved: 'count', places: 'places', stopped: 'count', jobs: 'count' }, formatDrained),
   managers: detail({ members: 'count', reachable: 'count' }, ({ members, reachable }) =>
@@ -149,9 +156,10 @@ const formatCallRefusal = (reason: CallRefusal): string =>
 export function formatReplaced(
   { done, total }: { readonly done: number; readonly total: number },
   slot: SlotState | null,
+  verb: 'replaced' | 'completed' = 'replaced',
 ): string {
   const reason = slot === null ? '' : `, ${formatSlotState(slot)}`
-  return `${done} of ${formatCount(total, 'task')} replaced${reason}`
+  return `${done} of ${formatCount(total, 'task')} ${verb}${reason}`
 }
 
 function formatDrained({

@@ -1,7 +1,6 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { isJob } from '../../swarm/snapshot/service.ts'
 import { type Consequence, compareBySeverity, danger, remark, warning } from '../consequences/consequence.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
 import { findDataOfAllServices } from '../data/service-data.ts'
@@ -77,7 +76,7 @@ const explainLockOf = (subject: OperationSubject): readonly Consequence[] =>
  * Source: moby/swarmkit manager/controlapi/service.go (UpdateService), manager/orchestrator/jobs.
  */
 function explainJobRestart(operation: Operation, subject: OperationSubject): readonly Consequence[] {
-  if (subject === null || !('service' in subject) || !isJob(subject.service) || !updatesService(operation)) return []
+  if (subject === null || !('service' in subject) || subject.kind !== 'job' || !updatesService(operation)) return []
   const running = subject.slots.filter(({ isRunning }) => isRunning).length
   return [
     { ...danger(`Runs the job ${subject.service.name} again from the start`), hasUnplannedTasks: true },

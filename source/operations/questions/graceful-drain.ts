@@ -139,6 +139,7 @@ function findReasonToLeave(
   cluster: Cluster,
 ): ReasonToLeave | null {
   const { service } = entry
+  if (entry.kind !== 'server') return { isObstacle: false, reason: 'not meant to keep running' }
   if (
     service.settings.updateConfig.order === 'stop-first' &&
     service.restartCondition !== 'none' &&

@@ -110,7 +110,7 @@ function checkEligibility(entry: ClusterService, nodes: readonly ClusterNode[]):
 }
 
 function explainNever(
-  { service, running, desired, isBelowTarget }: ClusterService,
+  { service, kind, running, desired, isBelowTarget }: ClusterService,
   nodes: readonly ClusterNode[],
 ): string | null {
   switch (service.mode.kind) {
@@ -125,6 +125,7 @@ function explainNever(
       return assertNever(service.mode)
   }
   if (service.mode.replicas === 0) return 'scaled to 0'
+  if (kind !== 'server') return 'not meant to keep running: an update would run it again'
   const data = findNodeLocalMounts(service)
   if (data.length > 0) return `its data would stay behind: ${formatNames(data.map(formatMountName))}`
   const busy = explainUpdate(service.update)

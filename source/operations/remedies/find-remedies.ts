@@ -26,6 +26,7 @@ import {
   remediesForZone,
 } from './remedies-for-nodes.ts'
 import {
+  healthCheckRemedy,
   listDataRecoverySteps,
   remediesForEndedTask,
   remediesForService,
@@ -126,6 +127,21 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
         : remediesForEndedTask(finding.lastTask, finding.spec, cluster)
     case 'pending':
       return [showTasks('Check what is blocking it')]
+    case 'recovered':
+    case 'agent-was-stuck':
+      return []
+    case 'update-rolled-back':
+      return [showTasks('Check what failed')]
+    case 'run-overdue':
+      return [operationRemedy('Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster)]
+    case 'no-node':
+      return [
+        manualRemedy(
+          finding.hasMatchingNodes
+            ? 'Start or activate a node that meets its constraints'
+            : 'Give a node the label that the service needs, or correct its constraints',
+        ),
+      ]
     case 'stuck-task': {
       const { next, command } = explainTaskState(finding.task, { service: finding.spec, node: finding.node })
       return [manualRemedy(next, command), showTasks('Check what is blocking it')]
@@ -135,7 +151,9 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       const why = showTasks('Check what failed')
       const removed = findReferenceInError(finding.task.error, finding.spec)
       if (removed !== null) return [replaceReferenceRemedy(removed, finding.spec), why]
-      if (finding.exitCode !== null) return [viewRemedy('logs', 'Read its logs', command), why]
+      if (finding.end.isProbablyUnhealthy)
+        return [healthCheckRemedy(finding.task, cluster), viewRemedy('logs', 'Read its logs', command)]
+      if (finding.end.exitCode !== null) return [viewRemedy('logs', 'Read its logs', command), why]
       const { task, spec } = finding
       const { next, command: fixCommand = '' } = explainTaskState(task, {
         service: spec,
@@ -176,6 +194,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [manualRemedy(`Check ${its} engine, and port 2377 between it and the managers`)]
     case 'update-paused':
     case 'update-stalled':
+    case 'update-blocked':
     case 'no-spare-node':
     case 'all-on-one-node':
     case 'mixed-digests':

@@ -1,9 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { lazy } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
 import { findNodeLocalMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
-import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import { findEligibleNodes, findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import {
   canBeMissingNetwork,
   explainReferenceReplacement,
@@ -12,6 +14,10 @@ import {
   RECREATE_SERVICE_ADVICE,
   type RemovedReference,
 } from '../../swarm/cluster/removed-references.ts'
+import { isAlwaysServer, KEEPS_RUNNING_LABEL } from '../../swarm/cluster/service-kind.ts'
+import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
+import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
@@ -22,6 +28,7 @@ import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy
 type ServiceFindingKind =
   | 'update-paused'
   | 'update-stalled'
+  | 'update-blocked'
   | 'no-spare-node'
   | 'all-on-one-node'
   | 'mixed-digests'
@@ -40,6 +47,11 @@ export function remediesForService(
   const { service } = entry
   const target = { serviceId: service.id, name: service.name }
   const { data, canMove, caution } = checkData(service, cluster)
+  const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
+  const rollBack = (): readonly Remedy[] =>
+    service.update?.state.startsWith('rollback') || waysAround().some(({ keyAction }) => keyAction === 'roll-back')
+      ? []
+      : [operationRemedy(`Roll back to the previous version${caution}`, { kind: 'roll-back', ...target }, cluster)]
   switch (finding.kind) {
     case 'update-paused': {
       const removed = findRemovedReference(entry)
@@ -49,30 +61,29 @@ export function remediesForService(
         { kind: 'resume-update', ...target },
         cluster,
       )
-      if (finding.isRollback) return [resume]
-      return [
-        operationRemedy(`Roll back to the previous version${caution}`, { kind: 'roll-back', ...target }, cluster),
-        resume,
-      ]
+      return [...waysAround(), ...rollBack(), resume]
     }
     case 'update-stalled': {
       if (finding.renewed >= finding.total) return [manualRemedy('Nothing to do: the next update corrects this state')]
       const command = formatServiceCommand(['ps', '--no-trunc'], service.id, cluster)
       if (canBeMissingNetwork(entry))
         return [manualRemedy(RECREATE_SERVICE_ADVICE), viewRemedy('why', 'Check what blocks this task', command)]
+      const again = operationRemedy(
+        `Start the update again: replaces all tasks${caution}`,
+        { kind: 'force-update', ...target },
+        cluster,
+      )
       return [
+        ...waysAround(),
         ...(finding.cause === '' ? [] : [viewRemedy('why', 'Check what blocks this task', command)]),
-        operationRemedy(
-          `Start the update again: replaces all tasks${caution}`,
-          { kind: 'force-update', ...target },
-          cluster,
-        ),
-        ...(finding.isRollback
-          ? []
-          : [
-              operationRemedy(`Roll back to the previous version${caution}`, { kind: 'roll-back', ...target }, cluster),
-            ]),
+        ...(finding.isUnplaced ? [] : [again]),
+        ...rollBack(),
       ]
+    }
+    case 'update-blocked': {
+      const command = formatServiceCommand(['ps', '--no-trunc'], service.id, cluster)
+      const why = viewRemedy('why', 'Check what blocks this task', command)
+      return [...waysAround(), why, ...rollBack()]
     }
     case 'no-spare-node':
       return [remedyForSpareNode(finding.because, service, data, cluster)]
@@ -123,6 +134,68 @@ function checkData(
   return { data, canMove, caution: canMove ? `; tasks that move start without ${data}` : '' }
 }
 
+/**
+ * For a start-first update whose new task needs the room, the host port or the place that its old task holds. A forced
+ * update would meet the same limit. Empty if the old task is not in the way.
+ */
+export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Remedy[] {
+  const { service } = entry
+  const [slot] = findBlockedSlots(entry, cluster)
+  const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
+  if (slot === undefined || node === undefined) return []
+  const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)
+  const stopFirst = stopFirstRemedy(entry, cluster)
+  switch (obstacle?.kind) {
+    case 'max-replicas': {
+      const flags = ['update', '--replicas-max-per-node', String(obstacle.limit + 1)]
+      return [manualRemedy('Raise the limit per node', formatServiceCommand(flags, service.id, cluster)), stopFirst]
+    }
+    case 'port':
+      return obstacle.heldBy === service.name ? [stopFirst] : []
+    case 'cpu':
+    case 'memory': {
+      const held = findCurrentTask(slot)?.reservation[obstacle.kind === 'cpu' ? 'nanoCpus' : 'memoryBytes'] ?? 0
+      return obstacle.wanted <= obstacle.free + held ? [stopFirst] : []
+    }
+    default:
+      return []
+  }
+}
+
+/**
+ * Changing only the order is not safe with several slots: the waiting task can take the place of another slot, and the
+ * scheduler never tries it again once it has failed with an outdated spec.
+ * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
+ */
+function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster): Remedy {
+  const { id: serviceId, name, update, hasPreviousSpec } = service
+  const reorder = (...flags: readonly string[]) =>
+    formatServiceCommand(['update', '--update-order', 'stop-first', ...flags], serviceId, cluster)
+  if (desired === 1) return manualRemedy('Stop the old task first', reorder())
+  if (!hasPreviousSpec || update?.state.startsWith('rollback'))
+    return manualRemedy('Stop all old tasks first, with a short outage', reorder('--update-parallelism', '0'))
+  const instruction = `Roll back, then update with --update-order stop-first${checkData(service, cluster).caution}`
+  return operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)
+}
+
+/** Only the engine of the task's node has the results of its health check. */
+export function healthCheckRemedy({ nodeId, containerId }: Task, cluster: Cluster): Remedy {
+  const command = formatShellCommand(
+    ['docker', 'inspect', '--format', '{{json .State.Health}}'],
+    [containerId.slice(0, 12)],
+  )
+  return containerId === ''
+    ? manualRemedy('Correct the health check, or give the program a longer start period')
+    : manualRemedy(`On ${formatNodeName(nodeId, cluster)}, see why the health check fails`, command)
+}
+
+/** A restart condition other than `any` leaves a server down after each exit with 0, as when its machine shuts down. */
+export const restartAlwaysRemedy = ({ id }: Service, cluster: Cluster, effect = ''): Remedy =>
+  manualRemedy(
+    `Start it, and restart it after every exit${effect}`,
+    formatServiceCommand(['update', '--restart-condition', 'any'], id, cluster),
+  )
+
 /** For a service that uses a removed secret or config. */
 export function replaceReferenceRemedy(reference: RemovedReference, service: Service): Remedy {
   const { next, command } = explainReferenceReplacement(reference, service)
@@ -153,7 +226,15 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
         restart('Then force an update'),
       ]
     default:
-      return [restart('To run it again, force an update')]
+      if (task.state !== 'complete' || service.restartCondition === 'any')
+        return [restart('To run it again, force an update')]
+      return [
+        ...(describeTaskEnd(task, service).isProbablyUnhealthy ? [healthCheckRemedy(task, cluster)] : []),
+        restartAlwaysRemedy(service, cluster, `${effect}${caution}`),
+        ...(isAlwaysServer(service)
+          ? []
+          : [manualRemedy(`If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
+      ]
   }
 }
 

@@ -14,6 +14,7 @@ import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
+import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
@@ -21,6 +22,7 @@ import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { createNodeNames, type Node, readNode } from '../../swarm/snapshot/node.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import { buildPlan } from '../build-plan.ts'
+import { findKindInCopy } from '../service-kinds.ts'
 import { latestReplicaCount, measureShortage } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
 import { type ComparedObject, compareObjects } from './compare-objects.ts'
@@ -59,6 +61,8 @@ type PlanInput = {
   readonly runs: Runs
   readonly baseline: CommandRun | null
   readonly writes: readonly Write[]
+  /** The services for which a docker CLI has waited. */
+  readonly watchedIds: ReadonlySet<string>
   readonly isSettled: boolean
   readonly isSampled: boolean
   readonly end: CommandEnd
@@ -80,6 +84,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   )
   const context = {
     run,
+    watchedIds: input.watchedIds,
     nodeNames: createNodeNames(nodes),
     explainUnplaced: createUnplacedExplainer(copy),
   }
@@ -221,7 +226,11 @@ function describeMove({ task, change, from, to, possibleTasks, count }: PlannedM
   }
 }
 
-function listUnknowns(services: readonly ServiceEffects[], { writes, end, isSampled }: PlanInput): readonly string[] {
+function listUnknowns(
+  services: readonly ServiceEffects[],
+  { runs, writes, end, isSampled }: PlanInput,
+): readonly string[] {
+  const { swarm } = runs[0].copy
   // A new service without moves has tasks that end by themselves.
   const started = services.filter(
     ({ before, moves, pendingTasks }) =>
@@ -252,6 +261,10 @@ function listUnknowns(services: readonly ServiceEffects[], { writes, end, isSamp
     [
       started.flatMap(({ after }) => (after?.job == null ? [] : (after.spec.Name ?? ''))),
       list => `How long a job runs and how it ends. Presumed to complete: ${list}`,
+    ],
+    [
+      started.flatMap(({ id, after }) => (endsByItself(findKindInCopy(swarm, id)) ? (after?.spec.Name ?? '') : [])),
+      list => `How long a run takes and how it ends. Presumed to complete: ${list}`,
     ],
     [
       isSampled ? [] : started.flatMap(({ after }) => (after?.spec.Mode?.Global ? [] : (after?.spec.Name ?? []))),

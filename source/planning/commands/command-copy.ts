@@ -4,6 +4,7 @@ import { findService } from '../../simulator/control-api/find.ts'
 import type { Service } from '../../simulator/state/objects.ts'
 import { seedRandom } from '../../simulator/state/random.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
+import { readUpdateState } from '../read-copy.ts'
 import { FIRST_SEED, limitRuns, sampleRuns } from '../sample-runs.ts'
 import { buildCommandPlan, type CommandEnd } from './build-command-plan.ts'
 import { type CommandRun, type CopyAnswer, type CopyRequest, startCommandTrial } from './command-trial.ts'
@@ -35,6 +36,8 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   let realMs = 0
   /** The services that the present docker process has sent. Each process begins with a ping. */
   const sentServiceIds = new Set<string>()
+  /** The services whose progress a docker CLI has shown. */
+  const watchedIds = new Set<string>()
   let isSettled = true
 
   return {
@@ -60,6 +63,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
   function read(request: CopyRequest): CopyAnswer | null {
     if (routeOf(request) === '/_ping') sentServiceIds.clear()
     const watchedId = findWatchedService(request)
+    if (watchedId !== null) watchedIds.add(watchedId)
     const isRepeatable = /^\/(?:services|tasks|nodes|networks)\b/.test(routeOf(request))
     const { count: repeats = 0, sinceMs = realMs } = (isRepeatable ? reads.get(request.path) : undefined) ?? {}
     reads.set(request.path, { count: repeats + 1, sinceMs })
@@ -84,7 +88,8 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     const { updateStatus, previous } = swarm.services[serviceId] ?? {}
     // Swarm's own rollback drops the previous spec. A requested one keeps it.
     const isRolledBackAsAsked = updateStatus?.state === 'rollback_completed' && previous !== null
-    return !trial.isBehind(serviceId) && (updateStatus == null || isRolledBackAsAsked)
+    const isPausedByCompletion = readUpdateState(trial.copy, serviceId) !== updateStatus?.state
+    return !trial.isBehind(serviceId) && (updateStatus == null || isRolledBackAsAsked || isPausedByCompletion)
   }
 
   /**
@@ -119,6 +124,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
       runs,
       baseline,
       writes,
+      watchedIds,
       isSettled,
       isSampled: replays > 0,
       end,

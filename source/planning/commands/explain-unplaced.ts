@@ -1,9 +1,5 @@
 import { formatCores, formatMemory } from '../../basics/amounts.ts'
 import { formatList } from '../../basics/name-lists.ts'
-import { createSimulator } from '../../simulator/simulator.ts'
-import { machineOfNode } from '../../simulator/state/world.ts'
-import type { ApiReading } from '../../swarm/api/info.ts'
-import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import {
   evaluatePlacement,
@@ -12,8 +8,8 @@ import {
   type PlacementObstacle,
 } from '../../swarm/cluster/placement.ts'
 import { isLive } from '../../swarm/rules/task-states.ts'
-import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import type { SwarmCopy } from '../copy-swarm.ts'
+import { readCluster } from '../read-copy.ts'
 
 /**
  * Returns a function that explains why no node takes the pending tasks of a service, with the numbers that the
@@ -25,20 +21,6 @@ export function createUnplacedExplainer(copy: SwarmCopy): (serviceId: string) =>
     cluster ??= readCluster(copy)
     return explainUnplaced(serviceId, cluster)
   }
-}
-
-/** Without a leader, the cluster is empty. */
-function readCluster({ world, swarm }: SwarmCopy): Cluster {
-  const machine = machineOfNode(world, swarm, swarm.raft.leaderId)?.name
-  const list = (path: string) => {
-    const reply =
-      machine === undefined
-        ? null
-        : createSimulator(world).handle({ machine, method: 'GET', path, headers: {}, body: '' })
-    return reply?.kind === 'answer' && reply.status === 200 ? JSON.parse(reply.body) : []
-  }
-  const lists = { nodes: list('/nodes'), services: list('/services'), tasks: list('/tasks') }
-  return buildCluster(readSnapshot({ info: {}, version: {}, ...lists } satisfies ApiReading))
 }
 
 function explainUnplaced(serviceId: string, cluster: Cluster): string | null {

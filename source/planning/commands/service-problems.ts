@@ -3,13 +3,19 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
+import { explainRollbackOfRun } from '../../operations/consequences/renewal.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { isLiveTask, isReplicated, type Service, slotKey, type Task } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import { formatMountName } from '../../swarm/cluster/local-data.ts'
+import { endsByItself, hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
+import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import { hasEndedByItself } from '../../swarm/cluster/task-life.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { type Mount, readMounts } from '../../swarm/snapshot/mount.ts'
 import type { NodeNames } from '../find-moves.ts'
+import { readCluster } from '../read-copy.ts'
+import { decideKind, findKindInCopy, readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 
 /** The part of a plan that concerns one service. `before`, `after`: undefined if it does not exist then. */
@@ -22,6 +28,8 @@ export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' |
 /** `explainUnplaced`: why no node takes the pending tasks of the service; null if the nodes do not show it. */
 type ProblemContext = {
   readonly run: CommandRun
+  /** The services for which a docker CLI has waited. */
+  readonly watchedIds: ReadonlySet<string>
   readonly nodeNames: NodeNames
   readonly explainUnplaced: (serviceId: string) => string | null
 }
@@ -39,6 +47,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
     ...findDataLeftBehind(effects, context),
     ...findSystemPorts(effects),
     ...findJobRestart(effects),
+    ...(causes.length > 0 ? [] : findMisjudgedRun(effects, context)),
   ]
 }
 
@@ -64,11 +73,19 @@ function findFailingTasks({ id, moves, missingObjects }: ServiceEffects, run: Co
   }
   const last = [...run.failedTasks.values()].findLast(({ serviceId }) => serviceId === id)?.status
   if (last === undefined) return []
-  const reason = last.error || 'the command ends'
+  const reason = last.error || explainExit(id, run)
   if (moves.some(({ fails }) => fails === 'after')) return [error('failing', `new tasks keep failing: ${reason}`)]
   return moves.some(({ fails }) => fails === 'always')
     ? [warning('failing', `tasks keep failing as now: ${reason}`)]
     : []
+}
+
+/** A task without an error has exited with 0: by itself, or because its health check has stopped it. */
+function explainExit(id: string, { copy }: CommandRun): string {
+  const entry = readCluster(copy, id).serviceById.get(id)
+  const last = entry?.slots.flatMap(({ tasks }) => tasks).find(({ state }) => state === 'complete')
+  const isUnhealthy = last !== undefined && describeTaskEnd(last, entry?.service ?? null).isProbablyUnhealthy
+  return isUnhealthy ? 'probably stopped by their health check' : 'the command ends'
 }
 
 /** Swarm's own rollback drops the previous spec. A requested one keeps it. */
@@ -95,7 +112,14 @@ function findShortage({ shortages: [shortage] }: ServiceEffects, isExplained: bo
 function findRepeatedFailure({ id, before, after }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
   if (before === undefined || after === undefined || !isSameSpec(before.spec, after.spec)) return []
   const tasks = listInitialTasks(run.copy).get(id) ?? []
-  const isFailing = tasks.some(({ status }) => FAILING_STATES.has(status.state))
+  const kind = decideKind(before, () => tasks)
+  // For a service that is not meant to keep running, only the last run counts.
+  const last = tasks.findLast(({ status }) => hasEndedByItself(status))
+  const isFailing = tasks.some(
+    task =>
+      task.status.state === 'pending' ||
+      (hasEndedUnexpectedly(task.status, kind) && (kind === 'server' || task === last)),
+  )
   const running = tasks.filter(task => isLiveTask(task) && task.status.state === 'running')
   const replicas = Number(after.spec.Mode?.Replicated?.Replicas ?? 0)
   if (!isFailing || running.length >= replicas || after.previous === before.previous) return []
@@ -110,8 +134,6 @@ function findRepeatedFailure({ id, before, after }: ServiceEffects, run: Command
 const listInitialTasks = memoize(({ initial }: CommandRun['copy']) =>
   Map.groupBy(Object.values(initial.tasks), ({ serviceId }) => serviceId),
 )
-
-const FAILING_STATES: ReadonlySet<string> = new Set(['pending', 'failed', 'rejected'])
 
 /** Local volumes and paths stay on their node. Only a task that certainly starts without its data is an error. */
 function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: ProblemContext): readonly PlannedProblem[] {
@@ -174,6 +196,21 @@ function formatStay(mounts: readonly Mount[], nodes: string): string {
 function findJobRestart({ before, after }: ServiceEffects): readonly PlannedProblem[] {
   const isRestarted = before?.job != null && after?.job != null && after.job.iteration !== before.job.iteration
   return isRestarted ? [warning('job', 'the job runs again from the start')] : []
+}
+
+/**
+ * Swarm and the docker CLI take every task that ends for a failure, unless it belongs to a job.
+ * Source: docker/cli cli/command/service/progress/progress.go (ServiceProgress)
+ */
+function findMisjudgedRun(effects: ServiceEffects, { run, watchedIds }: ProblemContext): readonly PlannedProblem[] {
+  const { id, after, moves, updates } = effects
+  if (after === undefined || !endsByItself(findKindInCopy(run.copy.swarm, id))) return []
+  const rollback = updates.length === 0 ? null : explainRollbackOfRun(readSpec(after.spec))
+  const isWatched = watchedIds.has(id) && moves.some(({ to }) => to !== null)
+  return [
+    ...(rollback === null ? [] : [warning('update', rollback)]),
+    ...(isWatched ? [warning('update', 'docker may fail or wait for ever when the task completes: add --detach')] : []),
+  ]
 }
 
 /** Swarm accepts these ports. As ingress ports, they take the traffic of the program that listens there. */

@@ -1,6 +1,7 @@
 import { parseTime } from '../../basics/durations.ts'
 import { LOCK_LABEL } from '../../operations/maintenance/lock.ts'
 import { ZONE_LABELS } from '../../swarm/cluster/quorum.ts'
+import { CRON_LABEL, KEEPS_RUNNING_LABEL, PROXY_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
 import type { NameReplacer } from './names.ts'
 import { type Rule, replaceEntries, replaceText } from './rules.ts'
@@ -11,11 +12,14 @@ export function replaceLabelName(names: NameReplacer, key: string): string {
   return key.startsWith('swarmtop.') ? '' : names.replaceOther('label', key)
 }
 
-/** Labels of Docker and swarmtop, and usual labels for zones. Their names are kept. */
+/** Labels of Docker and swarmtop, and usual labels for zones and kinds of services. Their names are kept. */
 const KNOWN_LABELS: ReadonlySet<string> = new Set([
   ...ZONE_LABELS,
   STACK_LABEL,
   LOCK_LABEL,
+  KEEPS_RUNNING_LABEL,
+  CRON_LABEL,
+  PROXY_LABEL,
   'com.docker.stack.image',
   'com.docker.volume.anonymous',
   'swarmtop.simulation',

@@ -1,6 +1,5 @@
 import { sum } from '../../basics/amounts.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
-import { isSameData } from '../../basics/objects.ts'
 import { type Change, changedItem, diffLists, type Groups, updateGroups } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
 import { compareNaturally, compareTexts } from '../../basics/text.ts'
@@ -9,9 +8,9 @@ import { isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
 import { buildNode, compareNodes, createTaskOrder } from './build-nodes.ts'
-import { buildService, type NodeLookup } from './build-service.ts'
+import { buildService } from './build-service.ts'
+import type { NodeLookup } from './build-slots.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from './cluster.ts'
-import { determineVerdict, findSwarmProblems } from './problems.ts'
 import { assessQuorum } from './quorum.ts'
 
 /**
@@ -21,7 +20,7 @@ import { assessQuorum } from './quorum.ts'
 export type ClusterOptions = { readonly zoneLabel?: string; readonly previous?: Cluster | null }
 
 /**
- * Links the nodes, services and tasks of a snapshot, and finds the problems. Only the nodes and services that a change
+ * Links the nodes, services and tasks of a snapshot. Only the nodes and services that a change
  * since `previous` affects are built. All other parts, lists included, stay the same objects. `previous` has no other
  * effect on the result.
  */
@@ -39,15 +38,11 @@ export function* buildClusterInSteps(
   const nodeById = indexNodes(nodes)
   const services = yield* updateServices(before, snapshot, changes, createNodeLookup(nodes, nodeById))
   const quorum = assessQuorumOnce(nodes, zoneLabel)
-  yield
-  const problems = findSwarmProblems({ snapshot, nodes, services, quorum, nodeById })
   return {
     snapshot,
     nodes,
     services,
     quorum,
-    problems: previous !== null && isSameData(previous.problems, problems) ? previous.problems : problems,
-    verdict: determineVerdict(problems),
     nodeById,
     tasksByNode: changes.byNode.groups,
     tasksByService: changes.byService.groups,
@@ -176,7 +171,7 @@ export const summarizeServices = memoize((services: readonly ClusterService[]) =
   return {
     serviceById: new Map(services.map(entry => [entry.service.id, entry])),
     running: sum(withoutJobs.map(({ running }) => running)),
-    desired: sum(withoutJobs.map(({ desired }) => desired)),
+    desired: sum(withoutJobs.map(({ desired, idle }) => desired - idle)),
   }
 })
 

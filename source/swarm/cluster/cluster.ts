@@ -4,8 +4,9 @@ import type { Node, NodeAvailability, NodeRole, NodeState } from '../snapshot/no
 import type { Service, UpdateState } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
+import type { ServiceKind } from './service-kind.ts'
 
-/** A snapshot with its nodes, services and tasks linked to each other, and the problems found in it. */
+/** A snapshot with its nodes, services and tasks linked to each other. `diagnose` finds its problems. */
 export type Cluster = {
   readonly snapshot: Snapshot
   /** In `docker node ls` order: by hostname, in natural order. */
@@ -13,15 +14,12 @@ export type Cluster = {
   /** In `docker service ls` order: by name, in natural order. */
   readonly services: readonly ClusterService[]
   readonly quorum: Quorum
-  /** Worst first. */
-  readonly problems: readonly SwarmProblem[]
-  readonly verdict: Verdict
   readonly nodeById: ReadonlyMap<string, ClusterNode>
   readonly serviceById: ReadonlyMap<string, ClusterService>
   /** All tasks by `nodeId` and by `serviceId`, including those without a node and those of removed objects. */
   readonly tasksByNode: Groups<Task>
   readonly tasksByService: Groups<Task>
-  /** Sums over all services except jobs. */
+  /** Sums over all services except jobs. Idle slots are not desired. */
   readonly running: number
   readonly desired: number
 }
@@ -31,8 +29,6 @@ export type JoinedParts = Pick<
   Cluster,
   'nodes' | 'services' | 'nodeById' | 'serviceById' | 'tasksByNode' | 'tasksByService'
 >
-
-export type Verdict = 'healthy' | 'degraded' | 'critical'
 
 export type ClusterNode = {
   readonly node: Node
@@ -51,7 +47,9 @@ export type ClusterNode = {
 }
 
 export type ClusterService = {
+  /** An update that Swarm paused only because tasks ended as they should is `completed` here. */
   readonly service: Service
+  readonly kind: ServiceKind
   readonly slots: readonly Slot[]
   /** Slots with a running task that should run, on a node that is not down. The verdict is based on them. */
   readonly running: number
@@ -60,6 +58,8 @@ export type ClusterService = {
    * iteration.
    */
   readonly desired: number
+  /** The part of `desired` that should not run now: slots that have completed, or wait for their next run. */
+  readonly idle: number
   readonly isBelowTarget: boolean
   /** The numbers of `docker service ls`. They can read 100/4, because stopping tasks still count as running. */
   readonly dockerCounts: { readonly running: number; readonly desired: number; readonly completed: number }
@@ -80,7 +80,12 @@ export type Slot = {
   readonly isRunning: boolean
   /** `null` if the slot is running, or should not run. */
   readonly downReason: DownReason | null
+  /** Set if the slot does not run, and should not: its service is not meant to keep running. */
+  readonly idleReason: IdleReason | null
 }
+
+/** `at`: when the last task completed, or when the next one starts. */
+export type IdleReason = { readonly kind: 'completed' | 'next-run'; readonly at: number }
 
 /** The states before `running`, except `pending`, which has its own kind of `DownReason`. */
 export type StartupState = Extract<
@@ -88,7 +93,10 @@ export type StartupState = Extract<
   'new' | 'allocated' | 'assigned' | 'accepted' | 'preparing' | 'ready' | 'starting'
 >
 
-/** The reason why a slot is not running. `explainDownReason` formats it for people. */
+/**
+ * The reason why a slot is not running. `explainDownReason` formats it for people. `isProbablyUnhealthy`: the task has
+ * no error, but ended when its health check would have stopped it.
+ */
 export type DownReason =
   /** `nodeId`: set for tasks of global services and global jobs, which have a node from the start; otherwise `''`. */
   | { readonly kind: 'pending'; readonly error: string; readonly nodeId: string; readonly since: number }
@@ -101,6 +109,7 @@ export type DownReason =
       readonly error: string
       readonly exitCode: number | null
       readonly nodeId: string
+      readonly isProbablyUnhealthy?: true
       readonly times: number
       readonly since: number
     }
@@ -110,6 +119,7 @@ export type DownReason =
       readonly state: TaskState
       readonly error: string
       readonly exitCode: number | null
+      readonly isProbablyUnhealthy?: true
       readonly nodeId: string
       readonly since: number
     }
@@ -122,24 +132,6 @@ export type DownReason =
 export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'nodeById' | 'serviceById' | 'quorum'> & {
   readonly snapshot: Pick<Snapshot, 'clusterId' | 'takenAt' | 'tasks'>
 }
-
-/** A problem that an operator should know about. `advice` affects neither the verdict nor the exit code. */
-export type SwarmProblem = {
-  readonly severity: 'critical' | 'degraded' | 'advice'
-  readonly object: SwarmProblemObject
-  /** One line, without a full stop. Contains names from the cluster: untrusted text. */
-  readonly text: string
-  /**
-   * The text under `problems` in `swarmtop status --json`, if it differs from `text`. It never changes, because scripts
-   * match it: problems have no code there.
-   */
-  readonly jsonText?: string
-}
-
-export type SwarmProblemObject =
-  | { readonly kind: 'quorum' }
-  | { readonly kind: 'node'; readonly id: string; readonly name: string }
-  | { readonly kind: 'service'; readonly id: string; readonly name: string }
 
 /**
  * The raft members and their majority. Nodes with the role `manager` do not count by themselves: a node has a
@@ -262,7 +254,8 @@ export type SwarmEvent = { readonly at: number } & (
       readonly kind: 'task-ended'
       readonly task: string
       readonly node: string
-      readonly state: 'failed' | 'rejected' | 'orphaned'
+      /** `complete`: only for a service that is meant to keep running. */
+      readonly state: 'failed' | 'rejected' | 'orphaned' | 'complete'
       readonly error: string
       readonly exitCode: number | null
     }

@@ -1,6 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../basics/durations.ts'
-import { memoizeLast } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
 import { maskSetting } from '../masking/masking.ts'
 import { isLive } from '../rules/task-states.ts'
@@ -8,7 +8,8 @@ import type { Node } from '../snapshot/node.ts'
 import { isJob, type Port, type Service, type ServiceUpdate } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isNodeAbsent } from './absent-node.ts'
-import type { Cluster, ClusterNode, ClusterService } from './cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, IdleReason } from './cluster.ts'
+import { endsByItself } from './service-kind.ts'
 
 /** The MANAGER STATUS column: `Leader`, `Reachable` or `Unreachable`. Empty for a node outside raft. */
 export function formatManagerStatus({ manager }: Node): string {
@@ -31,14 +32,34 @@ export const formatRunningTasks = ({ node, running }: Pick<ClusterNode, 'node' |
 export const formatServiceMode = ({ mode }: Service): string => mode.kind.replace('-', ' ')
 
 /**
- * The REPLICAS column: running and desired slots, or the daemon's counts for a job.
+ * The REPLICAS column: running and desired slots, or the daemon's counts for a job. `now`: by the swarm's clock.
  * Source: docker/cli cli/command/service/formatter.go (Replicas).
  */
-export function formatReplicas(entry: ClusterService): string {
+export function formatReplicas(entry: ClusterService, now: number): string {
   const { maxReplicasPerNode } = entry.service
   const completed = formatCompletions(entry)
   if (completed !== null) return `${formatRatio(entry)} (${completed} completed)`
+  const idle = findServiceIdleReason(entry)
+  if (idle !== null) return `${formatRatio(entry)} (${formatIdleReason(idle, now)})`
   return maxReplicasPerNode > 0 ? `${formatRatio(entry)} (max ${maxReplicasPerNode} per node)` : formatRatio(entry)
+}
+
+/** The next run or the last completion of a service that is not a job; `null` unless all its slots are idle. */
+export const findServiceIdleReason = memoize(({ kind, slots }: ClusterService): IdleReason | null => {
+  if (!endsByItself(kind) || slots.some(slot => slot.isRunning || slot.downReason !== null)) return null
+  const reasons = slots.flatMap(({ idleReason }) => idleReason ?? []).toSorted((one, other) => one.at - other.at)
+  return reasons.find(reason => reason.kind === 'next-run') ?? reasons.at(-1) ?? null
+})
+
+/** `completed 2 h ago`, `next run in 40 min`; if those are longer than `width`, `done 2 h ago`, `in 40 min`. */
+export function formatIdleReason({ kind, at }: IdleReason, now: number, width = Number.POSITIVE_INFINITY): string {
+  if (kind === 'next-run' && at <= now) return 'run is due'
+  const left = `in ${formatShortDuration(at - now)}`
+  const texts =
+    kind === 'completed'
+      ? [`completed ${formatAge(at, now)}`, `done ${formatAge(at, now)}`, 'completed']
+      : [`next run ${left}`, `next ${left}`, left]
+  return texts.find(text => text.length <= width) ?? texts[2] ?? ''
 }
 
 export const formatRatio = (entry: ClusterService): string =>

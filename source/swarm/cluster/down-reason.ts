@@ -2,9 +2,12 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { capitalise } from '../../basics/text.ts'
 import { isTerminal, isUnassigned } from '../rules/task-states.ts'
+import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { DownReason, Slot, StartupState } from './cluster.ts'
-import { hasFailed } from './task-life.ts'
+import type { ClusterService, DownReason, Slot, StartupState } from './cluster.ts'
+import { hasEndedUnexpectedly } from './service-kind.ts'
+import type { TaskEnd } from './task-end.ts'
+import { describeTaskEnd, formatFailureReason, isSameVersion } from './task-end.ts'
 
 /** Returns since when a node has been down, 0 for a removed node, or `null` for a node that is not down. */
 export type GetDownSince = (nodeId: string) => number | null
@@ -14,15 +17,22 @@ export type GetDownSince = (nodeId: string) => number | null
  * no node accepts the task, its node is down or removed, or the tasks of the slot keep failing. Otherwise the task is
  * still starting. `tasks`: all tasks of the slot, newest first.
  */
-export function findDownReason(liveTask: Task, tasks: readonly Task[], getDownSince: GetDownSince): DownReason {
+export function findDownReason(
+  liveTask: Task,
+  tasks: readonly Task[],
+  owner: Owner,
+  getDownSince: GetDownSince,
+): DownReason {
   const isPlaced = liveTask.nodeId !== '' && !isUnassigned(liveTask.state)
   // Tasks of global services and global jobs have a node from the start.
   const downSince = liveTask.nodeId !== '' && !isTerminal(liveTask.state) ? getDownSince(liveTask.nodeId) : null
   if (!isPlaced && liveTask.error !== '')
     return { kind: 'pending', error: liveTask.error, nodeId: liveTask.nodeId, since: liveTask.stateAt }
   if (downSince !== null) return { kind: 'on-down-node', nodeId: liveTask.nodeId, since: downSince }
-  return findFailureSeries(liveTask, tasks) ?? findStartupReason(liveTask)
+  return findFailureSeries(liveTask, tasks, owner) ?? findStartupReason(liveTask)
 }
+
+type Owner = Pick<ClusterService, 'service' | 'kind'>
 
 /**
  * Finds the reason why a slot is not running at the time `now`. After failures, this is the startup state of the new
@@ -59,38 +69,32 @@ export function findReplacementBlocker({
 export function findDownReasonFromHistory(
   { downReason, liveTask }: Pick<Slot, 'downReason' | 'liveTask'>,
   tasks: readonly Task[],
+  owner: Owner,
 ): DownReason | null {
   if (downReason?.kind !== 'failing' || liveTask === null) return downReason
-  return findFailureSeries(liveTask, tasks) ?? downReason
+  return findFailureSeries(liveTask, tasks, owner) ?? downReason
 }
 
 /**
  * Finds the unbroken series of failures with the same error that leads up to the live task. An update starts a new
  * series.
  */
-function findFailureSeries(liveTask: Task, tasks: readonly Task[]): DownReason | null {
-  const ended = hasFailed(liveTask) ? tasks : tasks.filter(({ id }) => id !== liveTask.id)
+function findFailureSeries(liveTask: Task, tasks: readonly Task[], { service, kind }: Owner): DownReason | null {
+  const ended = hasEndedUnexpectedly(liveTask, kind) ? tasks : tasks.filter(({ id }) => id !== liveTask.id)
   const [latest] = ended
-  if (latest === undefined || !isSameFailure(latest, latest, liveTask)) return null
-
-  const seriesEnd = ended.findIndex(task => !isSameFailure(task, latest, liveTask))
+  const isSameFailure = (task: Task) =>
+    hasEndedUnexpectedly(task, kind) && task.error === latest?.error && isSameVersion(task, liveTask, service)
+  if (latest === undefined || !isSameFailure(latest)) return null
+  const seriesEnd = ended.findIndex(task => !isSameFailure(task))
   const series = seriesEnd < 0 ? ended : ended.slice(0, seriesEnd)
   return {
     kind: 'failing',
-    error: latest.error,
-    exitCode: latest.exitCode,
+    ...describeTaskEnd(latest, service),
     nodeId: latest.nodeId,
     times: series.length,
     since: series.at(-1)?.stateAt ?? latest.stateAt,
   }
 }
-
-const isSameFailure = (task: Task, latest: Task, liveTask: Task) =>
-  hasFailed(task) &&
-  task.error === latest.error &&
-  task.image === liveTask.image &&
-  task.forceUpdate === liveTask.forceUpdate &&
-  task.jobIteration === liveTask.jobIteration
 
 function findStartupReason(liveTask: Task): DownReason {
   const { state, nodeId, stateAt: since } = liveTask
@@ -111,18 +115,17 @@ function findStartupReason(liveTask: Task): DownReason {
     case 'running':
       return { kind: 'under-way', state: 'starting', nodeId, since }
     default:
-      return createEndedReason(liveTask)
+      return createEndedReason(liveTask, null)
   }
 }
 
 /** The reason for a slot whose last task has ended and is not replaced. */
-export const createEndedReason = ({ state, error, exitCode, nodeId, stateAt }: Task): DownReason => ({
+export const createEndedReason = (task: Task, service: Service | null): DownReason => ({
   kind: 'ended',
-  state,
-  error,
-  exitCode,
-  nodeId,
-  since: stateAt,
+  state: task.state,
+  ...describeTaskEnd(task, service),
+  nodeId: task.nodeId,
+  since: task.stateAt,
 })
 
 /**
@@ -179,34 +182,5 @@ export function formatStartupState(state: StartupState, node: string): string {
 const formatTimeSince = ({ since }: { readonly since: number }, now: number, before = '', after = '') =>
   since === 0 ? '' : ` ${before}${formatShortDuration(now - since)}${after}`
 
-function formatFailure({ error, exitCode }: { readonly error: string; readonly exitCode: number | null }): string {
-  const failure = error || (exitCode === null ? '' : `exit code ${exitCode}`)
-  const parts = [failure, explainExitCode(exitCode, error)].filter(Boolean)
-  return parts.length === 0 ? '' : `: ${parts.join(', ')}`
-}
-
-/**
- * Explains an exit code; `''` if it has no known meaning. 128 + n means that signal n ended the process. 126 and 127
- * come from a shell or from the container runtime. A failed health check in `error` already explains the exit.
- */
-export function explainExitCode(exitCode: number | null, error: string): string {
-  if (exitCode === null || error.includes('unhealthy')) return ''
-  return EXIT_CODE_MEANINGS.get(exitCode) ?? ''
-}
-
-const EXIT_CODE_MEANINGS: ReadonlyMap<number, string> = new Map([
-  [126, "the command can't be executed"],
-  [127, 'the command was not found'],
-  [129, 'SIGHUP'],
-  [130, 'SIGINT'],
-  [131, 'SIGQUIT'],
-  [132, "SIGILL, an instruction that this CPU doesn't support"],
-  [134, 'aborted (SIGABRT)'],
-  [135, 'SIGBUS'],
-  [136, 'SIGFPE'],
-  [137, 'killed (SIGKILL), often out of memory'],
-  [139, 'segmentation fault (SIGSEGV)'],
-  [141, 'SIGPIPE'],
-  [143, 'stopped (SIGTERM)'],
-  [255, 'often because its machine went down'],
-])
+const formatFailure = (end: TaskEnd): string =>
+  end.error === '' && end.exitCode === null ? '' : `: ${formatFailureReason(end)}`

@@ -5,6 +5,7 @@ import type { Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import { buildCluster, compareServices, summarizeServices } from './build-cluster.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
+import { findServiceKind } from './service-kind.ts'
 
 /**
  * A cluster from nodes and services alone, for the time in which the tasks of a large swarm are read. Services have
@@ -23,7 +24,17 @@ export function buildEarlyCluster(snapshot: Snapshot, zoneLabel = ''): Cluster {
 function toEarlyService(service: Service): ClusterService {
   const dockerCounts = service.status ?? { running: 0, desired: 0, completed: 0 }
   const desired = service.mode.kind === 'replicated-job' ? service.mode.totalCompletions : dockerCounts.desired
-  return { service, slots: [], running: dockerCounts.running, desired, isBelowTarget: false, dockerCounts }
+  const kind = findServiceKind(service, [])
+  return {
+    service,
+    kind,
+    slots: [],
+    running: dockerCounts.running,
+    desired,
+    idle: 0,
+    isBelowTarget: false,
+    dockerCounts,
+  }
 }
 
 /** Whether the tasks take much longer to read than all else. Engines before API 1.41 report no counts. */

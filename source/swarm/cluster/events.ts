@@ -195,11 +195,12 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster): re
   const isOfService = ({ serviceId }: Task) => after.serviceById.has(serviceId) || before.serviceById.has(serviceId)
   const addTask = (previous: Task | undefined, current: Task) => {
     if (!isOfService(current)) return
-    taskEvents.push(...compareTask(previous, current, names))
+    const isServer = after.serviceById.get(current.serviceId)?.kind === 'server'
+    taskEvents.push(...compareTask(previous, current, isServer, names))
     if (current.state === 'running' && previous?.state !== 'running') started.push(current)
     if (previous === undefined || isTerminal(previous.state)) return
-    if (current.state === 'complete') finished.push(current)
-    else if (isTerminal(current.state) && !hasFailedOrWasLost(current)) stopped.push(current)
+    if (current.state === 'complete' && !isServer) finished.push(current)
+    if (current.state === 'shutdown' || current.state === 'remove') stopped.push(current)
   }
   for (const { before: previous, after: current } of diffTasks(before.snapshot, after.snapshot)) {
     if (previous === null) addTask(undefined, current)
@@ -224,13 +225,18 @@ function withRemovedNodes(before: ComparableCluster, after: ComparableCluster): 
   return { serviceById: after.serviceById, nodeById: new Map([...after.nodeById, ...removedById]) }
 }
 
-function compareTask(previous: Task | undefined, current: Task, names: NameLookup): readonly SwarmEvent[] {
+function compareTask(
+  previous: Task | undefined,
+  current: Task,
+  isServer: boolean,
+  names: NameLookup,
+): readonly SwarmEvent[] {
   const { stateAt: at, error, exitCode } = current
-  if (hasFailedOrWasLost(current) && (previous === undefined || !hasFailedOrWasLost(previous))) {
+  const isFailure = (task: Task) => hasFailedOrWasLost(task) || (isServer && task.state === 'complete')
+  if (isFailure(current) && (previous === undefined || !isFailure(previous))) {
+    const state = hasFailedOrWasLost(current) ? current.state : 'complete'
     const node = formatNodeName(current.nodeId, names)
-    return [
-      { at, kind: 'task-ended', task: formatTaskName(current, names), node, state: current.state, error, exitCode },
-    ]
+    return [{ at, kind: 'task-ended', task: formatTaskName(current, names), node, state, error, exitCode }]
   }
   const isRejectedByScheduler = isUnassigned(current.state) && error !== '' && isLive(current.desired)
   const wasRejectedByScheduler = previous !== undefined && previous.error !== ''

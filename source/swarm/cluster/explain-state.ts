@@ -158,7 +158,7 @@ function explainComplete({ service }: TaskContext): StateExplanation {
   const isRestarted = service.restartCondition === 'any'
   return {
     meaning: 'Its program ended with exit code 0',
-    causes: 'a program that is not meant to run for ever, or a health check that stopped it',
+    causes: 'a program that has done its work, or a health check or a shutdown of the machine that stopped it',
     next: isRestarted
       ? 'Swarm starts it again; if it should run only once, make it a job'
       : `Not restarted: the restart condition is ${service.restartCondition}. To run it again, force update the service`,

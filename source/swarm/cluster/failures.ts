@@ -3,7 +3,6 @@ import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import type { TaskState } from '../rules/task-states.ts'
 import { formatNodeName, type NameLookup } from '../snapshot/task.ts'
-import { explainExitCode } from './down-reason.ts'
 import { hasFailedOrWasLost, measureRuntime, type ObservedTask } from './task-life.ts'
 
 /**
@@ -34,10 +33,18 @@ export function groupFailures(
   tasks: readonly ObservedTask[],
   names: Pick<NameLookup, 'nodeById'>,
 ): readonly EndedTaskGroup[] {
-  const groups = Map.groupBy(
+  return groupEndedTasks(
     tasks.filter(({ task }) => hasFailedOrWasLost(task)),
-    createFailureKey,
+    names,
   )
+}
+
+/** The same for all of these tasks, whatever their state. */
+export function groupEndedTasks(
+  tasks: readonly ObservedTask[],
+  names: Pick<NameLookup, 'nodeById'>,
+): readonly EndedTaskGroup[] {
+  const groups = Map.groupBy(tasks, createFailureKey)
   return [...groups].map(([key, members]) => describeGroup(key, members, names)).toSorted((a, b) => b.lastAt - a.lastAt)
 }
 
@@ -154,17 +161,3 @@ export function formatFailureTiming({ typicalIntervalMs, typicalRuntimeMs }: End
       : `after running for ${typicalRuntimeMs < 1000 ? 'less than a second' : formatShortDuration(typicalRuntimeMs)}`
   return [every, ran].filter(Boolean).join(', ')
 }
-
-/**
- * Formats an error and the meaning of its exit code: `task: non-zero exit (137), killed, often out of memory`.
- * Untrusted text.
- */
-export function formatFailureReason({ error, exitCode }: Pick<EndedTaskGroup, 'error' | 'exitCode'>): string {
-  const code = exitCode === null || isCodeRedundant(exitCode, error) ? '' : `exit code ${exitCode}`
-  const failure = [error, code].filter(Boolean).join(', ')
-  return [failure || 'no reason given', explainExitCode(exitCode, error)].filter(Boolean).join(', ')
-}
-
-/** `task: non-zero exit (137)` contains its code. A code of 0 did not cause an error. */
-const isCodeRedundant = (exitCode: number, error: string): boolean =>
-  error !== '' && (exitCode === 0 || new RegExp(`\\bexit\\D{0,9}${exitCode}\\b`).test(error))

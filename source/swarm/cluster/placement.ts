@@ -1,5 +1,6 @@
 import { formatCores } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
 import { type Constraint, meetsConstraints, type PlacementNode, parseConstraints } from '../rules/constraints.ts'
 import { holdsResources, isLive } from '../rules/task-states.ts'
@@ -47,6 +48,25 @@ export function evaluatePlacement<N extends NodeEntry>(service: Service, nodes: 
     unavailableNodes: matching.filter(({ node }) => !canTakeTasks(node)),
   }
 }
+
+/**
+ * Explains why the constraints of a service leave no node: `no node meets node.labels.edge == true`. The scheduler only
+ * counts the nodes that it rejects. `null` if a node is left, and for a service without constraints. Untrusted text.
+ */
+export const explainMissingNodes = memoizeLast((service: Service, nodeById: Cluster['nodeById']): string | null => {
+  if (service.constraints.length === 0) return null
+  const { constraints, error, availableNodes, unavailableNodes } = evaluatePlacement(service, [...nodeById.values()])
+  if (error !== null || availableNodes.length > 0) return null
+  const all = service.constraints.join(' and ')
+  const [only, ...others] = unavailableNodes
+  if (others.length > 0) return `no available node meets ${all}`
+  if (only !== undefined) return `${only.name} is ${formatUnavailability(only.node)}, and no other node meets ${all}`
+  const unmet = constraints.find(({ met }) => met.length === 0)
+  return unmet === undefined ? `no node meets ${all} together` : `no node meets ${unmet.text}`
+})
+
+const formatUnavailability = ({ state, availability }: Node): string =>
+  state === 'down' ? 'down' : availability === 'drain' ? 'drained' : 'paused'
 
 /** Whether the state and availability of a node allow new tasks. */
 export const canTakeTasks = (node: Node): boolean => node.state !== 'down' && node.availability === 'active'

@@ -1,5 +1,5 @@
-import { lazy, memoize } from '../../basics/memoize.ts'
-import { compareNaturally } from '../../basics/text.ts'
+import { lazy } from '../../basics/memoize.ts'
+import { compareNaturally, formatCount } from '../../basics/text.ts'
 import { checkManagerCount, faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
 import type { ManagerStatus, Node } from '../snapshot/node.ts'
 import type {
@@ -11,6 +11,7 @@ import type {
   QuorumMember,
   ZoneMove,
 } from './cluster.ts'
+import { isAgentProbablyStopped } from './stopped-agent.ts'
 
 /**
  * Counts the managers that belong to raft, including those that are down, and finds improvements. `zoneLabel`: the
@@ -220,21 +221,8 @@ function chooseDemoted(members: readonly Manager[], count: number): readonly Nod
 
 export const toNodeIdentity = ({ nodeId, name }: NodeIdentity): NodeIdentity => ({ nodeId, name })
 
-/**
- * Whether the swarm part of a node's engine has probably stopped working. Managers cannot see this, but `docker info`
- * on the node then shows `Swarm: error`. The node stays Ready, and rejects each task that needs an overlay network
- * until its engine is restarted. A single rejection is normal for a node that has just joined or started.
- * Source: moby/moby daemon/cluster/noderunner.go (State), libnetwork/controller.go (NewNetwork)
- */
-export const isAgentProbablyStopped = memoize(({ node, tasks }: ClusterNode): boolean => {
-  if (node.state === 'down') return false
-  const rejected = tasks.filter(({ state, error }) => state === 'rejected' && error.includes(SWARM_INACTIVE_ERROR))
-  if (rejected.length < 2) return false
-  const services = new Set(rejected.map(({ serviceId }) => serviceId))
-  const latest = Math.max(...rejected.map(({ createdAt }) => createdAt))
-  return !tasks.some(
-    ({ state, serviceId, createdAt }) => state === 'running' && services.has(serviceId) && createdAt > latest,
-  )
-})
+type Votes = { readonly reachable: number; readonly members: number; readonly majority: number }
 
-const SWARM_INACTIVE_ERROR = 'cannot create a swarm scoped network when swarm is not active'
+/** A leader that is cut off still answers for some seconds, while the other managers elect a new one. */
+export const formatLostMajority = ({ reachable, members, majority }: Votes): string =>
+  `The leader reaches ${reachable} of ${formatCount(members, 'manager')}, and ${majority} are needed`

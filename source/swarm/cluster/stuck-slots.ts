@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { ClusterService, Slot, StartupState } from './cluster.ts'
 import { findCurrentDownReason } from './down-reason.ts'
-import { longestHealthCheckMs } from './updates.ts'
+import { longestHealthCheckMs } from './task-end.ts'
 
 /** A slot whose task stays in one startup state. */
 export type StuckSlot = Slot & { readonly downReason: Extract<Slot['downReason'], { readonly kind: 'under-way' }> }

@@ -44,11 +44,15 @@ type Activity = 'waiting' | 'starting' | 'running' | 'lost'
 export function findTaskPhases(observed: ObservedTask, next: Task | null): readonly TaskPhase[] {
   const endsAt = findTaskEnd(observed, next)
   const knownUntil = Math.min(endsAt, findLastKnownTime(observed, next))
-  const phases = findKnownPhases(observed, knownUntil)
+  const phases = findKnownPhases(observed, knownUntil, next)
   return knownUntil < endsAt ? [...phases, { doing: 'lost', from: knownUntil, to: endsAt }] : phases
 }
 
-function findKnownPhases({ task, earlierStates }: ObservedTask, endsAt: number): readonly TaskPhase[] {
+function findKnownPhases(
+  { task, earlierStates }: ObservedTask,
+  endsAt: number,
+  next: Task | null,
+): readonly TaskPhase[] {
   const changes = isTerminal(task.state) ? earlierStates : [...earlierStates, { state: task.state, at: task.stateAt }]
   const [first] = changes
   if (first === undefined)
@@ -58,8 +62,7 @@ function findKnownPhases({ task, earlierStates }: ObservedTask, endsAt: number):
     at,
   }))
   const creation = {
-    doing:
-      first.state === 'running' ? guessBeforeRunning(first.at - task.createdAt) : (activities[0]?.doing ?? 'starting'),
+    doing: first.state === 'running' ? guessBeforeRunning(task, first.at, next) : (activities[0]?.doing ?? 'starting'),
     at: task.createdAt,
   }
   const all = [creation, ...activities]
@@ -79,9 +82,20 @@ function joinEqualPhases(phases: readonly TaskPhase[], next: TaskPhase): readonl
 }
 
 /** A node dates its running tasks again when it reconnects, so a much later time is no sign of a slow start. */
-const guessBeforeRunning = (ms: number): Activity => (ms > MAX_UNOBSERVED_START_MS ? 'running' : 'starting')
+const guessBeforeRunning = (task: Task, runningAt: number, next: Task | null): Activity =>
+  runningAt - task.createdAt > MAX_UNOBSERVED_START_MS || isDatedByStop(task, runningAt, next) ? 'running' : 'starting'
 
 const MAX_UNOBSERVED_START_MS = 5 * 60_000
+
+/** A node also dates a running task again when it begins to stop it. `runningAt` is then the end of its run. */
+function isDatedByStop(task: Task, runningAt: number, next: Task | null): boolean {
+  if (isLive(task.desired) || hasEndedByItself(task)) return false
+  return runningAt >= (next === null ? task.stateAt - USUAL_STOP_MS : next.createdAt - CLOCK_SKEW_MS)
+}
+
+/** The default grace period of 10 s, and the time to kill the container. */
+const USUAL_STOP_MS = 12_000
+const CLOCK_SKEW_MS = 1000
 
 function activityDuring(state: TaskState): Activity {
   switch (state) {
@@ -144,7 +158,10 @@ export function measureRuntime(
 ): { readonly ms: number; readonly precision: RuntimePrecision } | null {
   const { task, earlierStates, nodeLostAt } = observed
   if (!isTerminal(task.state) || task.state === 'rejected') return null
-  const start = earlierStates.find(({ state }) => state === 'running')
+  const running = earlierStates.find(({ state }) => state === 'running')
+  const isFirstSeen = running !== undefined && running === earlierStates[0] && task.state === 'shutdown'
+  const start =
+    isFirstSeen && nodeLostAt === null && guessBeforeRunning(task, running.at, null) === 'running' ? undefined : running
   if (nodeLostAt !== null) {
     return start === undefined ? null : { ms: findLastKnownTime(observed, null) - start.at, precision: 'at least' }
   }
@@ -175,7 +192,7 @@ export const isWaiting = ({ state, desired }: Task): boolean =>
  */
 export function findMostRelevantTask(slot: Slot): Task | null {
   const { downReason, tasks } = slot
-  const failed = downReason?.kind === 'failing' ? tasks.find(hasFailed) : null
+  const failed = downReason?.kind === 'failing' ? tasks.find(hasEndedByItself) : null
   return failed ?? findCurrentTask(slot) ?? tasks[0] ?? null
 }
 
@@ -194,7 +211,7 @@ export function rateSlotUrgency({ downReason }: Slot): number {
     case 'pending':
       return downReason.error === '' ? 1 : 5
     case 'ended':
-      return downReason.state === 'complete' || downReason.state === 'shutdown' ? 2 : 4
+      return downReason.state === 'shutdown' ? 2 : 4
     case 'no-task':
       return 3
     case 'under-way':

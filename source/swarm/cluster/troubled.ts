@@ -3,7 +3,8 @@ import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
 import { findReplacementBlocker } from './down-reason.ts'
 import { hasMovedWithData } from './local-data.ts'
-import { isAgentProbablyStopped } from './quorum.ts'
+import { countsAsFailure } from './service-kind.ts'
+import { isAgentProbablyStopped } from './stopped-agent.ts'
 import { hasFailedOrWasLost } from './task-life.ts'
 
 /**
@@ -14,20 +15,31 @@ export const findTroubledServices = memoize((services: readonly ClusterService[]
   services.filter(isTroubled),
 )
 
-const isTroubled = memoize(
+export const isTroubled = memoize(
   (entry: ClusterService): boolean =>
     entry.isBelowTarget ||
     (entry.service.update?.state ?? 'completed') !== 'completed' ||
     findTroubledSlots(entry).length > 0 ||
+    hasNoNode(entry) ||
     hasMovedWithData(entry),
 )
 
-/** The slots that do not run, cannot be updated, or have a failed task. */
-export const findTroubledSlots = memoize(({ slots }: ClusterService): readonly Slot[] =>
+/** The slots that do not run or wait for their next run, cannot be updated, or have a failed task. */
+export const findTroubledSlots = memoize(({ slots, kind }: ClusterService): readonly Slot[] =>
   slots.filter(
-    slot => slot.downReason !== null || slot.tasks.some(hasFailedOrWasLost) || findReplacementBlocker(slot) !== null,
+    slot =>
+      slot.downReason !== null ||
+      slot.idleReason?.kind === 'next-run' ||
+      slot.tasks.some(task => countsAsFailure(task, kind)) ||
+      findReplacementBlocker(slot) !== null,
   ),
 )
+
+/** Swarm creates no task for a global service that no node can take, so nothing is pending. */
+export const hasNoNode = ({ service: { mode }, desired, slots }: ClusterService): boolean =>
+  (mode.kind === 'global' || mode.kind === 'global-job') &&
+  desired === 0 &&
+  slots.every(slot => slot.idleReason === null)
 
 /** Like `findTroubledServices`: the managers, and the workers that are not simply ready and active. */
 export const findNotableNodes = memoize((nodes: readonly ClusterNode[]): readonly ClusterNode[] =>

@@ -1,13 +1,16 @@
 import { formatDockerDuration } from '../../basics/durations.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
+import { formatCount } from '../../basics/text.ts'
 import { isLive, isTerminal } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
-import type { HealthCheck, UpdateSettings } from '../snapshot/service-settings.ts'
+import type { UpdateSettings } from '../snapshot/service-settings.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { formatUpdateState } from './docker-format.ts'
-import { hasEndedByItself } from './task-life.ts'
-import { countUpdatedSlots, findUpdateSlots, type SlotProgress } from './update-progress.ts'
+import { hasEndedUnexpectedly } from './service-kind.ts'
+import { findBlockedSlots } from './shortage.ts'
+import { longestHealthCheckMs } from './task-end.ts'
+import { countUpdatedSlots, findUpdateSlots, isUpdateRunning, type SlotProgress } from './update-progress.ts'
 
 /** The update of a service as shown in a list: `updating 1/4`, `stalled 1/4`, `completed 0/4`. */
 export type UpdateDescription = {
@@ -15,7 +18,7 @@ export type UpdateDescription = {
   /** ` 1/4`: how many replicas run the new version. `''` if the number is unknown. */
   readonly counts: string
   /** Set if the update has a problem although Docker reports `updating` or `completed`. */
-  readonly problem: 'stalled' | 'failing' | null
+  readonly problem: 'stalled' | 'blocked' | 'failing' | null
 }
 
 /** `null` if the service was never updated. */
@@ -29,6 +32,8 @@ export function describeUpdate(
   const counts = progress === null ? '' : ` ${progress.renewed}/${progress.total}`
   const stalled = findStalledUpdate(entry, cluster)
   if (stalled !== null) return { text: stalled.isRollback ? 'rollback stalled' : 'stalled', counts, problem: 'stalled' }
+  if (isUpdateRunning(entry.service) && findBlockedSlots(entry, cluster).length > 0)
+    return { text: 'blocked', counts, problem: 'blocked' }
   const words = formatUpdateState(update)
   return isFailingAfterUpdate(entry)
     ? { text: words, counts: ` ${entry.running}/${entry.desired}`, problem: 'failing' }
@@ -39,12 +44,14 @@ export function describeUpdate(
  * Whether tasks keep ending after a completed update. Swarm completes an update when each new task has run once, even
  * if the tasks fail later.
  */
-export function isFailingAfterUpdate({ service, slots, isBelowTarget }: ClusterService): boolean {
+export function isFailingAfterUpdate({ service, kind, slots, isBelowTarget }: ClusterService): boolean {
   const { state = null, startedAt = null } = service.update ?? {}
   if (!isBelowTarget || isJob(service) || startedAt === null) return false
   if (state !== 'completed' && state !== 'rollback_completed') return false
   return slots.some(
-    slot => slot.downReason !== null && slot.tasks.some(task => hasEndedByItself(task) && task.createdAt >= startedAt),
+    slot =>
+      slot.downReason !== null &&
+      slot.tasks.some(task => hasEndedUnexpectedly(task, kind) && task.createdAt >= startedAt),
   )
 }
 
@@ -57,6 +64,8 @@ export type StalledUpdate = {
   readonly total: number
   /** `web.2 is pending: no suitable node`; `''` if no task explains the delay. Untrusted text. */
   readonly cause: string
+  /** No node accepts the new task, so another attempt would stall too. */
+  readonly isUnplaced: boolean
 }
 
 /**
@@ -85,6 +94,7 @@ export const findStalledUpdate = memoizeLast(
       since,
       ...progress,
       cause: first === undefined ? '' : formatWaitingTask(first, cluster),
+      isUnplaced: first?.task.state === 'pending' && first.task.error !== '',
     }
   },
 )
@@ -92,6 +102,20 @@ export const findStalledUpdate = memoizeLast(
 /** `no progress for 3 days, web.2 is pending: no suitable node`. */
 export const formatNoProgress = ({ since, cause }: StalledUpdate, now: number): string =>
   `no progress for ${formatDockerDuration(now - since)}${cause && `, ${cause}`}`
+
+/**
+ * `The update of web has made no progress for 3 days: 1 of 4 tasks replaced`. Without `now`, the duration is left out,
+ * so that the text stays the same.
+ */
+export function formatStalledUpdate(
+  name: string,
+  { isRollback, since, renewed, total, cause }: StalledUpdate,
+  now: number | null = null,
+): string {
+  const duration = now === null ? '' : ` for ${formatDockerDuration(now - since)}`
+  const progress = `${renewed} of ${formatCount(total, 'task')} replaced`
+  return `The ${isRollback ? 'rollback' : 'update'} of ${name} has made no progress${duration}: ${progress}${cause && `; ${cause}`}`
+}
 
 /** A new task for which the update waits. */
 type WaitingTask = { readonly name: string; readonly task: Task }
@@ -126,14 +150,4 @@ export const findActiveUpdateSettings = ({ settings, update }: Service): UpdateS
 function formatWaitingTask({ name, task }: WaitingTask, names: Pick<NameLookup, 'nodeById'>): string {
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, names)}`
   return `${name} is ${task.state}${where}${task.error === '' ? '' : `: ${task.error}`}`
-}
-
-/**
- * The longest time from the start of a container until its health check has passed or failed.
- * Source: moby/moby daemon/health.go
- */
-export function longestHealthCheckMs(check: HealthCheck | null): number {
-  if (check === null || check.test[0] === 'NONE') return 0
-  const { startPeriodMs, intervalMs, timeoutMs, retries } = check
-  return startPeriodMs + (retries || 3) * ((intervalMs || 30_000) + (timeoutMs || 30_000))
 }

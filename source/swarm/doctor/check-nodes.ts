@@ -3,7 +3,6 @@ import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, JoinedParts } from '../cluster/cluster.ts'
 import { findTasksOfRemovedNodes, formatDockerRatio } from '../cluster/docker-format.ts'
-import { isAgentProbablyStopped } from '../cluster/quorum.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -61,7 +60,7 @@ export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonl
     ),
     ...groupIntoFinding(
       staleNodes.map(entry => nodeSubject(entry)),
-      { kind: 'dead-double', severity: 'advice' },
+      { kind: 'dead-double', severity: 'degraded' },
     ),
     ...groupIntoFinding(
       findForgottenDrains(nodes).map(entry => {
@@ -89,10 +88,6 @@ export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonl
       ),
       { kind: 'node-paused', severity: 'advice' },
     ),
-    ...groupIntoFinding(subjectsWhere(isAgentProbablyStopped), {
-      kind: 'agent-stuck',
-      severity: 'degraded',
-    }),
   ]
 }
 
@@ -280,10 +275,6 @@ export const NODE_EXPLANATIONS = {
   'node-paused': ({ subjects }, now) => ({
     text: formatSubjects(subjects, 'node', `is paused${afterComma(formatMinimumAge(subjects[0], now))}`, 'are paused'),
     why: 'A paused node keeps its tasks but gets no new ones. Tasks that fail there start on other nodes, which fill up',
-  }),
-  'agent-stuck': ({ subjects }) => ({
-    text: formatSubjects(subjects, 'node', 'rejects tasks on overlay networks', 'reject tasks on overlay networks'),
-    why: 'It is listed as Ready, but docker info there probably says Swarm: error. Only a restart of the engine clears this state',
   }),
   'mixed-engines': ({ usualVersion, subjects }) => ({
     text: formatSubjects(

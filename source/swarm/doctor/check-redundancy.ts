@@ -46,7 +46,8 @@ export function checkRedundancy(cluster: JoinedParts): readonly CheckResult[] {
 function findWeakness(entry: ClusterService, countPossibleNodes: (service: Service) => number): Weakness | null {
   const { service } = entry
   // `checkSlots` reports services that do not run at all.
-  if (service.mode.kind !== 'replicated' || service.mode.replicas === 0 || entry.running === 0) return null
+  if (service.mode.kind !== 'replicated' || entry.kind !== 'server' || entry.running === 0) return null
+  if (service.mode.replicas === 0) return null
   const { replicas } = service.mode
   const possibleNodes = countPossibleNodes(service)
   // No node can run the service now, so `checkSlots` reports a pending task.

@@ -1,40 +1,32 @@
-import { formatShortDuration } from '../../basics/durations.ts'
-import { capitalise, capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { formatStartupState } from '../cluster/down-reason.ts'
+import { capitalise, formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterService } from '../cluster/cluster.ts'
+import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
-import { createFailureKey, formatFailureReason } from '../cluster/failures.ts'
-import {
-  findStalledUpdateSeverity,
-  formatBelowTarget,
-  formatShortageCause,
-  formatStalledUpdate,
-  formatStuckJob,
-} from '../cluster/problems.ts'
+import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
+import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
-import { hasFailed, toObservedTask } from '../cluster/task-life.ts'
-import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
-import { explainStoppedUpdate } from '../cluster/update-progress.ts'
-import { findStalledUpdate, type StalledUpdate } from '../cluster/updates.ts'
-import { isJob } from '../snapshot/service.ts'
-import { formatNodeName, type Task } from '../snapshot/task.ts'
-import { type CheckResult, type Explanations, type FindingOf, groupIntoFinding } from './finding.ts'
+import { findTroubledServices, findTroubledSlots, hasNoNode } from '../cluster/troubled.ts'
+import { formatNodeName } from '../snapshot/task.ts'
+import { checkFailures } from './check-failures.ts'
+import { type CheckResult, type Explanations, type FindingOf, groupIntoFinding, rateShortage } from './finding.ts'
 import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 
 /** Finds slots that should run and do not. Slots of a service with the same reason share a finding. */
 export function checkSlots(cluster: Cluster): readonly CheckResult[] {
   const { services, snapshot } = cluster
   return findTroubledServices(services).flatMap(service => {
+    const failures = checkFailures(service, snapshot.takenAt)
     const causes = [
-      ...findCrashLoops(service, snapshot.takenAt),
-      ...findPending(service, snapshot.takenAt),
+      ...failures.filter(({ kind }) => kind === 'crash-loop'),
+      ...findPending(service, cluster),
       ...findStuckTasks(service, cluster),
     ]
     return [
       ...causes,
-      ...(causes.length === 0 || findTroubledSlots(service).some(hasEnded) ? findBelowTarget(service, cluster) : []),
-      ...reportPausedUpdate(service, cluster),
-      ...reportStalledUpdate(service, cluster),
+      ...findBelowTarget(service, cluster, causes.length > 0),
+      ...findMissingNodes(service, cluster),
+      ...findOverdueRuns(service, snapshot.takenAt),
+      ...failures.filter(({ kind }) => kind !== 'crash-loop'),
     ]
   })
 }
@@ -42,7 +34,8 @@ export function checkSlots(cluster: Cluster): readonly CheckResult[] {
 /** A task that is pending for longer is reported even without an error. */
 const LONG_PENDING_MS = 60_000
 
-function findPending(service: ClusterService, now: number): readonly CheckResult[] {
+function findPending(service: ClusterService, { snapshot, nodeById }: Cluster): readonly CheckResult[] {
+  const now = snapshot.takenAt
   const waiting = findTroubledSlots(service).flatMap(slot => {
     const { downReason } = slot
     if (downReason?.kind !== 'pending' || (downReason.error === '' && now - downReason.since < LONG_PENDING_MS))
@@ -55,9 +48,9 @@ function findPending(service: ClusterService, now: number): readonly CheckResult
       {
         id: `pending ${service.service.id} ${index}`,
         kind: 'pending',
-        severity: severityOf(service),
+        severity: rateShortage(service),
         service: service.service.name,
-        error,
+        cause: error && (explainMissingNodes(service.service, nodeById) ?? error),
       },
     ),
   )
@@ -75,7 +68,7 @@ function findStuckTasks(service: ClusterService, cluster: Cluster): readonly Che
       {
         id: `stuck-task ${service.service.id} ${state}`,
         kind: 'stuck-task',
-        severity: severityOf(service),
+        severity: rateShortage(service),
         state,
         spec: service.service,
         task: first.liveTask,
@@ -85,171 +78,100 @@ function findStuckTasks(service: ClusterService, cluster: Cluster): readonly Che
   })
 }
 
-/** A service without a running task is critical. A job is not. */
-const severityOf = ({ service, running, isBelowTarget }: ClusterService): CheckResult['severity'] =>
-  isBelowTarget && running === 0 && !isJob(service) ? 'critical' : 'degraded'
-
-/** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
-const MIN_LOOP_FAILURES = 3
-const LOOP_WITHIN_MS = 15 * 60_000
-const LOOP_LATEST_MS = 5 * 60_000
-/** While a slot is not running, its failures are a crash loop if they are at most this far apart on average. */
-const MAX_LOOP_INTERVAL_MS = 30 * 60_000
-
-/** Swarm starts no other task in such a slot. */
-const hasEnded = ({ downReason }: Slot): boolean => downReason?.kind === 'ended'
-
-/** Includes slots that run at the moment: a crash loop can run between two failures. */
-function findCrashLoops(service: ClusterService, now: number): readonly CheckResult[] {
-  const looping = findTroubledSlots(service).flatMap(slot => {
-    const failures = hasEnded(slot) ? [] : findLoopFailures(slot, now)
-    return failures.length < MIN_LOOP_FAILURES ? [] : [{ slot, failures }]
-  })
-  const all = looping.flatMap(({ failures }) => failures).toSorted((one, other) => other.stateAt - one.stateAt)
-  const [latest] = all
-  const first = all.at(-1)
-  if (latest === undefined || first === undefined) return []
-  return groupIntoFinding(
-    looping.map(({ slot, failures }) => slotSubject(service, slot, { count: failures.length })),
-    {
-      id: `crash-loop ${service.service.id}`,
-      kind: 'crash-loop',
-      severity: severityOf(service),
-      service: service.service.name,
-      times: all.length,
-      withinMs: latest.stateAt - first.stateAt,
-      error: latest.error,
-      exitCode: latest.exitCode,
-      task: latest,
-      spec: service.service,
-    },
-  )
-}
-
-/** Ignores failures of earlier images, and those before the last forced update. */
-function findLoopFailures({ liveTask, tasks, downReason }: Slot, now: number): readonly Task[] {
-  const [newest] = tasks
-  const current = liveTask ?? newest
-  if (current === undefined) return []
-  const failures = tasks.filter(
-    task => hasFailed(task) && task.image === current.image && task.forceUpdate === current.forceUpdate,
-  )
-  if (
-    downReason?.kind === 'failing' &&
-    downReason.times >= MIN_LOOP_FAILURES &&
-    (now - downReason.since) / downReason.times <= MAX_LOOP_INTERVAL_MS
-  ) {
-    return failures.filter(isSameFailureAs(failures[0]))
-  }
-  const latest = Math.max(...failures.map(({ stateAt }) => stateAt))
-  return now - latest > LOOP_LATEST_MS ? [] : failures.filter(({ stateAt }) => now - stateAt <= LOOP_WITHIN_MS)
-}
-
-const isSameFailureAs = (latest: Task | undefined) => (task: Task) =>
-  latest !== undefined && createFailureKey(toObservedTask(task)) === createFailureKey(toObservedTask(latest))
-
-/** Finds services with too few running tasks, for reasons that the other checks do not cover. */
-function findBelowTarget(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const now = cluster.snapshot.takenAt
-  const { isBelowTarget, running, desired } = service
-  if (!isBelowTarget || (running > 0 && !service.slots.some(slot => isLastingReason(slot, now)))) return []
-  const isJobService = isJob(service.service)
-  const ended = service.slots.filter(hasEnded)
+/** Each service below its target has a finding. `isExplained`: it has one already, which names the reason. */
+function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: boolean): readonly CheckResult[] {
+  const { service, kind, isBelowTarget, running, desired } = entry
+  if (!isBelowTarget) return []
+  const broken = findBrokenSlots(entry, cluster.snapshot.takenAt)
+  const ended = broken.filter(({ downReason }) => downReason?.kind === 'ended')
+  if (isExplained && ended.length === 0) return []
   return [
     {
-      id: `short ${service.service.id}`,
+      id: `short ${service.id}`,
       kind: 'short',
-      severity: severityOf(service),
-      subjects: [serviceSubject(service)],
+      severity: rateShortage(entry),
+      subjects: [serviceSubject(entry)],
+      ...(broken.length === 0 && !lacksNewTasks(entry, cluster.snapshot.takenAt) && { phase: 'starting' }),
       running,
       desired,
-      isJob: isJobService,
-      cause: formatShortageCause(ended.length > 0 ? ended : service.slots, cluster),
+      serviceKind: kind,
+      cause: formatShortageCause(ended.length > 0 ? { service, slots: ended } : entry, cluster),
       lastTask: ended[0]?.tasks[0] ?? null,
-      spec: service.service,
+      spec: service,
     },
   ]
 }
 
-/** After a task has ended, it takes a moment until the next one runs. */
-function isLastingReason({ downReason }: Slot, now: number): boolean {
-  if (downReason === null) return false
-  return downReason.kind === 'no-task' || downReason.kind === 'on-down-node' || now - downReason.since >= LASTING_MS
+/** A job has no slots for the tasks that Swarm has not created. */
+function lacksNewTasks({ service, slots }: ClusterService, now: number): boolean {
+  if (slots.some(({ downReason }) => downReason !== null)) return false
+  const changedAt = slots.reduce((at, { tasks }) => Math.max(at, tasks[0]?.stateAt ?? 0), service.updatedAt)
+  return now - changedAt >= SLOW_STARTUP_MS
 }
 
-const LASTING_MS = 30_000
-
-function reportPausedUpdate(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const { id, update } = service.service
-  if (update?.state !== 'paused' && update?.state !== 'rollback_paused') return []
+function findMissingNodes(entry: ClusterService, { nodes, nodeById }: Cluster): readonly CheckResult[] {
+  if (!hasNoNode(entry)) return []
+  const { availableNodes, unavailableNodes, error } = evaluatePlacement(entry.service, nodes)
+  // Swarm needs a moment to create the tasks. A job that has run needs no node.
+  if (availableNodes.length > 0 || (entry.kind === 'job' && entry.slots.length > 0)) return []
   return [
     {
-      id: `update-paused ${id}`,
-      kind: 'update-paused',
+      id: `no-node ${entry.service.id}`,
+      kind: 'no-node',
       severity: 'degraded',
-      subjects: [serviceSubject(service)],
-      isRollback: update.state === 'rollback_paused',
-      message: explainStoppedUpdate(service, cluster),
+      subjects: [serviceSubject(entry)],
+      cause: error ?? explainMissingNodes(entry.service, nodeById) ?? 'all nodes are down, drained or paused',
+      hasMatchingNodes: unavailableNodes.length > 0,
     },
   ]
 }
 
-function reportStalledUpdate(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const stalled = findStalledUpdate(service, cluster)
-  if (stalled === null) return []
-  return [
-    {
-      id: `update-stalled ${service.service.id}`,
-      kind: 'update-stalled',
-      severity: findStalledUpdateSeverity(stalled),
-      subjects: [serviceSubject(service)],
-      ...stalled,
-    },
-  ]
+function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResult[] {
+  const subjects = findTroubledSlots(entry).flatMap(slot =>
+    slot.idleReason?.kind === 'next-run' && now - slot.idleReason.at >= OVERDUE_MS
+      ? [slotSubject(entry, slot, { since: slot.idleReason.at })]
+      : [],
+  )
+  const { id, name } = entry.service
+  return groupIntoFinding(subjects, {
+    id: `run-overdue ${id}`,
+    kind: 'run-overdue',
+    severity: 'degraded',
+    service: name,
+  })
 }
+
+/** Covers an election, and the time until all tasks are read again. */
+const OVERDUE_MS = 5 * 60_000
 
 export const SLOT_EXPLANATIONS = {
-  'crash-loop': finding => {
-    const { times, withinMs } = finding
-    const often = `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}`
-    return {
-      text: `${formatSubjects(finding.subjects, 'slot', 'keeps', `of ${finding.service} keep`)} failing: ${formatFailureReason(finding)}`,
-      why: `${capitaliseFirstLetter(often)}. It can count as running between two failures, so the service may look healthy`,
-    }
-  },
-  pending: ({ service, error, subjects }) => ({
-    text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${error || 'no node has been chosen yet'}`,
+  pending: ({ service, cause, subjects }) => ({
+    text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${cause || 'no node has been chosen yet'}`,
     why: "It waits for a node with enough room that fits its constraints, ports and limits. Swarm doesn't move other tasks to make room",
   }),
   'stuck-task': ({ spec, task, state, node, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}`,
     why: `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`,
   }),
-  short: finding => {
-    const { running, desired, isJob, cause } = finding
-    const notRestarted = explainNoRestart(finding)
-    return isJob
-      ? {
-          text: formatStuckJob(finding.subjects[0].name, cause),
-          why: `Fewer of its tasks are running than allowed, and some are not finished${notRestarted}`,
-        }
-      : {
-          text: formatBelowTarget(finding.subjects[0].name, { running, desired, cause }),
-          why: `${running === 0 ? 'The service is down' : 'The remaining replicas take all the load'}${notRestarted}`,
-        }
-  },
-  'update-paused': ({ isRollback, message, subjects: [first] }) => {
-    const what = isRollback ? 'rollback' : 'update'
-    return {
-      text: `The ${what} of ${first.name} is paused${message && `: ${message}`}`,
-      why: `Old and new versions run side by side until you resume ${isRollback ? 'the rollback' : 'or roll back'}`,
-    }
-  },
-  'update-stalled': (finding, now) => ({
-    text: formatStalledUpdate(finding.subjects[0].name, finding, now),
-    why: explainStalledUpdate(finding),
+  short: finding => ({
+    text: formatShortage(finding.subjects[0].name, { ...finding, kind: finding.serviceKind }),
+    why: `${explainShortage(finding)}${explainNoRestart(finding)}`,
+  }),
+  'no-node': ({ cause, subjects: [first] }) => ({
+    text: `${first.name} runs on no node: ${cause}`,
+    why: 'Swarm creates no tasks for a global service without a suitable node, so docker service ls shows 0/0 and no error',
+  }),
+  'run-overdue': ({ service, subjects }) => ({
+    text: `The next run of ${subjects.length === 1 ? subjects[0].name : service} is overdue`,
+    why: 'Its restart delay is over, but Swarm has not started the task',
   }),
 } satisfies Partial<Explanations>
+
+function explainShortage({ serviceKind, running }: FindingOf<'short'>): string {
+  if (serviceKind === 'job') return 'Fewer of its tasks are running than allowed, and some are not finished'
+  if (serviceKind !== 'server') return 'Its tasks are meant to end with exit code 0, and the last one has not'
+  return running === 0 ? 'The service is down' : 'The remaining replicas take all the load'
+}
 
 /** Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart) */
 function explainNoRestart({ lastTask, spec }: FindingOf<'short'>): string {
@@ -260,11 +182,4 @@ function explainNoRestart({ lastTask, spec }: FindingOf<'short'>): string {
   }
   const { maxAttempts } = settings.restart
   return maxAttempts === 0 ? '' : `. Swarm stopped restarting it after ${formatCount(maxAttempts, 'attempt')}`
-}
-
-function explainStalledUpdate({ cause, renewed, total }: StalledUpdate): string {
-  if (renewed >= total) return 'All tasks run the new version, but Swarm has not marked the update as completed'
-  return cause === ''
-    ? 'Old and new versions run side by side. Swarm can lose track of an update when the leader changes, a node is lost or another update follows at once'
-    : 'Swarm waits until this task runs or fails, without a time limit. The remaining slots keep their old tasks'
 }

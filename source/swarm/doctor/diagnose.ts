@@ -1,13 +1,22 @@
 import { memoize } from '../../basics/memoize.ts'
 import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { checkAgents } from './check-agents.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkFreeAddresses, checkImages, checkLocalData } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
-import { type CheckResult, type DiagnosisContext, type Finding, type FindingKind, groupIntoFinding } from './finding.ts'
+import { checkUpdateStates } from './check-updates.ts'
+import {
+  type CheckResult,
+  type DiagnosisContext,
+  type Finding,
+  type FindingKind,
+  groupIntoFinding,
+  SEVERITIES,
+} from './finding.ts'
 import type { Subject } from './subject.ts'
 
 export const EMPTY_CONTEXT: DiagnosisContext = {
@@ -18,8 +27,9 @@ export const EMPTY_CONTEXT: DiagnosisContext = {
 }
 
 /**
- * Returns all problems and risks of a swarm, the most severe first. Similar problems are one finding with many
- * subjects. Without a quorum or a list of nodes, the findings describe the last known state.
+ * Returns all problems and risks of a swarm, the most severe first. The dashboard, `status`, `watch` and reports have no
+ * rules of their own. Similar problems are one finding with many subjects.
+ * Without a quorum or a list of nodes, the findings describe the last known state.
  */
 export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CONTEXT): readonly Finding[] {
   const results: readonly CheckResult[] = [
@@ -28,11 +38,19 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
     ...checkFreeAddresses(context),
     ...checkHealth(cluster, context),
   ]
-  return results
-    .flatMap(result => separateMaintained(result, context))
-    .map(result => ({ ...result, id: result.id ?? result.kind }))
-    .toSorted(compareFindings)
+  return toFindings(results.flatMap(result => separateMaintained(result, context)))
 }
+
+/**
+ * Like `diagnose`, but without the checks that give only tips and need all services. `cluster` may therefore lack the
+ * services that are not troubled.
+ */
+export function diagnoseTroubles(cluster: Cluster): readonly Finding[] {
+  return toFindings([...TROUBLE_CHECKS.flatMap(check => check(cluster)), ...checkNodes(cluster, EMPTY_CONTEXT)])
+}
+
+const toFindings = (results: readonly CheckResult[]): readonly Finding[] =>
+  results.map(result => ({ ...result, id: result.id ?? result.kind })).toSorted(compareFindings)
 
 /** Nodes in maintenance are down on purpose, so they get their own finding with the name of the operator. */
 function separateMaintained(result: CheckResult, { maintainedBy }: DiagnosisContext): readonly CheckResult[] {
@@ -51,10 +69,14 @@ function separateMaintained(result: CheckResult, { maintainedBy }: DiagnosisCont
   ]
 }
 
+type Check = (cluster: Cluster) => readonly CheckResult[]
+
+/** These depend on the clock, and examine only the troubled services and the notable nodes. */
+const TROUBLE_CHECKS: readonly Check[] = [checkManagers, checkAgents, checkRootCa, checkSlots, checkUpdateStates]
+
 /** These checks need only the cluster, so their results are memoized. */
-const CLUSTER_CHECKS: readonly ((cluster: Cluster) => readonly CheckResult[])[] = [
-  // These depend on the clock, and examine only the troubled services and the notable nodes.
-  ...[checkManagers, checkRootCa, checkSlots, checkLocalData].map(check => memoize(check)),
+const CLUSTER_CHECKS: readonly Check[] = [
+  ...[...TROUBLE_CHECKS, checkLocalData].map(check => memoize(check)),
   ...[checkRedundancy, checkImages, checkNodeSetup].map(check => memoizeUntilChanged(check)),
 ]
 
@@ -70,8 +92,6 @@ function compareFindings(one: Finding, other: Finding): number {
   return SEVERITIES.indexOf(one.severity) - SEVERITIES.indexOf(other.severity) || RANKS[one.kind] - RANKS[other.kind]
 }
 
-const SEVERITIES: readonly Finding['severity'][] = ['critical', 'degraded', 'advice']
-
 /** The order of findings with equal severity: managers before services, risks before leftovers. */
 const RANKS: Readonly<Record<FindingKind, number>> = {
   'quorum-lost': 0,
@@ -84,10 +104,16 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'crash-loop': 6,
   pending: 7,
   'stuck-task': 7,
+  'no-node': 7,
+  'run-overdue': 7,
+  'update-blocked': 8,
+  'update-rolled-back': 8,
+  recovered: 8,
   'update-paused': 8,
   'update-stalled': 8,
   'node-down': 9,
   'agent-stuck': 10,
+  'agent-was-stuck': 10,
   'data-left': 10,
   'low-disk': 10,
   'no-tolerance': 11,

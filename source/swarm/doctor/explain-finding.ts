@@ -1,10 +1,13 @@
 import { formatCount } from '../../basics/text.ts'
+import { AGENT_EXPLANATIONS } from './check-agents.ts'
+import { FAILURE_EXPLANATIONS } from './check-failures.ts'
 import { HEALTH_EXPLANATIONS } from './check-health.ts'
 import { MANAGER_EXPLANATIONS } from './check-managers.ts'
 import { NODE_EXPLANATIONS } from './check-nodes.ts'
 import { REDUNDANCY_EXPLANATIONS } from './check-redundancy.ts'
 import { SERVICE_EXPLANATIONS } from './check-services.ts'
 import { SLOT_EXPLANATIONS } from './check-slots.ts'
+import { UPDATE_EXPLANATIONS } from './check-updates.ts'
 import type { Explanation, Explanations, Finding } from './finding.ts'
 import { formatAgeAndOperator, formatMinimumAge, type Subject } from './subject.ts'
 
@@ -18,8 +21,11 @@ export function explainFinding(finding: Finding, now: number): Explanation {
 const EXPLANATIONS: Explanations = {
   ...MANAGER_EXPLANATIONS,
   ...NODE_EXPLANATIONS,
+  ...AGENT_EXPLANATIONS,
   ...HEALTH_EXPLANATIONS,
   ...SLOT_EXPLANATIONS,
+  ...FAILURE_EXPLANATIONS,
+  ...UPDATE_EXPLANATIONS,
   ...SERVICE_EXPLANATIONS,
   ...REDUNDANCY_EXPLANATIONS,
 }
@@ -35,6 +41,8 @@ export function explainSubject({ kind }: Finding, subject: Subject, now: number)
     case 'node-paused':
     case 'pending':
     case 'stuck-task':
+    case 'update-blocked':
+    case 'run-overdue':
       return formatMinimumAge(subject, now)
     case 'drained-with-tasks':
       return `runs ${formatCount(count, 'task')}`
@@ -43,6 +51,7 @@ export function explainSubject({ kind }: Finding, subject: Subject, now: number)
     case 'all-on-one-node':
       return `all on ${detail}`
     case 'crash-loop':
+    case 'recovered':
       return formatCount(count, 'failure')
     case 'dead-counted':
       return `${formatCount(count, 'task')} of a dead node in ${detail}`

@@ -1,6 +1,8 @@
 import type { AddressUse } from '../cluster/address-use.ts'
-import type { StartupState, SwarmProblem } from '../cluster/cluster.ts'
+import type { ClusterService, StartupState } from '../cluster/cluster.ts'
 import type { MissingData } from '../cluster/local-data.ts'
+import type { ServiceKind } from '../cluster/service-kind.ts'
+import type { TaskEnd } from '../cluster/task-end.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
 import type { NodeHealth } from '../nodes/health.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -11,9 +13,23 @@ import type { Subject, Subjects } from './subject.ts'
 export type Finding = FindingData & {
   /** Unique in a diagnosis. The same finding has the same ID in the next reading. */
   readonly id: string
-  readonly severity: SwarmProblem['severity']
+  readonly severity: Severity
   readonly subjects: Subjects
+  /**
+   * The only differences between those who show problems. `starting`: tasks are missing, but start as usual. That counts
+   * for `status` and `watch`, but is not shown as a problem. `just-ended`: the problem is over and counts for nothing,
+   * but the dashboard keeps it for a while, so that it can be read.
+   */
+  readonly phase?: 'starting' | 'just-ended'
 }
+
+/** `advice` is a tip. It affects neither the verdict nor the exit code. */
+export type Severity = (typeof SEVERITIES)[number]
+/** The worst first. */
+export const SEVERITIES = ['critical', 'degraded', 'advice'] as const
+
+/** Whether the finding is a problem now, apart from tasks that start as usual. */
+export const isLastingProblem = ({ severity, phase }: Finding): boolean => severity !== 'advice' && phase !== 'starting'
 
 export type FindingKind = Finding['kind']
 export type FindingOf<Kind extends FindingKind> = Extract<Finding, { readonly kind: Kind }>
@@ -46,6 +62,8 @@ type FindingData =
   | { readonly kind: 'manager-moved'; readonly listed: string; readonly own: string }
   /** `docker info` on the node probably shows `Swarm: error`: the node rejects tasks on overlay networks. */
   | { readonly kind: 'agent-stuck' }
+  /** The node did so until `lastAt`. The tasks run elsewhere, so nothing shows whether it still would. */
+  | { readonly kind: 'agent-was-stuck'; readonly lastAt: number }
   /** The root CA, which signs the certificates of all nodes, expires soon or has expired. */
   | { readonly kind: 'root-ends'; readonly expiresAt: number; readonly remainingMs: number }
   | {
@@ -53,13 +71,25 @@ type FindingData =
       readonly service: string
       readonly times: number
       readonly withinMs: number
-      readonly error: string
-      readonly exitCode: number | null
+      readonly end: TaskEnd
       /** The task that failed last. */
       readonly task: Task
       readonly spec: Service
     }
-  | { readonly kind: 'pending'; readonly service: string; readonly error: string }
+  /** Slots that run again after failures. `end`: of the last failure. `since`: from when all of them run. */
+  | {
+      readonly kind: 'recovered'
+      readonly service: string
+      readonly times: number
+      readonly end: TaskEnd
+      readonly since: number
+    }
+  /** `cause`: the scheduler's error, or the constraint that explains it; `''` without an error. */
+  | { readonly kind: 'pending'; readonly service: string; readonly cause: string }
+  /** A global service without tasks. `hasMatchingNodes`: some nodes meet its constraints, but take no tasks. */
+  | { readonly kind: 'no-node'; readonly cause: string; readonly hasMatchingNodes: boolean }
+  /** Slots of a timer whose next run has not begun. */
+  | { readonly kind: 'run-overdue'; readonly service: string }
   /** Tasks that stay in a state before Running. `task`: one of them. `node`: its name, or `its node` for several. */
   | {
       readonly kind: 'stuck-task'
@@ -73,12 +103,16 @@ type FindingData =
       readonly kind: 'short'
       readonly running: number
       readonly desired: number
-      readonly isJob: boolean
+      readonly serviceKind: ServiceKind
       readonly cause: string
       readonly lastTask: Task | null
       readonly spec: Service
     }
   | { readonly kind: 'update-paused'; readonly isRollback: boolean; readonly message: string }
+  /** Slots whose old task runs while no node accepts the new one. */
+  | { readonly kind: 'update-blocked'; readonly service: string; readonly cause: string }
+  /** Swarm is rolling back a failed update, or has just done so. */
+  | { readonly kind: 'update-rolled-back'; readonly message: string; readonly isDone: boolean }
   | ({ readonly kind: 'update-stalled' } & StalledUpdate)
   /** Slots of one service that do not run on the node with their data. `missing`: in the order of the subjects. */
   | { readonly kind: 'data-left'; readonly service: string; readonly missing: readonly [MissingData, ...MissingData[]] }
@@ -116,7 +150,7 @@ type FindingData =
   | { readonly kind: 'few-addresses'; readonly isFull: boolean }
 
 /** A finding as a check returns it. `id` is needed only if a diagnosis can have several findings of this kind. */
-export type CheckResult = FindingData & Pick<Finding, 'severity' | 'subjects'> & { readonly id?: string }
+export type CheckResult = FindingData & Pick<Finding, 'severity' | 'subjects' | 'phase'> & { readonly id?: string }
 
 /** Returns one finding about all subjects, or no finding if there are no subjects. */
 export function groupIntoFinding<const F>(
@@ -149,3 +183,7 @@ export type DiagnosisContext = {
   /** By node ID. Only nodes whose own engine was read. */
   readonly health: ReadonlyMap<string, NodeHealth>
 }
+
+/** A service without a running task is critical, if it is meant to keep running. */
+export const rateShortage = ({ kind, running, isBelowTarget }: ClusterService): Severity =>
+  isBelowTarget && running === 0 && kind === 'server' ? 'critical' : 'degraded'

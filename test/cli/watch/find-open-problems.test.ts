@@ -71,7 +71,7 @@ test('an update that replaces tasks is not reported until a task has an error', 
 
 test('tips are not reported', () => {
   const { changes, read } = watch()
-  read(60, { nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state: 'unknown' })] })
+  read(60, { nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', availability: 'drain' })] })
   assert.deepEqual(changes, [])
 })
 

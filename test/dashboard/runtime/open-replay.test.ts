@@ -7,7 +7,7 @@ import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
 import { NOW, SECOND } from '../../helpers/api-builders.ts'
 import { atEnd } from '../../helpers/at-end.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { verdictOf, wellReading } from '../../helpers/cluster-builders.ts'
 import { folderWith, textOf } from '../../helpers/recording-builders.ts'
 import { RecordingLines } from '../../helpers/recording-lines.ts'
 
@@ -69,7 +69,7 @@ describe('the replay of a recording', () => {
 
   test('ends in the last recorded state, which has no reading if the quorum was lost', async context => {
     const last = stateAtReplayEnd(OPTIONS, await openText(context, textOf(recordTwoReadings().lines)))
-    assert.deepEqual([last.now, last.swarm.reading?.cluster.verdict], [NOW + SECOND, 'healthy'])
+    assert.deepEqual([last.now, last.swarm.reading && verdictOf(last.swarm.reading.cluster)], [NOW + SECOND, 'healthy'])
     const withoutQuorum = recordTwoReadings()
       .pass(SECOND)
       .stand({ kind: 'no-leader', phase: 'no-quorum', since: NOW + SECOND })

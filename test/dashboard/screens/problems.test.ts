@@ -136,7 +136,12 @@ for (const [scenario, seconds, expected] of [
   [
     'two-zones',
     70,
-    [/^db 4\d s no suitable node/, /^b-manager1 \d+ s manager is down/, /^b-worker1 \d+ s node is down/, /^b-worker2 /],
+    [
+      /^db 4\d s no available node meets node.labels.zone == b/,
+      /^b-manager1 \d+ s manager is down/,
+      /^b-worker1 \d+ s node is down/,
+      /^b-worker2 /,
+    ],
   ],
   ['full-disk', 150, [/^node4 2 min\+ low on disk: 1.9 GiB free/]],
 ] as const) {

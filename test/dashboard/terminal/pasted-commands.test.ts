@@ -16,7 +16,7 @@ import { formatKeepOnNodeCommand } from '../../../source/operations/changes/dock
 import { formatDockerCommand, type Operation, type OperationKind } from '../../../source/operations/operation.ts'
 import { askBeforeFault } from '../../../source/operations/questions/quorum-questions.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
-import { diagnoseWithMaintenance } from '../../../source/operations/remedies/report-advice.ts'
+import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
 import { planRecovery } from '../../../source/swarm/cluster/recovery.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'

@@ -56,9 +56,11 @@ describe('an update has converged', () => {
     assert.equal(follow(null, [newTask(1), newTask(2)]).kind, 'converged')
   })
 
-  test('when a new task is complete and is not restarted', () => {
-    const complete = newTask(2, { state: 'complete', desired: 'shutdown', exitCode: 0 })
-    assert.equal(follow('completed', [newTask(1), complete], { restartCondition: 'on-failure' }).kind, 'converged')
+  test('when the new task of a one-shot service is complete, but not that of a server', () => {
+    const complete = newTask(1, { state: 'complete', desired: 'shutdown', exitCode: 0 })
+    const restartCondition = 'on-failure'
+    assert.equal(follow('completed', [complete], { restartCondition, replicas: 1 }).kind, 'converged')
+    assert.equal(follow('completed', [complete, newTask(2)], { restartCondition }).kind, 'failed')
   })
 
   test('when only paused nodes have an old task of a global service', () => {

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { reportAdvice } from '../../../source/operations/remedies/report-advice.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, timeAgo } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { clusterOf, reportAdvice } from '../../helpers/cluster-builders.ts'
 import { listRemedies } from './list-remedies.ts'
 
 const three = ['m1', 'm2', 'm3'].map((name, index) => apiManager(name, { isLeader: index === 0 }))
@@ -33,13 +32,16 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
       force,
     ],
   )
-  assert.deepEqual(adviceFor({ restartCondition: 'none' }, { state: 'complete', exitCode: 0 }), [
-    'short',
-    'web: 0 of 1 running; web.1 is not restarted: Complete, exit code 0',
-    "The service is down. Swarm doesn't restart it: the restart condition is none",
-    'To run it again, force an update',
-    force,
-  ])
+  assert.deepEqual(
+    adviceFor({ restartCondition: 'none', ports: [{ PublishedPort: 80 }] }, { state: 'complete', exitCode: 0 }),
+    [
+      'short',
+      'web: 0 of 1 running; web.1 is not restarted: Complete, exit code 0',
+      "The service is down. Swarm doesn't restart it: the restart condition is none",
+      'Start it, and restart it after every exit',
+      'docker service update --restart-condition any web',
+    ],
+  )
 })
 
 test('a paused update is rolled back rather than resumed', () => {

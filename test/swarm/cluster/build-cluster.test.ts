@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { Slot } from '../../../source/swarm/cluster/cluster.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, MINUTE, SECOND } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, serviceNamed, wellReading } from '../../helpers/cluster-builders.ts'
+import { clusterOf, nodeNamed, serviceNamed, verdictOf, wellReading } from '../../helpers/cluster-builders.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 
@@ -19,7 +19,7 @@ const summary = (slots: readonly Slot[]) =>
 
 test('every slot of a healthy service runs and has no down reason', () => {
   const cluster = clusterOf(wellReading)
-  assert.equal(cluster.verdict, 'healthy')
+  assert.equal(verdictOf(cluster), 'healthy')
   assert.deepEqual([cluster.running, cluster.desired], [3, 3])
   assert.deepEqual(summary(serviceNamed(cluster, 'api').slots), [
     ['api.1', true, null],
@@ -384,7 +384,7 @@ test('a thousand nodes and ten thousand tasks are linked correctly', () => {
     ),
   )
   const cluster = clusterOf({ nodes: [apiManager('m1', { isLeader: true }), ...nodes], services, tasks })
-  assert.deepEqual([cluster.running, cluster.desired, cluster.verdict], [10_000, 10_000, 'healthy'])
+  assert.deepEqual([cluster.running, cluster.desired, verdictOf(cluster)], [10_000, 10_000, 'healthy'])
   assert.equal(nodeNamed(cluster, 'w999').tasks.length, 10)
 })
 

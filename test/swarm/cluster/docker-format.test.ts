@@ -30,7 +30,7 @@ test('REPLICAS shows running replicas, or the numbers of docker service ls for a
     [job, '2/2 (3/5 completed)'],
     [{ mode: { GlobalJob: {} }, status: [0, 1, 3] }, '0/1 (3/4 completed)'],
   ]
-  for (const [overrides, text] of cases) assert.equal(formatReplicas(serviceWith(overrides, tasks)), text)
+  for (const [overrides, text] of cases) assert.equal(formatReplicas(serviceWith(overrides, tasks), 0), text)
 })
 
 test('PORTS has the format of docker service ls', () => {

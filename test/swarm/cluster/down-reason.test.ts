@@ -2,11 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { DownReason } from '../../../source/swarm/cluster/cluster.ts'
-import {
-  explainDownReason,
-  explainExitCode,
-  findDownReasonFromHistory,
-} from '../../../source/swarm/cluster/down-reason.ts'
+import { explainDownReason, findDownReasonFromHistory } from '../../../source/swarm/cluster/down-reason.ts'
+import { explainExitCode } from '../../../source/swarm/cluster/task-end.ts'
 import { readTask } from '../../../source/swarm/snapshot/task.ts'
 import {
   apiManager,
@@ -166,8 +163,9 @@ test('failures that Swarm has already deleted are counted too', () => {
   }
   const slot = slotWith(live, ...(last === undefined ? [] : [last]))
   const remembered = [...slot.tasks, ...deleted.map(readTask)]
+  const owner = serviceNamed(clusterOf({ services: [apiService({ name: 'api' })] }), 'api')
   const timesIn = (found: DownReason | null) => (found?.kind === 'failing' ? found.times : found)
-  assert.deepEqual([timesIn(slot.downReason), timesIn(findDownReasonFromHistory(slot, remembered))], [1, 3])
+  assert.deepEqual([timesIn(slot.downReason), timesIn(findDownReasonFromHistory(slot, remembered, owner))], [1, 3])
   const running = slotWith(task('running'))
-  assert.equal(findDownReasonFromHistory(running, remembered), null)
+  assert.equal(findDownReasonFromHistory(running, remembered, owner), null)
 })

@@ -233,9 +233,16 @@ test('started, stopped and completed tasks are grouped by service', () => {
     eventsBetween(running, both({ state: 'shutdown', stateAgoMs: SECOND })),
     groupEvent('tasks-stopped', NOW - SECOND),
   )
+  const completed = both({ state: 'complete', stateAgoMs: SECOND })
+  const services = [apiService({ name: 'api', mode: { ReplicatedJob: { MaxConcurrent: 2 } } })]
   assert.deepEqual(
-    eventsBetween(running, both({ state: 'complete', stateAgoMs: SECOND })),
+    eventsBetween({ ...running, services }, { ...completed, services }),
     groupEvent('tasks-finished', NOW - SECOND),
+  )
+  // The tasks of a server must not end.
+  assert.deepEqual(
+    eventsBetween(running, completed).map(({ kind }) => kind),
+    ['task-ended', 'task-ended'],
   )
   assert.deepEqual(eventsBetween(running, running), [])
 })

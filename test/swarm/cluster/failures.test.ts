@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import {
-  formatFailureReason,
-  formatFailureTiming,
-  groupFailures,
-  normaliseError,
-} from '../../../source/swarm/cluster/failures.ts'
+import { formatFailureTiming, groupFailures, normaliseError } from '../../../source/swarm/cluster/failures.ts'
+import { formatFailureReason } from '../../../source/swarm/cluster/task-end.ts'
 import { type ObservedTask, toObservedTask } from '../../../source/swarm/cluster/task-life.ts'
 import { apiTask, MINUTE, NOW, SECOND } from '../../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { reportAdvice } from '../../../source/operations/remedies/report-advice.ts'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { findStalledUpdate } from '../../../source/swarm/cluster/updates.ts'
 import { createStatusReport } from '../../../source/swarm/status-report.ts'
 import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND, timeAgo } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/cluster-builders.ts'
 import { MOCK_CASES } from '../../mock-cases/cases.ts'
 import { clusterOfCase } from '../../mock-cases/mock-case.ts'
 
@@ -16,9 +15,9 @@ const nodes = [apiManager('m1', { isLeader: true }), apiManager('m2'), apiManage
 test('an update without progress for three days is a problem, and the doctor says the same', () => {
   const cluster = clusterOfCase(MOCK_CASES['stalled-update'])
   const text = 'The update of shop has made no progress for 3 days: 1 of 4 tasks replaced'
-  assert.equal(cluster.verdict, 'degraded')
+  assert.equal(verdictOf(cluster), 'degraded')
   assert.deepEqual(
-    cluster.problems.map(problem => problem.text),
+    problemsIn(cluster).map(problem => problem.text),
     [text],
   )
   const advice = reportAdvice(cluster).find(({ kind }) => kind === 'update-stalled')
@@ -37,13 +36,16 @@ test('the tasks of a service are searched once per reading, not once per frame',
 test('the JSON text does not contain the duration', () => {
   const cluster = clusterOfCase(MOCK_CASES['stalled-update'])
   const source = { kind: 'engine', name: 'test' } as const
-  assert.deepEqual(createStatusReport({ cluster, source, time: '', advice: [] }).problems, [
-    {
-      severity: 'degraded',
-      object: 'service shop',
-      text: 'The update of shop has made no progress: 1 of 4 tasks replaced',
-    },
-  ])
+  assert.deepEqual(
+    createStatusReport({ cluster, problems: problemsIn(cluster), source, time: '', advice: [] }).problems,
+    [
+      {
+        severity: 'degraded',
+        object: 'service shop',
+        text: 'The update of shop has made no progress: 1 of 4 tasks replaced',
+      },
+    ],
+  )
 })
 
 type Case = {
@@ -81,7 +83,9 @@ function problemsOf({ agoMs, state = 'updating', spec = {}, task = {}, others }:
       ...(others ?? [apiTask({ service: 'web', slot: 2, node: 'w1', image: 'web:1', createdAgoMs: 2 * DAY })]),
     ],
   })
-  return cluster.problems.filter(({ text }) => text.includes('no progress')).map(({ text }) => text)
+  return problemsIn(cluster)
+    .filter(({ text }) => text.includes('no progress'))
+    .map(({ text }) => text)
 }
 
 describe('slow updates are not a problem', () => {
@@ -135,9 +139,9 @@ test('an update that has replaced all tasks does not change the verdict', () => 
   const tasks = [1, 2].map(slot => apiTask({ service: 'web', slot, node: 'w1', createdAgoMs: DAY - SECOND }))
   const service = apiService({ name: 'web', replicas: 2, update: { State: 'updating', StartedAt: timeAgo(DAY) } })
   const cluster = clusterOf({ nodes, services: [{ ...service, UpdatedAt: timeAgo(DAY) }], tasks })
-  assert.equal(cluster.verdict, 'healthy')
+  assert.equal(verdictOf(cluster), 'healthy')
   assert.deepEqual(
-    cluster.problems.map(({ severity, text }) => `${severity}: ${text}`),
+    problemsIn(cluster).map(({ severity, text }) => `${severity}: ${text}`),
     ['advice: The update of web has made no progress for 24 hours: 2 of 2 tasks replaced'],
   )
 })

@@ -29,8 +29,8 @@ type ReadingFields = Partial<ApiReading>
 /** The findings as text, such as `single-replica: web api`. */
 function findingsIn(fields: ReadingFields, known?: DiagnosisContext): readonly string[] {
   return diagnose(clusterOf(fields), known).map(
-    ({ kind, severity, subjects }) =>
-      `${severity === 'advice' ? '' : `${severity} `}${kind}: ${subjects.map(({ name }) => name).join(' ')}`,
+    ({ kind, severity, subjects, phase }) =>
+      `${severity === 'advice' ? '' : `${severity} `}${kind}: ${subjects.map(({ name }) => name).join(' ')}${phase ? ` (${phase})` : ''}`,
   )
 }
 
@@ -209,7 +209,7 @@ describe('slots that do not run', () => {
 
   const cases: readonly (readonly [string, ReadingFields, readonly string[]])[] = [
     ['no node can run the task', web([pending(1, 'no suitable node')]), ['degraded pending: web.1']],
-    ['pending for a second', web([pending(1, '', SECOND)]), []],
+    ['pending for a second', web([pending(1, '', SECOND)]), ['degraded short: web (starting)']],
     ['pending for two minutes without an error', web([pending(1, '', 2 * MINUTE)]), ['degraded pending: web.1']],
     [
       'slots with the same error share a finding',
@@ -221,9 +221,17 @@ describe('slots that do not run', () => {
       web([running, failed(10 * SECOND), failed(30 * SECOND), failed(50 * SECOND)]),
       ['degraded crash-loop: web.1'],
     ],
-    ['two failures are no crash loop', web([running, failed(10 * SECOND), failed(30 * SECOND)]), []],
+    [
+      'two failures are no crash loop',
+      web([running, failed(10 * SECOND), failed(30 * SECOND)]),
+      ['recovered: web.1 (just-ended)'],
+    ],
     ['the last failure is not recent', web([running, failed(6 * MINUTE), failed(7 * MINUTE), failed(8 * MINUTE)]), []],
-    ['the failures are hours apart', web([running, failed(10 * SECOND), failed(5 * HOUR), failed(9 * HOUR)]), []],
+    [
+      'the failures are hours apart',
+      web([running, failed(10 * SECOND), failed(5 * HOUR), failed(9 * HOUR)]),
+      ['recovered: web.1 (just-ended)'],
+    ],
     [
       'failures of an earlier image do not count',
       web([running, ...[10, 20, 30].map(ago => failed(ago * SECOND, { image: 'web:0' }))]),
@@ -235,7 +243,7 @@ describe('slots that do not run', () => {
       ['critical pending: web.1 web.2'],
     ],
     ['a slot without a task', web([]), ['degraded short: web']],
-    ['a task that failed a moment ago', web([failed(SECOND, { desired: 'running' })]), []],
+    ['a task that failed a moment ago', web([failed(SECOND, { desired: 'running' })]), ['degraded short: web']],
     [
       'a paused update',
       web([running], { update: { State: 'paused', Message: 'why' } }),
@@ -300,7 +308,7 @@ describe('nodes', () => {
     [
       'a machine that joined again has an old node',
       swarm(apiNode({ name: 'w1', id: 'old', state: 'down' }), apiNode({ name: 'w1', id: 'new' })),
-      ['dead-double: w1#old'],
+      ['degraded dead-double: w1#old'],
     ],
     [
       'two nodes with the same hostname, and both are Ready',

@@ -8,6 +8,7 @@ import { findSwarmEvents } from '../../../source/swarm/cluster/events.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { createStatusReport } from '../../../source/swarm/status-report.ts'
 import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW } from '../../helpers/api-builders.ts'
+import { problemsIn } from '../../helpers/cluster-builders.ts'
 
 /** Creates a reading with answers that an engine would not send. */
 const invalidReading = (parts: object) => ({ ...apiReading(), ...parts }) as unknown as ApiReading
@@ -175,7 +176,13 @@ test('no answer makes the snapshot or the functions that use it throw', () => {
       if (before === undefined || after === undefined) return
       findSwarmEvents(before, after)
       JSON.stringify(
-        createStatusReport({ cluster: after, source: { kind: 'engine', name: 'x' }, time: '', advice: [] }),
+        createStatusReport({
+          cluster: after,
+          problems: problemsIn(after),
+          source: { kind: 'engine', name: 'x' },
+          time: '',
+          advice: [],
+        }),
       )
       const whys = after.services.flatMap(({ slots }) =>
         slots.flatMap(({ downReason }) => (downReason === null ? [] : [downReason])),

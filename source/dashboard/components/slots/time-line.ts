@@ -1,6 +1,8 @@
 import { memoize } from '../../../basics/memoize.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
 import type { ObservedTask, TaskPhase } from '../../../swarm/cluster/task-life.ts'
-import { findTaskEnd, findTaskPhases, hasFailedOrWasLost } from '../../../swarm/cluster/task-life.ts'
+import { findTaskEnd, findTaskPhases } from '../../../swarm/cluster/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { TimeScale } from './time-scale.ts'
@@ -27,12 +29,18 @@ export type TaskLife = ObservedTask & {
 }
 
 /** The activity of a slot in each cell, oldest first. `tasks`: all observed tasks of the slot. */
-export function drawTimeLine(tasks: readonly ObservedTask[], scale: TimeScale): readonly TimeLineCell[] {
+export function drawTimeLine(
+  tasks: readonly ObservedTask[],
+  scale: TimeScale,
+  { kind, runDelayMs }: TaskOwner,
+): readonly TimeLineCell[] {
   const start = scaleStart(scale)
   // The clock of a node can be ahead, so later times count as the last cell.
   const cellAt = (at: number) => Math.min(scale.cells - 1, Math.floor((at - start) / scale.cellMs))
   const cells: TimeLineCell[] = Array<TimeLineCell>(scale.cells).fill(EMPTY)
-  const lives = findLives(tasks).filter(({ phases, task }) => Math.max(phases.at(-1)?.to ?? 0, task.stateAt) > start)
+  const lives = findLives(tasks)
+    .map(life => withRunDelay(life, runDelayMs))
+    .filter(({ phases, task }) => Math.max(phases.at(-1)?.to ?? 0, task.stateAt) > start)
   for (const life of lives) {
     for (const { doing, from, to } of life.phases) {
       const cell = { moment: doing, life, failures: 0 }
@@ -50,7 +58,7 @@ export function drawTimeLine(tasks: readonly ObservedTask[], scale: TimeScale): 
     }
   }
   for (const life of lives) {
-    const end = findEndMoment(life)
+    const end = findEndMoment(life, kind)
     if (end !== null) mark(cellAt(findTaskEnd(life, null)), end, life)
   }
   for (const { life, doing, from } of findWaits(lives)) {
@@ -61,16 +69,32 @@ export function drawTimeLine(tasks: readonly ObservedTask[], scale: TimeScale): 
   return cells
 }
 
+/** `runDelayMs`: the time between two runs of a timer; 0 for other services. */
+export type TaskOwner = { readonly kind: ServiceKind; readonly runDelayMs: number }
+
+/** An unobserved task counts as running from its creation. The task of a timer first waits for the restart delay. */
+function withRunDelay(life: TaskLife, delayMs: number): TaskLife {
+  const { task, earlierStates, phases } = life
+  const startsAt = task.createdAt + delayMs
+  const hasWaited = task.stateAt >= startsAt || task.state === 'shutdown'
+  if (delayMs === 0 || !hasWaited || earlierStates.some(({ state }) => state === 'running')) return life
+  const waiting = { doing: 'waiting', from: task.createdAt, to: Math.min(startsAt, task.stateAt) } as const
+  const later = phases.flatMap(phase =>
+    phase.to > waiting.to ? { ...phase, from: Math.max(phase.from, waiting.to) } : [],
+  )
+  return { ...life, phases: [waiting, ...later] }
+}
+
 const EMPTY: TimeLineCell = { moment: 'nothing', life: null, failures: 0 }
 
 /** The later activity is shown if a cell has several. In a start-first update, the old task runs while the new one starts. */
 const PRIORITY: readonly TimeLineMoment[] = ['nothing', 'waiting', 'starting', 'running', 'lost']
 
-function findEndMoment({ task, nodeLostAt, removedAt, isLast }: TaskLife): TimeLineMoment | null {
+function findEndMoment({ task, nodeLostAt, removedAt, isLast }: TaskLife, kind: ServiceKind): TimeLineMoment | null {
   // A task on a lost node is reported as failed when the node comes back. Its slot has a new task by then.
   if (nodeLostAt !== null) return null
   if (!isTerminal(task.state)) return isLast && removedAt !== null ? 'stopped' : null
-  if (hasFailedOrWasLost(task)) return 'failed'
+  if (countsAsFailure(task, kind)) return 'failed'
   return task.state === 'complete' ? 'done' : isLast ? 'stopped' : null
 }
 

@@ -174,7 +174,9 @@ export function updateLook(state: UpdateState, problem: UpdateDescription['probl
 
 /** For a slot that is not running. */
 export const downReasonLook = (why: NonNullable<Slot['downReason']>): Look =>
-  why.kind === 'failing' || why.kind === 'on-down-node' ? DANGER : WARNING
+  why.kind === 'failing' || why.kind === 'on-down-node' || (why.kind === 'ended' && why.state !== 'shutdown')
+    ? DANGER
+    : WARNING
 
 export const borderLook = (isFocused: boolean): Look => (isFocused ? KEY : FAINT)
 export const titleLook = (isFocused: boolean): Look => (isFocused ? KEY : STRONG)

@@ -59,12 +59,14 @@ export function onReadingProgress(state: State, requestId: number): Step {
 }
 
 /** The swarm has no leader, or the host cannot serve. */
-export function onReadingFailed(state: State, requestId: number, problem: EngineProblem): Step {
-  if (state.swarm.polling.inFlight?.requestId !== requestId) return stay(state)
+export function onReadingFailed(state: State, requestId: number, problem: EngineProblem, waitedMs = 0): Step {
+  const { inFlight } = state.swarm.polling
+  if (inFlight?.requestId !== requestId) return stay(state)
   const idle = withPolling(noteLock(state, state.swarm.polling.host, problem), { inFlight: null })
   if (problem.kind !== 'no-leader') return failOver(idle, problem)
   const delayMs = Math.max(1000, Math.min(state.settings.intervalMs, MAX_LEADERLESS_INTERVAL_MS))
-  return stay(withPolling(markLeaderless(idle, problem), { nextReadingAt: state.now + delayMs }))
+  const marked = markLeaderless(idle, (inFlight.earlierSilenceMs ?? 0) + waitedMs, problem)
+  return stay(withPolling(marked, { nextReadingAt: state.now + delayMs }))
 }
 
 /**
@@ -84,7 +86,7 @@ export function onPingAnswered(state: State, requestId: number): Step {
   }
   const answered = withPolling(state, { inFlight: { ...inFlight, ping: 'answered', pingAt: state.now } })
   if (inFlight.hasData) return stay(answered)
-  const leaderless = markLeaderless(answered)
+  const leaderless = markLeaderless(answered, (inFlight.earlierSilenceMs ?? 0) + state.now - inFlight.lastDataAt)
   if (!isEngineHanging(leaderless)) return stay(leaderless)
   // After a failure, this may be the first reading from another host, which gets its full time.
   if (link.kind === 'failed') return stay(withPolling(answered, { leaderless: leaderless.swarm.polling.leaderless }))
@@ -180,7 +182,10 @@ export function followUpIfLate(state: State): Step {
   }
   if (inFlight.ping === 'not-yet') return sendPing(state, inFlight)
   const isHanging = !inFlight.hasData && isEngineHanging(state)
-  return andThen(abandonReading(state), rest => (isHanging ? failOver(rest, HANGING_ENGINE) : startReading(rest)))
+  const earlierSilenceMs = state.now - inFlight.lastDataAt
+  return andThen(abandonReading(state), rest =>
+    isHanging ? failOver(rest, HANGING_ENGINE) : startReading(rest, { earlierSilenceMs }),
+  )
 }
 
 /** Marks a host that had little time to answer. It may only be slow, and gets more time on its second try. */
@@ -204,7 +209,7 @@ export function readIfDue(state: State): Step {
   return inFlight === null && state.now >= nextReadingAt ? startReading(state) : stay(state)
 }
 
-function startReading(state: State, { followsPing } = { followsPing: false }): Step {
+function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 } = {}): Step {
   const requestId = state.swarm.polling.lastRequestId + 1
   const { host } = state.swarm.polling
   const tasksOfServices = servicesToRead(state)
@@ -219,6 +224,7 @@ function startReading(state: State, { followsPing } = { followsPing: false }): S
       lastDataAt: state.now,
       hasData: false,
       followsPing,
+      earlierSilenceMs,
       ping: 'not-yet',
       pingAt: state.now,
     },
@@ -269,10 +275,17 @@ export function stopWatching(state: State): Step {
   return { state: stopped, effects: [{ kind: 'unwatch' }] }
 }
 
-/** `problem`: omitted if no engine reported the missing leader, and only the silence of an engine shows it. */
-function markLeaderless(state: State, problem?: EngineProblem & { readonly kind: 'no-leader' }): State {
+/**
+ * `waitedMs`: how long calls have been without an answer. `problem`: omitted if no engine reported the missing leader,
+ * and only the silence of an engine shows it.
+ */
+function markLeaderless(
+  state: State,
+  waitedMs: number,
+  problem?: EngineProblem & { readonly kind: 'no-leader' },
+): State {
   const previous = state.swarm.polling.leaderless
-  const leaderless = addLeaderlessSign(state, problem !== undefined)
+  const leaderless = addLeaderlessSign(state, { isReported: problem !== undefined, waitedMs })
   const phase = judgeLeaderlessPhase(withPolling(state, { leaderless }))
   const marked = withPolling(withoutEarlyReading(state), {
     leaderless: { ...leaderless, phase },

@@ -56,7 +56,7 @@ const findChangingIds = memoize((services: readonly ClusterService[]): readonly 
  * The manager's own count of running tasks is part of every reading. It differs from the known tasks after a change.
  */
 const isChanging = memoize(({ service, slots, isBelowTarget }: ClusterService): boolean => {
-  if (isBelowTarget || isUpdateRunning(service)) return true
+  if (isBelowTarget || isUpdateRunning(service) || slots.some(({ downReason }) => downReason !== null)) return true
   const knownCount = slots.reduce((sum, { tasks }) => sum + tasks.filter(({ state }) => state === 'running').length, 0)
   return knownCount !== service.status?.running
 })

@@ -1,6 +1,7 @@
 import { formatList } from '../../../basics/name-lists.ts'
 import { findCommandServices } from '../../../operations/commands/follow-services.ts'
 import { type Consequence, warning } from '../../../operations/consequences/consequence.ts'
+import { CATCH_UP_MS } from '../../../operations/progress/review-failure.ts'
 import type { RollBack } from '../../../operations/roll-back.ts'
 import { createSequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -38,9 +39,6 @@ export function dropRevertedDeploy(state: State): Step {
   const isReverted = listRollbacks(failedCommand, reading.cluster).length === 0
   return stay(isReverted ? withOperations(state, { failedCommand: null }) : state)
 }
-
-/** The first readings after a failure may have begun before the last change of the command. */
-const CATCH_UP_MS = 10_000
 
 function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {
   const { failedCommand } = operations

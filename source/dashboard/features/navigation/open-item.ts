@@ -1,4 +1,3 @@
-import { hasFailed } from '../../../swarm/cluster/task-life.ts'
 import { DOCTOR } from '../../screens/doctor/doctor.tsx'
 import { findSelectedRow } from '../../screens/panels/rows.ts'
 import { NO_LEADER_ID } from '../../screens/problems/problem-list.ts'
@@ -41,13 +40,7 @@ function explainSelectedProblem(state: State): State {
   }
   const explained = problem.kind === 'service' ? openWhy(state) : state
   if (hasOtherScreen(state, explained)) return explained
-  const { findings: [finding] = [], slots: [slot] = [] } = problemsOf(state).get(problem.id) ?? {}
-  // The slot runs again, so the task that failed is selected.
-  const failed = slot?.tasks.find(hasFailed)
-  if (slot !== undefined && failed !== undefined) {
-    const screen = screenOf({ kind: 'slot', serviceId: problem.id, slot: slot.key })
-    return push(state, screen, { focus: 'tasks', selection: { tasks: failed.id } })
-  }
+  const { findings: [finding] = [] } = problemsOf(state).get(problem.id) ?? {}
   if (finding === undefined) return push(state, screenOf({ kind: 'service', id: problem.id }))
   return push(state, { kind: 'doctor' }, { selection: { doctor: finding.id }, filter: NO_FILTER })
 }

@@ -1,12 +1,20 @@
+import { memoize } from '../../../basics/memoize.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { explainDockerCounts } from '../../../swarm/cluster/docker-format.ts'
 import { findReplacementBlocker } from '../../../swarm/cluster/down-reason.ts'
 import { findMissingData } from '../../../swarm/cluster/local-data.ts'
+import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot, hasFailedOrWasLost, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
+import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import type { Finding } from '../../../swarm/doctor/finding.ts'
+import { isLastingProblem } from '../../../swarm/doctor/finding.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
+import { diagnosisOf } from '../../screens/doctor/diagnosis.ts'
+import { formatProblem } from '../../screens/problems/explain-problem.ts'
+import { problemsOf } from '../../screens/problems/problems.ts'
 import { selectedId, selectedRow } from '../../screens/registry.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
@@ -131,27 +139,43 @@ function openWorstSlot(
   const stopped = isIncluded === ANY_SLOT ? openStoppedUpdate(state, services) : null
   if (stopped !== null) return stopped
   for (const { service, slots } of services) {
-    const slot = findHiddenProblem(slots.filter(isIncluded), state)
+    const slot = findHiddenProblem(service.id, slots.filter(isIncluded), state)
     if (slot !== null) return openSlot(state, service.id, slot.key)
   }
+  if (isIncluded !== ANY_SLOT) return notify(state, 'info', healthyText)
+  const unplaced = services.find(entry => hasNoNode(entry) && problemsOf(state).has(entry.service.id))
+  if (unplaced !== undefined) return openPlacement(state, unplaced)
   const [only, ...others] = services
-  if (only !== undefined && others.length === 0 && isIncluded === ANY_SLOT && isRolledBack(only)) {
-    return openProgress(state, only)
-  }
-  return notify(state, 'info', healthyText)
+  if (only === undefined || others.length > 0) return notify(state, 'info', healthyText)
+  if (isRolledBack(only)) return openProgress(state, only)
+  const idle = only.kind === 'job' ? undefined : only.slots.find(({ idleReason }) => idleReason !== null)
+  return idle === undefined ? notify(state, 'info', healthyText) : openSlot(state, only.service.id, idle.key)
 }
 
 const ANY_SLOT = (): boolean => true
 
 /** The slot of a service that `w` explains; null if none needs an explanation. */
 const findSlotToExplain = (service: ClusterService, state: State): Slot | null =>
-  findWorstSlot(service) ?? findHiddenProblem(service.slots, state)
+  findWorstSlot(service) ?? findHiddenProblem(service.service.id, service.slots, state)
 
 /** A problem in a slot that counts as running or does not have to run. */
-const findHiddenProblem = (slots: readonly Slot[], state: State): Slot | null =>
+const findHiddenProblem = (serviceId: string, slots: readonly Slot[], state: State): Slot | null =>
   slots.find(slot => findReplacementBlocker(slot) !== null) ??
   slots.find(slot => isAbsent(slot, state) || isWithoutData(slot, state)) ??
+  slots.find(({ key }) => listReportedSlots(diagnosisOf(state)).has(`${serviceId} ${key}`)) ??
   null
+
+/** A slot in a crash loop runs between its failures. */
+const listReportedSlots = memoize(
+  (findings: readonly Finding[]): ReadonlySet<string> =>
+    new Set(
+      findings
+        .filter(finding => isLastingProblem(finding) || finding.kind === 'recovered')
+        .flatMap(({ subjects }) =>
+          subjects.flatMap(one => (one.kind === 'slot' ? `${one.serviceId} ${one.slot}` : [])),
+        ),
+    ),
+)
 
 const isWithoutData = (slot: Slot, { swarm: { reading } }: State): boolean =>
   reading !== null && findMissingData(slot, reading.cluster) !== null
@@ -166,12 +190,26 @@ function isAbsent({ liveTask, tasks }: Slot, { swarm: { reading } }: State): boo
 /** All tasks of a service can be running although its update is paused or has stalled. */
 function openStoppedUpdate(state: State, services: readonly ClusterService[]): State | null {
   const cluster = state.swarm.reading?.cluster
-  const stopped = services.find(entry => cluster !== undefined && findWaysToFinish(entry, cluster).length > 0)
+  // The page of a blocked slot says what each node lacks.
+  const stopped = services.find(
+    entry =>
+      cluster !== undefined &&
+      findWaysToFinish(entry, cluster).length > 0 &&
+      findBlockedSlots(entry, cluster).length === 0,
+  )
   return stopped === undefined ? null : openProgress(state, stopped)
 }
 
 const openProgress = (state: State, { service }: ClusterService): State =>
   push(state, screenOf({ kind: 'service', id: service.id }), { focus: 'progress' })
+
+/** The details of a service list the nodes that meet each constraint. */
+const openPlacement = (state: State, { service }: ClusterService): State =>
+  notify(
+    push(state, screenOf({ kind: 'service', id: service.id }), { focus: 'service-facts' }),
+    'warning',
+    `${service.name} has no task: ${formatProblem(state, service.id)}`,
+  )
 
 /** Whether Swarm rolled back the last update and the failed task still exists. */
 const isRolledBack = (entry: ClusterService): boolean =>

@@ -10,7 +10,10 @@ import {
   type Operation,
   targetKeyOf,
 } from '../../../operations/operation.ts'
+import type { WatchedOperation } from '../../../operations/progress/progress.ts'
+import { startReview } from '../../../operations/progress/review-failure.ts'
 import type { OperationResult } from '../../../recording/entry.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
@@ -73,7 +76,12 @@ function startTracking(
   }
   const superseded = state.swarm.operations.running.filter(other => isSameTarget(other.operation, operation))
   const current = superseded.reduce((rest, other) => finish(rest, other, { kind: 'left' }), state)
-  const sent = withOperations(current, { lastId: id, running: [...current.swarm.operations.running, running] })
+  const reviewed = current.swarm.operations.reviewed.filter(({ failed }) => !isSameTarget(failed.operation, operation))
+  const sent = withOperations(current, {
+    lastId: id,
+    running: [...current.swarm.operations.running, running],
+    reviewed,
+  })
   return andThen(stay(addOperationEntry(sent, running, { kind: 'asked' })), next => ({
     state: next,
     effects: [createEffect({ requestId: id, host, operation })],
@@ -116,19 +124,30 @@ export function followOperations(state: State): State {
 
 function followRunning(state: State, running: RunningOperation): State {
   if (state.swarm.reading === null) return state
-  const progress = followOperation(running.operation, {
-    before: running.clusterBefore,
-    after: state.swarm.reading.cluster,
-    version: running.version,
-    forceUpdate: running.forceUpdate,
-    elapsedMs: state.now - running.startedAt,
-    previous: running.progress,
-  })
+  const watch = watchOperation(running, state.swarm.reading.cluster, state.now)
+  const progress = followOperation(running.operation, watch)
   if (progress.kind === 'running') return replaceRunning(state, { ...running, progress })
   const { detail } = progress
-  if (progress.kind === 'failed') return finish(state, running, { kind: 'failed', detail })
-  return finish(state, running, { kind: 'converged', detail, afterMs: state.now - running.startedAt })
+  if (progress.kind === 'converged')
+    return finish(state, running, { kind: 'converged', detail, afterMs: watch.elapsedMs })
+  const ended = finish(state, running, { kind: 'failed', detail })
+  const review = startReview(running.operation, detail, watch)
+  if (review === null) return ended
+  const reviewed = [...ended.swarm.operations.reviewed, { failed: running, review }]
+  return withOperations(ended, { reviewed: reviewed.slice(-MAX_REVIEWED) })
 }
+
+/** Each of them keeps an old reading in memory. */
+const MAX_REVIEWED = 5
+
+export const watchOperation = (running: RunningOperation, after: Cluster, now: number): WatchedOperation => ({
+  before: running.clusterBefore,
+  after,
+  version: running.version,
+  forceUpdate: running.forceUpdate,
+  elapsedMs: now - running.startedAt,
+  previous: running.progress,
+})
 
 export const NO_DATA_YET = 'No data from the swarm yet'
 

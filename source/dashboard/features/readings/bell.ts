@@ -1,6 +1,9 @@
 import type { ConnectionStatus } from '../../../recording/entry.ts'
-import type { Cluster, SwarmProblem } from '../../../swarm/cluster/cluster.ts'
+import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
+import { isLastingProblem } from '../../../swarm/doctor/finding.ts'
 import { needsUser } from '../../screens/maintenance/maintenance-text.ts'
+import type { Problems } from '../../screens/problems/problems.ts'
+import { problemsOf } from '../../screens/problems/problems.ts'
 import { withUi } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { lacksTasks } from '../../state/live-state.ts'
@@ -22,35 +25,17 @@ function isWorse(state: State, before: State): boolean {
   if (state.swarm.reading === null || before.swarm.reading === null || lacksTasks(before)) return false
   if (needsUser(state) && !needsUser(before)) return true
   if (hasFailed(state.swarm.polling.link) && !hasFailed(before.swarm.polling.link)) return true
-  return (
-    state.swarm.reading !== before.swarm.reading &&
-    hasNewProblem(state.swarm.reading.cluster, before.swarm.reading.cluster)
-  )
+  return state.swarm.reading !== before.swarm.reading && hasNewProblem(problemsOf(state), problemsOf(before))
 }
 
 const hasFailed = ({ kind }: ConnectionStatus): boolean => kind === 'failed' || kind === 'no-leader'
 
-/**
- * Whether an object has more problems than before, or a more severe one. Texts are not compared, because they contain
- * numbers that change.
- */
-function hasNewProblem(cluster: Cluster, before: Cluster): boolean {
-  const ratingsBefore = rateObjects(before.problems)
-  return Array.from(rateObjects(cluster.problems)).some(([object, { count, worst }]) => {
-    const ratingBefore = ratingsBefore.get(object)
-    return ratingBefore === undefined || count > ratingBefore.count || worst > ratingBefore.worst
+/** Whether an object is newly broken, has become critical, or has more problems than before. */
+const hasNewProblem = (problems: Problems, before: Problems): boolean =>
+  [...problems.values()].some(problem => {
+    const known = before.get(problem.id)
+    if (known === undefined || countLasting(problem) > countLasting(known)) return true
+    return problem.severity === 'critical' && known.severity !== 'critical'
   })
-}
 
-type Rating = { readonly count: number; readonly worst: number }
-
-function rateObjects(problems: readonly SwarmProblem[]): ReadonlyMap<string, Rating> {
-  const weights = new Map<string, Rating>()
-  for (const { severity, object } of problems) {
-    if (severity === 'advice') continue
-    const key = object.kind === 'quorum' ? object.kind : `${object.kind} ${object.id}`
-    const { count, worst } = weights.get(key) ?? { count: 0, worst: 0 }
-    weights.set(key, { count: count + 1, worst: Math.max(worst, severity === 'critical' ? 2 : 1) })
-  }
-  return weights
-}
+const countLasting = ({ findings }: BrokenObject): number => findings.filter(isLastingProblem).length

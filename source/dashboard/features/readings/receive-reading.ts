@@ -28,6 +28,7 @@ import { dropRevertedDeploy } from '../deploy/revert-deploy.ts'
 import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
 import { confirmIfDue, refreshQuestion } from '../operations/ask-question.ts'
 import { followOperations } from '../operations/send-operation.ts'
+import { withdrawFailures } from '../operations/withdraw-failures.ts'
 import { updateRecovery } from '../recovery/recovery.ts'
 
 type ReceivedReading = {
@@ -69,7 +70,7 @@ export function onReadingReceived(before: State, received: ReceivedReading): Ste
     ? withPolling(finishReading(updated), { needsAllTasks: true })
     : finishReading(updated)
   const recovered = updateRecovery(finished, state.swarm.reading?.cluster ?? null, cluster)
-  const followed = refreshQuestion(followOperations(recovered), state.swarm.operations.running)
+  const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), state.swarm.operations.running)
   const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
   return andThen(
     { state: selectNewService(keepPosition(refreshed.state, state), state), effects: refreshed.effects },

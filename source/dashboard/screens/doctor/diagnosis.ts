@@ -1,6 +1,6 @@
 import { createReuser, memoizeLast } from '../../../basics/memoize.ts'
 import { getField } from '../../../basics/objects.ts'
-import { diagnoseWithMaintenance } from '../../../operations/remedies/report-advice.ts'
+import { diagnoseWithMaintenance } from '../../../operations/remedies/judge-cluster.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { DiagnosisContext, Finding } from '../../../swarm/doctor/finding.ts'
@@ -39,7 +39,8 @@ const diagnoseCached = memoizeLast(
       const times = getField(nodes, id)
       return times === undefined ? undefined : times.availabilitySince - clockOffsetMs
     }
-    return reuserOf(cluster)(diagnoseWithMaintenance(cluster, { addressUse, health, availabilitySince: { get } }))
+    const findings = diagnoseWithMaintenance(cluster, { addressUse, health, availabilitySince: { get } })
+    return reuserOf(cluster)(findings.filter(({ phase }) => phase !== 'starting'))
   },
 )
 

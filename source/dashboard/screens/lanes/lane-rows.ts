@@ -1,6 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { hasFailedOrWasLost, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
+import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
@@ -30,7 +31,12 @@ export const listLanes = memoizeLast(
   },
 )
 
-function laneOf(key: string, slot: Slot | null, tasks: readonly ObservedTask[], { service }: ClusterService): Lane {
+function laneOf(
+  key: string,
+  slot: Slot | null,
+  tasks: readonly ObservedTask[],
+  { service, kind }: ClusterService,
+): Lane {
   const number = slot?.number ?? tasks[0]?.task.slot ?? 0
   const isByNode = slot === null ? number === 0 && key !== '0' : slot.number === 0 && key !== '0'
   const nodeName = slot === null ? key : slot.name.slice(service.name.length + 1)
@@ -40,7 +46,7 @@ function laneOf(key: string, slot: Slot | null, tasks: readonly ObservedTask[], 
     number,
     slot,
     tasks,
-    failures: tasks.filter(({ task }) => hasFailedOrWasLost(task)).length,
+    failures: tasks.filter(({ task }) => countsAsFailure(task, kind)).length,
   }
 }
 

@@ -28,7 +28,7 @@ import { listOpenSettings } from '../service/service-details.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
 import type { SlotPicture } from '../slots/slot-picture.ts'
-import { drawAxisCaption, drawSlot, findBarNames, formatScale, planPicture } from '../slots/slot-picture.ts'
+import { drawAxisCaption, drawSlot, findBarNames, formatScale, ownerOf, planPicture } from '../slots/slot-picture.ts'
 import { type Lane, laneFields, listLanes } from './lane-rows.ts'
 import { TaskPanel } from './task-panel.tsx'
 
@@ -100,7 +100,7 @@ function Lanes(pane: PaneProps): ReactNode {
   const indent = span(' '.repeat(MARKER_COLUMNS + measureBeforeBar(picture.columns)))
   const names = findBarNames(state, service, picture.columns)
   const drawLane = (lane: Lane) => {
-    const cells = drawTimeLine(lane.tasks, picture.scale)
+    const cells = drawTimeLine(lane.tasks, picture.scale, ownerOf(service))
     const captions = taskCaptionsRow(cells, names, lane === selected ? (task?.task.id ?? null) : null, glyphs)
     return (
       <Box flexDirection="column" height={rowHeight}>

@@ -7,9 +7,9 @@ import {
   createFailureKey,
   type EndedTaskGroup,
   formatFailureCount,
-  formatFailureReason,
   formatFailureTiming,
 } from '../../../swarm/cluster/failures.ts'
+import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { hasFailedOrWasLost, measureRuntime, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -24,6 +24,7 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import { DANGER, KEY, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
+import { formatLastKnownState } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 import { groupRecentFailures } from '../tasks/failure-groups.ts'
@@ -131,6 +132,8 @@ const formatRuntime = ({ precision, ms }: NonNullable<ReturnType<typeof measureR
 function formatStateAndNode(task: Task, state: State): string {
   const cluster = state.swarm.reading?.cluster
   const node = task.nodeId === '' || cluster === undefined ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
+  const lastKnown = formatLastKnownState(state, task)
+  if (lastKnown !== null) return `${lastKnown}${node}`
   const age = formatShortDuration(swarmNow(state) - task.stateAt)
   return `${capitalise(task.state)} ${age}${isTerminal(task.state) ? ' ago' : ''}${node}`
 }

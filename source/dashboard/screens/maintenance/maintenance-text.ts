@@ -11,6 +11,7 @@ import {
   type Maintenance,
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
+import { decideNextAction } from '../../../operations/maintenance/next-action.ts'
 import { locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../../swarm/cluster/autolock.ts'
 import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
@@ -85,7 +86,8 @@ export function maintenanceReminder(state: State): MaintenanceLine | null {
   if (run.phase === 'found') return line('warning', `unfinished maintenance of ${node.name}`)
   if (run.phase !== 'going') return null
   if (run.failedSave !== null) return line('danger', "maintenance on hold: can't save its progress")
-  if (run.maintenance.held !== null) return line('warning', `maintenance on hold: ${run.maintenance.held.reason}`)
+  if (run.maintenance.held !== null)
+    return line('warning', `maintenance on hold: ${formatHoldReason(state, run.maintenance)}`)
   const row = { nodeId: node.nodeId, name: node.name, entry: null, node, lock: null }
   return line(
     needsUser(state) ? 'warning' : 'plain',
@@ -255,6 +257,16 @@ function rebalanceLines(state: State, { name }: MaintainedNode): readonly Mainte
   ]
 }
 
+/** A check that has put the maintenance on hold may pass later. The maintenance still waits for the user then. */
+function formatHoldReason(state: State, maintenance: Maintenance): string {
+  const { held } = maintenance
+  const { reading } = state.swarm
+  if (held?.by !== 'check' || reading === null) return held?.reason ?? ''
+  if (findCurrentNode(maintenance, reading.cluster)?.step !== 'checks') return held.reason
+  const next = decideNextAction({ ...maintenance, held: null }, maintenanceInputOf(state, reading))
+  return next.kind === 'changed' && next.maintenance.held === null ? 'the checks pass now' : held.reason
+}
+
 function heldLines(state: State, maintenance: Maintenance, node: MaintainedNode): readonly MaintenanceLine[] {
   const { held } = maintenance
   if (held === null) return []
@@ -264,7 +276,7 @@ function heldLines(state: State, maintenance: Maintenance, node: MaintainedNode)
   const isLocked = entry !== undefined && !isTakenOver && findForeignLock(entry.node, maintenance) !== null
   const isDrainedAgain = node.step === 'draining' && held.cause?.detail.kind === 'availability-changed'
   return [
-    line(held.by === 'person' ? 'warning' : 'danger', `On hold: ${held.reason}`),
+    line(held.by === 'person' ? 'warning' : 'danger', `On hold: ${formatHoldReason(state, maintenance)}`),
     keyLine(
       state,
       ['go-on', held.by === 'person' ? 'continue' : isDrainedAgain ? 'drain again' : 'retry'],

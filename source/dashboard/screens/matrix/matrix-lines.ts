@@ -1,5 +1,6 @@
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { isJob } from '../../../swarm/snapshot/service.ts'
+import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
+import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { useTypesetter } from '../../components/contexts.ts'
 import { splitGraphemes } from '../../components/text/cells.ts'
 import type { Row } from '../../components/text/row.ts'
@@ -20,6 +21,8 @@ export type MatrixView = {
   readonly first: number
   readonly nodes: readonly ClusterNode[]
   readonly glyphs: Glyphs
+  readonly isLastKnown: boolean
+  readonly stoppedNodes: ReadonlySet<string>
 }
 
 /** `cells`: one for each node on the screen. */
@@ -85,7 +88,7 @@ function splitVertically(name: string, height: number): readonly string[] {
 }
 
 export function serviceLine(
-  { cluster, nodes, layout, glyphs }: MatrixView,
+  { cluster, nodes, layout, glyphs, stoppedNodes }: MatrixView,
   entry: ClusterService,
   name: string,
 ): MatrixLine {
@@ -93,11 +96,16 @@ export function serviceLine(
   const { id } = entry.service
   return {
     name: [span(name)],
-    cells: nodes.map(({ node }) => cellSpans(cellOf(id, node.id), layout.cellWidth, glyphs)),
+    cells: nodes.map(({ node }) => {
+      const cell = cellOf(id, node.id)
+      return cellSpans(stoppedNodes.has(node.id) ? cell.map(toUnknown) : cell, layout.cellWidth, glyphs)
+    }),
     withoutNode: cellSpans(cellOf(id, NO_NODE), NO_NODE_WIDTH, glyphs),
     sum: taskCountSpans(entry),
   }
 }
+
+const toUnknown = (sign: TaskSign): TaskSign => (['complete', 'lost', 'failed'].includes(sign) ? sign : 'unknown')
 
 /** One sign for each task. If they do not fit, their number in the look of the worst one. */
 function cellSpans(cell: MatrixCell, width: number, glyphs: Glyphs): Row {
@@ -109,16 +117,18 @@ function cellSpans(cell: MatrixCell, width: number, glyphs: Glyphs): Row {
 
 /** Running and desired tasks; for a job, completed and desired ones. */
 function taskCountSpans(entry: ClusterService): Row {
-  const done = isJob(entry.service) ? entry.dockerCounts.completed : entry.running
+  const done = entry.kind === 'job' ? entry.dockerCounts.completed : entry.running
   const counts = `${done}/${entry.desired}`
-  if (!entry.isBelowTarget) return [span(counts, entry.desired === 0 ? QUIET : GOOD)]
-  return [span(`▲ ${counts}`, entry.running === 0 ? DANGER : WARNING)]
+  if (!entry.isBelowTarget && !hasNoNode(entry)) return [span(counts, entry.desired === 0 ? QUIET : GOOD)]
+  return [span(`▲ ${counts}`, rateShortage(entry) === 'critical' ? DANGER : WARNING)]
 }
 
 /** The number of running tasks on each node. A number that is wider than its column is vertical. */
-export function sumLines({ cluster, nodes, layout }: MatrixView): readonly MatrixLine[] {
+export function sumLines({ cluster, nodes, layout, stoppedNodes }: MatrixView): readonly MatrixLine[] {
   const { runningOn } = matrixOf(cluster)
-  const sums = nodes.map(({ node }) => String(runningOn.get(node.id) ?? 0))
+  const sums = nodes.map(({ node }) =>
+    stoppedNodes.has(node.id) && runningOn.has(node.id) ? '?' : String(runningOn.get(node.id) ?? 0),
+  )
   const digits = Math.max(1, ...sums.map(sum => sum.length))
   const isVertical = digits > layout.cellWidth
   return Array.from({ length: isVertical ? digits : 1 }, (_, index) => ({
@@ -131,12 +141,15 @@ export function sumLines({ cluster, nodes, layout }: MatrixView): readonly Matri
  * Explains the signs and numbers in the matrix. Node states are explained only if the heading has no room for their
  * names.
  */
-export function useLegend({ cluster, nodes, layout, glyphs }: MatrixView, width: number): readonly Row[] {
+export function useLegend(view: MatrixView, width: number): readonly Row[] {
+  const { cluster, nodes, layout, glyphs, isLastKnown, stoppedNodes } = view
   const { countFitting } = useTypesetter()
   const { signs } = matrixOf(cluster)
-  const ofTasks: readonly Row[] = TASK_SIGNS.filter(sign => sign === 'running' || signs.has(sign)).map(sign => [
+  const isShown = (sign: TaskSign) =>
+    sign === 'running' || signs.has(sign) || (sign === 'unknown' && stoppedNodes.size > 0)
+  const ofTasks: readonly Row[] = TASK_SIGNS.filter(isShown).map(sign => [
     span(chooseGlyph(sign, glyphs), SIGN_LOOKS[sign]),
-    span(` ${SIGN_TEXTS[sign]}`, QUIET),
+    span(` ${isLastKnown && sign === 'running' ? 'was running' : SIGN_TEXTS[sign]}`, QUIET),
   ])
   const marked = nodes.filter(node => !canFitNodeState(node, layout))
   const ofNodes: readonly Row[] = [...new Map(marked.map(node => [formatNodeState(node), node]))].map(
@@ -172,6 +185,7 @@ const SIGN_TEXTS: Readonly<Record<TaskSign, string>> = {
   leaving: 'stopping',
   starting: 'starting',
   waiting: 'waiting',
+  unknown: 'unknown',
   lost: 'node down',
   failed: 'failed',
 }
@@ -182,13 +196,23 @@ const SIGN_LOOKS: Readonly<Record<TaskSign, Look>> = {
   leaving: QUIET,
   starting: WARNING,
   waiting: WARNING,
+  unknown: QUIET,
   lost: DANGER,
   failed: DANGER,
 }
 
 function chooseGlyph(sign: TaskSign, glyphs: Glyphs): string {
   const { dot, done, leaving, halfDot, waiting, cross } = glyphs
-  return { running: dot, complete: done, leaving, starting: halfDot, waiting, lost: NODE_DOWN, failed: cross }[sign]
+  return {
+    running: dot,
+    complete: done,
+    leaving,
+    starting: halfDot,
+    waiting,
+    unknown: '?',
+    lost: NODE_DOWN,
+    failed: cross,
+  }[sign]
 }
 
 /** For the node and for its tasks. */

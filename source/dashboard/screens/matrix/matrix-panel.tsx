@@ -10,6 +10,7 @@ import { textWidth } from '../../components/text/cells.ts'
 import { joinRows, mergeSpans, type Row, span, textOfRow } from '../../components/text/row.ts'
 import { measureNodeNames } from '../../components/text/short-names.ts'
 import { PLAIN } from '../../components/theme/theme.ts'
+import { findStoppedNodes, isStale } from '../../state/last-known.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { listRows } from '../panels/rows.ts'
@@ -47,13 +48,16 @@ function MatrixPanel(pane: PaneProps): ReactNode {
 
 function TaskMatrix({ pane, cluster }: { readonly pane: PaneProps; readonly cluster: Cluster }): ReactNode {
   const { shorten, glyphs } = useTypesetter()
-  const { first, ...layout } = matrixColumns(useDashboardState())
+  const state = useDashboardState()
+  const { first, ...layout } = matrixColumns(state)
   const view: MatrixView = {
     cluster,
     layout,
     first,
     nodes: cluster.nodes.slice(first, first + layout.visibleNodes),
     glyphs,
+    isLastKnown: isStale(state),
+    stoppedNodes: findStoppedNodes(state),
   }
   const heading = useHeading(view, pane.height - BORDER_ROWS)
   const sums = sumLines(view)

@@ -4,16 +4,27 @@ import type { Cluster, ClusterService, JoinedParts } from '../../../swarm/cluste
 import { hasFailedOrWasLost, isWaiting } from '../../../swarm/cluster/task-life.ts'
 import { findOldestRecentFailure } from '../../../swarm/cluster/troubled.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
-import { isJob } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { layoutMatrix, type MatrixLayout, type MatrixSize } from './matrix-layout.ts'
 
-/** How a task is shown, in the order within a cell. `lost`: on a node that is down or was removed. */
+/**
+ * How a task is shown, in the order within a cell. `lost`: on a node that is down or was removed. `unknown`: on a
+ * machine that has stopped since the last reading.
+ */
 export type TaskSign = (typeof TASK_SIGNS)[number]
 
-export const TASK_SIGNS = ['running', 'complete', 'leaving', 'starting', 'waiting', 'lost', 'failed'] as const
+export const TASK_SIGNS = [
+  'running',
+  'complete',
+  'leaving',
+  'starting',
+  'waiting',
+  'unknown',
+  'lost',
+  'failed',
+] as const
 
 /** The tasks of one service on one node. */
 export type MatrixCell = readonly TaskSign[]
@@ -72,18 +83,21 @@ const buildMatrix = memoizeLast((cluster: JoinedParts, failuresSince: number): M
 
 /** The cells of a service, by node. Each cell has the order of `TASK_SIGNS`. */
 function rowOf(
-  { service, slots }: ClusterService,
+  { service, kind, slots }: ClusterService,
   cluster: JoinedParts,
   failuresSince: number,
 ): ReadonlyMap<string, MatrixCell> {
   const cells = new Map<string, TaskSign[]>()
-  const isOfJob = isJob(service)
-  for (const { tasks } of slots) {
+  for (const { tasks, idleReason } of slots) {
     for (const task of tasks) {
-      if (isOfJob && task.jobIteration !== service.jobIteration) continue
+      if (kind === 'job' && task.jobIteration !== service.jobIteration) continue
       const node = cluster.nodeById.get(task.nodeId)
       const isDown = node === undefined ? task.nodeId !== '' : node.node.state === 'down'
-      const sign = signOf(task, { isJob: isOfJob, isDown, failuresSince })
+      const sign = signOf(task, {
+        isResult: idleReason?.kind === 'completed' && task === tasks[0],
+        isDown,
+        failuresSince,
+      })
       if (sign === null) continue
       const nodeId = node === undefined ? NO_NODE : task.nodeId
       const cell = cells.get(nodeId)
@@ -119,12 +133,13 @@ function readingTime({ snapshot }: Cluster): number {
   return snapshot.takenAt !== 0 ? snapshot.takenAt : snapshot.tasks.reduce((at, task) => Math.max(at, task.stateAt), 0)
 }
 
-type TaskContext = { readonly isJob: boolean; readonly isDown: boolean; readonly failuresSince: number }
+/** `isResult`: the task has done the work of its slot. */
+type TaskContext = { readonly isResult: boolean; readonly isDown: boolean; readonly failuresSince: number }
 
-/** `null` for a task that is over. Only recent failures and completed tasks of jobs stay visible. */
-function signOf(task: Task, { isJob, isDown, failuresSince }: TaskContext): TaskSign | null {
+/** `null` for a task that is over. Only recent failures and results stay visible. */
+function signOf(task: Task, { isResult, isDown, failuresSince }: TaskContext): TaskSign | null {
   if (hasFailedOrWasLost(task)) return task.stateAt >= failuresSince ? 'failed' : null
-  if (task.state === 'complete') return isJob ? 'complete' : null
+  if (task.state === 'complete') return isResult ? 'complete' : null
   if (isTerminal(task.state)) return null
   if (!isLive(task.desired)) return isDown ? null : 'leaving'
   if (isDown) return 'lost'

@@ -23,6 +23,7 @@ import type { Look } from '../../components/theme/theme.ts'
 import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
+import { isStale } from '../../state/last-known.ts'
 import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
@@ -39,7 +40,7 @@ export function nodeFacts(state: State): readonly Fact[] {
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.nodeById.get(nodeId)
   if (cluster === undefined || entry === undefined) return []
-  return factsOf(
+  const facts = factsOf(
     entry,
     cluster,
     state.swarm.statusTimes.nodes[nodeId],
@@ -54,7 +55,13 @@ export function nodeFacts(state: State): readonly Fact[] {
     state.settings.bindings,
     state.past === null,
   )
+  return markLastKnown(state, facts)
 }
+
+const markLastKnown = (state: State, facts: readonly Fact[]): readonly Fact[] =>
+  isStale(state)
+    ? facts.map(line => (line.id === 'tasks' ? { ...line, parts: [span('last known: ', QUIET), ...line.parts] } : line))
+    : facts
 
 /** The facts that need no further request, without the ages that count seconds: each would cost a frame. */
 export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluster): readonly Fact[] {
@@ -62,7 +69,7 @@ export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluste
   return [
     ...statusFacts(entry, undefined, 0, null, 0),
     ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
-    ...taskFacts(entry, cluster),
+    ...markLastKnown(state, taskFacts(entry, cluster)),
     // A column has no room for the free amounts.
     ...resourceFacts(entry, cluster, null, findNodeUsage(state, entry.node.id)).map(line => ({
       ...line,
@@ -154,10 +161,16 @@ const AVAILABILITY_TEXTS = {
   drain: 'Drained',
 } as const
 
-/** After a drain, a node still has tasks that are stopping, and tasks of jobs: Swarm leaves those running. */
+/**
+ * After a drain, a node still has tasks that are stopping, and tasks of jobs: Swarm leaves those running. It moves a task
+ * that waits for its restart delay only when the delay is over.
+ */
 function remainingTasksFact({ tasks, node }: ClusterNode): Fact {
-  const left = tasks.filter(task => !isTerminal(task.state) && task.nodeId !== '').length
-  if (left === 0) return fact('drained', span('no tasks left', GOOD))
+  const unfinished = tasks.filter(task => !isTerminal(task.state) && task.nodeId !== '')
+  const left = unfinished.filter(({ desired }) => desired !== 'ready').length
+  if (unfinished.length === 0) return fact('drained', span('no tasks left', GOOD))
+  if (left === 0)
+    return fact('drained', span(`nothing runs; ${formatCount(unfinished.length, 'task')} to be moved later`, GOOD))
   const look = node.state === 'down' ? PLAIN : WARNING
   return fact('drained', span(`${formatCount(left, 'task')} left: stopping, or part of a job`, look))
 }

@@ -14,6 +14,7 @@ import { Line } from '../../components/line.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
 import { availabilityLook, nodeStateLook, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { displayNow } from '../../state/clock.ts'
+import { findStoppedNodes, isStale } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
 import { formatMachineState } from '../nodes/nodes.tsx'
 import { Summary } from '../panels/panes.tsx'
@@ -48,7 +49,7 @@ function statusRow(entry: ClusterNode, state: State): Row {
       span(formatMinAge(statusTimes === undefined ? null : displayNow(state) - statusTimes.availabilitySince), QUIET),
     ],
     [span(manager === '' ? node.role : `${node.role}, ${manager}`, STRONG)],
-    [span(formatTaskCount(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0))],
+    [span(formatTaskCount(entry, state))],
     [span(formatReservation(entry))],
   ])
 }
@@ -71,9 +72,11 @@ function machineRow({ node }: ClusterNode): Row {
 /** Ages count from when swarmtop first saw a state: the API does not report when the state began. */
 const formatMinAge = (ageMs: number | null): string => (ageMs === null ? '' : ` ≥ ${formatShortDuration(ageMs)}`)
 
-function formatTaskCount(entry: ClusterNode, now: number): string {
-  const running = formatRunningTasks(entry, now)
-  return running === '?' ? `${formatCount(entry.running, 'task')} in an unknown state` : `${running} running`
+function formatTaskCount(entry: ClusterNode, state: State): string {
+  const running = formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
+  const isUnknown = running === '?' || (entry.running > 0 && findStoppedNodes(state).has(entry.node.id))
+  if (isUnknown) return `${formatCount(entry.running, 'task')} in an unknown state`
+  return `${running} running${isStale(state) ? ' (last known)' : ''}`
 }
 
 function formatReservation({ reserved, reservedShare }: ClusterNode): string {

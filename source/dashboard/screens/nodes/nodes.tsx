@@ -33,6 +33,7 @@ import {
   STRONG,
   WARNING,
 } from '../../components/theme/theme.ts'
+import { findStoppedNodes } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -283,7 +284,9 @@ function drawManagerStatus({ node }: ClusterNode): Span {
 
 /** The number of running tasks. */
 const formatTaskCount = (state: State, entry: ClusterNode): string =>
-  lacksTasks(state) ? '?' : formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
+  lacksTasks(state) || (entry.running > 0 && findStoppedNodes(state).has(entry.node.id))
+    ? '?'
+    : formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
 
 function drawReserved({ node, reservedShare }: ClusterNode, { state }: CellContext): Span {
   if (reservedShare === null || node.state === 'down' || lacksTasks(state)) return span('?', QUIET)

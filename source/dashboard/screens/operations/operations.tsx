@@ -4,7 +4,6 @@ import { memoizePair } from '../../../basics/memoize.ts'
 import { formatList } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { formatOperation, type Operation } from '../../../operations/operation.ts'
-import { formatResultDetail } from '../../../operations/progress/result-detail.ts'
 import { formatSequence, formatSequenceStop } from '../../../operations/sequence.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
@@ -18,6 +17,7 @@ import { type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { DANGER, GOOD, KEY, type Look, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
+import { formatOperationResult } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import { findOperationScreen } from '../events/event-target.ts'
 import type { CellContext } from '../panels/column.ts'
@@ -168,7 +168,7 @@ function createEndedRows(entry: JournalEntry): readonly OperationRow[] {
   const { operation, command, result } = entry
   const row = { ...shared, name: formatOperation(operation), command, operation }
   if (result.kind === 'left') return [{ ...row, state: 'untracked', text: 'no longer tracked' }]
-  return [{ ...row, state: result.kind === 'converged' ? 'done' : 'failed', text: formatResultDetail(result.detail) }]
+  return [{ ...row, state: result.kind === 'converged' ? 'done' : 'failed', text: formatOperationResult(result) }]
 }
 
 function drawTime({ at, tracked }: OperationRow, { state }: CellContext): Span {

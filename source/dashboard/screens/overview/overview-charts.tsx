@@ -10,6 +10,7 @@ import { addMargins, span } from '../../components/text/row.ts'
 import type { Look } from '../../components/theme/theme.ts'
 import { CPU_LOOK, GOOD, MEMORY_LOOK, QUIET } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
+import { isStale } from '../../state/last-known.ts'
 import { findNodeUsage, isMeasuring } from '../../state/node-reports.ts'
 import type { TrendSample } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
@@ -42,8 +43,10 @@ const TASKS_CHART = chartPanel('tasks-chart', 'Running tasks', {
   topOf: highest => roundUp(COUNT, highest),
   unit: '',
   look: GOOD,
-  note: ({ swarm: { reading } }) =>
-    reading === null ? '' : `${reading.cluster.running} of ${reading.cluster.desired}`,
+  note: state => {
+    const cluster = state.swarm.reading?.cluster
+    return cluster === undefined ? '' : `${isStale(state) ? 'was ' : ''}${cluster.running} of ${cluster.desired}`
+  },
 })
 
 function usageCurve(name: 'usedCpu' | 'usedMemory', look: Look): Curve {

@@ -21,6 +21,7 @@ import { measureNodeNames } from '../../components/text/short-names.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, nodeStateLook, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findKeyName } from '../../state/key-hints.ts'
+import { findStoppedNodes } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
@@ -248,16 +249,22 @@ const METERS = {
 
 function drawTaskSigns(state: State, entry: ClusterNode, width: number): Row {
   if (lacksTasks(state)) return [span('?', QUIET)]
-  const { running, starting } = countTasks(entry)
+  const { running, others } = countTasks(entry)
+  const services = state.swarm.reading?.cluster.serviceById
+  // The next task of a timer waits on its node for the whole restart delay.
+  const starting = others.filter(
+    task => task.desired !== 'ready' || services?.get(task.serviceId)?.kind !== 'timer',
+  ).length
   const failing = countFailuresByNode(problemsOf(state)).get(entry.node.id) ?? 0
-  const counts = entry.node.state === 'down' ? { lost: running + starting } : { running, starting, failing }
+  const isLost = entry.node.state === 'down' || findStoppedNodes(state).has(entry.node.id)
+  const counts = isLost ? { lost: running + starting } : { running, starting, failing }
   return taskSignsRow(counts, typesetterOf(state).glyphs, width)
 }
 
 const countTasks = memoize(({ tasks }: ClusterNode) => {
   const live = tasks.filter(({ state, desired }) => isLive(desired) && !isTerminal(state))
-  const running = live.filter(({ state }) => state === 'running').length
-  return { running, starting: live.length - running }
+  const others = live.filter(({ state }) => state !== 'running')
+  return { running: live.length - others.length, others }
 })
 
 /** The slots that are down after a failure, by the node on which they failed. */

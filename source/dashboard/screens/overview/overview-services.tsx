@@ -1,7 +1,12 @@
 import type { ReactNode } from 'react'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { formatCompletions, formatRatio, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import {
+  findServiceIdleReason,
+  formatCompletions,
+  formatRatio,
+  formatShortImage,
+} from '../../../swarm/cluster/docker-format.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -14,6 +19,7 @@ import { addMargins, span } from '../../components/text/row.ts'
 import type { Typesetter } from '../../components/text/typesetter.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { isStale } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../panels/column.ts'
@@ -23,7 +29,7 @@ import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
 import { useTable } from '../panels/use-list.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { countMostTasks, drawServiceSigns } from '../services/service-signs.ts'
-import { drawUpdate, formatChangingTasks, lookOfService, SERVICES } from '../services/services.tsx'
+import { drawUpdate, formatChangingTasks, formatIdleState, lookOfService, SERVICES } from '../services/services.tsx'
 
 /** The services on the overview, with a sign for each task. */
 export const OVERVIEW_SERVICES: PanelDefinition<ClusterService, 'services'> = {
@@ -78,7 +84,8 @@ function noteChange(state: State, rows: readonly ClusterService[], width: number
   const { measure, keepName } = typesetterOf(state)
   const selected = findSelectedRow(state, SERVICES)
   const isChanging = (entry: ClusterService) => isUpdating(entry.service) || formatChangingTasks(entry, state) !== ''
-  const entry = selected !== null && isChanging(selected) ? selected : rows.find(isChanging)
+  const idle = selected !== null && formatIdleState(selected, state) !== '' ? selected : undefined
+  const entry = selected !== null && isChanging(selected) ? selected : (rows.find(isChanging) ?? idle)
   if (entry === undefined) return []
   const change = drawChange(entry, { state, isNarrow: true })
   return addMargins([span(`${keepName(entry.service.name, width - measure(change.text) - 1)} `), change])
@@ -87,7 +94,9 @@ function noteChange(state: State, rows: readonly ClusterService[], width: number
 function noteTasks(state: State): Row {
   const { running = 0, desired = 0 } = state.swarm.reading?.cluster ?? {}
   const isShort = running < desired && problemsOf(state).size > 0
-  return desired === 0 ? [] : [span(`${running}/${desired} tasks`, isShort ? WARNING : QUIET)]
+  return desired === 0
+    ? []
+    : [span(isStale(state) ? `was ${running}/${desired}` : `${running}/${desired} tasks`, isShort ? WARNING : QUIET)]
 }
 
 /** A column for updates would push the others aside when one begins. So a narrow table has them in place of the image. */
@@ -143,11 +152,23 @@ function drawRatio(entry: ClusterService, { state }: CellContext): Span {
   const { id } = entry.service
   const ratio = formatRatio(entry)
   if (problemsOf(state).has(id)) return span(`▲ ${ratio}`, lookOfService(state, id))
-  return span(`  ${ratio}`, entry.desired === 0 ? QUIET : entry.isBelowTarget ? PLAIN : GOOD)
+  return span(
+    `  ${ratio}`,
+    (entry.running === 0 && !entry.isBelowTarget && entry.kind !== 'job') || entry.desired === 0
+      ? QUIET
+      : entry.isBelowTarget
+        ? PLAIN
+        : GOOD,
+  )
 }
 
-/** An update, tasks that start or stop, or the progress of a job. */
+/** Fits `done 59 min ago`. */
+const NARROW_IDLE_WIDTH = 15
+
+/** An update, tasks that start or stop, the last or next run, or the progress of a job. */
 function drawChange(entry: ClusterService, context: CellContext): Span {
+  const idle = formatIdleState(entry, context.state, context.isNarrow ? NARROW_IDLE_WIDTH : undefined)
+  if (idle !== '') return span(idle, QUIET)
   const update = drawUpdate(entry, context)
   if (update.text !== '') return update
   const changing = formatChangingTasks(entry, context.state)
@@ -162,6 +183,7 @@ function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {
 
 function drawChangeOrImage(entry: ClusterService, context: CellContext): Span {
   const change = drawChange(entry, context)
-  const isDone = entry.service.update?.state === 'completed' && change.look === QUIET
+  const isDone =
+    entry.service.update?.state === 'completed' && change.look === QUIET && findServiceIdleReason(entry) === null
   return change.text === '' || isDone ? span(formatShortImage(entry.service.image)) : change
 }

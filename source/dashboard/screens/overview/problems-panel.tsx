@@ -127,8 +127,9 @@ const AGE_WIDTH = SHORT_DURATION_WIDTH + '+'.length
 /** Errors can have thousands of characters. */
 const MAX_CAUSE_LENGTH = 1_000
 
+/** A problem that has just ended is still in the list above. */
 const findTips = (state: State): readonly Finding[] =>
-  diagnosisOf(state).filter(({ severity }) => severity === 'advice')
+  diagnosisOf(state).filter(({ severity, phase }) => severity === 'advice' && phase === undefined)
 
 /** The number of tips, and the command that lists them. */
 function noteTips(state: State): string {
@@ -136,12 +137,21 @@ function noteTips(state: State): string {
   return length === 0 ? '' : `${formatCount(length, 'tip')} in :doctor`
 }
 
-/** Warnings about the quorum come first, and replace the doctor's tips about the managers. */
+/**
+ * Services that have recovered come first, then warnings about the quorum, which replace the doctor's tips about the
+ * managers.
+ */
 function listTips(state: State, count: number): readonly Row[] {
   const advice = quorumAdviceRows(state, listProblems(state).length === 0 ? 'Tip:' : '▲')
   const takenAt = state.swarm.reading?.cluster.snapshot.takenAt ?? 0
   const tips = findTips(state).filter(({ subjects: [{ kind }] }) => kind !== 'managers' || advice.length === 0)
-  return [...advice, ...tips.slice(0, count).map(tip => [span(`Tip: ${formatTip(tip, takenAt)}`, QUIET)])]
+  const recovered = tips.filter(({ kind }) => kind === 'recovered').slice(0, count)
+  const others = tips.filter(({ kind }) => kind !== 'recovered').slice(0, count)
+  return [
+    ...recovered.map(finding => [span(explainFinding(finding, takenAt).text, QUIET)]),
+    ...advice,
+    ...others.map(tip => [span(`Tip: ${formatTip(tip, takenAt)}`, QUIET)]),
+  ]
 }
 
 function formatTip(tip: Finding, now: number): string {

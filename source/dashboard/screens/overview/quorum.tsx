@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
 import type { Quorum, QuorumMember } from '../../../swarm/cluster/cluster.ts'
+import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
+import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
 import { BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Lines } from '../../components/line.tsx'
@@ -13,6 +15,7 @@ import { DANGER, FAINT, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../compon
 import { formatClockTime } from '../../state/calendar.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
+import { diagnosisOf } from '../doctor/diagnosis.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { WITHOUT_ROWS } from '../panels/panel.ts'
 
@@ -166,9 +169,11 @@ function drawMajority(state: State, { members, majority }: Quorum): Row {
 export function quorumAdviceRows(state: State, sign: string): readonly Row[] {
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined || isLeaderless(state) || isSingle(cluster.quorum)) return []
-  return cluster.problems
-    .filter(({ object }) => object.kind === 'quorum')
-    .map(({ text, severity }) => [span(`${sign} ${text}`, severity === 'critical' ? DANGER : WARNING)])
+  const lost = diagnosisOf(state).filter(({ kind }) => kind === 'quorum-lost')
+  return [
+    ...lost.map(finding => [span(`${sign} ${explainFinding(finding, cluster.snapshot.takenAt).text}`, DANGER)]),
+    ...listQuorumWarnings(cluster).map(({ text }) => [span(`${sign} ${text}`, WARNING)]),
+  ]
 }
 
 /** Many swarms have one manager on purpose, so that is no reason for a warning. */

@@ -1,4 +1,4 @@
-import { swarmNow } from '../../state/clock.ts'
+import { findKnownUntil } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
 
 /** Why an object is broken, and for how long. `text` is untrusted. `age`: `null` if it is unknown. */
@@ -9,4 +9,4 @@ export type Age = { readonly ms: number; readonly isMinimum: boolean }
 
 /** `since`: by the swarm's clock; 0 if it is unknown. */
 export const measureAge = (state: State, since: number, isMinimum = false): Age | null =>
-  since === 0 ? null : { ms: swarmNow(state) - since, isMinimum }
+  since === 0 ? null : { ms: findKnownUntil(state) - since, isMinimum }

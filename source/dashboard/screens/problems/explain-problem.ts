@@ -40,8 +40,9 @@ export function formatProblem(state: State, id: string): string {
 export function formatSlotProblem(state: State, serviceId: string, slot: Slot): string {
   const cluster = state.swarm.reading?.cluster
   const problem = problemsOf(state).get(serviceId)
-  return cluster !== undefined && problem !== undefined && slotSet(problem).has(slot)
-    ? formatSlotCause(slot, cluster)
+  const entry = cluster?.serviceById.get(serviceId)
+  return cluster !== undefined && entry !== undefined && problem !== undefined && slotSet(problem).has(slot)
+    ? formatSlotCause(slot, entry, cluster)
     : ''
 }
 

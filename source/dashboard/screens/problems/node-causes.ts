@@ -17,8 +17,10 @@ export function listNodeCauses(
   cluster: Cluster,
 ): readonly Cause[] {
   // A manager that counts for a lost quorum has another finding, which says whether it is down or unreachable.
+  // The old entry of a manager is a manager that is down, too.
+  const isManagerDown = findings.some(({ kind }) => kind === 'manager-down')
   return findings
-    .filter(({ kind }) => kind !== 'quorum-lost')
+    .filter(({ kind }) => kind !== 'quorum-lost' && !(kind === 'dead-double' && isManagerDown))
     .map(finding => ({
       text:
         isDownFinding(finding) && hasLeft(state, entry)
@@ -50,6 +52,8 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
     case 'node-down':
     case 'manager-down':
       return `${finding.kind === 'node-down' ? 'node' : 'manager'} is down${afterComma(formatMaintenance(subject))}${message}`
+    case 'dead-double':
+      return 'is down, and a newer node has the same host name'
     case 'node-unready':
       return `no reports, state ${state}${message}`
     case 'down-but-answers': {

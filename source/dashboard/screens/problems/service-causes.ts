@@ -1,11 +1,12 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
-import { formatFailureReason } from '../../../swarm/cluster/failures.ts'
-import { formatShortageCause } from '../../../swarm/cluster/problems.ts'
-import { findWorstSlot, hasFailed, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
-import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
+import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
+import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { findWorstSlot, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -24,51 +25,69 @@ export function listServiceCauses(
   cluster: Cluster,
 ): readonly Cause[] {
   const worst = findWorstSlot({ ...entry, slots: problem.slots }) ?? problem.slots[0]
-  const ofUpdate = problem.findings.flatMap(finding => explainUpdate(state, finding, entry, worst === undefined) ?? [])
-  if (worst === undefined) return ofUpdate.length > 0 ? ofUpdate : explainRollback(state, entry, cluster)
+  const others = problem.findings.flatMap(finding => explainOther(state, finding, entry, worst === undefined) ?? [])
+  if (worst === undefined || worst.idleReason !== null) return others
   const { failures, since, isMinimum } = summarizeSlots(problem, entry, state.swarm.taskHistory)
-  const isOver = failures === 1 && problem.slots.every(({ isRunning }) => isRunning)
-  const count = isOver ? ', runs again' : failures < 2 ? '' : `, ${failures} failures`
-  return [...ofUpdate, { text: formatSlotCause(worst, cluster) + count, age: measureAge(state, since, isMinimum) }]
+  const isOver = problem.findings.some(({ kind }) => kind === 'recovered') && findReplacementBlocker(worst) === null
+  const text = [
+    formatSlotCause(worst, entry, cluster),
+    failures < 2 ? '' : `${failures} failures`,
+    isOver ? 'runs again' : '',
+  ]
+  return [...others, { text: text.filter(Boolean).join(', '), age: measureAge(state, since, isMinimum) }]
 }
 
-/** `needsReason`: no broken slot gives the reason, so the text of the update has it. */
-function explainUpdate(state: State, finding: Finding, entry: ClusterService, needsReason: boolean): Cause | null {
-  if (finding.kind !== 'update-paused' && finding.kind !== 'update-stalled') return null
-  const subject = finding.isRollback ? 'rollback' : 'update'
-  if (finding.kind === 'update-stalled') {
-    const reason = needsReason ? `: ${finding.cause || 'Swarm replaces no further task'}` : ''
-    return {
-      text: `${subject} stalled at ${finding.renewed}/${finding.total}${reason}`,
-      age: measureAge(state, finding.since),
+/** For the findings that no slot explains. `needsReason`: no broken slot gives a reason, so the text of an update has it. */
+function explainOther(state: State, finding: Finding, entry: ClusterService, needsReason: boolean): Cause | null {
+  const since = (time: number) => measureAge(state, time)
+  switch (finding.kind) {
+    case 'update-stalled': {
+      const reason = needsReason ? `: ${finding.cause || 'Swarm replaces no further task'}` : ''
+      const text = `${finding.isRollback ? 'rollback' : 'update'} stalled at ${finding.renewed}/${finding.total}${reason}`
+      return { text, age: since(finding.since) }
     }
+    case 'update-paused': {
+      const reason = findTaskThatStoppedUpdate(entry) === null ? 'a new task failed' : finding.message
+      const text = `${finding.isRollback ? 'rollback' : 'update'} paused${needsReason ? `: ${reason}` : ''}`
+      return { text, age: since(findStopTime(entry)) }
+    }
+    case 'update-rolled-back':
+      return needsReason
+        ? {
+            text: `${finding.isDone ? 'rolled back' : 'rolling back'}: ${finding.message}`,
+            age: since(findStopTime(entry)),
+          }
+        : null
+    case 'short':
+      return needsReason ? { text: 'Swarm has not created its tasks', age: null } : null
+    case 'no-node':
+      return { text: finding.cause, age: null }
+    case 'run-overdue':
+      return { text: 'its next run is overdue', age: since(finding.subjects[0].since ?? 0) }
+    default:
+      return null
   }
-  const reason = findTaskThatStoppedUpdate(entry) === null ? 'a new task failed' : finding.message
-  return { text: `${subject} paused${needsReason ? `: ${reason}` : ''}`, age: measureAge(state, findStopTime(entry)) }
-}
-
-function explainRollback(state: State, entry: ClusterService, cluster: Cluster): readonly Cause[] {
-  const { update } = entry.service
-  if (update === null) return []
-  const text = `${formatUpdateState(update)}: ${explainStoppedUpdate(entry, cluster)}`
-  return [{ text, age: measureAge(state, findStopTime(entry)) }]
 }
 
 /** Swarm does not record when it stopped an update, and it may have deleted the task that failed. */
 const findStopTime = (entry: ClusterService): number =>
   findTaskThatStoppedUpdate(entry)?.task.stateAt ?? entry.service.update?.startedAt ?? entry.service.updatedAt
 
-export function formatSlotCause(slot: Slot, cluster: Cluster): string {
+export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, cluster: Cluster): string {
+  const formatCause = (one: Slot) => formatShortageCause({ service, slots: [one] }, cluster)
   const blocker = findReplacementBlocker(slot)
-  if (blocker !== null) return `update waits: ${formatShortageCause([{ ...slot, downReason: blocker }], cluster)}`
+  if (blocker !== null) return `update waits: ${formatCause({ ...slot, downReason: blocker })}`
+  if (slot.idleReason !== null) return 'its next run is overdue'
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
   if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
-    return `not restarted: ${reason.error === '' ? `its task ended as ${reason.state}` : formatFailureReason(reason)}`
+    const hasCause = reason.error !== '' || reason.state === 'complete'
+    return `not restarted: ${hasCause ? formatFailureReason(reason) : `its task ended as ${reason.state}`}`
   }
   // A slot in a crash loop runs between two failures.
-  const failed = reason === null || reason.kind === 'failing' ? slot.tasks.find(hasFailed) : undefined
-  if (failed !== undefined) return formatFailureReason(failed)
-  return formatShortageCause([slot], cluster) || `${slot.name} has no running task`
+  const isFailing = reason === null || reason.kind === 'failing'
+  const failed = isFailing ? slot.tasks.find(task => hasEndedUnexpectedly(task, kind)) : undefined
+  if (failed !== undefined) return formatFailureReason(describeTaskEnd(failed, service))
+  return formatCause(slot) || `${slot.name} has no running task`
 }
 
 /** `since`: by the swarm's clock. */
@@ -77,14 +96,15 @@ type Trouble = { readonly failures: number; readonly since: number; readonly isM
 const summarizeSlots = memoizeLast((problem: BrokenObject, entry: ClusterService, history: TaskHistory): Trouble => {
   const tasksBySlot = observedTasksBySlot(history)(entry)
   return problem.slots
-    .map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry.service))
+    .map(slot => measureTrouble(slot, tasksBySlot.get(slot.key) ?? [], entry))
     .reduce((all, one) => ({ ...(one.since < all.since ? one : all), failures: all.failures + one.failures }))
 })
 
-function measureTrouble(slot: Slot, observed: readonly ObservedTask[], service: Service): Trouble {
+function measureTrouble(slot: Slot, observed: readonly ObservedTask[], { service, kind }: ClusterService): Trouble {
   const tasks = observed.map(({ task }) => task)
   const reason = slot.downReason ?? findReplacementBlocker(slot)
-  const series = reason === null || reason.kind === 'failing' || reason.kind === 'ended' ? findFailureSeries(tasks) : []
+  const series =
+    reason === null || reason.kind === 'failing' || reason.kind === 'ended' ? findFailureSeries(tasks, kind) : []
   const first = series.at(-1)
   if (first !== undefined) {
     return { failures: series.length, since: first.stateAt, isMinimum: !isFirstFailure(first, tasks, service) }
@@ -106,13 +126,13 @@ function isFirstFailure(task: Task, tasks: readonly Task[], service: Service): b
 const FIRST_TASK_WITHIN_MS = 5_000
 
 /** The latest failures of one image in a row, newest first. A task that ran for long before it failed began the series. */
-function findFailureSeries(tasks: readonly Task[]): readonly Task[] {
+function findFailureSeries(tasks: readonly Task[], kind: ServiceKind): readonly Task[] {
   const ended = tasks.filter((task, index) => index > 0 || isTerminal(task.state))
   const end = ended.findIndex((task, index) => {
     const newer = ended[index - 1]
     const isConnected =
       newer === undefined || (newer.image === task.image && newer.stateAt - task.stateAt < MAX_FAILURE_GAP_MS)
-    return !hasFailed(task) || !isConnected
+    return !hasEndedUnexpectedly(task, kind) || !isConnected
   })
   return end < 0 ? ended : ended.slice(0, end)
 }

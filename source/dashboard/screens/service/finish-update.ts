@@ -1,4 +1,5 @@
 import { formatDockerCommand } from '../../../operations/operation.ts'
+import { listWaysAroundOldTask } from '../../../operations/remedies/remedies-for-service.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   canBeMissingNetwork,
@@ -6,6 +7,7 @@ import {
   findRemovedReference,
   RECREATE_SERVICE_ADVICE,
 } from '../../../swarm/cluster/removed-references.ts'
+import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { commandLine, type Fact, type FactLine, fact, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
@@ -25,7 +27,9 @@ export function findWaysToFinish(entry: ClusterService, cluster: Cluster): reado
   const rollBack = hasPreviousSpec && !update?.state.startsWith('rollback') ? (['roll-back'] as const) : []
   if (update?.state === 'paused' || update?.state === 'rollback_paused') return [...rollBack, 'resume-update']
   if (isFailingAfterUpdate(entry)) return rollBack
-  return findStalledUpdate(entry, cluster) === null ? [] : ['force-update', ...rollBack]
+  const stalled = findStalledUpdate(entry, cluster)
+  if (stalled === null) return findBlockedSlots(entry, cluster).length > 0 ? rollBack : []
+  return stalled.isUnplaced ? rollBack : ['force-update', ...rollBack]
 }
 
 /** `u roll back, U resume`, without the operations that have no key. */
@@ -53,6 +57,11 @@ export function finishFacts(entry: ClusterService, cluster: Cluster, keys: reado
     ])
   }
   if (canBeMissingNetwork(entry)) return [fact('what to do', span(RECREATE_SERVICE_ADVICE))]
+  const waysAround = listWaysAroundOldTask(entry, cluster).flatMap(({ instruction, command }): readonly FactLine[] => [
+    { name: instruction, parts: [span(instruction)] },
+    { name: command, ...commandLine('', command) },
+  ])
+  if (waysAround.length > 0) return factList('what to do', waysAround)
   const waysToFinish = findWaysToFinish(entry, cluster).map((way): FactLine => {
     const key = findKeyName(keys, way)
     const label = `${FINISH_LABELS[way]}${key && ` (${key})`}: `

@@ -3,7 +3,9 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
-import { explainDownReason, explainExitCode } from '../../../swarm/cluster/down-reason.ts'
+import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
+import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
+import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
 import { hasFailed } from '../../../swarm/cluster/task-life.ts'
 import {
   explainStoppedUpdate,
@@ -28,9 +30,10 @@ import { type Fact, type FactLine, fact, factList, heading, meter } from '../../
 import { span } from '../../components/text/row.ts'
 import type { Look } from '../../components/theme/theme.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
-import { swarmNow } from '../../state/clock.ts'
+import { formatClockTime } from '../../state/calendar.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { listChangeBindings } from '../../state/key-hints.ts'
+import { findKnownUntil, isStale } from '../../state/last-known.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
@@ -40,7 +43,11 @@ import { finishFacts } from './finish-update.ts'
 export function progressFacts(state: State, service = findShownService(state)): readonly Fact[] {
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
-  return factsOf(service, cluster, Math.floor(swarmNow(state) / 1000) * 1000, listChangeBindings(state))
+  const knownUntil = findKnownUntil(state)
+  const facts = factsOf(service, cluster, Math.floor(knownUntil / 1000) * 1000, listChangeBindings(state))
+  if (!isStale(state)) return facts
+  const time = formatClockTime(knownUntil, state.ui.preferences.timeZone)
+  return facts.toSpliced(1, 0, fact('last known', span(`all of this is as of ${time}`)))
 }
 
 const factsOf = memoizeLast(
@@ -65,7 +72,7 @@ function updateFacts(
   const replacedCount = slots.filter(({ stage }) => stage === 'new').length
   const isPaused = update.state === 'paused' || update.state === 'rollback_paused'
   const stalled = findStalledUpdate(entry, cluster)
-  const isStopped = isPaused || stalled !== null
+  const isStopped = isPaused || stalled !== null || findBlockedSlots(entry, cluster).length > 0
   const text = describeUpdate(entry, cluster)?.text ?? ''
   return [
     heading(capitalise(text), span(`  ${replacedCount} of ${formatCount(slots.length, 'task')} replaced`)),

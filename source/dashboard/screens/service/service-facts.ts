@@ -183,7 +183,7 @@ const quoteWord = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) || word === NOT_RECORDED ? word : `'${word.replaceAll("'", "'\\''")}'`
 
 /** Shows the engine's defaults for values that the service does not set. Source: moby/moby daemon/health.go */
-function healthCheckFacts(check: HealthCheck | null, hasStartInterval: boolean): readonly Fact[] {
+export function healthCheckFacts(check: HealthCheck | null, hasStartInterval: boolean): readonly Fact[] {
   if (check === null) return []
   const [kind, ...command] = check.test
   if (kind === 'NONE') return [fact('health check', span('disabled'))]

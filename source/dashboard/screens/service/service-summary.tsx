@@ -9,7 +9,8 @@ import {
   formatServiceMode,
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
-import { formatShortageCause } from '../../../swarm/cluster/problems.ts'
+import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
+import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import {
   describeUpdate,
@@ -17,6 +18,7 @@ import {
   formatNoProgress,
   type UpdateDescription,
 } from '../../../swarm/cluster/updates.ts'
+import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { type ServiceUpdate, stackOf } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
@@ -56,12 +58,12 @@ export function ServiceSummary({ height }: { readonly height: number }): ReactNo
 const IMAGE_SHARE = 0.55
 
 function statusRow(entry: ClusterService, cluster: Cluster, image: string): Row {
-  const { service, running, isBelowTarget } = entry
+  const { service, isBelowTarget } = entry
   const ports = formatServicePorts(service)
   const replicas = explainDockerCounts(entry, cluster)
-  const look = isBelowTarget ? (running === 0 ? DANGER : WARNING) : GOOD
+  const look = isBelowTarget || hasNoNode(entry) ? (rateShortage(entry) === 'critical' ? DANGER : WARNING) : GOOD
   return joinRows([
-    [span(`${formatServiceMode(service)} ${formatReplicas(entry)}`, look)],
+    [span(`${formatServiceMode(service)} ${formatReplicas(entry, cluster.snapshot.takenAt)}`, look)],
     [span(image)],
     ...(ports === '' ? [] : [[span(ports)]]),
     ...(replicas === '' ? [] : [[span(replicas, QUIET)]]),
@@ -106,7 +108,8 @@ function ageOfUpdate({ startedAt, completedAt }: ServiceUpdate, counts: string, 
 }
 
 function explainUpdate(entry: ClusterService, cluster: Cluster, problem: UpdateDescription['problem']): string {
-  if (problem === 'failing') return formatShortageCause(entry.slots, cluster)
+  if (problem === 'failing') return formatShortageCause(entry, cluster)
+  if (problem === 'blocked') return 'no node accepts the new task'
   const stalled = problem === 'stalled' ? findStalledUpdate(entry, cluster) : null
   return stalled === null ? explainStoppedUpdate(entry, cluster) : formatNoProgress(stalled, cluster.snapshot.takenAt)
 }

@@ -4,7 +4,9 @@ import { formatCount } from '../../../basics/text.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
+  findServiceIdleReason,
   formatCompletions,
+  formatIdleReason,
   formatImage,
   formatOwnLabels,
   formatPublishedPorts,
@@ -12,15 +14,18 @@ import {
   formatServiceMode,
   formatServicePorts,
 } from '../../../swarm/cluster/docker-format.ts'
+import { endsByItself } from '../../../swarm/cluster/service-kind.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
-import { isJob, stackOf } from '../../../swarm/snapshot/service.ts'
+import { stackOf } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { type Row, type Span, span } from '../../components/text/row.ts'
 import { GOOD, type Look, PLAIN, QUIET, updateLook, WARNING } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
+import { isStale } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { canChangeSwarm } from '../../state/read-only-reason.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
@@ -78,7 +83,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       name: 'replicas',
       title: '  REPLICAS',
       rank: 1,
-      sortBy: ({ running, desired }) => (desired === 0 ? 1 : running / desired),
+      sortBy: ({ running, desired, idle }) => (desired <= idle ? 1 : running / (desired - idle)),
       cell: drawReplicas,
     },
     {
@@ -127,6 +132,14 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       isMinor: true,
       sortBy: (entry, state) => formatChangingTasks(entry, state) || '~',
       cell: (entry, { state }) => span(formatChangingTasks(entry, state), GOOD),
+    },
+    {
+      name: 'run',
+      title: 'RUN',
+      rank: 4,
+      isOptional: true,
+      sortBy: entry => findServiceIdleReason(entry)?.at ?? 0,
+      cell: (entry, { state }) => span(formatIdleState(entry, state), QUIET),
     },
     {
       name: 'limit',
@@ -207,6 +220,7 @@ function hasModeColumn(state: State): boolean {
 }
 
 function noteProblems(state: State): Row {
+  if (isStale(state)) return [span('last known', QUIET)]
   const problems = problemsOf(state)
   if (problems.size === 0) return []
   const count = SERVICES.rows(state).filter(({ service }) => problems.has(service.id)).length
@@ -222,11 +236,25 @@ export function lookOfService(state: State, id: string): Look {
 /** A job has its completions. A service whose tasks are only starting gets no warning. */
 function drawReplicas(entry: ClusterService, { state }: CellContext): Row {
   const { service } = entry
-  const mode = hasModeColumn(state) || service.mode.kind === 'replicated' ? '' : isJob(service) ? ' job' : ' global'
+  const mode = formatKind(entry, hasModeColumn(state))
   const isGood = entry.desired > 0 && !entry.isBelowTarget && !problemsOf(state).has(service.id)
   const mark = problemsOf(state).has(service.id) ? '▲' : ' '
   const counts = formatCompletions(entry) ?? formatRatio(entry)
   return [span(`${mark} ${counts}`, isGood ? GOOD : lookOfService(state, service.id)), span(mode, QUIET)]
+}
+
+/** Most services are replicated servers, which need no word. */
+function formatKind({ service, kind }: ClusterService, hasMode: boolean): string {
+  if (endsByItself(kind)) return ` ${kind}`
+  return hasMode || service.mode.kind === 'replicated' ? '' : kind === 'job' ? ' job' : ' global'
+}
+
+/** `completed 2 h ago` or `next run in 40 min`; `''` for a service that runs or should run. */
+export function formatIdleState(entry: ClusterService, state: State, width?: number): string {
+  const reason = findServiceIdleReason(entry)
+  return reason === null || problemsOf(state).has(entry.service.id)
+    ? ''
+    : formatIdleReason(reason, swarmNow(state), width)
 }
 
 /** The overview shows a completed update only for some minutes. */
@@ -247,8 +275,8 @@ const RECENT_UPDATE_MS = 15 * 60_000
 
 /** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
 export function formatChangingTasks(entry: ClusterService, state: State): string {
-  const { service, running, desired, isBelowTarget } = entry
-  if (isJob(service) || isUpdating(service) || problemsOf(state).has(service.id)) return ''
+  const { service, kind, running, desired, isBelowTarget } = entry
+  if (kind !== 'server' || isUpdating(service) || problemsOf(state).has(service.id)) return ''
   if (isBelowTarget) return `${desired - running} starting`
   const stopping = countRemovedTasks(entry)
   return stopping === 0 ? '' : `${stopping} stopping`

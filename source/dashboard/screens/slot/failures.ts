@@ -4,16 +4,17 @@ import { isImageMissing } from '../../../swarm/cluster/explain-error.ts'
 import {
   type EndedTaskGroup,
   formatFailureCount,
-  formatFailureReason,
   formatFailureTiming,
   groupCompletedTasks,
   groupFailures,
 } from '../../../swarm/cluster/failures.ts'
-import { isJob } from '../../../swarm/snapshot/service.ts'
+import { hasHealthCheck } from '../../../swarm/cluster/service-kind.ts'
+import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { DANGER, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { healthCheckFacts } from '../service/service-facts.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /** The slot's failures, equal errors in one group. Hides old failures if the slot is running. */
@@ -43,34 +44,35 @@ export function failureFacts(context: SlotContext): readonly Fact[] {
 }
 
 /**
- * Tasks that exit with code 0 are not failures, but Swarm restarts them all the same. A task that fails its health
- * check before it is running ends like this too, if its container handles SIGTERM.
+ * The tasks of a server that exited with code 0. A task that fails its health check ends like this too, if its program
+ * handles SIGTERM.
  */
-export function completedTaskFacts({ service, slot, tasks, cluster, now }: SlotContext): readonly Fact[] {
+export function completedTaskFacts({
+  service: { service, kind },
+  slot,
+  tasks,
+  cluster,
+  now,
+}: SlotContext): readonly Fact[] {
   const group = groupCompletedTasks(tasks, cluster)
-  if (group === null || slot.downReason === null || isJob(service.service)) return []
+  if (group === null || kind !== 'server') return []
+  if (slot.downReason === null && now - group.lastAt >= MAX_FAILURE_AGE_MS) return []
   const timing = formatFailureTiming(group)
+  const last = tasks.find(({ task }) => task.state === 'complete')?.task
+  const end = last === undefined ? group : describeTaskEnd(last, service)
   return [
     {
       id: 'ended',
       label: 'exited',
       parts: [
         span(`${formatFailureCount(group)}: `, STRONG),
-        span('exit code 0, no error', WARNING),
+        span(formatFailureReason(end), slot.downReason === null ? WARNING : DANGER),
         span(`; last ${formatShortDuration(now - group.lastAt)} ago`, QUIET),
         ...(timing === '' ? [] : [span(`, ${timing}`, QUIET)]),
       ],
-      opens: { kind: 'lanes', ref: { kind: 'service', id: service.service.id } },
+      opens: { kind: 'lanes', ref: { kind: 'service', id: service.id } },
     },
-    ...(service.service.settings.healthCheck === null
-      ? []
-      : [
-          {
-            id: 'ended-health',
-            label: '',
-            parts: [span('This can also be a failed health check: run docker inspect on the node to see')],
-          },
-        ]),
+    ...(hasHealthCheck(service) ? healthCheckFacts(service.settings.healthCheck, false) : []),
   ]
 }
 

@@ -1,11 +1,16 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { healthCheckRemedy, restartAlwaysRemedy } from '../../../operations/remedies/remedies-for-service.ts'
+import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { hasFailedToStart } from '../../../swarm/cluster/explain-error.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { canBeMissingNetwork, findRemovedReference } from '../../../swarm/cluster/removed-references.ts'
+import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
+import { describeTaskEnd } from '../../../swarm/cluster/task-end.ts'
+import { hasEndedByItself } from '../../../swarm/cluster/task-life.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
 import { repositoryOf } from '../../../swarm/rules/images.ts'
@@ -32,7 +37,20 @@ export function nextStepFacts(context: SlotContext): readonly Fact[] {
   const hasFailed = downReason.kind === 'failing' || downReason.kind === 'ended'
   const latest = hasFailed ? context.tasks.find(({ task }) => isTerminal(task.state))?.task : undefined
   const isExplained = latest !== undefined && hasFailedToStart(latest)
-  return [...(isExplained ? stateFacts(latest, context) : []), ...nextFacts(explainNextSteps(downReason, context))]
+  return [
+    ...(isExplained ? stateFacts(latest, context) : []),
+    ...(latest?.state === 'complete' ? exitFacts(latest, downReason, context) : []),
+    ...nextFacts(explainNextSteps(downReason, context)),
+  ]
+}
+
+/** The remedies for a server whose task has ended without an error. */
+function exitFacts(task: Task, reason: DownReason, { service: { service }, cluster }: SlotContext): readonly Fact[] {
+  const remedies = [
+    ...(describeTaskEnd(task, service).isProbablyUnhealthy ? [healthCheckRemedy(task, cluster)] : []),
+    ...(reason.kind === 'ended' && service.restartCondition !== 'any' ? [restartAlwaysRemedy(service, cluster)] : []),
+  ]
+  return remedyFacts('what to do', remedies)
 }
 
 const nextFacts = (lines: readonly string[]): readonly Fact[] =>
@@ -43,7 +61,7 @@ function stepFacts({ since }: Extract<DownReason, { readonly since: number }>, c
   const { service, slot, tasks, now } = context
   const isHeldUp = now - since >= SLOW_AFTER_MS || hasExhaustedNetwork(context)
   if (slot.liveTask !== null && isHeldUp) return stateFacts(slot.liveTask, context)
-  const hasEndedBefore = !isJob(service.service) && tasks.some(({ task }) => task.state === 'complete')
+  const hasEndedBefore = service.kind === 'server' && tasks.some(({ task }) => task.state === 'complete')
   return nextFacts([hasEndedBefore ? 'Starting again' : 'Starting'])
 }
 
@@ -92,12 +110,6 @@ function explainNextSteps(
       return assertNever(reason)
   }
 }
-
-/**
- * After this time Swarm stops waiting for the old task.
- * Source: moby/swarmkit manager/orchestrator/restart/restart.go (DelayStart)
- */
-const MAX_STOP_WAIT_MS = 60_000
 
 function explainDelayedStart({ service, slot, tasks, cluster, now }: SlotContext): readonly string[] {
   const stopping = tasks.find(
@@ -158,7 +170,7 @@ function explainNextAttempt(context: SlotContext): readonly string[] {
       : `New attempt: ${liveTask.state} for ${formatShortDuration(now - liveTask.stateAt)}`
     : `Next attempt ${formatStartTime(latest?.task.createdAt ?? now, service.service, now)}`
   const attempts = restart.maxAttempts === 0 ? '' : ` (${formatUsedAttempts(context)})`
-  const hasLog = latest?.task.state === 'failed' && !hasFailedToStart(latest.task)
+  const hasLog = latest !== undefined && hasEndedByItself(latest.task) && !hasFailedToStart(latest.task)
   const advice = hasLog ? '. Check the logs for the cause.' : ''
   return [`${timing}${attempts}${advice}`]
 }
@@ -245,12 +257,14 @@ export function updateFacts({ service: entry, slot, cluster, now }: SlotContext)
   if (update === null || described === null) return []
   if (update.state === 'completed' || update.state === 'rollback_completed') return []
   const stalled = findStalledUpdate(entry, cluster)
-  const isStopped = stalled !== null || update.state === 'paused' || update.state === 'rollback_paused'
+  const isBlocked = findBlockedSlots(entry, cluster).length > 0
+  const isStopped = isBlocked || stalled !== null || update.state === 'paused' || update.state === 'rollback_paused'
   // The task that needs a removed object already explains what to do about it.
   const isExplainedWithTask =
     (slot.downReason?.kind === 'failing' && findRemovedReference(entry) !== null) ||
     (slot.downReason?.kind === 'under-way' && canBeMissingNetwork(entry))
-  const reason = stalled === null ? explainStoppedUpdate(entry, cluster) : formatNoProgress(stalled, now)
+  const reason =
+    stalled !== null ? formatNoProgress(stalled, now) : isBlocked ? '' : explainStoppedUpdate(entry, cluster)
   return [
     {
       id: 'update',
@@ -258,7 +272,7 @@ export function updateFacts({ service: entry, slot, cluster, now }: SlotContext)
       parts: [
         span(described.text, isStopped ? DANGER : WARNING),
         span(reason && `: ${reason}`),
-        span(`; ${explainUpdateEffect(entry, isStopped)}`, QUIET),
+        span(`; ${explainUpdateEffect(entry, isStopped && !isBlocked)}`, QUIET),
       ],
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
@@ -274,3 +288,16 @@ function explainUpdateEffect({ service }: ClusterService, isStopped: boolean): s
     ? 'each new task starts before the old one stops, so there must be room for both'
     : 'each old task stops before its new one starts'
 }
+
+/** Each step with its command. */
+export const remedyFacts = (
+  label: string,
+  steps: readonly Pick<Remedy, 'instruction' | 'command'>[],
+): readonly Fact[] =>
+  factList(
+    label,
+    steps.map(({ instruction, command }) => ({
+      name: instruction,
+      ...(command === '' ? { parts: [span(instruction)] } : commandLine(`${instruction}: `, command)),
+    })),
+  )

@@ -1,8 +1,8 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
-import type { Cluster, ClusterService, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
-import { explainDockerCounts } from '../../../swarm/cluster/docker-format.ts'
+import type { Cluster, ClusterService, DownReason, IdleReason, Slot } from '../../../swarm/cluster/cluster.ts'
+import { explainDockerCounts, formatAge, formatIdleReason } from '../../../swarm/cluster/docker-format.ts'
 import {
   createEndedReason,
   explainDownReason,
@@ -16,10 +16,11 @@ import {
   formatPlacementObstacle,
   type PlacementObstacle,
 } from '../../../swarm/cluster/placement.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { countsAsFailure, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import {
   findCurrentTask,
   findMostRelevantTask,
-  hasFailedOrWasLost,
   type ObservedTask,
   rateSlotUrgency,
 } from '../../../swarm/cluster/task-life.ts'
@@ -27,17 +28,19 @@ import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
-import { commandLine, type Fact, factList } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
+import type { Fact } from '../../components/facts/fact.ts'
+import { type Row, span } from '../../components/text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { formatClockTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
+import { findKnownUntil, findStoppedNodes, formatRunningCount, isStale } from '../../state/last-known.ts'
 import { findResource } from '../../state/resource.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
-import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
+import { networkFacts, nextStepFacts, remedyFacts, updateFacts } from './next-steps.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /** The page that explains the state of a slot: current state, obstacles, failures, next steps. */
@@ -50,7 +53,29 @@ export function slotFacts(state: State): readonly Fact[] {
   // Rounded to seconds, so that drawing and selection share the cached rows.
   const now = Math.floor(swarmNow(state) / 1000) * 1000
   const answer = findResource(state, { kind: 'networks' })?.value ?? null
-  return factsOf(service, cluster, screen.ref.slot, tasks, now, answer)
+  const facts = factsOf(service, cluster, screen.ref.slot, tasks, now, answer, isStale(state))
+  const { slot: key } = screen.ref
+  const slot = isStale(state) ? service.slots.find(other => other.key === key) : undefined
+  if (slot === undefined) return facts
+  const parts = describeLastKnown(state, slot, cluster)
+  return facts.map(fact => (fact.id === 'now' && parts !== null ? { ...fact, parts } : fact))
+}
+
+/** Replaces the current state while the reading is stale. `null` if the slot has neither a problem nor a running task. */
+function describeLastKnown(state: State, slot: Slot, cluster: Cluster): Row | null {
+  const knownUntil = findKnownUntil(state)
+  const time = formatClockTime(knownUntil, state.ui.preferences.timeZone)
+  const nodeName = (id: string) => (id === '' ? 'no node' : formatNodeName(id, cluster))
+  const task = findCurrentTask(slot)
+  if (task !== null && !isTerminal(task.state) && findStoppedNodes(state).has(task.nodeId)) {
+    return [span(`Unknown: ${nodeName(task.nodeId)} has stopped. ${slot.name} was ${task.state} there at ${time}`)]
+  }
+  const reason = findCurrentDownReason(slot, knownUntil)
+  if (reason !== null) {
+    return [span(`${slot.name} was not running at ${time}. ${formatDownReason(reason, nodeName, knownUntil)}`)]
+  }
+  if (!slot.isRunning || task === null || findAbsentNodeState(task, cluster) !== null) return null
+  return [span(`${slot.name} was running on ${nodeName(task.nodeId)} at ${time}. There is no newer data`)]
 }
 
 const NO_FACTS: readonly Fact[] = []
@@ -64,23 +89,27 @@ const factsOf = memoizeLast(
     tasks: readonly ObservedTask[],
     now: number,
     answer: unknown,
+    isLastKnown: boolean,
   ): readonly Fact[] => {
     const slot = service.slots.find(other => other.key === key)
     if (slot === undefined) return [missingSlotFact(service, tasks.length)]
     const networks = answer === null ? null : readNetworkList(answer)
-    return explainSlot({
-      service,
-      slot: { ...slot, downReason: findCurrentDownReason(slot, now) },
-      tasks,
-      cluster,
-      now,
-      networks,
-    })
+    return explainSlot(
+      {
+        service,
+        slot: { ...slot, downReason: findCurrentDownReason(slot, now) },
+        tasks,
+        cluster,
+        now,
+        networks,
+      },
+      isLastKnown,
+    )
   },
 )
 
 /** Most important facts first. */
-function explainSlot(context: SlotContext): readonly Fact[] {
+function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[] {
   return [
     currentStateFact(context),
     ...missingDataFacts(context),
@@ -92,7 +121,7 @@ function explainSlot(context: SlotContext): readonly Fact[] {
     ...(isUpdatePausedByFailure(context)
       ? [...updateFacts(context), ...nextStepFacts(context)]
       : [...nextStepFacts(context), ...updateFacts(context)]),
-    serviceFact(context),
+    serviceFact(context, isLastKnown),
   ]
 }
 
@@ -108,7 +137,17 @@ function currentStateFact(context: SlotContext): Fact {
   const live = findCurrentTask(slot)
   const nodeId = live?.nodeId || (downReason !== null && 'nodeId' in downReason ? downReason.nodeId : '')
   const explainingTask = downReason === null ? live : findMostRelevantTask(slot)
-  const sign = explainingTask === null ? [] : [{ state: explainingTask.state }]
+  const sign =
+    explainingTask === null
+      ? []
+      : [
+          {
+            state:
+              countsAsFailure(explainingTask, context.service.kind) && explainingTask.state === 'complete'
+                ? ('failed' as const)
+                : explainingTask.state,
+          },
+        ]
   const opens = nodeId !== '' && cluster.nodeById.has(nodeId) ? { opens: screenOf({ kind: 'node', id: nodeId }) } : {}
   if (downReason !== null) {
     const look = rateSlotUrgency(slot) > 2 ? DANGER : WARNING
@@ -123,11 +162,11 @@ function currentStateFact(context: SlotContext): Fact {
       ...opens,
     }
   }
-  if (live?.state === 'complete') {
+  if (slot.idleReason !== null) {
     return {
       id: 'now',
       label: 'now',
-      parts: [...sign, span(`${slot.name} finished on ${nodeName(live.nodeId)}`, GOOD)],
+      parts: [...sign, span(explainIdleSlot(context, slot.idleReason), GOOD)],
       ...opens,
     }
   }
@@ -147,6 +186,21 @@ function currentStateFact(context: SlotContext): Fact {
   }
 }
 
+function explainIdleSlot({ service: { kind }, slot, cluster, now }: SlotContext, reason: IdleReason): string {
+  const last = slot.tasks.find(({ state }) => state === 'complete')
+  const end = last === undefined ? '' : ` ${formatAge(last.stateAt, now)} on ${formatNodeName(last.nodeId, cluster)}`
+  const next = reason.kind === 'next-run' ? `; ${formatIdleReason(reason, now)}` : ''
+  return `${slot.name} completed${end}${next}${KIND_REASONS[kind]}`
+}
+
+const KIND_REASONS: Readonly<Record<ServiceKind, string>> = {
+  server: '',
+  job: '',
+  'one-shot': `. It counts as a service that runs once; the label ${KEEPS_RUNNING_LABEL}=true changes that`,
+  cron: '. Its scheduler starts the next run',
+  timer: ', after its restart delay',
+}
+
 /** The old task runs until Swarm finds a node for the new one. An update waits for that without a limit. */
 function newTaskFacts(context: SlotContext): readonly Fact[] {
   const downReason = findReplacementBlocker(context.slot)
@@ -159,14 +213,15 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
 }
 
 /** After a recent failure, a running task may be between two crashes of a crash loop. */
-const hasFailedRecently = ({ tasks, now }: SlotContext): boolean =>
-  tasks.some(({ task }) => hasFailedOrWasLost(task) && now - task.stateAt < RECENT_FAILURE_MS)
+const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
+  tasks.some(({ task }) => countsAsFailure(task, service.kind) && now - task.stateAt < RECENT_FAILURE_MS)
 
 const RECENT_FAILURE_MS = 300_000
 
 /** Short for failures: the facts below give the error, the count and the node. */
 function formatDownReason(reason: DownReason, nodeName: (id: string) => string, now: number): string {
   if (reason.kind !== 'failing') return explainDownReason(reason, nodeName, now)
+  if (reason.exitCode === 0 && reason.error === '') return reason.times === 1 ? 'It has exited' : 'It keeps exiting'
   return reason.times === 1 ? 'It failed' : reason.exitCode === null ? 'It keeps failing' : 'It keeps crashing'
 }
 
@@ -176,7 +231,7 @@ function missingSlotFact({ service }: ClusterService, tasks: number): Fact {
 }
 
 /** The state of the whole service, and its other slots with the same problem. */
-function serviceFact({ service, slot, cluster }: SlotContext): Fact {
+function serviceFact({ service, slot, cluster }: SlotContext, isLastKnown: boolean): Fact {
   const { running, desired, slots, dockerCounts } = service
   const others = slots.filter(
     other => other.key !== slot.key && other.downReason !== null && other.downReason.kind === slot.downReason?.kind,
@@ -191,9 +246,9 @@ function serviceFact({ service, slot, cluster }: SlotContext): Fact {
     id: 'service',
     label: 'service',
     parts: [
-      isJob(service.service)
+      service.kind === 'job'
         ? span(`${dockerCounts.completed} of ${desired} completed`)
-        : span(`${running} of ${desired} running`, running < desired ? WARNING : PLAIN),
+        : span(formatRunningCount(running, desired, isLastKnown), service.isBelowTarget ? WARNING : PLAIN),
       span(replicas && `; ${replicas}`, QUIET),
       ...(others.length === 0 ? [] : [span(`; same problem in ${named}${more}`, QUIET)]),
     ],
@@ -216,7 +271,7 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
   if (obstacle !== null) return obstacle
   const isTaskMissing = isOnEachNode(service) || isJob(service) || running < desired
   return isTaskMissing && last !== undefined && last.desired !== 'remove'
-    ? `${slot.name} is not running. ${explainDownReason(createEndedReason(last), nodeName, now)}`
+    ? `${slot.name} is not running. ${explainDownReason(createEndedReason(last, service), nodeName, now)}`
     : `${slot.name} is not needed: ${service.name} has enough tasks`
 }
 
@@ -246,13 +301,7 @@ function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
   if (missing === null) return []
   return [
     { id: 'data', label: 'data', parts: [span(explainMissingData(missing), WARNING)] },
-    ...factList(
-      'get it back',
-      listDataRecoverySteps(missing, cluster).map(({ instruction, command }) => ({
-        name: instruction,
-        ...(command === '' ? { parts: [span(instruction)] } : commandLine(`${instruction}: `, command)),
-      })),
-    ),
+    ...remedyFacts('get it back', listDataRecoverySteps(missing, cluster)),
   ]
 }
 

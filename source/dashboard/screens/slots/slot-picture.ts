@@ -1,14 +1,17 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
+import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { findCurrentTask } from '../../../swarm/cluster/task-life.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Area } from '../../components/area.ts'
 import type { BarNames } from '../../components/slots/slot-bar.ts'
 import { slotBarRow } from '../../components/slots/slot-bar.ts'
 import type { SlotColumns, SlotParts } from '../../components/slots/slots.tsx'
 import { measureBeforeBar, placeSlotColumns } from '../../components/slots/slots.tsx'
 import { axisRow } from '../../components/slots/time-axis.ts'
+import type { TaskOwner } from '../../components/slots/time-line.ts'
 import { drawTimeLine, listChangeTimes } from '../../components/slots/time-line.ts'
 import type { TimeScale } from '../../components/slots/time-scale.ts'
 import { createScale, followChanges, hasStopped } from '../../components/slots/time-scale.ts'
@@ -21,7 +24,7 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { Glyphs } from '../../components/theme/glyphs.ts'
 import { borderLook, QUIET } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
-import { swarmNow } from '../../state/clock.ts'
+import { findKnownUntil, isStale } from '../../state/last-known.ts'
 import { findObservedTasks, observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { formatHoursOrMinutes, formatTimeWindow, MINUTE_MS } from '../../state/time-window.ts'
@@ -62,7 +65,10 @@ export function planPicture(state: State, slots: readonly ShownSlot[], area: Are
           : widest([PARTIAL_NOTE, ...[...byService.keys()].map(({ service }) => service.name)], maxNameWidth),
       number: widest(slots.map(formatNumber), maxNameWidth),
       node: Math.min(maxNameWidth, measureNodeNames(state)),
-      status: Math.max(MIN_STATUS_WIDTH, statusWidth),
+      status: Math.max(
+        width >= MIN_WIDTH_FOR_IDLE && hasServicesThatEnd(state) ? IDLE_STATUS_WIDTH : MIN_STATUS_WIDTH,
+        statusWidth,
+      ),
     },
     width,
   )
@@ -74,6 +80,16 @@ const PARTIAL_NOTE = '6 of 100'
 const MIN_NAME_WIDTH = 12
 /** Fits `Running 119 min`. */
 const MIN_STATUS_WIDTH = 15
+/** Fits `Completed 119 min ago`. */
+const IDLE_STATUS_WIDTH = 21
+const MIN_WIDTH_FOR_IDLE = 96
+
+/** All services count, so that the time lines keep their width when other slots become visible. */
+const hasServicesThatEnd = ({ swarm: { reading } }: State): boolean =>
+  reading !== null && includesOtherKinds(reading.cluster.services)
+const includesOtherKinds = memoize((services: readonly ClusterService[]) =>
+  services.some(({ kind }) => kind !== 'server'),
+)
 
 function chooseScale(
   state: State,
@@ -94,14 +110,6 @@ function chooseScale(
   return createScale(cells, now, ((now - earliest) * cells) / Math.max(1, cells - 2))
 }
 
-/** A late reading is still on its way. */
-export const isStale = ({ swarm: { polling } }: State): boolean =>
-  polling.link.kind === 'no-leader' || polling.link.kind === 'failed'
-
-/** The time lines end with the last reading if no other one follows. */
-const findKnownUntil = (state: State): number =>
-  (isStale(state) && state.swarm.reading?.cluster.snapshot.takenAt) || swarmNow(state)
-
 /** The row of a slot, without the name of its service. */
 export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: ShownSlot): Omit<SlotParts, 'service'> {
   const { slot, tasks } = shown
@@ -116,25 +124,45 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   return {
     number: formatNumber(shown),
     node: nodeId === '' ? '-' : names.nodeName(nodeId),
-    bar: drawBar(tasks, names, nodeId, typesetterOf(state).glyphs, scale.cells, scale.cellMs, scale.endsAt),
+    bar: drawBar(
+      tasks,
+      ownerOf(shown.service),
+      names,
+      nodeId,
+      typesetterOf(state).glyphs,
+      scale.cells,
+      scale.cellMs,
+      scale.endsAt,
+    ),
     status:
       isRemoved || cluster === undefined
         ? [span('Removed', QUIET)]
-        : slotStatusRow(state, cluster, { slot, tasks }, columns.status),
+        : slotStatusRow(state, cluster, { service: shown.service, slot, tasks }, columns.status),
   }
 }
+
+/** The same object until the service changes, so that its bars stay cached. */
+export const ownerOf = ({ service, kind }: ClusterService): TaskOwner => createOwner(service, kind)
+
+const createOwner = memoizeLast(
+  ({ settings }: Service, kind: ServiceKind): TaskOwner => ({
+    kind,
+    runDelayMs: kind === 'timer' ? settings.restart.delayMs : 0,
+  }),
+)
 
 /** Most keys move the bars, but change none. */
 const drawBar = memoizeLast(
   (
     tasks: readonly ObservedTask[],
+    owner: TaskOwner,
     names: BarNames,
     nodeId: string,
     glyphs: Glyphs,
     cells: number,
     cellMs: number,
     endsAt: number,
-  ): Row => slotBarRow(drawTimeLine(tasks, { cells, cellMs, endsAt }), names, nodeId, glyphs),
+  ): Row => slotBarRow(drawTimeLine(tasks, { cells, cellMs, endsAt }, owner), names, nodeId, glyphs),
 )
 
 export function findBarNames(state: State, service: ClusterService, columns: SlotColumns): BarNames {

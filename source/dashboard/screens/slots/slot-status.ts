@@ -1,9 +1,9 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
-import { capitalise, formatCount } from '../../../basics/text.ts'
+import { capitalise, capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
 import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
-import type { Cluster, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
-import { formatAge, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import type { Cluster, ClusterService, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
+import { formatAge, formatIdleReason, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
 import {
   explainDownReason,
   findCurrentDownReason,
@@ -19,19 +19,25 @@ import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { downReasonLook, PLAIN, QUIET, taskStateLook, WARNING } from '../../components/theme/theme.ts'
-import { swarmNow } from '../../state/clock.ts'
+import { findKnownUntil, findStoppedNodes, formatLastKnownState } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
 
-type ObservedSlot = { readonly slot: Slot; readonly tasks: readonly ObservedTask[] }
+type ObservedSlot = { readonly service: ClusterService; readonly slot: Slot; readonly tasks: readonly ObservedTask[] }
 
 /** The current state of the slot, and its last failure if `width` has room for it. */
-export function slotStatusRow(state: State, cluster: Cluster, { slot, tasks }: ObservedSlot, width: number): Row {
+export function slotStatusRow(
+  state: State,
+  cluster: Cluster,
+  { service, slot, tasks }: ObservedSlot,
+  width: number,
+): Row {
   const { back, cross } = typesetterOf(state).glyphs
-  const now = swarmNow(state)
+  const now = findKnownUntil(state)
   const isNarrow = width < MIN_WIDTH_WITH_REASON
   const downReason = findDownReasonFromHistory(
     { ...slot, downReason: findCurrentDownReason(slot, now) },
     tasks.map(observed => observed.task),
+    service,
   )
   const task = findCurrentTask(slot) ?? slot.tasks[0]
   const present = tasks.find(observed => observed.task === task)
@@ -40,6 +46,11 @@ export function slotStatusRow(state: State, cluster: Cluster, { slot, tasks }: O
     const text = isNarrow && absence.length > width ? `Node ${findAbsentNodeState(task, cluster)}` : absence
     return [span(text, downReason !== null ? downReasonLook(downReason) : slot.liveTask === null ? QUIET : WARNING)]
   }
+  const lastKnown = task === undefined ? null : formatLastKnownState(state, task)
+  if (task !== undefined && lastKnown !== null && findStoppedNodes(state).has(task.nodeId)) {
+    const text = `${lastKnown}: ${formatNodeName(task.nodeId, cluster)} has stopped`
+    return [span(text.length <= width ? text : lastKnown, QUIET)]
+  }
   if (downReason !== null) {
     const text = isNarrow
       ? formatShortReason(downReason, now, width)
@@ -47,6 +58,9 @@ export function slotStatusRow(state: State, cluster: Cluster, { slot, tasks }: O
     return [span(text, downReasonLook(downReason))]
   }
   if (task === undefined) return [span('no task', QUIET)]
+  if (slot.idleReason !== null)
+    return [span(capitaliseFirstLetter(formatIdleReason(slot.idleReason, now, width)), QUIET)]
+  if (lastKnown !== null) return [span(lastKnown, QUIET)]
   const taskState = formatTaskState(task, now)
   const paddedState = taskState.padEnd(task.state.length + 1 + SHORT_DURATION_WIDTH)
   if (slot.liveTask !== null && slot.liveTask !== task) {
@@ -99,7 +113,7 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
     case 'failing':
       return reason.times === 1 ? 'Failed once' : `Failed ${formatCount(reason.times, 'time')}`
     case 'ended':
-      return capitalise(reason.state)
+      return reason.state === 'complete' ? 'Exited' : capitalise(reason.state)
     case 'no-task':
       return 'No task'
     default:

@@ -20,7 +20,7 @@ import { shareFairly, WIDE_COLUMNS } from '../panels/layout.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
-import { formatSlotProblem } from '../problems/explain-problem.ts'
+import { formatProblem, formatSlotProblem } from '../problems/explain-problem.ts'
 import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
@@ -56,7 +56,7 @@ export const SLOTS: PanelDefinition<Slot, 'slots'> = {
   ],
   opens: openSlot,
   taskOf: findMostRelevantTask,
-  empty: state => (findShownService(state) === null ? 'No service selected' : 'No tasks yet'),
+  empty: explainNoSlots,
   timeScale: ({ state, area }) => planSlots(state, area).picture.scale,
   Component: SlotsPanel,
 }
@@ -207,4 +207,11 @@ function findSlotToWatch(state: State, slots: readonly Slot[], room: number): st
   const [broken] = problemsOf(state).get(service.service.id)?.slots ?? []
   const slot = broken ?? (isUpdating(service.service) ? rankSlots(service)[0] : undefined)
   return slot !== undefined && slots.indexOf(slot) >= room ? slot.key : null
+}
+
+function explainNoSlots(state: State): string {
+  const entry = findShownService(state)
+  if (entry === null) return 'No service selected'
+  const problem = formatProblem(state, entry.service.id)
+  return problem === '' ? 'No tasks yet' : `No tasks: ${problem}`
 }

@@ -9,6 +9,7 @@ import { Line } from '../../components/line.tsx'
 import type { Row } from '../../components/text/row.ts'
 import { joinRows, span } from '../../components/text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, updateLook, WARNING } from '../../components/theme/theme.ts'
+import { formatRunningCount, isStale } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotsDetail } from '../details/details.tsx'
@@ -42,7 +43,7 @@ function StackSummary({ height }: { readonly height: number }): ReactNode {
   const images = new Set(stack.services.map(({ service }) => formatShortImage(service.image)))
   return (
     <Summary height={height} title={stack.id === '' ? 'Services without a stack' : `Stack ${stack.id}`}>
-      <Line>{countsRow(stack)}</Line>
+      <Line>{countsRow(stack, isStale(state))}</Line>
       <Line>{problemRow(stack, cluster)}</Line>
       <Line>{[span('images ', QUIET), span([...images].join(', '))]}</Line>
     </Summary>
@@ -59,10 +60,10 @@ function layoutStack(state: State, body: Area): ScreenLayout {
   })
 }
 
-function countsRow({ services, running, desired, tasks, networks }: StackRow): Row {
+function countsRow({ services, running, desired, tasks, networks }: StackRow, isLastKnown: boolean): Row {
   return joinRows([
     [span(formatCount(services.length, 'service'), STRONG)],
-    [span(`${running} of ${desired} running`, running < desired ? WARNING : GOOD)],
+    [span(formatRunningCount(running, desired, isLastKnown), running < desired ? WARNING : GOOD)],
     [span(formatCount(tasks, 'task'))],
     ...(networks === null ? [] : [[span(formatCount(networks, 'network'))]]),
   ])

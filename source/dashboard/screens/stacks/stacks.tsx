@@ -8,10 +8,12 @@ import { describeUpdate } from '../../../swarm/cluster/updates.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, readStackLabel } from '../../../swarm/snapshot/service.ts'
+import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { type Span, span } from '../../components/text/row.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { isStale } from '../../state/last-known.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
@@ -132,8 +134,10 @@ export const STACKS: PanelDefinition<StackRow, 'stacks'> = {
 function Stacks(pane: PaneProps): ReactNode {
   const table = useTable(STACKS, pane)
   const count = table.rows.filter(({ belowTarget }) => belowTarget.length > 0).length
+  const warning = count === 0 ? [] : [span(`▲ ${count} below target`, WARNING)]
+  const note = isStale(useDashboardState()) ? [span('last known', QUIET)] : warning
   return (
-    <Panel {...pane} note={count === 0 ? [] : [span(`▲ ${count} below target`, WARNING)]} position={table.position}>
+    <Panel {...pane} note={note} position={table.position}>
       <Table {...table} />
     </Panel>
   )
@@ -171,7 +175,7 @@ function createStackRow(id: string, services: readonly ClusterService[], network
     id,
     services,
     running: sum(withoutJobs.map(({ running }) => running)),
-    desired: sum(withoutJobs.map(({ desired }) => desired)),
+    desired: sum(withoutJobs.map(({ desired, idle }) => desired - idle)),
     tasks: sum(services.map(countTasks)),
     belowTarget: services.filter(({ isBelowTarget }) => isBelowTarget),
     updating: services.filter(({ service }) => isUpdating(service)),

@@ -4,12 +4,8 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { formatTaskState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
-import {
-  createFailureKey,
-  formatFailureCount,
-  formatFailureReason,
-  formatFailureTiming,
-} from '../../../swarm/cluster/failures.ts'
+import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
+import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { hasFailedOrWasLost, toObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
@@ -23,6 +19,7 @@ import type { Passage, Prose } from '../../components/text/passage.ts'
 import type { Row } from '../../components/text/row.ts'
 import { DANGER, downReasonLook, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
+import { findKnownUntil } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
@@ -99,7 +96,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
       ? []
       : [
           {
-            text: `${name}: ${explainDownReason(why, id => formatNodeName(id, cluster), now)}`,
+            text: `${name}: ${explainDownReason(why, id => formatNodeName(id, cluster), findKnownUntil(state))}`,
             look: downReasonLook(why),
           },
         ]),

@@ -17,6 +17,7 @@ import { type Span, span } from '../../components/text/row.ts'
 import { nodeNames } from '../../components/text/short-names.ts'
 import { DANGER, PLAIN, QUIET, taskStateLook } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
+import { formatLastKnownState } from '../../state/last-known.ts'
 import { findTaskUsage } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -194,6 +195,8 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
   const cluster = state.swarm.reading?.cluster
   const absentState = cluster === undefined ? null : findAbsentNodeState(task, cluster)
   if (absentState !== null) return span(`Node ${absentState}`, isLive(task.desired) ? DANGER : QUIET)
+  const lastKnown = formatLastKnownState(state, task)
+  if (lastKnown !== null) return span(lastKnown, QUIET)
   return span(formatTaskState(task, swarmNow(state)), taskStateLook(task.state))
 }
 

@@ -4,6 +4,7 @@ import { span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { Look } from '../../components/theme/theme.ts'
 import { CPU_LOOK, FAINT, MEMORY_LOOK } from '../../components/theme/theme.ts'
+import { isStale } from '../../state/last-known.ts'
 import { findTaskUsage, readTaskUsage } from '../../state/node-reports.ts'
 import type { NodeReports } from '../../state/observations.ts'
 import type { Sort } from '../../state/screen.ts'
@@ -43,7 +44,7 @@ const TOP: PanelDefinition<TaskRow, 'tasks'> = {
     const count = listRows(state, TASKS).length
     return isSortedByUsage(state, TASKS)
       ? `Top ${count} by ${isTopByMemory(state) ? 'memory' : 'CPU'}`
-      : `Running tasks ${count}`
+      : `${isStale(state) ? 'Last known' : 'Running'} tasks ${count}`
   },
   hasFixedColumns: true,
   columns: [

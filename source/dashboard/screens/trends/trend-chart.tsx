@@ -11,7 +11,7 @@ import { axisRow } from '../../components/slots/time-axis.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { borderLook } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
-import { isStale } from '../slots/slot-picture.ts'
+import { isStale } from '../../state/last-known.ts'
 import { listMarks } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
 

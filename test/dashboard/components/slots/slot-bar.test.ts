@@ -30,7 +30,7 @@ function draw(tasks: readonly ApiTask[], options: Options = {}) {
   const observed = observeTasks(tasks)
   const { versionOf } = versionsOf(serviceNamed(cluster, 'api').service, new Map([['1', observed]]))
   const names = { versionOf, versionName: (name: string) => name, nodeName }
-  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE))
+  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE), { kind: 'job', runDelayMs: 0 })
   const glyphs = options.isAscii ? GLYPHS.ascii : GLYPHS.unicode
   const row = slotBarRow(cells, names, nodeIdOf(node), glyphs)
   const captions = (selectedId: string | null) => textOfRow(taskCaptionsRow(cells, names, selectedId, glyphs)).trimEnd()
@@ -116,7 +116,11 @@ describe('a bar shows', () => {
 test('the time on a lost node is hatched', () => {
   const [old] = observeTasks([task('old', { desired: 'shutdown' })])
   const [next] = observeTasks([task('new', { node: 'w2', createdAgoMs: 2 * MINUTE })])
-  const cells = drawTimeLine([{ ...old, nodeLostAt: NOW - 4.5 * MINUTE }, next], createScale(12, NOW, 12 * MINUTE))
+  const cells = drawTimeLine(
+    [{ ...old, nodeLostAt: NOW - 4.5 * MINUTE }, next],
+    createScale(12, NOW, 12 * MINUTE),
+    'job',
+  )
   const version = { name: '1.9', age: 0 }
   const names = { versionOf: () => version, versionName: String, nodeName: String }
   assert.equal(textOfRow(slotBarRow(cells, names, nodeIdOf('w2'), GLYPHS.unicode)), '━ 1.9 ░░░◆━━')

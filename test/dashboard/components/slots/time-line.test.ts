@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
+import { measureRuntime } from '../../../../source/swarm/cluster/task-life.ts'
 import { apiTask, HOUR, MINUTE, SECOND } from '../../../helpers/api-builders.ts'
 import { drawMoments, observeTasks } from '../../../helpers/slot-pictures.ts'
 
@@ -57,6 +58,32 @@ test('the last cell shows the present state, and not a wait that has ended', () 
   assert.equal(draw(old, task({ node: 'w1', createdAgoMs: -5 * SECOND })), '###############')
 })
 
+for (const [minutes, line] of [
+  [60, '###############'],
+  [3.5, '          #####'],
+] as const) {
+  test(`a task of ${minutes} minutes that is first seen while it stops has run until then`, () => {
+    const stopping = task({ node: 'w1', desired: 'shutdown', createdAgoMs: minutes * MINUTE, stateAgoMs: 0 })
+    assert.equal(draw(stopping).slice(0, -1), line.slice(0, -1))
+    const next = task({ node: 'w1', state: 'preparing', desired: 'ready', createdAgoMs: 150, stateAgoMs: 0 })
+    assert.equal(draw(stopping, next).slice(0, -1), line.slice(0, -1))
+  })
+}
+
+test('a task that was replaced later keeps its slow start', () => {
+  const old = task({ node: 'w1', desired: 'shutdown', createdAgoMs: 3.5 * MINUTE, stateAgoMs: 90 * SECOND })
+  assert.equal(draw(old, task({ node: 'w1', createdAgoMs: 0 })), '          ++###')
+})
+
+test('the runtime of a task that was first seen while it stopped counts from its creation', () => {
+  const [stopped] = observeTasks([task({ node: 'w1', state: 'shutdown', createdAgoMs: 3 * MINUTE, stateAgoMs: 0 })])
+  assert.ok(stopped !== undefined)
+  const seenRunning = (agoMs: number) =>
+    measureRuntime({ ...stopped, earlierStates: [{ state: 'running', at: stopped.task.stateAt - agoMs }] })
+  assert.deepEqual(seenRunning(SECOND), { ms: 3 * MINUTE, precision: 'at most' })
+  assert.deepEqual(seenRunning(2 * MINUTE), { ms: 2 * MINUTE, precision: 'exact' })
+})
+
 test('a start-first update has no gap', () => {
   const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 3 * MINUTE })
   assert.equal(draw(old, task({ node: 'w2', createdAgoMs: 6 * MINUTE, stateAgoMs: 3 * MINUTE })), '###############')
@@ -79,4 +106,13 @@ test('a failure is shown in the first cell, and not if it is older', () => {
 
 test('a failure that a node dates in the future is in the last cell', () => {
   assert.equal(draw(task({ node: 'w1', state: 'failed', stateAgoMs: -5 * MINUTE })), '##############x')
+})
+
+test('a task that has completed is a failure only for a server, and that of a timer has waited first', () => {
+  const tasks = observeTasks([
+    task({ node: 'w1', state: 'complete', createdAgoMs: 10.5 * MINUTE, stateAgoMs: 2.5 * MINUTE }),
+  ])
+  assert.equal(drawMoments(tasks, { kind: 'server', runDelayMs: 0 }), '   ########x   ')
+  assert.equal(drawMoments(tasks, { kind: 'one-shot', runDelayMs: 0 }), '   ########o   ')
+  assert.equal(drawMoments(tasks, { kind: 'timer', runDelayMs: 5 * MINUTE }), '   .....###o   ')
 })

@@ -8,6 +8,7 @@ import type { CommandEnd } from '../../../../source/planning/commands/build-comm
 import type { ApiServiceSpec } from '../../../../source/swarm/api/service.ts'
 import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
 import { type CopyClient, planRequests, withContainer } from '../../../helpers/command-plans.ts'
+import { setImageBehaviour } from '../../../helpers/ending-services.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
@@ -29,6 +30,7 @@ class Session {
     images: {
       'api:bad': { exit: { chance: 1, afterMs: [1_000, 1_000], code: 1 } },
       once: { exit: { chance: 1, afterMs: [1_000, 1_000], code: 0 } },
+      'once:slow': { exit: { chance: 1, afterMs: [40_000, 40_000], code: 0 } },
     },
   })
   readonly on: AppOnSwarm
@@ -121,7 +123,7 @@ describe(':deploy', () => {
   test('ends when a service that runs once has completed', () => {
     const spec = serviceSpec('shop_migrate', { image: 'once', restart: { Condition: 'on-failure' } })
     const session = new Session().deploy(({ call }) => call('POST', '/services/create', inShop(spec)))
-    session.waitForJournal(/^deploy shop: 1 service runs as planned/m)
+    session.waitForJournal(/^deploy shop: 1 service completed/m)
   })
 
   test('plans again for each switch', () => {
@@ -238,6 +240,116 @@ describe('after a failed deploy', () => {
       call('POST', '/services/create', inShop(serviceSpec('shop_gpu', { constraints: ['node.labels.gpu==yes'] }))),
     )
     session.waitForJournal(/^deploy shop failed: shop_gpu\.1 .*no suitable node/m)
+  })
+})
+
+describe('a deploy with a task that exits with 0', () => {
+  function deployMigration(image: string): Session {
+    const session = new Session()
+    session.swarm.create(inShop(serviceSpec('shop_migrate', { image: 'once:1', restart: { Condition: 'on-failure' } })))
+    session.on.pass(20)
+    return session.deploy(setImages({ shop_api: 'api:2', shop_migrate: image }))
+  }
+
+  for (const image of ['once:2', 'once:slow']) {
+    test(`succeeds when the migration ${image} has completed, and does not offer Z`, () => {
+      const session = deployMigration(image)
+      session.waitForJournal(/^deploy shop: 1 service runs as planned, 1 completed$/m)
+      assert.ok(session.swarm.tasks('shop_migrate').every(({ Status }) => Status?.State === 'complete'))
+      assert.doesNotMatch(session.on.app.journal().join('\n'), /failed/)
+      assert.doesNotMatch(session.screen, /Z roll back deploy/)
+    })
+  }
+
+  test('does not wait for a run that it has not started', () => {
+    const session = new Session()
+    const spec = serviceSpec('shop_backup', { image: 'once:slow', restart: { Condition: 'none' } })
+    session.swarm.create({ ...spec, Labels: { 'swarm.cronjob.enable': 'true' } })
+    session.on.pass(2)
+    session.deploy(({ changeService }) => changeService('shop_backup', same => same)).waitForJournal(/^deploy shop: /m)
+    assert.equal(session.swarm.tasks('shop_backup')[0]?.Status?.State, 'running')
+  })
+
+  for (const Condition of ['any', 'on-failure'] as const) {
+    test(`fails for a server with ports and the restart condition ${Condition}`, () => {
+      const spec = inShop(serviceSpec('shop_proxy', { image: 'once', ports: [8080], restart: { Condition } }))
+      const session = new Session().deploy(({ call }) => call('POST', '/services/create', spec))
+      session.waitForJournal(/^deploy shop failed: shop_proxy\.1 .*exit code 0/m)
+    })
+  }
+
+  test('fails for a server that has exited before, and that the deploy does not start again', () => {
+    const session = new Session()
+    session.swarm.create(
+      inShop(serviceSpec('shop_proxy', { image: 'once', ports: [8080], restart: { Condition: 'none' } })),
+    )
+    session.on.pass(20)
+    session.deploy(({ changeService }) => changeService('shop_proxy', same => same))
+    session.waitForJournal(/^deploy shop failed: shop_proxy\.1 .*not restarted/m)
+  })
+
+  test('fails for a server that its health check stops', () => {
+    const Healthcheck = { Test: ['CMD-SHELL', 'exit 1'], Interval: 2e9, Retries: 2 }
+    const spec = withContainer({ Healthcheck })(inShop(serviceSpec('shop_proxy')))
+    const session = new Session()
+    setImageBehaviour(session.swarm, 'redis:8', { stopCode: 0 })
+    session.deploy(({ call }) => call('POST', '/services/create', spec))
+    session.waitForJournal(/^deploy shop failed: shop_proxy\.1 .*(health check|unhealthy)/m)
+  })
+})
+
+describe('the failure of a deploy', () => {
+  const deployWorker: Requests = client => {
+    setImages({ shop_web: 'web:2' })(client)
+    client.call('POST', '/services/create', inShop(serviceSpec('shop_worker', { image: 'worker:1' })))
+  }
+
+  function failToDeploy(behaviour: Parameters<typeof setImageBehaviour>[2]): Session {
+    const session = new Session()
+    setImageBehaviour(session.swarm, 'worker:1', behaviour)
+    session.deploy(deployWorker).waitForJournal(/^deploy shop failed: shop_worker\.1/m)
+    assert.match(session.screen, /Z roll back deploy/)
+    return session
+  }
+
+  test('is withdrawn when a rejected task is followed by one that runs', () => {
+    const session = failToDeploy({ isMissing: true })
+    setImageBehaviour(session.swarm, 'worker:1', {})
+    session.waitForJournal(/^deploy shop succeeded after all: 2 services run as planned$/m)
+    assert.match(session.screen, /deploy shop succeeded after all/)
+    assert.doesNotMatch(session.screen, /Z roll back deploy|deploy shop failed/)
+    assert.match(session.enter('operations').screen, /deploy shop +done +succeeded after all/)
+    assert.doesNotMatch(session.screen, /deploy shop +failed/)
+    assert.match(session.on.press('Z').app.notice, /There is no failed deploy/)
+  })
+
+  test('is withdrawn although a scheduler has started a cron service of the stack', () => {
+    const session = new Session()
+    const spec = serviceSpec('shop_report', { image: 'once', replicas: 0, restart: { Condition: 'none' } })
+    setImageBehaviour(session.swarm, 'worker:1', { isMissing: true })
+    session.deploy(client => [
+      deployWorker(client),
+      client.call('POST', '/services/create', { ...spec, Labels: { 'swarm.cronjob.enable': 'true' } }),
+    ])
+    session.on.pass(20)
+    session.swarm.changeService('shop_report', old => ({ ...old, Mode: { Replicated: { Replicas: 1 } } }))
+    setImageBehaviour(session.swarm, 'worker:1', {})
+    session.waitForJournal(/^deploy shop succeeded after all/m)
+  })
+
+  test('stays in a crash loop whose tasks outlive the monitor time', () => {
+    const session = failToDeploy({ exit: { chance: 1, afterMs: [3_000, 3_000], code: 1 } })
+    setImageBehaviour(session.swarm, 'worker:1', { exit: { chance: 1, afterMs: [10_000, 25_000], code: 1 } })
+    session.on.pass(300)
+    assert.match(session.screen, /Z roll back deploy/)
+    assert.doesNotMatch(session.on.app.journal().join('\n'), /after all/)
+  })
+
+  test('stays after Z, although all services run again', () => {
+    const session = failToDeploy({ isMissing: true })
+    session.on.press('Z', 'y')
+    setImageBehaviour(session.swarm, 'worker:1', {})
+    assert.doesNotMatch(session.on.pass(120).app.journal().join('\n'), /after all/)
   })
 })
 

@@ -67,6 +67,10 @@ test('a drained node shows how many tasks are left on it', () => {
   ])
   assert.deepEqual(textsUnder(factsOf('w1', { nodes, tasks: [gone] }), 'drained'), ['no tasks left'])
   assert.deepEqual(textsUnder(factsOf('m1', { nodes, tasks: [gone] }), 'drained'), [])
+  const nextRun = apiTask({ service: 'backup', slot: 1, node: 'w1', state: 'ready', desired: 'ready' })
+  assert.deepEqual(textsUnder(factsOf('w1', { nodes, tasks: [nextRun] }), 'drained'), [
+    'nothing runs; 1 task to be moved later',
+  ])
 })
 
 test('reserved and free resources are shown, including generic resources', () => {

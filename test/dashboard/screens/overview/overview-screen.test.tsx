@@ -32,7 +32,7 @@ const drawAt = (state: State, columns: number, rows: number, isAscii = false) =>
 
 test('problems are above all other panels, and a healthy swarm says that it has none', () => {
   const troubled = draw({ columns: 100, rows: 40, reading: troubledReading })
-  assert.match(readPanels(troubled)[0].heading, /^Problems 4 /)
+  assert.match(readPanels(troubled)[0].heading, /^Problems 5 /)
   assert.ok(readRows(troubled, 'Problems').includes('▲ m3 60 min+ manager is down: heartbeat failure'), troubled)
   assert.equal(readRows(draw({}), 'Problems')[0], '√ No problems')
 })
@@ -232,7 +232,7 @@ describe('the problems', () => {
     assert.deepEqual(readSelected(app).slice(1), ['m3', 'web'])
   })
 
-  test('Enter on a slot that runs again selects the task that failed', () => {
+  test('Enter on a slot that runs again explains its failure', () => {
     const crash = { state: 'failed', error: 'task: non-zero exit (7)', stateAgoMs: 9_000 }
     const tasks = [{ createdAgoMs: 8_000 }, crash].map(fields =>
       apiTask({ service: 'api', slot: 1, node: 'w1', ...fields }),
@@ -240,7 +240,10 @@ describe('the problems', () => {
     const app = focusProblems(appWith({ ...wellReading, services: [apiService({ name: 'api' })], tasks })).press(
       'enter',
     )
-    assert.match(frameOf(app.state), /› .*api\.1 .*Failed/)
+    assert.match(
+      frameOf(app.state),
+      /api\.1 is running on w1, but failed recently.*\n.*once on w1: task: non-zero exit \(7\)/,
+    )
   })
 
   test('Enter explains a service by its broken slot', () => {

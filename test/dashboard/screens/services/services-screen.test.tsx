@@ -8,7 +8,7 @@ import { renderScreen, type StateFields, stateOn } from '../../../helpers/render
 const services = (fields: StateFields = {}) => stateOn({ kind: 'services' }, fields)
 
 test('the border counts the services with problems', () => {
-  assert.equal(renderScreen(services({ reading: troubledReading }), 7)[0], '┏━ Services 4 ━ ▲ 3 problems /problem ━┓')
+  assert.equal(renderScreen(services({ reading: troubledReading }), 7)[0], '┏━ Services 4 ━ ▲ 4 problems /problem ━┓')
   assert.equal(renderScreen(services(), 7)[0], '┏━ Services 1 ━┓')
 })
 

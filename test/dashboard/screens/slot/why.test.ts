@@ -94,25 +94,25 @@ describe('a slot whose tasks keep exiting without an error', () => {
 
   test('shows how often they exited, and that the next one is starting', () => {
     assert.deepEqual(explainSlot(slot), [
-      'now: api.1 is not running. Starting 2 s on w1',
-      'exited: 2 × in 12 s on m1, w1: exit code 0, no error; last 5 s ago, about every 12 s',
-      'next: Starting again',
+      'now: api.1 is not running. It keeps exiting',
+      'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago, about every 12 s',
+      'next: New attempt: starting for 2 s. Check the logs for the cause.',
       'service: 0 of 1 running',
     ])
   })
 
-  test('names a health check as a possible cause', () => {
+  test('shows the health check', () => {
     const template = { ContainerSpec: { Image: 'api:1', Healthcheck: { Test: ['CMD-SHELL', 'exit 1'] } } }
     const service = apiService({ name: 'api' })
     const services = [{ ...service, Spec: { ...service.Spec, TaskTemplate: template } }]
-    assert.match(explainSlot({ ...slot, more: { services } })[2] ?? '', /^: This can also be a failed health check/)
+    assert.match(explainSlot({ ...slot, more: { services } })[2] ?? '', /^health check: exit 1$/)
   })
 
   test('is finished if the service is a job', () => {
     const job = { mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } } }
     const done = { node: 'w1', state: 'complete', desired: 'complete' } as const
     assert.deepEqual(explainSlot({ service: job, tasks: [done] }), [
-      'now: api.1 finished on w1',
+      'now: api.1 completed 60 min ago on w1',
       'service: 1 of 1 completed',
     ])
   })
@@ -241,7 +241,7 @@ describe('a slot that fails', () => {
     )
     const done = { node: 'w1', state: 'complete', desired: 'shutdown', exitCode: 0 }
     assert.equal(
-      last({ service: { restartCondition: 'on-failure' }, tasks: [done] }),
+      last({ service: { restartCondition: 'on-failure', ports: [{ PublishedPort: 80 }] }, tasks: [done] }),
       'next: Not restarted: it exited without an error, and the restart condition is on-failure',
     )
   })

@@ -3,19 +3,25 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { diagnose, EMPTY_CONTEXT } from '../../swarm/doctor/diagnose.ts'
 import { explainFinding, explainSubject } from '../../swarm/doctor/explain-finding.ts'
 import type { DiagnosisContext, Finding } from '../../swarm/doctor/finding.ts'
+import type { SwarmProblem } from '../../swarm/doctor/verdict.ts'
+import { listSwarmProblems } from '../../swarm/doctor/verdict.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { findRemedies } from './find-remedies.ts'
 
-/** Reports the findings of the doctor for `swarmtop status`. They do not affect the verdict. */
-export function reportAdvice(
+/** The problems and the findings for `swarmtop status`. */
+export type Judgement = { readonly problems: readonly SwarmProblem[]; readonly advice: readonly AdviceReport[] }
+
+export function judgeCluster(
   cluster: Cluster,
   { addressUse }: Pick<DiagnosisContext, 'addressUse'> = EMPTY_CONTEXT,
-): readonly AdviceReport[] {
-  return diagnoseWithMaintenance(cluster, { ...EMPTY_CONTEXT, addressUse }).map(finding =>
-    reportFinding(finding, cluster),
-  )
+): Judgement {
+  const findings = diagnoseWithMaintenance(cluster, { ...EMPTY_CONTEXT, addressUse })
+  return {
+    problems: listSwarmProblems(cluster, findings),
+    advice: findings.filter(({ phase }) => phase !== 'starting').map(finding => reportFinding(finding, cluster)),
+  }
 }
 
 function reportFinding(finding: Finding, cluster: Cluster): AdviceReport {

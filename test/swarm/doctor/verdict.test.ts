@@ -2,15 +2,24 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
+import {
+  apiManager,
+  apiNode,
+  apiService,
+  apiTask,
+  apiTasks,
+  MINUTE,
+  nodeIdOf,
+  timeAgo,
+} from '../../helpers/api-builders.ts'
+import { clusterOf, problemsIn, verdictOf, wellReading } from '../../helpers/cluster-builders.ts'
 
 const THREE = [apiManager('m1', { isLeader: true }), apiManager('m2'), apiManager('m3')]
 
 /** The verdict on a reading and its problems, the worst first. */
 function problemsOf(overrides: Partial<ApiReading>): readonly string[] {
   const cluster = clusterOf({ nodes: THREE, ...overrides })
-  return [cluster.verdict, ...cluster.problems.map(({ severity, text }) => `${severity}: ${text}`)]
+  return [verdictOf(cluster), ...problemsIn(cluster).map(({ severity, text }) => `${severity}: ${text}`)]
 }
 
 test('a healthy swarm has no problems', () => {
@@ -97,11 +106,16 @@ test('a manager that never joined raft, and a node that has not reported to a ne
   assert.deepEqual(
     problemsOf({ nodes: [...THREE, apiManager('m4', { reachability: null }), apiNode({ name: 'w1', ...unknown })] }),
     [
-      'healthy',
+      'degraded',
+      'degraded: w1 is unknown: Node moved to "unknown" state',
       'advice: m4 should be a manager but has not joined the others',
-      'advice: w1 is unknown: Node moved to "unknown" state',
     ],
   )
+  const justNow = { ...apiNode({ name: 'w1', ...unknown }), UpdatedAt: timeAgo(MINUTE - 1) }
+  assert.deepEqual(problemsOf({ nodes: [...THREE, justNow] }), [
+    'healthy',
+    'advice: w1 is unknown: Node moved to "unknown" state',
+  ])
 })
 
 test('a service below its target has a cause; without a running task it is critical', () => {
@@ -179,12 +193,14 @@ test('a task that stays in a startup state is named as the cause, also for a job
     service: Partial<Parameters<typeof apiService>[0]>,
     overrides: Partial<Parameters<typeof apiTask>[0]>,
   ) =>
-    clusterOf({
-      nodes: [apiNode({ name: 'w1' })],
-      services: [apiService({ name: 'api', ...service })],
-      tasks: [task(overrides)],
-    })
-      .problems.filter(({ object }) => object.kind === 'service')
+    problemsIn(
+      clusterOf({
+        nodes: [apiNode({ name: 'w1' })],
+        services: [apiService({ name: 'api', ...service })],
+        tasks: [task(overrides)],
+      }),
+    )
+      .filter(({ object }) => object.kind === 'service')
       .map(({ text, jsonText }) => [text, jsonText])
   assert.deepEqual(textsOf({}, { state: 'new' }), [
     ['api: 0 of 1 running; api.1 is still New: no network address or port yet', 'api has nothing running, 1 wanted'],
@@ -198,11 +214,13 @@ test('a task that stays in a startup state is named as the cause, also for a job
 
 test('the cause of a shortage contains the state, the exit code and the node; the JSON text does not change', () => {
   const textOf = (overrides: Partial<Parameters<typeof apiTask>[0]>) => {
-    const { problems: found } = clusterOf({
-      nodes: [apiNode({ name: 'w1' })],
-      services: [apiService({ name: 'api' })],
-      tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 2 * MINUTE, ...overrides })],
-    })
+    const found = problemsIn(
+      clusterOf({
+        nodes: [apiNode({ name: 'w1' })],
+        services: [apiService({ name: 'api' })],
+        tasks: [apiTask({ service: 'api', slot: 1, createdAgoMs: 2 * MINUTE, ...overrides })],
+      }),
+    )
     const { text, jsonText } = found.find(({ object }) => object.kind === 'service') ?? {}
     return [text?.replace('api: 0 of 1 running', ''), jsonText?.replace('api has nothing running, 1 wanted', '')]
   }

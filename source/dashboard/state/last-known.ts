@@ -1,0 +1,47 @@
+import { memoizeLast } from '../../basics/memoize.ts'
+import type { ApiMachine } from '../../swarm/api/simulation.ts'
+import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { isTerminal } from '../../swarm/rules/task-states.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
+import { swarmNow } from './clock.ts'
+import type { State } from './state.ts'
+
+/** Whether the reading is only the last known one. A late reading is still on its way, unless pings get no answer. */
+export function isStale({ now, swarm: { polling } }: State): boolean {
+  const { link, inFlight } = polling
+  if (link.kind === 'late') return inFlight?.ping === 'asked' && now - inFlight.pingAt >= MAX_PING_MS
+  return link.kind === 'no-leader' || link.kind === 'failed'
+}
+
+const MAX_PING_MS = 5000
+
+/** The time until which the states of tasks are known, by the swarm's clock. Their ages and time lines end there. */
+export const findKnownUntil = (state: State): number =>
+  (isStale(state) && state.swarm.reading?.cluster.snapshot.takenAt) || swarmNow(state)
+
+/**
+ * The IDs of the nodes of a stale reading whose simulated machines are off or booting. A live reading shows Swarm's own
+ * view, also before Swarm has noticed such a machine.
+ */
+export function findStoppedNodes(state: State): ReadonlySet<string> {
+  const { simulation, reading } = state.swarm
+  const machines = state.past === null && isStale(state) ? simulation?.status?.machines : undefined
+  return machines === undefined || reading === null ? NO_NODES : joinStoppedNodes(machines, reading.cluster.nodes)
+}
+
+const NO_NODES: ReadonlySet<string> = new Set()
+
+const joinStoppedNodes = memoizeLast((machines: readonly ApiMachine[], nodes: readonly ClusterNode[]) => {
+  const names = new Set(machines.flatMap(({ name, power }) => (power === 'on' ? [] : name)))
+  return new Set(nodes.flatMap(({ node }) => (names.has(node.hostname) ? node.id : [])))
+})
+
+/** `Was running` or `Unknown` for a task of a stale reading. `null` if its state is current, or if it has ended. */
+export function formatLastKnownState(state: State, task: Task): string | null {
+  if (!isStale(state) || isTerminal(task.state)) return null
+  return findStoppedNodes(state).has(task.nodeId) ? 'Unknown' : `Was ${task.state}`
+}
+
+/** `5 of 6 running`, or `5 of 6 were running`. */
+export const formatRunningCount = (running: number, desired: number, isLastKnown: boolean): string =>
+  `${running} of ${desired} ${isLastKnown ? (running === 1 ? 'was ' : 'were ') : ''}running`

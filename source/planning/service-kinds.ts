@@ -1,0 +1,39 @@
+import { memoize } from '../basics/memoize.ts'
+import type { Service, Task } from '../simulator/state/objects.ts'
+import { tasksOfService } from '../simulator/state/store.ts'
+import type { Swarm } from '../simulator/state/swarm.ts'
+import type { ApiServiceSpec } from '../swarm/api/service.ts'
+import {
+  findServiceKind,
+  hasEndedUnexpectedly,
+  isAlwaysServer,
+  type ServiceKind,
+} from '../swarm/cluster/service-kind.ts'
+import { type Service as ReadService, readService } from '../swarm/snapshot/service.ts'
+
+/** The kind of a service of the copy, as the dashboard would decide it now. A removed service counts as a server. */
+export function findKindInCopy(swarm: Swarm, serviceId: string): ServiceKind {
+  return decideKind(swarm.services[serviceId], () => tasksOfService(swarm, serviceId))
+}
+
+/** `listTasks` is called only if the spec leaves the kind open. Most services of a large swarm never need it. */
+export function decideKind(service: Service | undefined, listTasks: () => readonly Task[]): ServiceKind {
+  if (service === undefined || isServerSpec(service.spec)) return 'server'
+  const times = listTasks().map(({ createdAt, status }) => ({ state: status.state, createdAt, stateAt: status.at }))
+  return findServiceKind(readSpec(service.spec), times)
+}
+
+export const readSpec = memoize(
+  (spec: ApiServiceSpec): ReadService =>
+    readService({ ID: '', Spec: spec, Endpoint: { Ports: spec.EndpointSpec?.Ports ?? [] } }),
+)
+
+const isServerSpec = memoize((spec: ApiServiceSpec): boolean => isAlwaysServer(readSpec(spec)))
+
+/** Whether the task has ended although it should not have. */
+export const hasFailedInCopy = (swarm: Swarm, { status, serviceId, jobIteration }: Task): boolean =>
+  // The kind matters only for a task that has completed. The service of a job may be removed already.
+  hasEndedUnexpectedly(
+    status,
+    status.state === 'complete' && jobIteration === null ? findKindInCopy(swarm, serviceId) : 'job',
+  )

@@ -1,0 +1,79 @@
+import { sum } from '../basics/amounts.ts'
+import { formatRoundedDuration } from '../basics/durations.ts'
+import { formatCount } from '../basics/text.ts'
+import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
+import type { Cluster } from '../swarm/cluster/cluster.ts'
+import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
+import { isLastingProblem } from '../swarm/doctor/finding.ts'
+import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
+import { listSwarmProblems } from '../swarm/doctor/verdict.ts'
+import type { RecordedProblem, ReportFacts } from './facts.ts'
+import { intersectPeriods } from './facts.ts'
+import type { TimeFormat } from './markdown.ts'
+import { codeSpan } from './markdown.ts'
+
+/**
+ * Measures how long each object had a problem, as the dashboard shows them. A reading is valid until the next one. Time
+ * in which the swarm did not answer does not count.
+ */
+export function trackProblems() {
+  const histories = new Map<string, ProblemHistory>()
+  let open = new Set<ProblemHistory>()
+
+  return {
+    add(cluster: Cluster, at: number): void {
+      const problems = listSwarmProblems(cluster, diagnoseTroubles(cluster).filter(isLastingProblem))
+      const present = new Set<ProblemHistory>()
+      for (const problem of problems.filter(({ severity }) => severity !== 'advice')) {
+        const { object } = problem
+        const key = 'id' in object ? object.id : object.kind
+        const history = histories.get(key) ?? { worst: problem, periods: [] }
+        histories.set(key, history)
+        if (!open.has(history) && !present.has(history))
+          history.periods.push({ from: at, to: Number.POSITIVE_INFINITY })
+        if (problem.severity === 'critical' && history.worst.severity !== 'critical') history.worst = problem
+        present.add(history)
+      }
+      for (const history of open) if (!present.has(history)) endLastPeriod(history, at)
+      open = present
+    },
+
+    result(span: TimeSpan, periods: readonly VisibilityPeriod[]): readonly RecordedProblem[] {
+      const seen = periods.filter(({ visibility }) => visibility === 'seen')
+      for (const history of open) endLastPeriod(history, span.to)
+      return [...histories.values()].flatMap(history => {
+        const parts = [...intersectPeriods(history.periods, seen)]
+        const [first] = parts
+        if (first === undefined) return []
+        const totalMs = sum(parts.map(({ from, to }) => to - from))
+        return [{ ...history.worst, firstAt: first.from, totalMs, isOpen: open.has(history) }]
+      })
+    },
+  }
+}
+
+/** `worst`: the first problem of the highest severity. */
+type ProblemHistory = { worst: SwarmProblem; readonly periods: { readonly from: number; to: number }[] }
+
+function endLastPeriod({ periods }: ProblemHistory, at: number): void {
+  const last = periods.at(-1)
+  if (last !== undefined) last.to = at
+}
+
+/** Lists the problems in order of time. */
+export function formatRecordedProblems({ problems }: ReportFacts, time: TimeFormat): readonly string[] {
+  if (problems.length === 0) return []
+  const lines = problems.slice(0, MAX_PROBLEMS).map(({ firstAt, totalMs, isOpen, severity, text }) => {
+    const duration = `${formatRoundedDuration(totalMs)} in total${isOpen ? ', not ended' : ''}`
+    return `- ${time.format(firstAt)}, ${severity}, ${duration}: ${codeSpan(text)}`
+  })
+  const hiddenCount = problems.length - lines.length
+  return [
+    '## Problems',
+    '',
+    ...lines,
+    ...(hiddenCount > 0 ? [`- and ${formatCount(hiddenCount, 'later problem')}`] : []),
+  ]
+}
+
+const MAX_PROBLEMS = 100

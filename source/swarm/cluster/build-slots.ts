@@ -1,0 +1,176 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { isLive } from '../rules/task-states.ts'
+import type { Node } from '../snapshot/node.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { ClusterService, DownReason, IdleReason, Slot } from './cluster.ts'
+import type { GetDownSince } from './down-reason.ts'
+import { createEndedReason, findDownReason } from './down-reason.ts'
+import { findEligibleNodes } from './placement.ts'
+import { hasEndedByItself, hasFailed } from './task-life.ts'
+
+/** The nodes in display order, and since when each has been down. */
+export type NodeLookup = {
+  readonly nodes: readonly { readonly node: Node; readonly name: string }[]
+  /** Also accepts the ID of a removed node. */
+  readonly getDownSince: GetDownSince
+}
+
+type Owner = Pick<ClusterService, 'service' | 'kind'>
+
+/**
+ * Creates the slots of a service: by number, or by node for a global service. Empty slots that should have a task are
+ * included. Only tasks of the current iteration of a job count; older ones are history.
+ */
+export function buildSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+  const { mode } = owner.service
+  switch (mode.kind) {
+    case 'replicated':
+      return createReplicatedSlots(owner, tasks, lookup, mode.replicas)
+    case 'global':
+      return createGlobalSlots(owner, tasks, lookup)
+    case 'replicated-job':
+      return createNumberedSlots(owner, tasks, lookup).map(slot => explainFailedSlot(owner, slot))
+    case 'global-job':
+      return createNodeSlots(owner, tasks, lookup).map(slot => explainFailedSlot(owner, slot))
+    default:
+      return assertNever(mode)
+  }
+}
+
+function createReplicatedSlots(
+  owner: Owner,
+  tasks: readonly Task[],
+  lookup: NodeLookup,
+  replicas: number,
+): readonly Slot[] {
+  const slots = createNumberedSlots(owner, tasks, lookup)
+  let missing = replicas - slots.filter(slot => slot.liveTask !== null).length
+  const explained = slots.map(slot => {
+    const isMissing = slot.liveTask === null && slot.tasks[0]?.desired !== 'remove' && missing > 0
+    if (isMissing) missing--
+    return isMissing ? explainEndedSlot(owner, slot) : slot
+  })
+  if (missing <= 0) return explained
+  const used = new Set(slots.map(slot => slot.number))
+  const empty: Slot[] = []
+  for (let number = 1; empty.length < Math.min(missing, MAX_EMPTY_SLOTS); number++) {
+    if (!used.has(number)) empty.push(createEmptySlot(String(number), `${owner.service.name}.${number}`, number))
+  }
+  return [...explained, ...empty].toSorted((a, b) => a.number - b.number)
+}
+
+/** Limits the work if a spec asks for millions of replicas and the orchestrator creates no tasks. */
+const MAX_EMPTY_SLOTS = 1_000
+
+/**
+ * Swarm creates a task at once for each node that should have one. A node without a task therefore needs none, whatever
+ * constraints, platforms and plugins require. Only a task that has ended by itself leaves its slot empty.
+ */
+function createGlobalSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+  const eligible = new Set(findEligibleNodes(owner.service, lookup.nodes).map(({ node }) => node.id))
+  return createNodeSlots(owner, tasks, lookup).map(slot => {
+    const [last] = slot.tasks
+    return last !== undefined && hasEndedByItself(last) && eligible.has(slot.key) ? explainEndedSlot(owner, slot) : slot
+  })
+}
+
+function createNumberedSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+  const { name } = owner.service
+  return [...Map.groupBy(tasks, task => task.slot)]
+    .toSorted(([a], [b]) => a - b)
+    .map(([number, inSlot]) => createSlot(owner, inSlot, lookup, String(number), `${name}.${number}`, number))
+}
+
+/** In the order of the nodes. Slots of removed nodes come last. */
+function createNodeSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+  const { service } = owner
+  const tasksByNode = Map.groupBy(tasks, task => task.nodeId)
+  const slots: Slot[] = []
+  for (const { node, name } of lookup.nodes) {
+    const inSlot = tasksByNode.get(node.id)
+    tasksByNode.delete(node.id)
+    if (inSlot !== undefined) slots.push(createSlot(owner, inSlot, lookup, node.id, `${service.name}.${name}`, 0))
+  }
+  const removedNodeSlots = [...tasksByNode].map(([id, inSlot]) =>
+    createSlot(owner, inSlot, lookup, id, `${service.name}.${id}`, 0),
+  )
+  return [...slots, ...removedNodeSlots]
+}
+
+/**
+ * An empty slot of a job is a problem only if its last task failed in this iteration. Other empty slots have not
+ * started yet, or belong to an older iteration.
+ */
+function explainFailedSlot(owner: Owner, slot: Slot): Slot {
+  const [last] = slot.tasks
+  const isOfIteration = last !== undefined && last.jobIteration === owner.service.jobIteration
+  return isOfIteration && hasFailed(last) && last.desired !== 'remove' ? explainEndedSlot(owner, slot) : slot
+}
+
+/** Creates a slot from all tasks that have ever been in it. */
+function createSlot(
+  owner: Owner,
+  inSlot: readonly Task[],
+  lookup: NodeLookup,
+  key: string,
+  name: string,
+  number: number,
+): Slot {
+  const { service, kind } = owner
+  const newestFirst = inSlot.toSorted((a, b) => b.createdAt - a.createdAt)
+  const countedTasks = newestFirst.filter(task => task.jobIteration === service.jobIteration || kind !== 'job')
+  const live = countedTasks.find(task => isLive(task.desired)) ?? null
+  const tasks = live === null ? newestFirst : [live, ...newestFirst.filter(task => task !== live)]
+  const isRunning = countedTasks.some(
+    task => task.state === 'running' && isLive(task.desired) && lookup.getDownSince(task.nodeId) === null,
+  )
+  const reason = live === null || isRunning ? null : findDownReason(live, tasks, owner, lookup.getDownSince)
+  const idleReason = live === null || reason === null ? null : findIdleReason(live, tasks, owner, reason)
+  return {
+    key,
+    name,
+    number,
+    tasks,
+    liveTask: live,
+    isRunning,
+    downReason: idleReason === null ? reason : null,
+    idleReason,
+  }
+}
+
+/** The next task of a timer exists from the end of the last one, and waits for the restart delay. */
+function findIdleReason(
+  live: Task,
+  tasks: readonly Task[],
+  { service, kind }: Owner,
+  reason: DownReason,
+): IdleReason | null {
+  if (kind === 'server') return null
+  if (live.state === 'complete') return { kind: 'completed', at: live.stateAt }
+  // Swarm replaces a waiting task only when its delay is over, also on a node that is down.
+  const isWaiting = live.desired === 'ready' && reason.kind !== 'pending'
+  // With a task history limit of 1, Swarm has deleted the last task.
+  const hasCompleted = kind === 'timer' && (tasks.find(hasEndedByItself)?.state ?? 'complete') === 'complete'
+  return isWaiting && hasCompleted ? { kind: 'next-run', at: live.createdAt + service.settings.restart.delayMs } : null
+}
+
+/** Adds how the last task ended, if the slot has no live task. */
+function explainEndedSlot({ service, kind }: Owner, slot: Slot): Slot {
+  const [last] = slot.tasks
+  if (slot.liveTask !== null || last === undefined) return slot
+  return last.state === 'complete' && kind !== 'server'
+    ? { ...slot, idleReason: { kind: 'completed', at: last.stateAt } }
+    : { ...slot, downReason: createEndedReason(last, service) }
+}
+
+/** A slot that should have a task but has never had one. */
+const createEmptySlot = (key: string, name: string, number: number): Slot => ({
+  key,
+  name,
+  number,
+  tasks: [],
+  liveTask: null,
+  isRunning: false,
+  downReason: { kind: 'no-task' },
+  idleReason: null,
+})

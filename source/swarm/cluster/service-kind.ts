@@ -1,0 +1,86 @@
+import { getField } from '../../basics/objects.ts'
+
+import { isJob, type Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+
+/**
+ * Only a `server` is meant to keep running. The tasks of the others end by themselves: those of a `job` and a `one-shot`
+ * service once, those of a `cron` service each time a scheduler has updated it, and those of a `timer` after each restart
+ * delay. `status --json` contains the kinds, and scripts match them: never rename one.
+ */
+export type ServiceKind = 'server' | 'job' | 'one-shot' | 'cron' | 'timer'
+
+export type TaskTimes = Pick<Task, 'state' | 'createdAt' | 'stateAt'>
+
+/**
+ * Decides whether a service is meant to keep running. Swarm knows this only for jobs, and many servers exit with 0 when
+ * their machine shuts down. So a service is a server unless its spec and its tasks both show otherwise.
+ */
+export function findServiceKind(service: Service, tasks: readonly TaskTimes[]): ServiceKind {
+  if (isJob(service)) return 'job'
+  const declared = getField(service.labels, KEEPS_RUNNING_LABEL)?.toLowerCase()
+  if (declared === 'true') return 'server'
+  const isRestarted = service.restartCondition === 'any'
+  if (!isRestarted && getField(service.labels, CRON_LABEL)?.toLowerCase() === 'true') return 'cron'
+  if (declared === 'false') return isRestarted ? 'timer' : 'one-shot'
+  if (hasSpecOfServer(service)) return 'server'
+  if (isRestarted) return hasRunAsTimer(service, tasks) ? 'timer' : 'server'
+  return hasRunOnce(service, tasks) ? 'one-shot' : 'server'
+}
+
+/** `true` or `false`, for a service that the rules misjudge. */
+export const KEEPS_RUNNING_LABEL = 'swarmtop.keeps-running'
+/** The label by which crazy-max/swarm-cronjob finds its services. */
+export const CRON_LABEL = 'swarm.cronjob.enable'
+export const PROXY_LABEL = 'traefik.enable'
+
+/** Whether the spec alone shows that the service is meant to keep running, whatever its tasks do. */
+export const isAlwaysServer = (service: Service): boolean =>
+  findServiceKind(service, [{ state: 'complete', createdAt: 0, stateAt: 0 }]) === 'server'
+
+/** Ports, a route of a proxy, a health check and replicas are of no use for a program that ends. */
+function hasSpecOfServer(service: Service): boolean {
+  const { ports, labels, mode } = service
+  const isRouted = getField(labels, PROXY_LABEL)?.toLowerCase() === 'true'
+  return ports.length > 0 || isRouted || hasHealthCheck(service) || (mode.kind === 'replicated' && mode.replicas > 1)
+}
+
+/** A health check of the image is not visible to the managers. */
+export const hasHealthCheck = ({ settings: { healthCheck } }: Service): boolean =>
+  healthCheck !== null && healthCheck.test[0] !== 'NONE'
+
+/** With a shorter delay, a program that exits at once is in a crash loop. */
+const MIN_TIMER_DELAY_MS = 60_000
+
+/** A task waits for the restart delay before it runs. */
+function hasRunAsTimer({ settings }: Service, tasks: readonly TaskTimes[]): boolean {
+  const { delayMs } = settings.restart
+  if (delayMs < MIN_TIMER_DELAY_MS) return false
+  const [last] = tasks.filter(({ state }) => state === 'complete').toSorted((a, b) => b.createdAt - a.createdAt)
+  return last !== undefined && last.stateAt - last.createdAt <= delayMs + Math.max(delayMs, HOUR_MS)
+}
+
+/** A task has completed, and none has run for long. Many servers have `on-failure`, but hardly any has `none`. */
+function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskTimes[]): boolean {
+  if (!tasks.some(({ state }) => state === 'complete')) return false
+  const maxMs = restartCondition === 'none' ? 24 * HOUR_MS : HOUR_MS
+  const latest = tasks.reduce((time, { stateAt }) => Math.max(time, stateAt), 0)
+  return tasks.every(
+    ({ state, createdAt, stateAt }) =>
+      !HAS_RUN.has(state) || (state === 'running' ? latest : stateAt) - createdAt <= maxMs,
+  )
+}
+
+const HAS_RUN: ReadonlySet<string> = new Set(['running', 'complete', 'failed', 'shutdown'])
+const HOUR_MS = 3_600_000
+
+/** Whether the task ended although it should not have. The task of a server should not end, whatever its exit code. */
+export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
+  state === 'failed' || state === 'rejected' || (state === 'complete' && kind === 'server')
+
+/** The same, or the task was lost with its node. */
+export const countsAsFailure = (task: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
+  hasEndedUnexpectedly(task, kind) || task.state === 'orphaned'
+
+/** One-shot services, cron services and timers: Swarm treats them as servers, but their tasks are meant to end. */
+export const endsByItself = (kind: ServiceKind): boolean => kind !== 'server' && kind !== 'job'

@@ -1,0 +1,121 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { memoize } from '../../basics/memoize.ts'
+import { capitalise } from '../../basics/text.ts'
+import { isLive } from '../rules/task-states.ts'
+import type { Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import { formatNodeName } from '../snapshot/task.ts'
+import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
+import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
+import { explainMissingNodes } from './placement.ts'
+import type { StuckSlot } from './stuck-slots.ts'
+import type { TaskEnd } from './task-end.ts'
+import { formatFailureReason } from './task-end.ts'
+import { isUpdateRunning } from './update-progress.ts'
+
+type ClusterParts = Pick<ComparableCluster, 'nodeById' | 'snapshot'>
+
+/** The slots that keep a service below its target, and are not simply starting. */
+export const findBrokenSlots = (entry: ClusterService, now: number): readonly Slot[] =>
+  entry.isBelowTarget ? entry.slots.filter(slot => isBroken(slot, entry, now)) : []
+
+function isBroken({ downReason }: Slot, { service, running }: ClusterService, now: number): boolean {
+  if (downReason === null) return false
+  const downMs = now - (downReason.kind === 'no-task' ? service.updatedAt : downReason.since)
+  const isSlow = downMs >= SLOW_STARTUP_MS
+  switch (downReason.kind) {
+    case 'under-way':
+      // A pull or a health check can take minutes. `findStuckSlots` finds a task that is stuck in one of them.
+      return isSlow && (running === 0 || (downReason.state !== 'preparing' && downReason.state !== 'starting'))
+    case 'pending':
+      return isSlow || downReason.error !== ''
+    case 'waiting-to-start':
+      return running > 0 && isUpdateRunning(service) ? downMs >= MAX_STOP_WAIT_MS + SLOW_STARTUP_MS : isSlow
+    case 'no-task':
+      return isSlow
+    default:
+      return true
+  }
+}
+
+/**
+ * After this time Swarm stops waiting for the old task.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go (DelayStart)
+ */
+export const MAX_STOP_WAIT_MS = 60_000
+
+/** The slots whose old task runs while no node accepts the new one. A task that is stopping may still make room. */
+export function findBlockedSlots(entry: ClusterService, { nodeById }: Pick<Cluster, 'nodeById'>): readonly Slot[] {
+  const blocked = listSlotsWithBlocker(entry)
+  const isStopping = ({ state, desired, nodeId }: Task) =>
+    state === 'running' && !isLive(desired) && nodeById.get(nodeId)?.node.state === 'ready'
+  return blocked.length > 0 && entry.slots.some(({ tasks }) => tasks.some(isStopping)) ? [] : blocked
+}
+
+const listSlotsWithBlocker = memoize(({ slots }: ClusterService): readonly Slot[] =>
+  slots.filter(slot => findReplacementBlocker(slot) !== null),
+)
+
+type Shortage = Pick<ClusterService, 'kind' | 'running' | 'desired'> & { readonly cause: string }
+
+/** `web: 2 of 3 running; m3 is down`. A service that is not meant to keep running has no such numbers. */
+export function formatShortage(name: string, { kind, running, desired, cause }: Shortage): string {
+  if (kind === 'server') return `${name}: ${running} of ${desired} running${cause && `; ${cause}`}`
+  return `${kind === 'job' ? `Job ${name} is stuck` : `${name} has not completed its run`}${cause && `: ${cause}`}`
+}
+
+/**
+ * Formats the first known cause: `m3 is down`. Durations are left out, so that the text stays the same while nothing
+ * changes. A startup state is a cause only if it lasts longer than usual and no other slot has an error.
+ */
+export function formatShortageCause(
+  { service, slots }: Pick<ClusterService, 'service' | 'slots'>,
+  cluster: ClusterParts,
+): string {
+  const now = cluster.snapshot.takenAt
+  const waiting: string[] = []
+  for (const slot of slots) {
+    const reason = findCurrentDownReason(slot, now)
+    const cause = reason === null ? '' : formatCause(slot.name, reason, service, cluster)
+    if (cause === '') continue
+    if (reason?.kind !== 'under-way' && reason?.kind !== 'waiting-to-start') return cause
+    waiting.push(cause)
+  }
+  return waiting[0] ?? ''
+}
+
+function formatCause(name: string, reason: DownReason, service: Service, cluster: ClusterParts): string {
+  const isSlow = 'since' in reason && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS
+  switch (reason.kind) {
+    case 'pending':
+      if (reason.error === '') return isSlow ? 'no node has been chosen yet' : ''
+      return explainMissingNodes(service, cluster.nodeById) ?? reason.error
+    case 'under-way':
+      return isSlow ? formatStuckTask({ name, downReason: reason }, cluster) : ''
+    case 'waiting-to-start':
+      return isSlow
+        ? `${name} waits to start on ${formatNodeName(reason.nodeId, cluster)}: restart delay, or the old task is still stopping`
+        : ''
+    case 'on-down-node':
+      return `${formatNodeName(reason.nodeId, cluster)} is ${cluster.nodeById.has(reason.nodeId) ? 'down' : 'no longer in the swarm'}`
+    case 'failing':
+      return formatFailure(reason)
+    case 'ended':
+      if (!isSlow) return formatFailure(reason)
+      return `${name} is not restarted: ${[capitalise(reason.state), formatFailure(reason)].filter(Boolean).join(', ')}`
+    case 'no-task':
+      return ''
+    default:
+      return assertNever(reason)
+  }
+}
+
+/** `agent.w1 is still Assigned: w1 has not accepted it`. */
+export const formatStuckTask = (
+  { name, downReason }: Pick<StuckSlot, 'name' | 'downReason'>,
+  cluster: Pick<Cluster, 'nodeById'>,
+): string =>
+  `${name} is still ${capitalise(downReason.state)}${formatStartupState(downReason.state, formatNodeName(downReason.nodeId, cluster))}`
+
+const formatFailure = (end: TaskEnd): string =>
+  end.error === '' && end.exitCode === null ? '' : formatFailureReason(end)

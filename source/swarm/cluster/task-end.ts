@@ -1,0 +1,90 @@
+import type { Service } from '../snapshot/service.ts'
+import type { HealthCheck } from '../snapshot/service-settings.ts'
+import type { Task } from '../snapshot/task.ts'
+import { hasHealthCheck } from './service-kind.ts'
+
+/** How a task ended. `isProbablyUnhealthy`: it has no error, but ended when its health check would have stopped it. */
+export type TaskEnd = { readonly error: string; readonly exitCode: number | null; readonly isProbablyUnhealthy?: true }
+
+export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd => ({
+  error: task.error,
+  exitCode: task.state === 'complete' ? 0 : task.exitCode,
+  ...(service !== null && hasProbablyFailedHealthCheck(task, service) && { isProbablyUnhealthy: true }),
+})
+
+/**
+ * The engine stops an unhealthy container. If the program then exits with 0, the task is Complete and has no error.
+ * Only its lifetime shows the cause: a container that never becomes healthy lives until the last retry.
+ * Source: moby/moby daemon/cluster/executor/container/controller.go (Start, Wait)
+ */
+function hasProbablyFailedHealthCheck({ state, createdAt, stateAt }: Task, service: Service): boolean {
+  const { healthCheck: check, restart } = service.settings
+  if (state !== 'complete' || check === null || !hasHealthCheck(service)) return false
+  const shortestMs = (check.retries || 3) * (check.intervalMs || 30_000)
+  const longestMs = restart.delayMs + USUAL_PULL_MS + longestHealthCheckMs(check)
+  return stateAt - createdAt >= shortestMs && stateAt - createdAt <= longestMs
+}
+
+const USUAL_PULL_MS = 10 * 60_000
+
+/**
+ * The longest time from the start of a container until its health check has passed or failed.
+ * Source: moby/moby daemon/health.go
+ */
+export function longestHealthCheckMs(check: HealthCheck | null): number {
+  if (check === null || check.test[0] === 'NONE') return 0
+  const { startPeriodMs, intervalMs, timeoutMs, retries } = check
+  return startPeriodMs + (retries || 3) * ((intervalMs || 30_000) + (timeoutMs || 30_000))
+}
+
+/**
+ * Whether two tasks were created from the same spec. The API does not report the version of a task, but an update
+ * creates its tasks after its start.
+ */
+export function isSameVersion(one: Task, other: Task, { update }: Service): boolean {
+  if (one.image !== other.image || one.forceUpdate !== other.forceUpdate) return false
+  if (one.jobIteration !== other.jobIteration) return false
+  const startedAt = update?.startedAt ?? 0
+  return one.createdAt < startedAt === other.createdAt < startedAt
+}
+
+/**
+ * Formats an error and the meaning of its exit code: `task: non-zero exit (137), killed, often out of memory`.
+ * Untrusted text.
+ */
+export function formatFailureReason({ error, exitCode, isProbablyUnhealthy }: TaskEnd): string {
+  const code = exitCode === null || isCodeRedundant(exitCode, error) ? '' : `exit code ${exitCode}`
+  const failure = [error, code].filter(Boolean).join(', ')
+  const meaning = isProbablyUnhealthy ? 'probably stopped by its health check' : explainExitCode(exitCode, error)
+  return [failure || 'no reason given', meaning].filter(Boolean).join(', ')
+}
+
+/** `task: non-zero exit (137)` contains its code. A code of 0 did not cause an error. */
+const isCodeRedundant = (exitCode: number, error: string): boolean =>
+  error !== '' && (exitCode === 0 || new RegExp(`\\bexit\\D{0,9}${exitCode}\\b`).test(error))
+
+/**
+ * Explains an exit code; `''` if it has no known meaning. 128 + n means that signal n ended the process. 126 and 127
+ * come from a shell or from the container runtime. A failed health check in `error` already explains the exit.
+ */
+export function explainExitCode(exitCode: number | null, error: string): string {
+  if (exitCode === null || error.includes('unhealthy')) return ''
+  return EXIT_CODE_MEANINGS.get(exitCode) ?? ''
+}
+
+const EXIT_CODE_MEANINGS: ReadonlyMap<number, string> = new Map([
+  [126, "the command can't be executed"],
+  [127, 'the command was not found'],
+  [129, 'SIGHUP'],
+  [130, 'SIGINT'],
+  [131, 'SIGQUIT'],
+  [132, "SIGILL, an instruction that this CPU doesn't support"],
+  [134, 'aborted (SIGABRT)'],
+  [135, 'SIGBUS'],
+  [136, 'SIGFPE'],
+  [137, 'killed (SIGKILL), often out of memory'],
+  [139, 'segmentation fault (SIGSEGV)'],
+  [141, 'SIGPIPE'],
+  [143, 'stopped (SIGTERM)'],
+  [255, 'often because its machine went down'],
+])

@@ -1,0 +1,171 @@
+import { formatShortDuration } from '../../basics/durations.ts'
+import { memoize } from '../../basics/memoize.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { ClusterService, Slot } from '../cluster/cluster.ts'
+import { hasFailedToStart } from '../cluster/explain-error.ts'
+import { createFailureKey } from '../cluster/failures.ts'
+import { hasEndedUnexpectedly } from '../cluster/service-kind.ts'
+import type { TaskEnd } from '../cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, isSameVersion } from '../cluster/task-end.ts'
+import { findCurrentTask, toObservedTask } from '../cluster/task-life.ts'
+import { findTroubledSlots } from '../cluster/troubled.ts'
+import type { Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { CheckResult, Explanations } from './finding.ts'
+import { groupIntoFinding, rateShortage } from './finding.ts'
+import type { Subject } from './subject.ts'
+import { formatSubjects, slotSubject } from './subject.ts'
+
+/** Finds the slots of a service that are in a crash loop, and those that run again after failures. */
+export function checkFailures(entry: ClusterService, now: number): readonly CheckResult[] {
+  const failing = findRecentlyFailing(entry, now)
+  const looping = failing.filter(one => isLooping(one, now))
+  if (looping.length > 0) return reportCrashLoop(entry, looping)
+  return entry.isBelowTarget ? [] : reportRecovery(entry, failing, now)
+}
+
+/** The slots that had a failure a moment ago, whether they run again or not. */
+export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
+  listFailingSlots(entry).flatMap(({ slot, failures }) => (now - failures[0].at < JUST_FAILED_MS ? [slot] : []))
+
+/** `at`: when the task failed. A node that returns reports its old tasks as failed, long after they were replaced. */
+type Failure = { readonly task: Task; readonly at: number }
+/** The latest failure comes first. */
+type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Failure, ...Failure[]] }
+
+/** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
+const MIN_LOOP_FAILURES = 3
+const LOOP_WITHIN_MS = 15 * 60_000
+const LOOP_LATEST_MS = 5 * 60_000
+/** While a slot is not running, its failures are a crash loop if they are at most this far apart on average. */
+const MAX_LOOP_INTERVAL_MS = 30 * 60_000
+
+/** Does not depend on the clock, so it is cached. Failures of earlier versions do not count: the update may have been the fix. */
+const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] => {
+  const { service, kind } = entry
+  return findTroubledSlots(entry).flatMap(slot => {
+    const { liveTask, tasks } = slot
+    if (liveTask === null || slot.idleReason !== null) return []
+    const counts = (task: Task) =>
+      hasEndedUnexpectedly(task, kind) &&
+      isSameVersion(task, liveTask, service) &&
+      !isOfFailedUpdate(task, slot, service)
+    const failures = tasks
+      .map((task, index) => ({ task, at: Math.min(task.stateAt, tasks[index - 1]?.createdAt ?? task.stateAt) }))
+      .filter(({ task }) => counts(task))
+    return toFailingSlot(slot, failures) ?? []
+  })
+})
+
+function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Failure[]): FailingSlot | null {
+  return latest === undefined ? null : { slot, failures: [latest, ...earlier] }
+}
+
+const findRecentlyFailing = (entry: ClusterService, now: number): readonly FailingSlot[] =>
+  listFailingSlots(entry)
+    .map(failing => keepRecentFailures(failing, now))
+    .filter(failing => failing !== null)
+
+function keepRecentFailures(failing: FailingSlot, now: number): FailingSlot | null {
+  const { slot, failures } = failing
+  const { downReason } = slot
+  const [latest] = failures
+  if (
+    downReason?.kind === 'failing' &&
+    downReason.times >= MIN_LOOP_FAILURES &&
+    (now - downReason.since) / downReason.times <= MAX_LOOP_INTERVAL_MS
+  ) {
+    return toFailingSlot(
+      slot,
+      failures.filter(({ task }) => failureKeyOf(task) === failureKeyOf(latest.task)),
+    )
+  }
+  if (now - latest.at > LOOP_LATEST_MS) return null
+  const isRecent = ({ at }: Failure) => now - at <= LOOP_WITHIN_MS
+  return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
+}
+
+const failureKeyOf = (task: Task): string => createFailureKey(toObservedTask(task))
+
+/** Swarm's own rollback keeps the start time of the failed update, so that time does not separate the two versions. */
+const isOfFailedUpdate = ({ stateAt }: Task, { isRunning }: Slot, { update }: Service): boolean =>
+  isRunning && update?.state === 'rollback_completed' && stateAt <= (update.completedAt ?? 0)
+
+/** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
+function isLooping({ slot, failures }: FailingSlot, now: number): boolean {
+  if (failures.length < MIN_LOOP_FAILURES) return false
+  if (!slot.isRunning) return slot.downReason?.kind === 'failing'
+  const last = failures.slice(0, 2)
+  if (last.every(({ task }) => hasFailedToStart(task))) return false
+  const lifetimeMs = Math.max(...last.map(({ task, at }) => at - task.createdAt))
+  return now - failures[0].at < Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs))
+}
+
+const MAX_PROOF_MS = 2 * 60_000
+/** Without this, a crash loop would flicker on the screen until its third failure. */
+const JUST_FAILED_MS = 30_000
+
+function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[]): readonly CheckResult[] {
+  const { service } = entry
+  const all = listFailures(looping)
+  const [latest] = all
+  if (latest === undefined) return []
+  return groupIntoFinding(listSubjects(entry, looping), {
+    id: `crash-loop ${service.id}`,
+    kind: 'crash-loop',
+    severity: rateShortage(entry),
+    service: service.name,
+    times: all.length,
+    withinMs: latest.at - (all.at(-1) ?? latest).at,
+    end: describeTaskEnd(latest.task, service),
+    task: latest.task,
+    spec: service,
+  })
+}
+
+/** One or two failures are worth a mention only for a moment. */
+function reportRecovery(entry: ClusterService, failing: readonly FailingSlot[], now: number): readonly CheckResult[] {
+  const { service } = entry
+  const recovered = failing.filter(
+    ({ slot, failures }) =>
+      slot.isRunning && (failures.length >= MIN_LOOP_FAILURES || now - failures[0].at < JUST_FAILED_MS),
+  )
+  const all = listFailures(recovered)
+  const [latest] = all
+  if (latest === undefined) return []
+  return groupIntoFinding(listSubjects(entry, recovered), {
+    id: `recovered ${service.id}`,
+    kind: 'recovered',
+    severity: 'advice',
+    ...(now - latest.at < JUST_FAILED_MS && { phase: 'just-ended' as const }),
+    service: service.name,
+    times: all.length,
+    end: describeTaskEnd(latest.task, service),
+    since: recovered.reduce((last, { slot }) => Math.max(last, findCurrentTask(slot)?.stateAt ?? 0), 0),
+  })
+}
+
+const listFailures = (slots: readonly FailingSlot[]): readonly Failure[] =>
+  slots.flatMap(({ failures }) => failures).toSorted((one, other) => other.at - one.at)
+
+const listSubjects = (entry: ClusterService, slots: readonly FailingSlot[]): readonly Subject[] =>
+  slots.map(({ slot, failures }) => slotSubject(entry, slot, { count: failures.length }))
+
+export const FAILURE_EXPLANATIONS = {
+  'crash-loop': ({ service, times, withinMs, end, subjects }) => ({
+    text: `${formatSubjects(subjects, 'slot', 'keeps', `of ${service} keep`)} failing: ${formatFailureReason(end)}`,
+    why: `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}. ${explainLoop(end)}`,
+  }),
+  recovered: ({ service, times, end, since, subjects }, now) => ({
+    text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times`}, running for ${formatShortDuration(now - since)}`,
+    why: `The last failure: ${formatFailureReason(end)}`,
+  }),
+} satisfies Partial<Explanations>
+
+function explainLoop({ error, exitCode, isProbablyUnhealthy }: TaskEnd): string {
+  if (isProbablyUnhealthy)
+    return 'The engine stops a container that stays unhealthy. If the program then exits with 0, Docker shows Complete and no error'
+  return error === '' && exitCode === 0
+    ? 'Its program ends by itself, or a health check of the image stops it. Docker shows Complete and no error'
+    : 'It can count as running between two failures, so the service may look healthy'
+}

@@ -1,0 +1,118 @@
+import type { Cluster, ClusterService } from '../cluster/cluster.ts'
+import { explainMissingNodes } from '../cluster/placement.ts'
+import { findBlockedSlots } from '../cluster/shortage.ts'
+import { findTroubledServices } from '../cluster/troubled.ts'
+import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
+import type { StalledUpdate } from '../cluster/updates.ts'
+import { findStalledUpdate, formatStalledUpdate } from '../cluster/updates.ts'
+import type { CheckResult, Explanations } from './finding.ts'
+import { groupIntoFinding } from './finding.ts'
+import { serviceSubject, slotSubject } from './subject.ts'
+
+/** Finds updates that do not finish by themselves, and those that Swarm has taken back. */
+export const checkUpdateStates = (cluster: Cluster): readonly CheckResult[] =>
+  findTroubledServices(cluster.services).flatMap(service => {
+    const stalled = reportStalledUpdate(service, cluster)
+    return [
+      ...reportPausedUpdate(service, cluster),
+      ...(stalled.length > 0 ? stalled : reportBlockedUpdate(service, cluster)),
+      ...reportRollback(service, cluster),
+    ]
+  })
+
+function reportPausedUpdate(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
+  const { id, update } = service.service
+  if (update?.state !== 'paused' && update?.state !== 'rollback_paused') return []
+  return [
+    {
+      id: `update-paused ${id}`,
+      kind: 'update-paused',
+      severity: 'degraded',
+      subjects: [serviceSubject(service)],
+      isRollback: update.state === 'rollback_paused',
+      message: explainStoppedUpdate(service, cluster),
+    },
+  ]
+}
+
+function reportStalledUpdate(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
+  const stalled = findStalledUpdate(service, cluster)
+  if (stalled === null) return []
+  return [
+    {
+      id: `update-stalled ${service.service.id}`,
+      kind: 'update-stalled',
+      // If all tasks are replaced, the service is fine and only the state of its update is out of date.
+      severity: stalled.renewed < stalled.total ? 'degraded' : 'advice',
+      subjects: [serviceSubject(service)],
+      ...stalled,
+    },
+  ]
+}
+
+function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
+  const { service } = entry
+  const blocked = findBlockedSlots(entry, cluster)
+  const error = blocked[0]?.liveTask?.error
+  if (error === undefined) return []
+  return groupIntoFinding(
+    blocked.map(slot => slotSubject(entry, slot, { since: slot.liveTask?.createdAt ?? 0 })),
+    {
+      id: `update-blocked ${service.id}`,
+      kind: 'update-blocked',
+      severity: 'degraded',
+      service: service.name,
+      cause: explainMissingNodes(service, cluster.nodeById) ?? error,
+    },
+  )
+}
+
+/** The service runs, but not in its new version. */
+function reportRollback(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
+  const { state, completedAt = null } = entry.service.update ?? {}
+  const isDone = state === 'rollback_completed'
+  const isRecent = isDone ? cluster.snapshot.takenAt - (completedAt ?? 0) < RECENT_MS : state === 'rollback_started'
+  if (!isRecent || findTaskThatStoppedUpdate(entry) === null) return []
+  return [
+    {
+      id: `update-rolled-back ${entry.service.id}`,
+      kind: 'update-rolled-back',
+      severity: 'advice',
+      phase: 'just-ended',
+      subjects: [serviceSubject(entry)],
+      message: explainStoppedUpdate(entry, cluster),
+      isDone,
+    },
+  ]
+}
+
+const RECENT_MS = 5 * 60_000
+
+export const UPDATE_EXPLANATIONS = {
+  'update-paused': ({ isRollback, message, subjects: [first] }) => {
+    const what = isRollback ? 'rollback' : 'update'
+    return {
+      text: `The ${what} of ${first.name} is paused${message && `: ${message}`}`,
+      why: `Old and new versions run side by side until you resume ${isRollback ? 'the rollback' : 'or roll back'}`,
+    }
+  },
+  'update-stalled': (finding, now) => ({
+    text: formatStalledUpdate(finding.subjects[0].name, finding, now),
+    why: explainStalledUpdate(finding),
+  }),
+  'update-blocked': ({ service, cause }) => ({
+    text: `The update of ${service} waits: ${cause}`,
+    why: 'Each new task must start before its old one stops, and no node accepts it. The old tasks keep running, and Swarm waits without a time limit',
+  }),
+  'update-rolled-back': ({ message, isDone, subjects: [first] }) => ({
+    text: `The update of ${first.name} failed and ${isDone ? 'was' : 'is being'} rolled back: ${message}`,
+    why: `The service ${isDone ? 'has' : 'returns to'} its previous version`,
+  }),
+} satisfies Partial<Explanations>
+
+function explainStalledUpdate({ cause, renewed, total }: StalledUpdate): string {
+  if (renewed >= total) return 'All tasks run the new version, but Swarm has not marked the update as completed'
+  return cause === ''
+    ? 'Old and new versions run side by side. Swarm can lose track of an update when the leader changes, a node is lost or another update follows at once'
+    : 'Swarm waits until this task runs or fails, without a time limit. The remaining slots keep their old tasks'
+}

@@ -1,0 +1,182 @@
+import { findEngineAddresses } from '../cluster/absent-node.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
+import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
+import { findStuckSlots } from '../cluster/stuck-slots.ts'
+import { formatFailureReason } from '../cluster/task-end.ts'
+import { findNotableNodes, findTroubledServices } from '../cluster/troubled.ts'
+import { formatStalledUpdate } from '../cluster/updates.ts'
+import type { Service } from '../snapshot/service.ts'
+import { formatNodeName } from '../snapshot/task.ts'
+import { groupByOwner } from './broken-objects.ts'
+import { explainFinding } from './explain-finding.ts'
+import type { Finding, FindingKind, Severity } from './finding.ts'
+import { SEVERITIES } from './finding.ts'
+import { listNodeWarnings, listQuorumWarnings } from './warnings.ts'
+
+export type Verdict = 'healthy' | 'degraded' | 'critical'
+
+/** The findings about one object, as a line for `status`, `watch` and reports. */
+export type SwarmProblem = {
+  readonly severity: Severity
+  readonly object: SwarmProblemObject
+  /** One line, without a full stop. Contains names from the cluster: untrusted text. */
+  readonly text: string
+  /**
+   * The text under `problems` in `swarmtop status --json`, if it differs from `text`. It never changes, because scripts
+   * match it: problems have no code there.
+   */
+  readonly jsonText?: string
+  /** The missing tasks of the service start as usual. */
+  readonly isStarting?: true
+}
+
+export type SwarmProblemObject =
+  | { readonly kind: 'quorum' | 'swarm' }
+  | { readonly kind: 'node' | 'service' | 'network'; readonly id: string; readonly name: string }
+
+export function determineVerdict(findings: readonly Pick<Finding, 'severity'>[]): Verdict {
+  if (findings.some(({ severity }) => severity === 'critical')) return 'critical'
+  return findings.some(({ severity }) => severity === 'degraded') ? 'degraded' : 'healthy'
+}
+
+/**
+ * Words the findings that decide the verdict, and adds the warnings. The worst problem comes first. With equal severity,
+ * the quorum comes first, then nodes, then services.
+ */
+export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]): readonly SwarmProblem[] {
+  const counted = findings.filter(({ severity, kind }) => severity !== 'advice' || kind === 'update-stalled')
+  const byOwner = groupByOwner(counted.filter(({ kind }) => kind !== 'quorum-lost'))
+  const explainAll = (own: readonly Finding[]) => own.map(finding => wordFinding(finding, cluster))
+  const problems = [
+    ...attachObject({ kind: 'quorum' }, [
+      ...explainAll(counted.filter(({ kind }) => kind === 'quorum-lost')),
+      ...listQuorumWarnings(cluster),
+    ]),
+    ...listOwners(cluster.nodes, byOwner).flatMap(entry => {
+      const lines = wordNodeFindings(entry, byOwner.get(entry.node.id) ?? [], cluster)
+      return attachObject({ kind: 'node', id: entry.node.id, name: entry.name }, lines)
+    }),
+    ...findTroubledServices(cluster.services).flatMap(entry => {
+      const { id, name } = entry.service
+      return attachObject({ kind: 'service', id, name }, wordServiceFindings(entry, byOwner.get(id) ?? [], cluster))
+    }),
+    ...[...byOwner.values()].flatMap(own => {
+      const subject = own[0]?.subjects[0]
+      if (subject?.kind === 'network')
+        return attachObject({ kind: 'network', id: subject.id, name: subject.name }, explainAll(own))
+      return subject?.kind === 'swarm' ? attachObject({ kind: 'swarm' }, explainAll(own)) : []
+    }),
+  ]
+  return problems.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity))
+}
+
+type ProblemLine = Omit<SwarmProblem, 'object'>
+
+const attachObject = (object: SwarmProblemObject, lines: readonly ProblemLine[]): readonly SwarmProblem[] =>
+  lines.map(line => ({ ...line, object }))
+
+/** The nodes that have a finding or may need a warning. */
+function listOwners(nodes: readonly ClusterNode[], byOwner: ReadonlyMap<string, unknown>): readonly ClusterNode[] {
+  const notable = findNotableNodes(nodes)
+  if (byOwner.size === 0) return notable
+  const isNotable = new Set(notable)
+  return nodes.filter(entry => isNotable.has(entry) || byOwner.has(entry.node.id))
+}
+
+const wordFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine => ({
+  severity: finding.severity,
+  text: explainFinding(finding, snapshot.takenAt).text,
+})
+
+/** Several findings can be about the same state of a node. They share a line. */
+function wordNodeFindings(entry: ClusterNode, findings: readonly Finding[], cluster: Cluster): readonly ProblemLine[] {
+  const [ofState] = findings.filter(({ kind }) => STATE_KINDS.has(kind))
+  const isStateNamed = ofState?.kind === 'node-unready'
+  return [
+    ...(ofState === undefined ? [] : [{ severity: ofState.severity, text: formatNodeTrouble(entry, cluster) }]),
+    ...findings.filter(({ kind }) => !STATE_KINDS.has(kind)).map(finding => wordFinding(finding, cluster)),
+    ...listNodeWarnings(entry, isStateNamed),
+  ]
+}
+
+const STATE_KINDS: ReadonlySet<FindingKind> = new Set([
+  'node-down',
+  'dead-double',
+  'node-unready',
+  'manager-down',
+  'manager-unreachable',
+  'manager-moved',
+  'no-raft-member',
+  'down-but-answers',
+])
+
+function formatNodeTrouble(entry: ClusterNode, { snapshot }: Cluster): string {
+  const { node, name } = entry
+  const isUnreachable = node.manager !== null && node.manager.reachability !== 'reachable'
+  const message = node.stateMessage && `: ${node.stateMessage}`
+  if (node.state !== 'down')
+    return isUnreachable ? `Manager ${name} is unreachable` : `${name} is ${node.state}${message}`
+  if (!entry.isSelf) return `${name} is down${isUnreachable ? ' and unreachable' : ''}${message}`
+  const { listed, own } = findEngineAddresses(entry, snapshot)
+  const cause = listed === own || own === '' ? message : `: its address has probably changed from ${listed} to ${own}`
+  return `${name} answers, but the swarm lists it as Down${cause}`
+}
+
+/** All reasons for missing tasks share a line. */
+function wordServiceFindings(
+  entry: ClusterService,
+  findings: readonly Finding[],
+  cluster: Cluster,
+): readonly ProblemLine[] {
+  const isShortage = ({ kind }: Finding) => SHORTAGE_KINDS.has(kind) || (kind === 'crash-loop' && entry.isBelowTarget)
+  const shortage = findings.find(isShortage)
+  return [
+    ...(shortage === undefined ? [] : [wordShortage(entry, shortage, cluster)]),
+    ...findings
+      .filter(finding => !isShortage(finding))
+      .map(finding => ({ ...wordFinding(finding, cluster), ...findJsonText(finding, entry.service) })),
+  ]
+}
+
+const SHORTAGE_KINDS: ReadonlySet<FindingKind> = new Set(['short', 'pending', 'stuck-task'])
+
+function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmProblem, 'jsonText'> {
+  switch (finding.kind) {
+    case 'update-paused': {
+      const cause = update?.message ? `: ${update.message}` : ''
+      return { jsonText: `The ${finding.isRollback ? 'rollback' : 'update'} of ${name} is paused${cause}` }
+    }
+    case 'update-stalled':
+      return { jsonText: formatStalledUpdate(name, finding) }
+    case 'crash-loop':
+      return { jsonText: `${name} keeps failing: ${formatFailureReason(finding.end)}` }
+    default:
+      return {}
+  }
+}
+
+/** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
+function wordShortage(entry: ClusterService, { severity, phase }: Finding, cluster: Cluster): ProblemLine {
+  const { service, kind, slots, running, desired, isBelowTarget } = entry
+  const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
+  const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)
+  const jsonCause = isBelowTarget ? formatJsonCause(slots, cluster) : cause
+  const counts = running === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
+  return {
+    severity,
+    text: formatShortage(service.name, { ...entry, cause }),
+    jsonText: `${kind === 'job' ? `Job ${service.name} does not get on` : `${service.name} ${counts}`}${jsonCause && `: ${jsonCause}`}`,
+    ...(phase === 'starting' && { isStarting: true }),
+  }
+}
+
+/** The cause in the wording of `problems` in `status --json`, which never changes. */
+function formatJsonCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeById'>): string {
+  for (const { downReason } of slots) {
+    if (downReason === null) continue
+    if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
+    if ('error' in downReason && downReason.error !== '') return downReason.error
+    if (downReason.kind === 'failing' && downReason.exitCode === 0) return formatFailureReason(downReason)
+  }
+  return ''
+}

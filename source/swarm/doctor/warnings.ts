@@ -1,0 +1,93 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatCount } from '../../basics/text.ts'
+import { adviseUnlock, listMaybeLocked } from '../cluster/autolock.ts'
+import type { Cluster, ClusterNode, ManagerChange, Quorum, QuorumAdvice } from '../cluster/cluster.ts'
+import { MAX_MANAGERS } from '../rules/quorum.ts'
+
+/** A short tip in the `problems` of `status --json`. `jsonText`: its words there, which scripts match. */
+type Warning = { readonly severity: 'advice'; readonly text: string; readonly jsonText?: string }
+
+export function listQuorumWarnings(cluster: Pick<Cluster, 'snapshot' | 'quorum'>): readonly Warning[] {
+  const { quorum } = cluster
+  const maybeLocked = listMaybeLocked(cluster)
+  return [
+    ...(maybeLocked.length === 0 ? [] : [{ text: adviseUnlock(maybeLocked) }]),
+    ...quorum.advice.map(item => explainAdvice(item, quorum)),
+  ].map(toWarning)
+}
+
+/** `isStateNamed`: a problem says already that the node is not ready. */
+export function listNodeWarnings({ node, name, running }: ClusterNode, isStateNamed: boolean): readonly Warning[] {
+  if (node.state === 'down') return []
+  const unjoined = {
+    text: `${name} should be a manager but has not joined the others`,
+    jsonText: `${name} should be a manager and is no member of the raft`,
+  }
+  const message = node.stateMessage && `: ${node.stateMessage}`
+  return [
+    ...(node.state === 'ready' || isStateNamed ? [] : [{ text: `${name} is ${node.state}${message}` }]),
+    ...(node.role === 'manager' && node.manager === null ? [unjoined] : []),
+    ...(node.availability === 'drain' && running > 0
+      ? [{ text: `${name} is drained and still runs ${formatCount(running, 'task')}` }]
+      : []),
+  ].map(toWarning)
+}
+
+const toWarning = (texts: Omit<Warning, 'severity'>): Warning => ({ severity: 'advice', ...texts })
+
+function explainAdvice(advice: QuorumAdvice, { majority, recommendedChange }: Quorum): Omit<Warning, 'severity'> {
+  switch (advice.kind) {
+    case 'single-manager':
+      return {
+        text: "Only one manager. If it fails, you can't change the swarm",
+        jsonText: 'There is one manager only: without it nothing can be changed',
+      }
+    case 'no-tolerance':
+      return {
+        text: "If one more manager fails, you can't change the swarm",
+        jsonText: 'One more manager down stops the control plane',
+      }
+    case 'even-managers': {
+      const { members } = advice
+      return {
+        text: `${members} managers are no safer than ${members - 1}${formatManagerChange(recommendedChange) || '. Use an odd number'}`,
+        jsonText: `${members} managers survive no more losses than ${members - 1}${formatManagerChange(recommendedChange)}`,
+      }
+    }
+    case 'too-many-managers': {
+      const { members } = advice
+      return {
+        text: `${members} managers make changes slower than ${MAX_MANAGERS} do${formatManagerChange(recommendedChange)}`,
+        jsonText: `${members} managers make each change slower than ${MAX_MANAGERS}${formatManagerChange(recommendedChange)}`,
+      }
+    }
+    case 'down-but-counted': {
+      const names = advice.names.join(', ')
+      const isOne = advice.names.length === 1
+      return {
+        text: `${names} ${isOne ? 'is down but keeps its vote' : 'are down but keep their votes'} until you demote ${isOne ? 'it' : 'them'}`,
+        jsonText: `${names}: down, and still counted for the majority of ${majority} until demoted`,
+      }
+    }
+    case 'one-zone': {
+      const zones = advice.zones.map(({ zone, names }) => `${zone} ${names.join(' ')}`).join(', ')
+      const all = advice.zones.flatMap(({ names }) => names).length
+      const here = advice.zones.find(({ zone }) => zone === advice.zone)?.names.length ?? 0
+      return {
+        text: `If zone ${advice.zone} fails, you can't change the swarm: ${here} of ${all} managers are there`,
+        jsonText: `Losing zone ${advice.zone} loses the quorum: ${zones}`,
+      }
+    }
+    default:
+      return assertNever(advice)
+  }
+}
+
+/** `: promote w1`, the same change that the doctor suggests. */
+function formatManagerChange(change: ManagerChange | null): string {
+  if (change?.kind !== 'promote' && change?.kind !== 'demote') return ''
+  const [first, ...others] = change.nodes
+  return first === undefined
+    ? ''
+    : `: ${change.kind} ${others.length === 0 ? first.name : `${others.length + 1} of them`}`
+}

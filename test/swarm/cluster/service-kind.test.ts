@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { findServiceKind, isAlwaysServer, type TaskTimes } from '../../../source/swarm/cluster/service-kind.ts'
+import { readService } from '../../../source/swarm/snapshot/service.ts'
+import { apiService, HOUR, MINUTE } from '../../helpers/api-builders.ts'
+
+type Fields = Partial<Parameters<typeof apiService>[0]> & { delayMs?: number; check?: string[] }
+
+function serviceWith({ delayMs = 5000, check, ...fields }: Fields) {
+  const raw = apiService({ name: 'one', ...fields })
+  const RestartPolicy = { Condition: fields.restartCondition ?? 'any', Delay: delayMs * 1e6 }
+  const ContainerSpec = { Image: 'one:1', ...(check && { Healthcheck: { Test: check } }) }
+  return readService({ ...raw, Spec: { ...raw.Spec, TaskTemplate: { RestartPolicy, ContainerSpec } } })
+}
+
+const ran = (ms: number, state: TaskTimes['state'] = 'complete', createdAt = 0) => ({
+  state,
+  createdAt,
+  stateAt: createdAt + ms,
+})
+const ONCE = { restartCondition: 'on-failure' } as const
+const NEVER = { restartCondition: 'none' } as const
+const CRON = { labels: { 'swarm.cronjob.enable': 'true' } }
+const declared = (value: string) => ({ labels: { 'swarmtop.keeps-running': value } })
+
+const CASES: readonly (readonly [string, Fields, readonly TaskTimes[], string])[] = [
+  ['a job, whatever its label', { mode: { GlobalJob: {} }, ...declared('true') }, [], 'job'],
+  ['no task has completed yet', ONCE, [ran(1000, 'running'), ran(1000, 'failed')], 'server'],
+  ['on-failure, completed within an hour', ONCE, [ran(HOUR)], 'one-shot'],
+  ['on-failure, completed later', ONCE, [ran(HOUR + 1)], 'server'],
+  ['none, completed within a day', NEVER, [ran(24 * HOUR)], 'one-shot'],
+  ['none, completed later', NEVER, [ran(24 * HOUR + 1)], 'server'],
+  ['an earlier task ran for long', ONCE, [ran(2 * HOUR, 'shutdown'), ran(MINUTE, 'complete', 2 * HOUR)], 'server'],
+  [
+    'another task has been running for long',
+    { ...ONCE, mode: { Global: {} } },
+    [ran(1000, 'running'), ran(MINUTE, 'complete', 2 * HOUR)],
+    'server',
+  ],
+  ['an earlier task never ran', ONCE, [ran(2 * HOUR, 'rejected'), ran(MINUTE, 'complete', 2 * HOUR)], 'one-shot'],
+  ['a port', { ...ONCE, ports: [{ PublishedPort: 80 }] }, [ran(1000)], 'server'],
+  ['a route of a proxy', { ...ONCE, labels: { 'traefik.enable': 'true' } }, [ran(1000)], 'server'],
+  ['no route of a proxy', { ...ONCE, labels: { 'traefik.enable': 'false' } }, [ran(1000)], 'one-shot'],
+  ['a health check', { ...ONCE, check: ['CMD', 'true'] }, [ran(1000)], 'server'],
+  ['a disabled health check', { ...ONCE, check: ['NONE'] }, [ran(1000)], 'one-shot'],
+  ['two replicas', { ...ONCE, replicas: 2 }, [ran(1000)], 'server'],
+  ['the label of a scheduler', { ...NEVER, ...CRON, replicas: 2 }, [], 'cron'],
+  ['the label of a scheduler, but restarted', CRON, [ran(1000)], 'server'],
+  ['a delay of a minute', { delayMs: MINUTE }, [ran(1000)], 'timer'],
+  ['a shorter delay', { delayMs: MINUTE - 1 }, [ran(1000)], 'server'],
+  ['a long delay, and only failures', { delayMs: HOUR }, [ran(1000, 'failed')], 'server'],
+  ['a long delay, and a run of an hour after it', { delayMs: MINUTE }, [ran(MINUTE + HOUR)], 'timer'],
+  [
+    'a long delay, and the last run was longer',
+    { delayMs: MINUTE },
+    [ran(1000), ran(2 * HOUR, 'complete', 1000)],
+    'server',
+  ],
+  ['declared to keep running', { ...NEVER, ...declared('True') }, [ran(1000)], 'server'],
+  ['declared to end', { ...ONCE, replicas: 2, ...declared('false') }, [], 'one-shot'],
+  ['declared to end, and restarted', declared('false'), [], 'timer'],
+]
+
+for (const [name, fields, tasks, kind] of CASES) {
+  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), tasks), kind))
+}
+
+test('the spec alone decides for some servers', () => {
+  const fields: Fields[] = [{}, { ...ONCE, replicas: 2 }, ONCE, { delayMs: HOUR }]
+  assert.deepEqual(
+    fields.map(one => isAlwaysServer(serviceWith(one))),
+    [true, true, false, false],
+  )
+})
