@@ -21,8 +21,8 @@ const clis = dockerClis()
 const skip = clis.length === 0 && process.env.SWARMTOP_LAB !== 'required' && 'there is no docker CLI here'
 
 /** A swarm with a service of a stack that was changed once; any two of them are alike. */
-function changedSwarm(): SimulatedSwarm {
-  const swarm = simulatedSwarm({ epochMs: Date.now() })
+function changedSwarm(epochMs = Date.now()): SimulatedSwarm {
+  const swarm = simulatedSwarm({ epochMs })
   const labels = { 'com.docker.stack.namespace': 'shop', owner: 'team a' }
   swarm.create({ ...serviceSpec('api', { image: 'api:1', replicas: 2 }), Labels: labels })
   swarm.changeNode('node5', { Labels: { old: 'x' } })
@@ -61,8 +61,10 @@ describe('the command of an operation', { concurrency: 6 }, () => {
     for (const make of OPERATIONS) {
       const { kind } = make(changedSwarm())
       test(`docker ${cli.version} does the same: ${kind}`, { skip }, async context => {
-        const ours = changedSwarm()
-        const theirs = changedSwarm()
+        // The root CA, and with it the join tokens, depend on the start time.
+        const epochMs = Date.now()
+        const ours = changedSwarm(epochMs)
+        const theirs = changedSwarm(epochMs)
         assert.deepEqual(specsOf(ours), specsOf(theirs))
         const operation = make(ours)
         const command = formatDockerCommand(operation, clusterOf(theirs))
