@@ -20,7 +20,9 @@ export function findKindInCopy(swarm: Swarm, serviceId: string): ServiceKind {
 export function decideKind(service: Service | undefined, listTasks: () => readonly Task[]): ServiceKind {
   if (service === undefined || isServerSpec(service.spec)) return 'server'
   const times = listTasks().map(({ createdAt, status }) => ({ state: status.state, createdAt, stateAt: status.at }))
-  return findServiceKind(readSpec(service.spec), times)
+  // The objects of a copy have no clock. The age of a running task shows as soon as a plan stops it.
+  const latest = times.reduce((time, { stateAt }) => Math.max(time, stateAt), 0)
+  return findServiceKind(readSpec(service.spec), times, latest)
 }
 
 export const readSpec = memoize(

@@ -13,7 +13,7 @@ import type { ApiInfo } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
 import { buildCluster, compareServices, createNodeLookup } from '../swarm/cluster/build-cluster.ts'
-import { buildService } from '../swarm/cluster/build-service.ts'
+import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isTroubled } from '../swarm/cluster/troubled.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
@@ -46,6 +46,7 @@ export class IncrementalCluster {
   readonly #tasksByService = new Map<string, Map<string, Task>>()
   readonly #clusterServices = new Map<string, ClusterService>()
   readonly #troubled = new Map<string, ClusterService>()
+  readonly #clockDependent = new Set<ClusterService>()
   /** The nodes alone, without their tasks. */
   #ofNodes: Cluster = buildNodeCluster({}, [])
   /** `#troubled` as a list; `null` after a change. */
@@ -84,10 +85,13 @@ export class IncrementalCluster {
   /** Returns the changes since the last call. `null` if no node, service or task was touched. */
   takeDiff(): ClusterDiff | null {
     const { nodes, services, tasks } = this.#touched
+    const swarmInfo = readSwarmInfo(this.#info)
+    for (const entry of this.#clockDependent)
+      if (hasOutdatedKind(entry, swarmInfo.takenAt)) services.add(entry.service.id)
     if (nodes.size + services.size + tasks.size === 0) return null
     const infoBefore = this.#swarmInfo
     const nodesBefore = this.#ofNodes
-    this.#swarmInfo = readSwarmInfo(this.#info)
+    this.#swarmInfo = swarmInfo
     const hasChangedNodes = nodes.size > 0
     if (hasChangedNodes) this.#ofNodes = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
     const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
@@ -160,12 +164,17 @@ export class IncrementalCluster {
     const nodeLookup = createNodeLookup(this.#ofNodes.nodes, this.#ofNodes.nodeById)
     for (const id of ids) {
       const previous = this.#clusterServices.get(id)
-      if (previous !== undefined) previousServices.set(id, previous)
+      if (previous !== undefined) {
+        previousServices.set(id, previous)
+        this.#clockDependent.delete(previous)
+      }
       const service = this.#services.get(id)
       const tasks = this.#tasksByService.get(id)
-      const entry = service && buildService(service, sortById([...(tasks?.values() ?? [])]), nodeLookup)
+      const entry =
+        service && buildService(service, sortById([...(tasks?.values() ?? [])]), nodeLookup, this.#swarmInfo.takenAt)
       if (entry === undefined) this.#clusterServices.delete(id)
       else this.#clusterServices.set(id, entry)
+      if (entry !== undefined && dependsOnClock(entry)) this.#clockDependent.add(entry)
       if (this.#troubled.delete(id)) this.#troubledList = null
       if (entry !== undefined && isTroubled(entry)) {
         this.#troubled.set(id, entry)

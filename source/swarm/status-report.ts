@@ -1,4 +1,4 @@
-import type { Cluster, ClusterNode, ClusterService } from './cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from './cluster/cluster.ts'
 import type { ServiceKind } from './cluster/service-kind.ts'
 import type { Severity } from './doctor/finding.ts'
 import type { SwarmProblem, SwarmProblemObject, Verdict } from './doctor/verdict.ts'
@@ -161,10 +161,14 @@ function createNodeReport({ node, name, running }: ClusterNode): NodeReport {
   return { hostname: name, role, status: state, availability, managerStatus, tasks: running }
 }
 
+/** With a task history limit of 1, the last run of a timer is not known. */
+const hasCompleted = ({ idleReason, tasks }: Slot): boolean =>
+  idleReason !== null && tasks.some(({ state }) => state === 'complete')
+
 /** `update`: the engine's own word, also for an update that is paused only because a task has completed. */
 function createServiceReport(entry: ClusterService, update: UpdateState | null): ServiceReport {
   const { service, kind, running, desired, idle, slots } = entry
-  const completed = kind === 'job' ? idle : slots.filter(({ idleReason }) => idleReason !== null).length
+  const completed = kind === 'job' ? idle : slots.filter(hasCompleted).length
   return {
     name: service.name,
     mode: service.mode.kind,

@@ -3,6 +3,7 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import { hasFailed } from '../../swarm/cluster/task-life.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
@@ -93,14 +94,14 @@ function findFailedTask(entry: ClusterService, before: Cluster, after: Cluster):
   const old = findOld(service, before)
   const isNew = createNewTaskCheck(entry, before)
   const isMakingRoom = slots.some(({ tasks }) => tasks.some(task => isStopping(task, after)))
-  const hasFailed = (task: Task): boolean =>
+  const isFailure = (task: Task): boolean =>
     hasEndedUnexpectedly(task, kind) ||
     (isWaiting(task) && !isMakingRoom && after.snapshot.takenAt - task.createdAt > PLACEMENT_MS)
   // An unchanged service does not get new tasks for those that have no place.
   const isUnchanged = isSameSpec(service.specs.present, old?.specs.present)
   const failures = slots.flatMap(slot =>
     slot.tasks
-      .filter(task => (isNew(task) || (isUnchanged && isWaiting(task))) && hasFailed(task))
+      .filter(task => (isNew(task) || (isUnchanged && isWaiting(task))) && isFailure(task))
       .map(task => ({ slot, task })),
   )
   const [first] = failures.toSorted((one, other) => one.task.stateAt - other.task.stateAt)
@@ -160,20 +161,23 @@ function hasConverged(entry: ClusterService, before: Cluster, after: Cluster): b
 
 /**
  * A command waits for the run that it has started. It does not wait for a run that was due anyway, nor for the next run
- * of a timer.
+ * of a timer. It does wait for a one-shot service that Swarm is still retrying.
  */
 function isRunAwaited(entry: ClusterService, before: Cluster): boolean {
-  const { service, slots } = entry
+  const { service, kind, slots } = entry
   const old = findOld(service, before)
   const isSameRun = isSameSpec(runSettingsOf(service), old && runSettingsOf(old))
   const isNew = createNewTaskCheck(entry, before)
   const hasCompleted = ({ tasks }: Slot): boolean => tasks.some(task => isNew(task) && task.state === 'complete')
   return slots.some(slot =>
     isSameRun
-      ? hasEnded(slot)
+      ? hasEnded(slot) || (kind === 'one-shot' && isRetrying(slot))
       : (slot.liveTask ?? slot.downReason) !== null && slot.idleReason === null && !hasCompleted(slot),
   )
 }
+
+const isRetrying = ({ liveTask, tasks: [, previous] }: Slot): boolean =>
+  liveTask !== null && previous !== undefined && hasFailed(previous)
 
 function runSettingsOf({ specs }: Service): ApiServiceSpec {
   const { TaskTemplate = {}, Mode = {} } = asObject(specs.present as ApiServiceSpec)

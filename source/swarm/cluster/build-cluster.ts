@@ -8,7 +8,7 @@ import { isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
 import { buildNode, compareNodes, createTaskOrder } from './build-nodes.ts'
-import { buildService } from './build-service.ts'
+import { buildService, dependsOnClock, hasOutdatedKind } from './build-service.ts'
 import type { NodeLookup } from './build-slots.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from './cluster.ts'
 import { assessQuorum } from './quorum.ts'
@@ -135,11 +135,14 @@ function* updateServices(
     ...byService.changedKeys,
     ...collectFromTasks(nodes, before.tasksByNode, task => task.serviceId),
     ...(nodes.length === 0 ? [] : snapshot.services.filter(isGlobal).map(idOf)),
+    ...listClockDependent(before.services)
+      .filter(entry => hasOutdatedKind(entry, snapshot.takenAt))
+      .map(({ service }) => service.id),
   ])
   if (outdated.size === 0) return before.services
   const entries = before.services.filter(({ service }) => !outdated.has(service.id))
   for (const service of snapshot.services.filter(({ id }) => outdated.has(id))) {
-    entries.push(buildService(service, byService.groups.get(service.id) ?? [], nodeLookup))
+    entries.push(buildService(service, byService.groups.get(service.id) ?? [], nodeLookup, snapshot.takenAt))
     yield
   }
   return entries.sort(compareServices)
@@ -161,6 +164,7 @@ function collectFromTasks(
   return ids
 }
 
+const listClockDependent = memoize((services: readonly ClusterService[]) => services.filter(dependsOnClock))
 const nameNodes = memoize(createNodeNames)
 const assessQuorumOnce = memoizeLast(assessQuorum)
 const findSelfId = memoize((nodes: readonly ClusterNode[]) => nodes.find(({ isSelf }) => isSelf)?.node.id ?? '')

@@ -1,15 +1,21 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { memoize } from '../../basics/memoize.ts'
 import { isLive } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { NodeLookup } from './build-slots.ts'
 import { buildSlots } from './build-slots.ts'
 import type { ClusterService, Slot } from './cluster.ts'
-import { endsByItself, findServiceKind } from './service-kind.ts'
+import { endsByItself, findServiceKind, isAlwaysServer } from './service-kind.ts'
 
 /** Groups the tasks of a service by slot, and counts the running ones. */
-export function buildService(service: Service, tasks: readonly Task[], lookup: NodeLookup): ClusterService {
-  const kind = findServiceKind(service, tasks)
+export function buildService(
+  service: Service,
+  tasks: readonly Task[],
+  lookup: NodeLookup,
+  now: number,
+): ClusterService {
+  const kind = findServiceKind(service, tasks, now)
   const slots = buildSlots({ service, kind }, tasks, lookup)
   const running = slots.filter(slot => slot.isRunning).length + countNewlyStarted(service, slots, tasks)
   const desired = countDesired(service, slots)
@@ -25,6 +31,21 @@ export function buildService(service: Service, tasks: readonly Task[], lookup: N
     dockerCounts: service.status ?? countLikeDaemon(service, tasks),
   }
 }
+
+/** Whether time alone can change the kind: a task that runs for long shows that the service is a server. */
+export const dependsOnClock = memoize(
+  ({ service, slots }: ClusterService): boolean =>
+    !isJob(service) &&
+    !isAlwaysServer(service) &&
+    ['complete', 'running'].every(state => slots.some(({ tasks }) => tasks.some(task => task.state === state))),
+)
+
+export const hasOutdatedKind = ({ service, kind, slots }: ClusterService, now: number): boolean =>
+  findServiceKind(
+    service,
+    slots.flatMap(({ tasks }) => tasks),
+    now,
+  ) !== kind
 
 /** The daemon also counts the tasks of a job that Swarm has deleted. A global service desires no completed slots. */
 function countIdle({ mode, status }: Service, slots: readonly Slot[]): number {

@@ -24,7 +24,7 @@ export function buildEarlyCluster(snapshot: Snapshot, zoneLabel = ''): Cluster {
 function toEarlyService(service: Service): ClusterService {
   const dockerCounts = service.status ?? { running: 0, desired: 0, completed: 0 }
   const desired = service.mode.kind === 'replicated-job' ? service.mode.totalCompletions : dockerCounts.desired
-  const kind = findServiceKind(service, [])
+  const kind = findServiceKind(service, [], 0)
   return {
     service,
     kind,

@@ -16,7 +16,7 @@ export type TaskTimes = Pick<Task, 'state' | 'createdAt' | 'stateAt'>
  * Decides whether a service is meant to keep running. Swarm knows this only for jobs, and many servers exit with 0 when
  * their machine shuts down. So a service is a server unless its spec and its tasks both show otherwise.
  */
-export function findServiceKind(service: Service, tasks: readonly TaskTimes[]): ServiceKind {
+export function findServiceKind(service: Service, tasks: readonly TaskTimes[], now: number): ServiceKind {
   if (isJob(service)) return 'job'
   const declared = getField(service.labels, KEEPS_RUNNING_LABEL)?.toLowerCase()
   if (declared === 'true') return 'server'
@@ -24,8 +24,8 @@ export function findServiceKind(service: Service, tasks: readonly TaskTimes[]): 
   if (!isRestarted && getField(service.labels, CRON_LABEL)?.toLowerCase() === 'true') return 'cron'
   if (declared === 'false') return isRestarted ? 'timer' : 'one-shot'
   if (hasSpecOfServer(service)) return 'server'
-  if (isRestarted) return hasRunAsTimer(service, tasks) ? 'timer' : 'server'
-  return hasRunOnce(service, tasks) ? 'one-shot' : 'server'
+  if (isRestarted) return hasRunAsTimer(service, tasks, now) ? 'timer' : 'server'
+  return hasRunOnce(service, tasks, now) ? 'one-shot' : 'server'
 }
 
 /** `true` or `false`, for a service that the rules misjudge. */
@@ -36,7 +36,7 @@ export const PROXY_LABEL = 'traefik.enable'
 
 /** Whether the spec alone shows that the service is meant to keep running, whatever its tasks do. */
 export const isAlwaysServer = (service: Service): boolean =>
-  findServiceKind(service, [{ state: 'complete', createdAt: 0, stateAt: 0 }]) === 'server'
+  findServiceKind(service, [{ state: 'complete', createdAt: 0, stateAt: 0 }], 0) === 'server'
 
 /** Ports, a route of a proxy, a health check and replicas are of no use for a program that ends. */
 function hasSpecOfServer(service: Service): boolean {
@@ -51,25 +51,30 @@ export const hasHealthCheck = ({ settings: { healthCheck } }: Service): boolean 
 
 /** With a shorter delay, a program that exits at once is in a crash loop. */
 const MIN_TIMER_DELAY_MS = 60_000
+/** Nobody leaves a server down for so long after each end. */
+const CERTAIN_TIMER_DELAY_MS = 10 * 60_000
 
 /** A task waits for the restart delay before it runs. */
-function hasRunAsTimer({ settings }: Service, tasks: readonly TaskTimes[]): boolean {
+function hasRunAsTimer({ settings }: Service, tasks: readonly TaskTimes[], now: number): boolean {
   const { delayMs } = settings.restart
-  if (delayMs < MIN_TIMER_DELAY_MS) return false
-  const [last] = tasks.filter(({ state }) => state === 'complete').toSorted((a, b) => b.createdAt - a.createdAt)
-  return last !== undefined && last.stateAt - last.createdAt <= delayMs + Math.max(delayMs, HOUR_MS)
+  const maxMs = delayMs >= CERTAIN_TIMER_DELAY_MS ? Number.POSITIVE_INFINITY : delayMs + HOUR_MS
+  return delayMs >= MIN_TIMER_DELAY_MS && hasOnlyShortRuns(tasks, maxMs, now)
 }
 
-/** A task has completed, and none has run for long. Many servers have `on-failure`, but hardly any has `none`. */
-function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskTimes[]): boolean {
-  if (!tasks.some(({ state }) => state === 'complete')) return false
-  const maxMs = restartCondition === 'none' ? 24 * HOUR_MS : HOUR_MS
-  const latest = tasks.reduce((time, { stateAt }) => Math.max(time, stateAt), 0)
-  return tasks.every(
+/** Many servers have `on-failure`, but hardly any has `none`. */
+const hasRunOnce = ({ restartCondition }: Service, tasks: readonly TaskTimes[], now: number): boolean =>
+  hasOnlyShortRuns(tasks, restartCondition === 'none' ? 24 * HOUR_MS : HOUR_MS, now)
+
+/**
+ * A task has completed, and none has lived longer than `maxMs`. The API does not tell when a task that has ended began to
+ * run, so the time in which it was pending counts too.
+ */
+const hasOnlyShortRuns = (tasks: readonly TaskTimes[], maxMs: number, now: number): boolean =>
+  tasks.some(({ state }) => state === 'complete') &&
+  tasks.every(
     ({ state, createdAt, stateAt }) =>
-      !HAS_RUN.has(state) || (state === 'running' ? latest : stateAt) - createdAt <= maxMs,
+      !HAS_RUN.has(state) || (state === 'running' ? now : stateAt) - createdAt <= maxMs,
   )
-}
 
 const HAS_RUN: ReadonlySet<string> = new Set(['running', 'complete', 'failed', 'shutdown'])
 const HOUR_MS = 3_600_000

@@ -35,11 +35,11 @@ export const findTroubledSlots = memoize(({ slots, kind }: ClusterService): read
   ),
 )
 
-/** Swarm creates no task for a global service that no node can take, so nothing is pending. */
-export const hasNoNode = ({ service: { mode }, desired, slots }: ClusterService): boolean =>
+/** Swarm creates no task for a global service that no node can take, so nothing is pending. One that has had its only run needs none. */
+export const hasNoNode = ({ service: { mode }, kind, desired, slots }: ClusterService): boolean =>
   (mode.kind === 'global' || mode.kind === 'global-job') &&
   desired === 0 &&
-  slots.every(slot => slot.idleReason === null)
+  (kind === 'job' || kind === 'one-shot' ? slots.length === 0 : slots.every(slot => slot.idleReason === null))
 
 /** Like `findTroubledServices`: the managers, and the workers that are not simply ready and active. */
 export const findNotableNodes = memoize((nodes: readonly ClusterNode[]): readonly ClusterNode[] =>

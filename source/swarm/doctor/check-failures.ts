@@ -49,7 +49,8 @@ const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[]
     const counts = (task: Task) =>
       hasEndedUnexpectedly(task, kind) &&
       isSameVersion(task, liveTask, service) &&
-      !isOfFailedUpdate(task, slot, service)
+      !isOfFailedUpdate(task, slot, service) &&
+      !(slot.isRunning && hasRecycledItself(task, service))
     const failures = tasks
       .map((task, index) => ({ task, at: Math.min(task.stateAt, tasks[index - 1]?.createdAt ?? task.stateAt) }))
       .filter(({ task }) => counts(task))
@@ -90,6 +91,14 @@ const failureKeyOf = (task: Task): string => createFailureKey(toObservedTask(tas
 /** Swarm's own rollback keeps the start time of the failed update, so that time does not separate the two versions. */
 const isOfFailedUpdate = ({ stateAt }: Task, { isRunning }: Slot, { update }: Service): boolean =>
   isRunning && update?.state === 'rollback_completed' && stateAt <= (update.completedAt ?? 0)
+
+/** Many workers exit with 0 after some minutes, to be restarted with fresh memory. */
+const hasRecycledItself = (task: Task, service: Service): boolean =>
+  task.state === 'complete' &&
+  task.stateAt - task.createdAt >= MIN_WORK_MS + service.settings.restart.delayMs &&
+  describeTaskEnd(task, service).isProbablyUnhealthy !== true
+
+const MIN_WORK_MS = 60_000
 
 /** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
 function isLooping({ slot, failures }: FailingSlot, now: number): boolean {

@@ -112,8 +112,8 @@ function lacksNewTasks({ service, slots }: ClusterService, now: number): boolean
 function findMissingNodes(entry: ClusterService, { nodes, nodeById }: Cluster): readonly CheckResult[] {
   if (!hasNoNode(entry)) return []
   const { availableNodes, unavailableNodes, error } = evaluatePlacement(entry.service, nodes)
-  // Swarm needs a moment to create the tasks. A job that has run needs no node.
-  if (availableNodes.length > 0 || (entry.kind === 'job' && entry.slots.length > 0)) return []
+  // Swarm needs a moment to create the tasks.
+  if (availableNodes.length > 0) return []
   return [
     {
       id: `no-node ${entry.service.id}`,

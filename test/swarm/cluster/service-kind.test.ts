@@ -34,8 +34,14 @@ const CASES: readonly (readonly [string, Fields, readonly TaskTimes[], string])[
   [
     'another task has been running for long',
     { ...ONCE, mode: { Global: {} } },
-    [ran(1000, 'running'), ran(MINUTE, 'complete', 2 * HOUR)],
+    [ran(1000, 'running'), ran(MINUTE)],
     'server',
+  ],
+  [
+    'another task has just started',
+    { ...ONCE, mode: { Global: {} } },
+    [ran(1000, 'running', 2.5 * HOUR), ran(MINUTE)],
+    'one-shot',
   ],
   ['an earlier task never ran', ONCE, [ran(2 * HOUR, 'rejected'), ran(MINUTE, 'complete', 2 * HOUR)], 'one-shot'],
   ['a port', { ...ONCE, ports: [{ PublishedPort: 80 }] }, [ran(1000)], 'server'],
@@ -56,13 +62,26 @@ const CASES: readonly (readonly [string, Fields, readonly TaskTimes[], string])[
     [ran(1000), ran(2 * HOUR, 'complete', 1000)],
     'server',
   ],
+  [
+    'a long delay, and an earlier task ran for long',
+    { delayMs: MINUTE },
+    [ran(2 * HOUR, 'shutdown'), ran(1000, 'complete', 2 * HOUR)],
+    'server',
+  ],
+  [
+    'a long delay, and a task has been running for long',
+    { delayMs: MINUTE },
+    [ran(1000), ran(1000, 'running', 1000)],
+    'server',
+  ],
+  ['a delay of ten minutes, however long a task has lived', { delayMs: 10 * MINUTE }, [ran(48 * HOUR)], 'timer'],
   ['declared to keep running', { ...NEVER, ...declared('True') }, [ran(1000)], 'server'],
   ['declared to end', { ...ONCE, replicas: 2, ...declared('false') }, [], 'one-shot'],
   ['declared to end, and restarted', declared('false'), [], 'timer'],
 ]
 
 for (const [name, fields, tasks, kind] of CASES) {
-  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), tasks), kind))
+  test(`${name}: ${kind}`, () => assert.equal(findServiceKind(serviceWith(fields), tasks, 3 * HOUR), kind))
 }
 
 test('the spec alone decides for some servers', () => {

@@ -15,6 +15,8 @@ const IMAGES = {
   'done:1': exitsWith(0),
   'done:2': exitsWith(0),
   'done:slow': exitsWith(0, 20_000),
+  'done:recycled': exitsWith(0, 300_000),
+  'done:first': { ...exitsWith(0), exitPattern: [true, false] },
   'crash:1': exitsWith(1),
   'crash:slow': exitsWith(1, 40_000),
   'shaky:1': { ...exitsWith(1), exitPattern: [true, true, true, true, false] },
@@ -73,6 +75,26 @@ describe('a server whose tasks end with exit code 0', () => {
     assert.equal(seen.status().code, 2)
     assert.match(seen.status().text, /\$ docker service update --restart-condition any gateway/)
     assert.match(seen.screen('w'), /--restart-condition any gateway/)
+  })
+
+  test('is not taken for a timer because of its restart delay, if it has run for long', context => {
+    const seen = watch(context, serviceSpec('db', { restart: { Delay: 60e9 } })).pass(7200, 3600)
+    setImage(seen, 'db', 'done:1')
+    assert.equal(seen.pass(130, 5).status().code, 2)
+    assert.deepEqual(seen.alerts, ['begin critical service db'])
+  })
+
+  test('is found out when its other tasks keep running, although nothing changes', async context => {
+    const seen = watch(context, serviceSpec('agent', { image: 'done:first', replicas: 'global', restart: ON_FAILURE }))
+    assertCalm(seen.pass(3000, 600))
+    assert.match(seen.pass(1200, 600).status().text, /! {2}agent: 1 of 2 running/)
+    assert.match(await seen.pass(10).report(), /not ended: `agent: 1 of 2 running/)
+  })
+
+  test('is in no crash loop if each task works for minutes', context => {
+    const seen = watch(context, serviceSpec('queue', { image: 'done:recycled' })).pass(1800, 10)
+    assert.deepEqual(seen.alerts, [])
+    assertCalm(seen.pass(100, 10))
   })
 
   test('is down also if it is global', context => {
@@ -231,6 +253,23 @@ describe('a service that is not meant to keep running', () => {
       seen.pass(60, 30).watched.map(({ object }) => object),
       ['node node2'],
     )
+  })
+
+  test('is no problem after a run that had to wait for hours', context => {
+    const constraints = ['node.role == worker']
+    const seen = watch(context, serviceSpec('timer', { image: 'done:1', restart: HOURLY, constraints })).pass(10)
+    seen.swarm.changeNode('node2', { Availability: 'drain' })
+    seen.pass(5 * 3600, 3600).swarm.changeNode('node2', { Availability: 'active' })
+    assertCalm(seen.pass(60, 10))
+  })
+
+  test('needs no node after its only run', context => {
+    const constraints = ['node.role == worker']
+    const spec = serviceSpec('setup', { image: 'done:1', replicas: 'global', restart: ON_FAILURE, constraints })
+    const seen = watch(context, spec).pass(10)
+    seen.swarm.changeNode('node2', { Availability: 'drain' })
+    assert.equal(seen.pass(60, 10).status().code, 0)
+    assert.deepEqual(seen.alerts, [])
   })
 
   test('is a problem when its next run is overdue', () => {
