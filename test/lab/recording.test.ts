@@ -127,11 +127,8 @@ async function happen(program: Program): Promise<void> {
   const create = ['service', 'create', '--no-resolve-image', '--detach', '--name', 'fails', '--restart-delay', '2s']
   await lab.docker('node1', ...create, 'swarmtop-lab:bad')
   await shows(program, 'fails to fail twice', state => failuresIn(state) > 1)
-  // On a busy machine, the election can be over before the kill has returned.
-  await Promise.all([
-    shows(program, 'the leader to be missed', ({ swarm: { polling } }) => polling.link.kind === 'no-leader'),
-    lab.kill('node1'),
-  ])
+  await lab.kill('node1')
+  await shows(program, 'the leader to be missed', ({ swarm: { polling } }) => polling.link.kind === 'no-leader')
   await shows(program, 'another leader', ({ swarm: { polling, reading } }) => {
     const leader = reading?.cluster.quorum.leader?.name ?? 'node1'
     return polling.link.kind === 'live' && leader !== 'node1'
