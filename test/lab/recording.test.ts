@@ -11,7 +11,7 @@ import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { openEngines } from '../../source/dashboard/runtime/engines.ts'
 import { findSource } from '../../source/dashboard/runtime/find-source.ts'
 import { createPerform } from '../../source/dashboard/runtime/perform.ts'
-import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
+import { type Observe, type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
 import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
@@ -98,13 +98,13 @@ async function record(file: string): Promise<typeof recording> {
   const { recorder } = opened
   const engines = openEngines(found.source)
   const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
-  const watch = watchFrames(screensOf)
+  const steps: Parameters<Observe>[] = []
   const program = startProgram({
     state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
     perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
     observe: (event, was, is) => {
-      watch.observe(event, was, is)
+      steps.push([event, was, is])
       recorder.observe(event, was, is)
     },
   })
@@ -115,6 +115,9 @@ async function record(file: string): Promise<typeof recording> {
     await recorder.close()
     await engines.close()
   }
+  // Drawing all screens takes seconds on a busy machine. During the run it would delay the ping that shows a missing leader.
+  const watch = watchFrames(screensOf)
+  for (const step of steps) watch.observe(...step)
   return { file, frames: watch.frames() }
 }
 
