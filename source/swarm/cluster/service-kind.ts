@@ -61,13 +61,16 @@ function hasRunAsTimer({ settings }: Service, tasks: readonly TaskTimes[], now: 
   return delayMs >= MIN_TIMER_DELAY_MS && hasOnlyShortRuns(tasks, maxMs, now)
 }
 
-/** Many servers have `on-failure`, but hardly any has `none`. */
-const hasRunOnce = ({ restartCondition }: Service, tasks: readonly TaskTimes[], now: number): boolean =>
-  hasOnlyShortRuns(tasks, restartCondition === 'none' ? 24 * HOUR_MS : HOUR_MS, now)
+/** Many servers have `on-failure`, but hardly any has `none`. So with `none`, the doubtful end of a completed task is ignored. */
+function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskTimes[], now: number): boolean {
+  if (restartCondition !== 'none') return hasOnlyShortRuns(tasks, HOUR_MS, now)
+  const times = tasks.map(task => (task.state === 'complete' ? { ...task, stateAt: task.createdAt } : task))
+  return hasOnlyShortRuns(times, 24 * HOUR_MS, now)
+}
 
 /**
- * A task has completed, and none has lived longer than `maxMs`. The API does not tell when a task that has ended began to
- * run, so the time in which it was pending counts too.
+ * A task has completed, and none has lived longer than `maxMs`. A task that has ended can seem to have lived
+ * longer than it ran: it may have been pending, and an engine dates it again at its next start if the container was pruned.
  */
 const hasOnlyShortRuns = (tasks: readonly TaskTimes[], maxMs: number, now: number): boolean =>
   tasks.some(({ state }) => state === 'complete') &&

@@ -28,8 +28,9 @@ const CASES: readonly (readonly [string, Fields, readonly TaskTimes[], string])[
   ['no task has completed yet', ONCE, [ran(1000, 'running'), ran(1000, 'failed')], 'server'],
   ['on-failure, completed within an hour', ONCE, [ran(HOUR)], 'one-shot'],
   ['on-failure, completed later', ONCE, [ran(HOUR + 1)], 'server'],
-  ['none, completed within a day', NEVER, [ran(24 * HOUR)], 'one-shot'],
-  ['none, completed later', NEVER, [ran(24 * HOUR + 1)], 'server'],
+  ['none, completed at any time', NEVER, [ran(900 * HOUR)], 'one-shot'],
+  ['none, an earlier task was stopped within a day', NEVER, [ran(24 * HOUR, 'shutdown'), ran(1000)], 'one-shot'],
+  ['none, an earlier task was stopped later', NEVER, [ran(24 * HOUR + 1, 'shutdown'), ran(1000)], 'server'],
   ['an earlier task ran for long', ONCE, [ran(2 * HOUR, 'shutdown'), ran(MINUTE, 'complete', 2 * HOUR)], 'server'],
   [
     'another task has been running for long',
