@@ -134,6 +134,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [showTasks('Check what failed')]
     case 'run-overdue':
       return [operationRemedy('Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster)]
+    case 'invalid-label':
+      return [manualRemedy('Set the label to true or false, or remove it')]
     case 'no-node':
       return [
         manualRemedy(

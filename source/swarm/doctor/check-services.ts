@@ -1,8 +1,10 @@
 import { memoize } from '../../basics/memoize.ts'
+import { getField } from '../../basics/objects.ts'
 import { formatCount } from '../../basics/text.ts'
 import { type AddressUse, isNearlyFull } from '../cluster/address-use.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../cluster/cluster.ts'
 import { explainMissingData, findMissingData, hasMovedWithData } from '../cluster/local-data.ts'
+import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { isUpdating } from '../cluster/update-progress.ts'
 import { isLive } from '../rules/task-states.ts'
@@ -68,6 +70,14 @@ function splitImage(image: string): { readonly tag: string; readonly digest: str
 /** `sha256:` and twelve digits. */
 const shortDigest = (digest: string): string => digest.slice(0, 19)
 
+export const checkLabels = ({ services }: JoinedParts): readonly CheckResult[] =>
+  services.flatMap(entry => {
+    const value = getField(entry.service.labels, KEEPS_RUNNING_LABEL)
+    if (value === undefined || /^(?:true|false)$/i.test(value)) return []
+    const id = `invalid-label ${entry.service.id}`
+    return [{ id, kind: 'invalid-label', severity: 'advice', subjects: [serviceSubject(entry)], value }]
+  })
+
 /** Finds services that do not run on the nodes with their data. */
 export const checkLocalData = (cluster: Cluster): readonly CheckResult[] =>
   findTroubledServices(cluster.services).flatMap(entry => {
@@ -127,6 +137,10 @@ export const SERVICE_EXPLANATIONS = {
   'mixed-digests': ({ image, subjects }) => ({
     text: `${formatCount(subjects.length, 'slot')} run different builds of ${image}`,
     why: "The tag changed between their starts, so the replicas of this service don't run the same code",
+  }),
+  'invalid-label': ({ value, subjects: [first] }) => ({
+    text: `The label ${KEEPS_RUNNING_LABEL} of ${first.name} is ignored: "${value}" is not true or false`,
+    why: 'The spec and the tasks decide whether the service is meant to keep running',
   }),
   'data-left': ({ service, subjects, missing: [missing, ...others] }) => {
     const { dataNodeName, currentNodeName } = missing

@@ -6,7 +6,7 @@ import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkRedundancy } from './check-redundancy.ts'
-import { checkFreeAddresses, checkImages, checkLocalData } from './check-services.ts'
+import { checkFreeAddresses, checkImages, checkLabels, checkLocalData } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
 import { checkUpdateStates } from './check-updates.ts'
 import {
@@ -77,7 +77,7 @@ const TROUBLE_CHECKS: readonly Check[] = [checkManagers, checkAgents, checkRootC
 /** These checks need only the cluster, so their results are memoized. */
 const CLUSTER_CHECKS: readonly Check[] = [
   ...[...TROUBLE_CHECKS, checkLocalData].map(check => memoize(check)),
-  ...[checkRedundancy, checkImages, checkNodeSetup].map(check => memoizeUntilChanged(check)),
+  ...[checkRedundancy, checkImages, checkLabels, checkNodeSetup].map(check => memoizeUntilChanged(check)),
 ]
 
 /** Runs and memoizes most checks of `diagnose`. Yields after each check, so that other work can run. */
@@ -124,6 +124,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'no-raft-member': 16,
   'node-unready': 17,
   'few-addresses': 17,
+  'invalid-label': 17,
   'clock-off': 17,
   'no-spare-node': 18,
   'all-on-one-node': 19,

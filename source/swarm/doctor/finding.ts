@@ -134,6 +134,8 @@ type FindingData =
   | { readonly kind: 'removed-counted' }
   | { readonly kind: 'mixed-digests'; readonly service: string; readonly image: string }
   | { readonly kind: 'moved-tag'; readonly image: string }
+  /** The label `swarmtop.keeps-running` is neither `true` nor `false`. */
+  | { readonly kind: 'invalid-label'; readonly value: string }
   | { readonly kind: 'unreserved-on-manager' }
   | { readonly kind: 'no-spare-node'; readonly because: 'placement' | 'host-port' | 'max-replicas' }
   | { readonly kind: 'all-on-one-node' }

@@ -291,6 +291,19 @@ describe('a service that is not meant to keep running', () => {
     assert.deepEqual([5 * MINUTE - 1, 5 * MINUTE].map(textsAfter), [[], ['The next run of timer.1 is overdue']])
   })
 
+  test('gets a tip if its label is neither true nor false', context => {
+    const labelled = (name: string, value: string) => ({
+      ...migrate,
+      Name: name,
+      Labels: { 'swarmtop.keeps-running': value },
+    })
+    const { code, text } = watch(context, labelled('one', 'no'), labelled('two', 'False')).pass(10).status()
+    assert.equal(code, 0)
+    assert.deepEqual(text.match(/keeps-running of .*? or false/g), [
+      'keeps-running of one is ignored: "no" is not true or false',
+    ])
+  })
+
   test('explains itself on w', context => {
     assert.match(watch(context, migrate).pass(200, 20).screen('w'), /migrate.1 completed 3 min ago .* runs once/)
   })
