@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { ClusterService, DownReason, IdleReason, Slot } from './cluster.ts'
+import type { DownReason, IdleReason, Slot, SlotOwner } from './cluster.ts'
 import type { GetDownSince } from './down-reason.ts'
 import { createEndedReason, findDownReason } from './down-reason.ts'
 import { findEligibleNodes } from './placement.ts'
@@ -15,13 +15,11 @@ export type NodeLookup = {
   readonly getDownSince: GetDownSince
 }
 
-type Owner = Pick<ClusterService, 'service' | 'kind'>
-
 /**
  * Creates the slots of a service: by number, or by node for a global service. Empty slots that should have a task are
  * included. Only tasks of the current iteration of a job count; older ones are history.
  */
-export function buildSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+export function buildSlots(owner: SlotOwner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
   const { mode } = owner.service
   switch (mode.kind) {
     case 'replicated':
@@ -38,7 +36,7 @@ export function buildSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLoo
 }
 
 function createReplicatedSlots(
-  owner: Owner,
+  owner: SlotOwner,
   tasks: readonly Task[],
   lookup: NodeLookup,
   replicas: number,
@@ -66,7 +64,7 @@ const MAX_EMPTY_SLOTS = 1_000
  * Swarm creates a task at once for each node that should have one. A node without a task therefore needs none, whatever
  * constraints, platforms and plugins require. Only a task that has ended by itself leaves its slot empty.
  */
-function createGlobalSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+function createGlobalSlots(owner: SlotOwner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
   const eligible = new Set(findEligibleNodes(owner.service, lookup.nodes).map(({ node }) => node.id))
   return createNodeSlots(owner, tasks, lookup).map(slot => {
     const [last] = slot.tasks
@@ -74,7 +72,7 @@ function createGlobalSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLoo
   })
 }
 
-function createNumberedSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+function createNumberedSlots(owner: SlotOwner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
   const { name } = owner.service
   return [...Map.groupBy(tasks, task => task.slot)]
     .toSorted(([a], [b]) => a - b)
@@ -82,7 +80,7 @@ function createNumberedSlots(owner: Owner, tasks: readonly Task[], lookup: NodeL
 }
 
 /** In the order of the nodes. Slots of removed nodes come last. */
-function createNodeSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
+function createNodeSlots(owner: SlotOwner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
   const { service } = owner
   const tasksByNode = Map.groupBy(tasks, task => task.nodeId)
   const slots: Slot[] = []
@@ -101,7 +99,7 @@ function createNodeSlots(owner: Owner, tasks: readonly Task[], lookup: NodeLooku
  * An empty slot of a job is a problem only if its last task failed in this iteration. Other empty slots have not
  * started yet, or belong to an older iteration.
  */
-function explainFailedSlot(owner: Owner, slot: Slot): Slot {
+function explainFailedSlot(owner: SlotOwner, slot: Slot): Slot {
   const [last] = slot.tasks
   const isOfIteration = last !== undefined && last.jobIteration === owner.service.jobIteration
   return isOfIteration && hasFailed(last) && last.desired !== 'remove' ? explainEndedSlot(owner, slot) : slot
@@ -109,7 +107,7 @@ function explainFailedSlot(owner: Owner, slot: Slot): Slot {
 
 /** Creates a slot from all tasks that have ever been in it. */
 function createSlot(
-  owner: Owner,
+  owner: SlotOwner,
   inSlot: readonly Task[],
   lookup: NodeLookup,
   key: string,
@@ -142,7 +140,7 @@ function createSlot(
 function findIdleReason(
   live: Task,
   tasks: readonly Task[],
-  { service, kind }: Owner,
+  { service, kind }: SlotOwner,
   reason: DownReason,
 ): IdleReason | null {
   if (kind === 'server') return null
@@ -155,7 +153,7 @@ function findIdleReason(
 }
 
 /** Adds how the last task ended, if the slot has no live task. */
-function explainEndedSlot({ service, kind }: Owner, slot: Slot): Slot {
+function explainEndedSlot({ service, kind }: SlotOwner, slot: Slot): Slot {
   const [last] = slot.tasks
   if (slot.liveTask !== null || last === undefined) return slot
   return last.state === 'complete' && kind !== 'server'

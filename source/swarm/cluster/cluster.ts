@@ -84,6 +84,8 @@ export type Slot = {
   readonly idleReason: IdleReason | null
 }
 
+export type SlotOwner = Pick<ClusterService, 'service' | 'kind'>
+
 /** `at`: when the last task completed, or when the next one starts. */
 export type IdleReason = { readonly kind: 'completed' | 'next-run'; readonly at: number }
 

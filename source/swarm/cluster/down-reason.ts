@@ -4,7 +4,7 @@ import { capitalise } from '../../basics/text.ts'
 import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { ClusterService, DownReason, Slot, StartupState } from './cluster.ts'
+import type { DownReason, Slot, SlotOwner, StartupState } from './cluster.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
 import type { TaskEnd } from './task-end.ts'
 import { describeTaskEnd, formatFailureReason, isSameVersion } from './task-end.ts'
@@ -20,7 +20,7 @@ export type GetDownSince = (nodeId: string) => number | null
 export function findDownReason(
   liveTask: Task,
   tasks: readonly Task[],
-  owner: Owner,
+  owner: SlotOwner,
   getDownSince: GetDownSince,
 ): DownReason {
   const isPlaced = liveTask.nodeId !== '' && !isUnassigned(liveTask.state)
@@ -31,8 +31,6 @@ export function findDownReason(
   if (downSince !== null) return { kind: 'on-down-node', nodeId: liveTask.nodeId, since: downSince }
   return findFailureSeries(liveTask, tasks, owner) ?? findStartupReason(liveTask)
 }
-
-type Owner = Pick<ClusterService, 'service' | 'kind'>
 
 /**
  * Finds the reason why a slot is not running at the time `now`. After failures, this is the startup state of the new
@@ -69,7 +67,7 @@ export function findReplacementBlocker({
 export function findDownReasonFromHistory(
   { downReason, liveTask }: Pick<Slot, 'downReason' | 'liveTask'>,
   tasks: readonly Task[],
-  owner: Owner,
+  owner: SlotOwner,
 ): DownReason | null {
   if (downReason?.kind !== 'failing' || liveTask === null) return downReason
   return findFailureSeries(liveTask, tasks, owner) ?? downReason
@@ -79,7 +77,7 @@ export function findDownReasonFromHistory(
  * Finds the unbroken series of failures with the same error that leads up to the live task. An update starts a new
  * series.
  */
-function findFailureSeries(liveTask: Task, tasks: readonly Task[], { service, kind }: Owner): DownReason | null {
+function findFailureSeries(liveTask: Task, tasks: readonly Task[], { service, kind }: SlotOwner): DownReason | null {
   const ended = hasEndedUnexpectedly(liveTask, kind) ? tasks : tasks.filter(({ id }) => id !== liveTask.id)
   const [latest] = ended
   const isSameFailure = (task: Task) =>

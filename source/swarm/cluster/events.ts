@@ -6,6 +6,7 @@ import { formatNodeName, formatTaskName, type NameLookup, type Task } from '../s
 import { diffTasks } from './build-cluster.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, QuorumMember, SwarmEvent } from './cluster.ts'
 import { findDataLeftEvents } from './local-data.ts'
+import { countsAsFailure, type ServiceKind } from './service-kind.ts'
 import { hasFailedOrWasLost } from './task-life.ts'
 import { findUpdateStop, readUpdateMessage } from './update-progress.ts'
 import { isFailingAfterUpdate } from './updates.ts'
@@ -195,11 +196,12 @@ function findTaskEvents(before: ComparableCluster, after: ComparableCluster): re
   const isOfService = ({ serviceId }: Task) => after.serviceById.has(serviceId) || before.serviceById.has(serviceId)
   const addTask = (previous: Task | undefined, current: Task) => {
     if (!isOfService(current)) return
-    const isServer = after.serviceById.get(current.serviceId)?.kind === 'server'
-    taskEvents.push(...compareTask(previous, current, isServer, names))
+    // A completed task of a removed service is no failure.
+    const kind = after.serviceById.get(current.serviceId)?.kind ?? 'job'
+    taskEvents.push(...compareTask(previous, current, kind, names))
     if (current.state === 'running' && previous?.state !== 'running') started.push(current)
     if (previous === undefined || isTerminal(previous.state)) return
-    if (current.state === 'complete' && !isServer) finished.push(current)
+    if (current.state === 'complete' && kind !== 'server') finished.push(current)
     if (current.state === 'shutdown' || current.state === 'remove') stopped.push(current)
   }
   for (const { before: previous, after: current } of diffTasks(before.snapshot, after.snapshot)) {
@@ -228,12 +230,11 @@ function withRemovedNodes(before: ComparableCluster, after: ComparableCluster): 
 function compareTask(
   previous: Task | undefined,
   current: Task,
-  isServer: boolean,
+  kind: ServiceKind,
   names: NameLookup,
 ): readonly SwarmEvent[] {
   const { stateAt: at, error, exitCode } = current
-  const isFailure = (task: Task) => hasFailedOrWasLost(task) || (isServer && task.state === 'complete')
-  if (isFailure(current) && (previous === undefined || !isFailure(previous))) {
+  if (countsAsFailure(current, kind) && (previous === undefined || !countsAsFailure(previous, kind))) {
     const state = hasFailedOrWasLost(current) ? current.state : 'complete'
     const node = formatNodeName(current.nodeId, names)
     return [{ at, kind: 'task-ended', task: formatTaskName(current, names), node, state, error, exitCode }]

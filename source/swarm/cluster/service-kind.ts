@@ -10,13 +10,13 @@ import type { Task } from '../snapshot/task.ts'
  */
 export type ServiceKind = 'server' | 'job' | 'one-shot' | 'cron' | 'timer'
 
-export type TaskTimes = Pick<Task, 'state' | 'createdAt' | 'stateAt'>
+export type TaskDates = Pick<Task, 'state' | 'createdAt' | 'stateAt'>
 
 /**
  * Decides whether a service is meant to keep running. Swarm knows this only for jobs, and many servers exit with 0 when
  * their machine shuts down. So a service is a server unless its spec and its tasks both show otherwise.
  */
-export function findServiceKind(service: Service, tasks: readonly TaskTimes[], now: number): ServiceKind {
+export function findServiceKind(service: Service, tasks: readonly TaskDates[], now: number): ServiceKind {
   if (isJob(service)) return 'job'
   const declared = getField(service.labels, KEEPS_RUNNING_LABEL)?.toLowerCase()
   if (declared === 'true') return 'server'
@@ -55,14 +55,14 @@ const MIN_TIMER_DELAY_MS = 60_000
 const CERTAIN_TIMER_DELAY_MS = 10 * 60_000
 
 /** A task waits for the restart delay before it runs. */
-function hasRunAsTimer({ settings }: Service, tasks: readonly TaskTimes[], now: number): boolean {
+function hasRunAsTimer({ settings }: Service, tasks: readonly TaskDates[], now: number): boolean {
   const { delayMs } = settings.restart
   const maxMs = delayMs >= CERTAIN_TIMER_DELAY_MS ? Number.POSITIVE_INFINITY : delayMs + HOUR_MS
   return delayMs >= MIN_TIMER_DELAY_MS && hasOnlyShortRuns(tasks, maxMs, now)
 }
 
 /** Many servers have `on-failure`, but hardly any has `none`. So with `none`, the doubtful end of a completed task is ignored. */
-function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskTimes[], now: number): boolean {
+function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskDates[], now: number): boolean {
   if (restartCondition !== 'none') return hasOnlyShortRuns(tasks, HOUR_MS, now)
   const times = tasks.map(task => (task.state === 'complete' ? { ...task, stateAt: task.createdAt } : task))
   return hasOnlyShortRuns(times, 24 * HOUR_MS, now)
@@ -72,7 +72,7 @@ function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskTimes[], 
  * A task has completed, and none has lived longer than `maxMs`. A task that has ended can seem to have lived
  * longer than it ran: it may have been pending, and an engine dates it again at its next start if the container was pruned.
  */
-const hasOnlyShortRuns = (tasks: readonly TaskTimes[], maxMs: number, now: number): boolean =>
+const hasOnlyShortRuns = (tasks: readonly TaskDates[], maxMs: number, now: number): boolean =>
   tasks.some(({ state }) => state === 'complete') &&
   tasks.every(
     ({ state, createdAt, stateAt }) =>

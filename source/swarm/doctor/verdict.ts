@@ -46,19 +46,19 @@ export function determineVerdict(findings: readonly Pick<Finding, 'severity'>[])
 export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]): readonly SwarmProblem[] {
   const counted = findings.filter(({ severity, kind }) => severity !== 'advice' || kind === 'update-stalled')
   const byOwner = groupByOwner(counted.filter(({ kind }) => kind !== 'quorum-lost'))
-  const explainAll = (own: readonly Finding[]) => own.map(finding => wordFinding(finding, cluster))
+  const explainAll = (own: readonly Finding[]) => own.map(finding => describeFinding(finding, cluster))
   const problems = [
     ...attachObject({ kind: 'quorum' }, [
       ...explainAll(counted.filter(({ kind }) => kind === 'quorum-lost')),
       ...listQuorumWarnings(cluster),
     ]),
     ...listOwners(cluster.nodes, byOwner).flatMap(entry => {
-      const lines = wordNodeFindings(entry, byOwner.get(entry.node.id) ?? [], cluster)
+      const lines = describeNodeFindings(entry, byOwner.get(entry.node.id) ?? [], cluster)
       return attachObject({ kind: 'node', id: entry.node.id, name: entry.name }, lines)
     }),
     ...findTroubledServices(cluster.services).flatMap(entry => {
       const { id, name } = entry.service
-      return attachObject({ kind: 'service', id, name }, wordServiceFindings(entry, byOwner.get(id) ?? [], cluster))
+      return attachObject({ kind: 'service', id, name }, describeServiceFindings(entry, byOwner.get(id) ?? [], cluster))
     }),
     ...[...byOwner.values()].flatMap(own => {
       const subject = own[0]?.subjects[0]
@@ -83,18 +83,22 @@ function listOwners(nodes: readonly ClusterNode[], byOwner: ReadonlyMap<string, 
   return nodes.filter(entry => isNotable.has(entry) || byOwner.has(entry.node.id))
 }
 
-const wordFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine => ({
+const describeFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine => ({
   severity: finding.severity,
   text: explainFinding(finding, snapshot.takenAt).text,
 })
 
 /** Several findings can be about the same state of a node. They share a line. */
-function wordNodeFindings(entry: ClusterNode, findings: readonly Finding[], cluster: Cluster): readonly ProblemLine[] {
+function describeNodeFindings(
+  entry: ClusterNode,
+  findings: readonly Finding[],
+  cluster: Cluster,
+): readonly ProblemLine[] {
   const [ofState] = findings.filter(({ kind }) => STATE_KINDS.has(kind))
   const isStateNamed = ofState?.kind === 'node-unready'
   return [
     ...(ofState === undefined ? [] : [{ severity: ofState.severity, text: formatNodeTrouble(entry, cluster) }]),
-    ...findings.filter(({ kind }) => !STATE_KINDS.has(kind)).map(finding => wordFinding(finding, cluster)),
+    ...findings.filter(({ kind }) => !STATE_KINDS.has(kind)).map(finding => describeFinding(finding, cluster)),
     ...listNodeWarnings(entry, isStateNamed),
   ]
 }
@@ -123,7 +127,7 @@ function formatNodeTrouble(entry: ClusterNode, { snapshot }: Cluster): string {
 }
 
 /** All reasons for missing tasks share a line. */
-function wordServiceFindings(
+function describeServiceFindings(
   entry: ClusterService,
   findings: readonly Finding[],
   cluster: Cluster,
@@ -131,10 +135,10 @@ function wordServiceFindings(
   const isShortage = ({ kind }: Finding) => SHORTAGE_KINDS.has(kind) || (kind === 'crash-loop' && entry.isBelowTarget)
   const shortage = findings.find(isShortage)
   return [
-    ...(shortage === undefined ? [] : [wordShortage(entry, shortage, cluster)]),
+    ...(shortage === undefined ? [] : [describeShortage(entry, shortage, cluster)]),
     ...findings
       .filter(finding => !isShortage(finding))
-      .map(finding => ({ ...wordFinding(finding, cluster), ...findJsonText(finding, entry.service) })),
+      .map(finding => ({ ...describeFinding(finding, cluster), ...findJsonText(finding, entry.service) })),
   ]
 }
 
@@ -156,7 +160,7 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
 }
 
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
-function wordShortage(entry: ClusterService, { severity, phase }: Finding, cluster: Cluster): ProblemLine {
+function describeShortage(entry: ClusterService, { severity, phase }: Finding, cluster: Cluster): ProblemLine {
   const { service, kind, slots, running, desired, isBelowTarget } = entry
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
   const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)

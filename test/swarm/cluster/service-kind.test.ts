@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { findServiceKind, isAlwaysServer, type TaskTimes } from '../../../source/swarm/cluster/service-kind.ts'
+import { findServiceKind, isAlwaysServer, type TaskDates } from '../../../source/swarm/cluster/service-kind.ts'
 import { readService } from '../../../source/swarm/snapshot/service.ts'
 import { apiService, HOUR, MINUTE } from '../../helpers/api-builders.ts'
 
@@ -13,7 +13,7 @@ function serviceWith({ delayMs = 5000, check, ...fields }: Fields) {
   return readService({ ...raw, Spec: { ...raw.Spec, TaskTemplate: { RestartPolicy, ContainerSpec } } })
 }
 
-const ran = (ms: number, state: TaskTimes['state'] = 'complete', createdAt = 0) => ({
+const ran = (ms: number, state: TaskDates['state'] = 'complete', createdAt = 0) => ({
   state,
   createdAt,
   stateAt: createdAt + ms,
@@ -23,7 +23,7 @@ const NEVER = { restartCondition: 'none' } as const
 const CRON = { labels: { 'swarm.cronjob.enable': 'true' } }
 const declared = (value: string) => ({ labels: { 'swarmtop.keeps-running': value } })
 
-const CASES: readonly (readonly [string, Fields, readonly TaskTimes[], string])[] = [
+const CASES: readonly (readonly [string, Fields, readonly TaskDates[], string])[] = [
   ['a job, whatever its label', { mode: { GlobalJob: {} }, ...declared('true') }, [], 'job'],
   ['no task has completed yet', ONCE, [ran(1000, 'running'), ran(1000, 'failed')], 'server'],
   ['on-failure, completed within an hour', ONCE, [ran(HOUR)], 'one-shot'],

@@ -152,14 +152,9 @@ function drawRatio(entry: ClusterService, { state }: CellContext): Span {
   const { id } = entry.service
   const ratio = formatRatio(entry)
   if (problemsOf(state).has(id)) return span(`▲ ${ratio}`, lookOfService(state, id))
-  return span(
-    `  ${ratio}`,
-    (entry.running === 0 && !entry.isBelowTarget && entry.kind !== 'job') || entry.desired === 0
-      ? QUIET
-      : entry.isBelowTarget
-        ? PLAIN
-        : GOOD,
-  )
+  if (entry.isBelowTarget) return span(`  ${ratio}`, PLAIN)
+  const isIdle = entry.desired === 0 || (entry.running === 0 && entry.kind !== 'job')
+  return span(`  ${ratio}`, isIdle ? QUIET : GOOD)
 }
 
 /** Fits `done 59 min ago`. */

@@ -137,17 +137,8 @@ function currentStateFact(context: SlotContext): Fact {
   const live = findCurrentTask(slot)
   const nodeId = live?.nodeId || (downReason !== null && 'nodeId' in downReason ? downReason.nodeId : '')
   const explainingTask = downReason === null ? live : findMostRelevantTask(slot)
-  const sign =
-    explainingTask === null
-      ? []
-      : [
-          {
-            state:
-              countsAsFailure(explainingTask, context.service.kind) && explainingTask.state === 'complete'
-                ? ('failed' as const)
-                : explainingTask.state,
-          },
-        ]
+  const hasExited = explainingTask?.state === 'complete' && context.service.kind === 'server'
+  const sign = explainingTask === null ? [] : [{ state: hasExited ? ('failed' as const) : explainingTask.state }]
   const opens = nodeId !== '' && cluster.nodeById.has(nodeId) ? { opens: screenOf({ kind: 'node', id: nodeId }) } : {}
   if (downReason !== null) {
     const look = rateSlotUrgency(slot) > 2 ? DANGER : WARNING
