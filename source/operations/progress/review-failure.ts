@@ -91,7 +91,7 @@ function findSpec(entry: ClusterService | undefined): unknown {
   return entry?.kind === 'cron' ? asObject(asObject(spec as ApiServiceSpec).TaskTemplate).ContainerSpec : spec
 }
 
-/** In a crash loop all tasks run again and again. So a server must outlive its crashed tasks by far. */
+/** Tasks in a crash loop run between their failures. A new task must therefore run much longer than the crashed ones. */
 function findMonitorMs(entries: readonly ClusterService[], before: Cluster): number {
   const servers = entries.filter(({ kind }) => kind === 'server')
   const crashed = findFailedTasks(servers, before).filter(({ state }) => state !== 'rejected')

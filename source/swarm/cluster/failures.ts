@@ -39,7 +39,7 @@ export function groupFailures(
   )
 }
 
-/** The same for all of these tasks, whatever their state. */
+/** Like `groupFailures`, but for tasks in any state. */
 export function groupEndedTasks(
   tasks: readonly ObservedTask[],
   names: Pick<NameLookup, 'nodeById'>,

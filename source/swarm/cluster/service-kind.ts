@@ -51,7 +51,7 @@ export const hasHealthCheck = ({ settings: { healthCheck } }: Service): boolean 
 
 /** With a shorter delay, a program that exits at once is in a crash loop. */
 const MIN_TIMER_DELAY_MS = 60_000
-/** Nobody leaves a server down for so long after each end. */
+/** A server would be down for too long after each exit, so only timers have such a delay. */
 const CERTAIN_TIMER_DELAY_MS = 10 * 60_000
 
 /** A task waits for the restart delay before it runs. */
@@ -61,7 +61,7 @@ function hasRunAsTimer({ settings }: Service, tasks: readonly TaskDates[], now: 
   return delayMs >= MIN_TIMER_DELAY_MS && hasOnlyShortRuns(tasks, maxMs, now)
 }
 
-/** Many servers have `on-failure`, but hardly any has `none`. So with `none`, the doubtful end of a completed task is ignored. */
+/** Many servers have `on-failure`, but hardly any has `none`. With `none`, a completed task may have any lifetime. */
 function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskDates[], now: number): boolean {
   if (restartCondition !== 'none') return hasOnlyShortRuns(tasks, HOUR_MS, now)
   const times = tasks.map(task => (task.state === 'complete' ? { ...task, stateAt: task.createdAt } : task))
@@ -69,8 +69,8 @@ function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskDates[], 
 }
 
 /**
- * A task has completed, and none has lived longer than `maxMs`. A task that has ended can seem to have lived
- * longer than it ran: it may have been pending, and an engine dates it again at its next start if the container was pruned.
+ * Whether a task has completed, and no task has lived longer than `maxMs`. A lifetime can be longer than the run: it
+ * includes the time pending. If the container was pruned, the engine also resets the task's timestamp when it restarts.
  */
 const hasOnlyShortRuns = (tasks: readonly TaskDates[], maxMs: number, now: number): boolean =>
   tasks.some(({ state }) => state === 'complete') &&
@@ -86,7 +86,7 @@ const HOUR_MS = 3_600_000
 export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
   state === 'failed' || state === 'rejected' || (state === 'complete' && kind === 'server')
 
-/** The same, or the task was lost with its node. */
+/** Whether the task ended unexpectedly, or was lost with its node. */
 export const countsAsFailure = (task: Pick<Task, 'state'>, kind: ServiceKind): boolean =>
   hasEndedUnexpectedly(task, kind) || task.state === 'orphaned'
 

@@ -10,7 +10,7 @@ import type { ClusterNode } from './cluster.ts'
  */
 export const isAgentProbablyStopped = (entry: ClusterNode): boolean => findAgentRejections(entry).length > 0
 
-/** The rejections that show it. Empty once the node has started a task that it would have rejected. */
+/** The rejected tasks of a stopped agent. Empty once the node has started a task that it would have rejected. */
 export const findAgentRejections = memoize(({ node, tasks }: ClusterNode): readonly Task[] => {
   const rejected = node.state === 'down' ? [] : tasks.filter(isRejectedByAgent)
   if (rejected.length < 2) return []

@@ -35,7 +35,10 @@ export const findTroubledSlots = memoize(({ slots, kind }: ClusterService): read
   ),
 )
 
-/** Swarm creates no task for a global service that no node can take, so nothing is pending. One that has had its only run needs none. */
+/**
+ * Swarm creates no task for a global service that no node can take, so nothing is pending. A job or a one-shot service
+ * that has run needs no node.
+ */
 export const hasNoNode = ({ service: { mode }, kind, desired, slots }: ClusterService): boolean =>
   (mode.kind === 'global' || mode.kind === 'global-job') &&
   desired === 0 &&

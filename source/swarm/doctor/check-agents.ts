@@ -32,7 +32,7 @@ const listRejectedSlots = memoize((entry: ClusterService): readonly Slot[] =>
   findTroubledSlots(entry).filter(({ tasks }) => tasks.some(isRejectedByAgent)),
 )
 
-/** A slot that Swarm has given up shows the state of its node only for a while. */
+/** The rejections of a slot that Swarm does not restart count only for a few minutes. */
 function listPresentFailures({ downReason, tasks }: Slot, now: number): readonly Task[] {
   if (downReason?.kind === 'failing') return tasks.filter(hasEndedByItself).slice(0, downReason.times)
   return downReason?.kind === 'ended' && now - downReason.since < GIVEN_UP_MS ? tasks : []

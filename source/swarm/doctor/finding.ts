@@ -16,7 +16,7 @@ export type Finding = FindingData & {
   readonly severity: Severity
   readonly subjects: Subjects
   /**
-   * The only differences between those who show problems. `starting`: tasks are missing, but start as usual. That counts
+   * The dashboard and the commands differ only in phases. `starting`: tasks are missing, but start as usual. That counts
    * for `status` and `watch`, but is not shown as a problem. `just-ended`: the problem is over and counts for nothing,
    * but the dashboard keeps it for a while, so that it can be read.
    */

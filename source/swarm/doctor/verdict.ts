@@ -40,7 +40,7 @@ export function determineVerdict(findings: readonly Pick<Finding, 'severity'>[])
 }
 
 /**
- * Words the findings that decide the verdict, and adds the warnings. The worst problem comes first. With equal severity,
+ * Describes the findings that decide the verdict, and adds the warnings. The worst problem comes first. With equal severity,
  * the quorum comes first, then nodes, then services.
  */
 export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]): readonly SwarmProblem[] {

@@ -137,7 +137,7 @@ function followRunning(state: State, running: RunningOperation): State {
   return withOperations(ended, { reviewed: reviewed.slice(-MAX_REVIEWED) })
 }
 
-/** Each of them keeps an old reading in memory. */
+/** Each reviewed operation keeps an old reading in memory. */
 const MAX_REVIEWED = 5
 
 export const watchOperation = (running: RunningOperation, after: Cluster, now: number): WatchedOperation => ({

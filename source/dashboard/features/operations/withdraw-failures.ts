@@ -38,7 +38,7 @@ function withdrawFailure(
   return addToJournal(cleared, [{ kind: 'operation', operation, command, result }])
 }
 
-/** A maintenance that the failure has put on hold still waits for the user, who may have walked away. */
+/** A maintenance that the failure has put on hold does not continue by itself: the user may have left. */
 function correctHold(state: State, operation: Operation): State {
   const { run } = state.swarm.maintenance
   const held = run?.maintenance.held
