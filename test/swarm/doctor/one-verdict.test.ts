@@ -97,6 +97,13 @@ describe('a server whose tasks end with exit code 0', () => {
     assertCalm(seen.pass(100, 10))
   })
 
+  test('is in a crash loop if its health check may have stopped those tasks', context => {
+    const spec = withContainer(serviceSpec('queue', { image: 'done:recycled' }), {
+      Healthcheck: { Test: ['CMD', 'true'] },
+    })
+    assert.match(watch(context, spec).pass(980, 10).status().text, /1\/1 .*keeps failing: .* its health check/s)
+  })
+
   test('is down also if it is global', context => {
     const spec = serviceSpec('proxy', { image: 'done:1', replicas: 'global', restart: ON_FAILURE, ports: [80] })
     const seen = watch(context, spec).pass(60)
@@ -174,6 +181,25 @@ describe('a start-first update without room', () => {
     assert.match(seen.pass(5).status().text, /\$ docker service update --update-order stop-first web/)
     seen.swarm.changeService('web', stopFirst)
     assertCalm(seen.pass(30, 30))
+  })
+
+  test('is no problem while a task that is stopping may still make room', () => {
+    const textsWith = (state: string) => {
+      const tasks = [
+        {
+          slot: 1,
+          state: 'pending',
+          error: 'no suitable node (max replicas per node limit exceed)',
+          createdAgoMs: 5000,
+        },
+        { slot: 1, node: 'w1' },
+        { slot: 2, node: 'm1', createdAgoMs: 9000 },
+        { slot: 2, node: 'w2', state, desired: 'shutdown' },
+      ].map(fields => apiTask({ service: 'web', ...fields }))
+      const services = [apiService({ name: 'web', replicas: 2 })]
+      return problemsIn(clusterOf({ ...wellReading, services, tasks })).map(({ text }) => text.split(':')[0])
+    }
+    assert.deepEqual(['running', 'shutdown'].map(textsWith), [[], ['The update of web waits']])
   })
 
   test('gets no stop-first if the old task is not in the way', context => {
