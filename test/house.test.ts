@@ -43,6 +43,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'nodes',
     'logs',
     'cluster',
+    'errors',
     'doctor',
     'process-reading',
     'status-report',

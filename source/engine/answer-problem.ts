@@ -1,7 +1,7 @@
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import type { ApiInfo } from '../swarm/api/info.ts'
-import { removeRpcPrefix } from '../swarm/cluster/explain-error.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
 import { asText } from '../swarm/snapshot/read-field.ts'
 import { readScenarioLabel } from '../swarm/snapshot/snapshot.ts'
 import type { EngineClient } from './client.ts'

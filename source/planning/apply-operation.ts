@@ -2,7 +2,7 @@ import { parseJsonOrNull } from '../basics/objects.ts'
 import type { CallReply, OperationCall, Outcome } from '../operations/changes/calls.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
-import { removeRpcPrefix } from '../swarm/cluster/explain-error.ts'
+import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 
 /**

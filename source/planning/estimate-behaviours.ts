@@ -4,6 +4,7 @@ import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import { behaviourKey, findBehaviour, type ImageBehaviour, type Range } from '../simulator/state/images.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
 import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
+import { hasFailedToStart } from '../swarm/cluster/task-end.ts'
 import { hasEndedByItself } from '../swarm/cluster/task-life.ts'
 import { findMissingObjectId } from './copy-resources.ts'
 import { decideKind } from './service-kinds.ts'
@@ -98,13 +99,16 @@ function estimateCompletion(
 function estimateFailure(tasks: readonly Task[], kind: ServiceKind, startMs: number): Partial<ImageBehaviour> {
   if (kind === 'job') return {}
   const failed = tasks.filter(
-    ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -RECENT_MS && !hasLackedObject(status),
+    ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -RECENT_MS && !isOneOff(status),
   )
   const longestMs = Math.max(...failed.map(lifetimeMs)) + LIFETIME_TOLERANCE_MS
   if (failed.length < 2 || tasks.some(task => hasRunFor(task, Math.min(longestMs, STABLE_AFTER_MS)))) return {}
   const last = failed.reduce((latest, task) => (task.status.at > latest.status.at ? task : latest))
   const { state, error, container } = last.status
-  if (state === 'rejected') return { isMissing: true, pullMs: exactRange(Math.max(0, last.status.at - last.createdAt)) }
+  if (state === 'rejected') {
+    const pullMs = exactRange(Math.max(0, last.status.at - last.createdAt))
+    return { isMissing: true, pullMs, ...(!error.startsWith('No such image') && { prepareError: error }) }
+  }
   const cause = error.replace(/^starting container failed: /, '')
   if (cause !== error) return { startError: cause }
   const lifetimes = failed.filter(({ status }) => status.state === state).map(lifetimeMs)
@@ -122,11 +126,13 @@ const RECENT_MS = 10 * 60_000
 const LIFETIME_TOLERANCE_MS = 2_000
 
 /**
- * These failures do not predict the next one. Another spec may not need the object, and another node may have an
- * address.
+ * These failures do not predict the next one. Another spec may not need the object, another node may have an address,
+ * and the managers reject a running task only when its node or volume changes.
  */
-const hasLackedObject = ({ error }: Task['status']): boolean =>
-  findMissingObjectId(error) !== null || error.startsWith('node is missing network attachments')
+const isOneOff = ({ state, error }: Task['status']): boolean =>
+  findMissingObjectId(error) !== null ||
+  error.startsWith('node is missing network attachments') ||
+  (state === 'rejected' && !hasFailedToStart({ state, error }))
 
 const hasRunFor = ({ status }: Task, ms: number): boolean => status.state === 'running' && -status.at > ms
 

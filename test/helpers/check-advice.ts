@@ -22,6 +22,8 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^docker inspect /, 'only shows something'],
   [/^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/, 'continues an update that waits'],
   [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],
+  [/^(?:journalctl|docker network (?:ls|inspect))\b/, 'only shows something'],
+  [/^docker service update --limit-memory \d+M \S+$/, 'replaces tasks that are killed at the old limit'],
   [/^docker system df$/, 'only shows something'],
   [/^docker pull \S+$/, 'changes no service'],
   [/^docker service update --with-registry-auth \S+$/, 'tasks that run keep running'],

@@ -12,6 +12,7 @@ import { formatResultDetail } from '../../source/operations/progress/result-deta
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../source/swarm/cluster/cluster.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
+import { reportAdvice } from '../helpers/cluster-builders.ts'
 import { type ProxiedRequest, startSocketProxy } from '../helpers/socket-proxy.ts'
 import { temporaryFolder } from '../helpers/whole-program.ts'
 import type { Lab } from './lab.ts'
@@ -47,6 +48,33 @@ const CREATE = [
   '--rollback-monitor',
   '1s',
 ]
+
+test('tasks that cannot start get their true cause, and the proposed update starts them', async () => {
+  const FAULTS = {
+    logger: [['--log-driver', 'fluentd'], /log driver on node\d can't reach its collector/],
+    folder: [['--mount', 'type=bind,src=/no/such,dst=/data'], /\/no\/such does not exist on node\d/],
+    command: [['--entrypoint', 'nosuch'], /The command nosuch is not in the container/],
+    cpu: [['--limit-cpu', '4096'], /The CPU limit is 4096/, '--limit-cpu'],
+    sysctl: [['--sysctl', 'vm.max_map_count=1'], /belongs to the whole machine/, '--sysctl-rm'],
+    capability: [['--cap-add', 'CAP_NEW'], /has no capability CAP_NEW/, '--cap-drop'],
+    signal: [['--stop-signal', 'SIGNEW'], /SIGNEW does not exist/, '--stop-signal'],
+  } as const
+  const once = [...CREATE, ...NOT_ON_NODE4, '--restart-condition', 'none', '--label', 'swarmtop.keeps-running=true']
+  const checks = Object.entries(FAULTS).map(async ([name, [flags, cause, fix]]) => {
+    await docker(...once, '--name', name, ...flags, 'swarmtop-lab:1')
+    const advice = await waitFor(`${name} to fail`, async () =>
+      reportAdvice(await readCluster()).find(({ kind, subjects }) => kind === 'short' && subjects[0].name === name),
+    )
+    assert.match(advice.why, cause)
+    assert.doesNotMatch(advice.helps.join(), /registry|its logs/)
+    if (fix === undefined) return
+    const [, ...words] = advice.commands.find(command => command.includes(fix)).split(' ')
+    await docker(...words, '--detach')
+    await waitFor(`${name} to run`, () => running(name), { until: count => count === 1 })
+  })
+  await Promise.all(checks)
+  await docker('service', 'rm', ...Object.keys(FAULTS))
+})
 
 test('scale, change of image, rollback', async () => {
   const web = await serviceCalled('web')

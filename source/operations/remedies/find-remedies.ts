@@ -2,17 +2,15 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatAlternatives } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { hasFailedToStart } from '../../swarm/cluster/explain-error.ts'
-import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
-import { findReferenceInError, findRemovedReference } from '../../swarm/cluster/removed-references.ts'
+import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
-import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { guardOperations } from '../guard-operation.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
+import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
   rejoinRemedy,
   remediesForAutolock,
@@ -25,13 +23,7 @@ import {
   remediesForRootCertificate,
   remediesForZone,
 } from './remedies-for-nodes.ts'
-import {
-  healthCheckRemedy,
-  listDataRecoverySteps,
-  remediesForEndedTask,
-  remediesForService,
-  replaceReferenceRemedy,
-} from './remedies-for-service.ts'
+import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
 import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
 
 /**
@@ -124,7 +116,10 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'short':
       return finding.lastTask === null
         ? [showTasks('Check what is blocking it')]
-        : remediesForEndedTask(finding.lastTask, finding.spec, cluster)
+        : [
+            ...remediesForEndedTask(finding.lastTask, finding.spec, cluster),
+            ...(finding.lastTask.error === '' ? [] : [showTasks('Check what failed')]),
+          ]
     case 'pending':
       return [showTasks('Check what is blocking it')]
     case 'recovered':
@@ -144,26 +139,13 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
             : 'Give a node the label that the service needs, or correct its constraints',
         ),
       ]
-    case 'stuck-task': {
-      const { next, command } = explainTaskState(finding.task, { service: finding.spec, node: finding.node })
-      return [manualRemedy(next, command), showTasks('Check what is blocking it')]
-    }
-    case 'crash-loop': {
-      const command = formatServiceCommand(['logs', '--tail', '50'], serviceId, cluster)
-      const why = showTasks('Check what failed')
-      const removed = findReferenceInError(finding.task.error, finding.spec)
-      if (removed !== null) return [replaceReferenceRemedy(removed, finding.spec), why]
-      if (finding.end.isProbablyUnhealthy)
-        return [healthCheckRemedy(finding.task, cluster), viewRemedy('logs', 'Read its logs', command)]
-      if (finding.end.exitCode !== null) return [viewRemedy('logs', 'Read its logs', command), why]
-      const { task, spec } = finding
-      const { next, command: fixCommand = '' } = explainTaskState(task, {
-        service: spec,
-        node: formatNodeName(task.nodeId, cluster),
-      })
-      // A task that never started has no logs.
-      return hasFailedToStart(task) ? [why, manualRemedy(next, fixCommand)] : [why]
-    }
+    case 'stuck-task':
+      return [
+        ...remediesForStuckTask(finding.task, finding.spec, finding.node, cluster),
+        showTasks('Check what is blocking it'),
+      ]
+    case 'crash-loop':
+      return [...remediesForFailure(finding.task, finding.spec, cluster), showTasks('Check what failed')]
     case 'data-left':
       if (finding.missing.length > 1) return [manualRemedy('Copy the data from the old nodes, or restore a backup')]
       // Only the first command can be run now: the second one would stop the service until its old node is back.

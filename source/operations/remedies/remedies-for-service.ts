@@ -1,29 +1,23 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { lazy } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
-import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
 import { findNodeLocalMounts, formatMountName, type MissingData } from '../../swarm/cluster/local-data.ts'
 import { findEligibleNodes, findPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import {
   canBeMissingNetwork,
   explainReferenceReplacement,
-  findReferenceInError,
   findRemovedReference,
   RECREATE_SERVICE_ADVICE,
   type RemovedReference,
 } from '../../swarm/cluster/removed-references.ts'
-import { isAlwaysServer, KEEPS_RUNNING_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
-import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
-import { isJob, type Service } from '../../swarm/snapshot/service.ts'
-import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatKeepOnNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { formatDockerCommand } from '../operation.ts'
-import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
+import { type Advice, manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
 
 type ServiceFindingKind =
   | 'update-paused'
@@ -125,7 +119,7 @@ export function remediesForService(
  * `data`: the names of the volumes and paths that the service keeps on its nodes; `''` if there are none. `canMove`:
  * its tasks may start on a node without them. `caution`: the end of an instruction that may move tasks.
  */
-function checkData(
+export function checkData(
   service: Service,
   cluster: Cluster,
 ): { readonly data: string; readonly canMove: boolean; readonly caution: string } {
@@ -178,64 +172,10 @@ function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster)
   return operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)
 }
 
-/** Only the engine of the task's node has the results of its health check. */
-export function healthCheckRemedy({ nodeId, containerId }: Task, cluster: Cluster): Remedy {
-  const command = formatShellCommand(
-    ['docker', 'inspect', '--format', '{{json .State.Health}}'],
-    [containerId.slice(0, 12)],
-  )
-  return containerId === ''
-    ? manualRemedy('Correct the health check, or give the program a longer start period')
-    : manualRemedy(`On ${formatNodeName(nodeId, cluster)}, see why the health check fails`, command)
-}
-
-/** A restart condition other than `any` leaves a server down after each exit with 0, as when its machine shuts down. */
-export const restartAlwaysRemedy = ({ id }: Service, cluster: Cluster, effect = ''): Remedy =>
-  manualRemedy(
-    `Start it, and restart it after every exit${effect}`,
-    formatServiceCommand(['update', '--restart-condition', 'any'], id, cluster),
-  )
-
 /** For a service that uses a removed secret or config. */
-export function replaceReferenceRemedy(reference: RemovedReference, service: Service): Remedy {
+function replaceReferenceRemedy(reference: RemovedReference, service: Service): Remedy {
   const { next, command } = explainReferenceReplacement(reference, service)
   return manualRemedy(next, command)
-}
-
-/** For a service with a task that Swarm does not restart. */
-export function remediesForEndedTask(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
-  const { id: serviceId, name } = service
-  const removed = findReferenceInError(task.error, service)
-  if (removed !== null) return [replaceReferenceRemedy(removed, service)]
-  const { next, command } = explainTaskState(task, { service, node: formatNodeName(task.nodeId, cluster) })
-  const { caution } = checkData(service, cluster)
-  const isRunning = (cluster.serviceById.get(serviceId)?.running ?? 0) > 0
-  const effect = isJob(service) ? ': the job starts from the beginning' : isRunning ? ': replaces all tasks' : ''
-  const restart = (words: string) =>
-    operationRemedy(`${words}${effect}${caution}`, { kind: 'force-update', serviceId, name }, cluster)
-  switch (task.state) {
-    case 'failed':
-      return [
-        viewRemedy('logs', 'Read its logs', formatServiceCommand(['logs', '--tail', '50'], serviceId, cluster)),
-        restart('Fix the cause, then force an update'),
-      ]
-    case 'rejected':
-      return [
-        viewRemedy('why', 'Check what failed', formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster)),
-        manualRemedy(next, command),
-        restart('Then force an update'),
-      ]
-    default:
-      if (task.state !== 'complete' || service.restartCondition === 'any')
-        return [restart('To run it again, force an update')]
-      return [
-        ...(describeTaskEnd(task, service).isProbablyUnhealthy ? [healthCheckRemedy(task, cluster)] : []),
-        restartAlwaysRemedy(service, cluster, `${effect}${caution}`),
-        ...(isAlwaysServer(service)
-          ? []
-          : [manualRemedy(`If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
-      ]
-  }
 }
 
 function remedyForSecondReplica(service: Service, data: string, cluster: Cluster): Remedy {
@@ -272,18 +212,16 @@ function remedyForSpareNode(
         cluster,
       )
     }
-    case 'max-replicas':
-      return manualRemedy(
-        'Raise the limit, or add a node',
-        formatServiceCommand(['update', '--replicas-max-per-node', String(maxReplicasPerNode + 1)], serviceId, cluster),
-      )
+    case 'max-replicas': {
+      const remainingNodes = Math.max(1, findEligibleNodes(service, cluster.nodes).length - 1)
+      const needed = mode.kind === 'replicated' ? Math.ceil(mode.replicas / remainingNodes) : 0
+      const flags = ['update', '--replicas-max-per-node', String(Math.max(needed, maxReplicasPerNode + 1))]
+      return manualRemedy('Raise the limit, or add a node', formatServiceCommand(flags, serviceId, cluster))
+    }
     default:
       return assertNever(because)
   }
 }
-
-/** `command`: a shell command; `''` if the step needs no command. */
-type DataStep = { readonly instruction: string; readonly command: string }
 
 /**
  * Lists the steps that bring a service back to the node with its data. With several replicas, the data has to be moved.
@@ -291,14 +229,14 @@ type DataStep = { readonly instruction: string; readonly command: string }
 export function listDataRecoverySteps(
   { entry, dataNode, dataNodeName }: MissingData,
   cluster: Cluster,
-): readonly DataStep[] {
+): readonly Advice[] {
   const { service } = entry
   if (service.mode.kind !== 'replicated' || service.mode.replicas !== 1) {
     return [{ instruction: `Copy the data from ${dataNodeName}, or restore a backup`, command: '' }]
   }
   const { node } = dataNode
   const activate = { kind: 'activate', nodeId: node.id, name: dataNodeName } as const
-  const preparation: readonly DataStep[] = [
+  const preparation: readonly Advice[] = [
     ...(node.state === 'down' ? [{ instruction: `Start ${dataNodeName}`, command: '' }] : []),
     ...(node.availability === 'active'
       ? []

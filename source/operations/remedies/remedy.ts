@@ -12,6 +12,9 @@ export type Remedy = {
   readonly operations: readonly Operation[]
 }
 
+/** The part of a remedy that a page without keys shows. */
+export type Advice = Pick<Remedy, 'instruction' | 'command'>
+
 /** Words for the subject of a finding: its name, or `it` and `its` if several subjects share one sentence. */
 export type Pronouns = { readonly it: string; readonly its: string }
 

@@ -5,7 +5,7 @@ import { findConfig, findNetwork, findNode, findSecret, findService } from '../.
 import { deriveHexId, drawBelow, type RandomState, shuffle } from '../../simulator/state/random.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { World } from '../../simulator/state/world.ts'
-import { removeRpcPrefix } from '../../swarm/cluster/explain-error.ts'
+import { removeRpcPrefix } from '../../swarm/connection/engine-problem.ts'
 import { asLabels, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
 import { type CopyAnswer, type CopyRequest, readErrorMessage } from './command-trial.ts'

@@ -198,8 +198,9 @@ function rejectUnattached(world: World, machine: Machine, task: AgentTask): void
 
 function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
   const image = withTag(task.assigned.spec.ContainerSpec?.Image ?? '')
-  if (!hasImage(world, machine, image)) {
-    reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error: `No such image: ${image}` })
+  const error = task.behaviour.prepareError ?? (hasImage(world, machine, image) ? '' : `No such image: ${image}`)
+  if (error !== '') {
+    reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error })
     return
   }
   task.containerId = createContainer(world, machine, task).id

@@ -23,6 +23,8 @@ export const BEHAVIOUR_FIELDS: Readonly<Record<string, Field>> = {
   pull: defineField(RANGE_FORMAT, parseRange, (behaviour, pullMs) => ({ ...behaviour, pullMs })),
   missing: defineField('true or false', parseBoolean, (behaviour, isMissing) => ({ ...behaviour, isMissing })),
   create: defineField(RANGE_FORMAT, parseRange, (behaviour, createMs) => ({ ...behaviour, createMs })),
+  /** The node rejects the task with this error. */
+  'prepare-error': defineField('a sentence', parseText, (behaviour, prepareError) => ({ ...behaviour, prepareError })),
   start: defineField(RANGE_FORMAT, parseRange, (behaviour, startMs) => ({ ...behaviour, startMs })),
   /** The container does not start, and the engine reports this error. */
   'start-error': defineField('a sentence', parseText, (behaviour, startError) => ({ ...behaviour, startError })),

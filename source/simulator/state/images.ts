@@ -9,6 +9,8 @@ export type ImageBehaviour = {
   /** The image is in no registry, so its tasks are rejected. */
   readonly isMissing: boolean
   readonly createMs: Range
+  /** The error with which a node rejects the tasks before it has a container. Missing if it prepares them. */
+  readonly prepareError?: string
   readonly startMs: Range
   /** The engine's error if containers do not start; `''` if they do. */
   readonly startError: string

@@ -2,10 +2,28 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import { explainFailedStart, explainRejection, type StateExplanation, type TaskContext } from './explain-error.ts'
 import { isRollingBackWithNetworks, RECREATE_SERVICE_ADVICE } from './removed-references.ts'
+import { hasFailedToStart } from './task-end.ts'
 
-/** Source: moby/swarmkit api/types.proto (TaskState), agent/exec/controller.go (Do) */
+/**
+ * Explains the state of a task: its meaning, its usual causes, and what to do next, each without a full stop. `''` if
+ * there is nothing to say. `command`: a shell command that belongs to `next`. Contains names from the cluster:
+ * untrusted text.
+ */
+export type StateExplanation = {
+  readonly meaning: string
+  readonly causes: string
+  readonly next: string
+  readonly command?: string
+}
+
+/** `node`: the name of the task's node, or `''`. `service`: `null` if the service was removed. */
+type TaskContext = { readonly service: Service | null; readonly node: string }
+
+/**
+ * Explains a state without the task's error: `explainError` has the causes of errors.
+ * Source: moby/swarmkit api/types.proto (TaskState), agent/exec/controller.go (Do)
+ */
 export function explainTaskState(task: Task, context: TaskContext): StateExplanation {
   const node = context.node || 'its node'
   const namedContext: TaskContext = { ...context, node }
@@ -68,15 +86,17 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
         next: 'Nothing to do',
       }
     case 'failed':
-      return (
-        explainFailedStart(task, namedContext) ?? {
-          meaning: 'Its container ended with an error, or did not start',
-          causes: 'an error in the program, a failed health check, or too little memory',
-          next: 'Read its log',
-        }
-      )
+      return {
+        meaning: hasFailedToStart(task) ? 'Its container did not start' : 'Its container ended with an error',
+        causes: '',
+        next: '',
+      }
     case 'rejected':
-      return explainRejection(task, namedContext)
+      return {
+        meaning: hasFailedToStart(task) ? `${node} could not prepare it` : `Swarm took it off ${node}`,
+        causes: '',
+        next: '',
+      }
     case 'remove':
       return {
         meaning: 'Swarm is removing it',

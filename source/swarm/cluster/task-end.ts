@@ -13,6 +13,21 @@ export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd =>
 })
 
 /**
+ * Whether the container never ran, so that it has no log. The managers also reject running tasks, with two errors.
+ * Source: moby/swarmkit manager/orchestrator/constraintenforcer, volumeenforcer
+ */
+export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
+  state === 'rejected' ? !/^assigned node no longer meets|^attached to volume/.test(error) : isStartError(error)
+
+export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
+
+/** Removes the names of the layers through which the error of a start has passed, for a line that has little room. */
+export const shortenStartError = (error: string): string => error.replace(START_LAYERS, "can't start: ")
+
+const START_LAYERS =
+  /^starting container failed: (?:failed to create (?:task for container|shim task|shim): |(?:OCI runtime|runc) create failed: |unable to start container process: |error during container init: |container_linux\.go:\d+: starting container process caused:? )*/
+
+/**
  * The engine stops an unhealthy container. If the program then exits with 0, the task is Complete and has no error.
  * Only its lifetime shows the cause: a container that never becomes healthy lives until the last retry.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Start, Wait)
@@ -59,16 +74,19 @@ export function formatFailureReason({ error, exitCode, isProbablyUnhealthy }: Ta
   return [failure || 'no reason given', meaning].filter(Boolean).join(', ')
 }
 
-/** `task: non-zero exit (137)` contains its code. A code of 0 did not cause an error. */
+/**
+ * `task: non-zero exit (137)` contains its code. A code of 0 did not cause an error. If a container does not start, the
+ * engine guesses a code from words in the error.
+ */
 const isCodeRedundant = (exitCode: number, error: string): boolean =>
-  error !== '' && (exitCode === 0 || new RegExp(`\\bexit\\D{0,9}${exitCode}\\b`).test(error))
+  error !== '' && (exitCode === 0 || isStartError(error) || new RegExp(`\\bexit\\D{0,9}${exitCode}\\b`).test(error))
 
 /**
  * Explains an exit code; `''` if it has no known meaning. 128 + n means that signal n ended the process. 126 and 127
- * come from a shell or from the container runtime. A failed health check in `error` already explains the exit.
+ * come from a shell of the container. A failed health check or a failed start in `error` already explains the code.
  */
 export function explainExitCode(exitCode: number | null, error: string): string {
-  if (exitCode === null || error.includes('unhealthy')) return ''
+  if (exitCode === null || error.includes('unhealthy') || isStartError(error)) return ''
   return EXIT_CODE_MEANINGS.get(exitCode) ?? ''
 }
 

@@ -283,3 +283,6 @@ function shorten(text: string): string {
 }
 
 const MAX_SHELL_TEXT_LENGTH = 60
+
+/** Removes the prefix that calls between managers add to an error of SwarmKit: `rpc error: code = X desc = `. */
+export const removeRpcPrefix = (message: string): string => message.replace(/^(?:rpc error: code = \w+ desc = )+/, '')

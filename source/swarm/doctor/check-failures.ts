@@ -1,14 +1,14 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { ClusterService, Slot } from '../cluster/cluster.ts'
-import { hasFailedToStart } from '../cluster/explain-error.ts'
+import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { createFailureKey } from '../cluster/failures.ts'
 import { hasEndedUnexpectedly } from '../cluster/service-kind.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
-import { describeTaskEnd, formatFailureReason, isSameVersion } from '../cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, hasFailedToStart, isSameVersion } from '../cluster/task-end.ts'
 import { findCurrentTask, toObservedTask } from '../cluster/task-life.ts'
 import { findTroubledSlots } from '../cluster/troubled.ts'
+import { explainError } from '../errors/explain-error.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { CheckResult, Explanations } from './finding.ts'
@@ -17,12 +17,17 @@ import type { Subject } from './subject.ts'
 import { formatSubjects, slotSubject } from './subject.ts'
 
 /** Finds the slots of a service that are in a crash loop, and those that run again after failures. */
-export function checkFailures(entry: ClusterService, now: number): readonly CheckResult[] {
+export function checkFailures(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
+  const now = cluster.snapshot.takenAt
   const failing = findRecentlyFailing(entry, now)
   const looping = failing.filter(one => isLooping(one, now))
-  if (looping.length > 0) return reportCrashLoop(entry, looping)
+  if (looping.length > 0) return reportCrashLoop(entry, looping, cluster)
   return entry.isBelowTarget ? [] : reportRecovery(entry, failing, now)
 }
+
+/** Whether the slot is in a crash loop, even if it runs at the moment. */
+export const isInCrashLoop = (entry: ClusterService, { key }: Slot, now: number): boolean =>
+  findRecentlyFailing(entry, now).some(one => one.slot.key === key && isLooping(one, now))
 
 /** The slots that had a failure a moment ago, whether they run again or not. */
 export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
@@ -114,7 +119,11 @@ const MAX_PROOF_MS = 2 * 60_000
 /** Without this, a crash loop would flicker on the screen until its third failure. */
 const JUST_FAILED_MS = 30_000
 
-function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[]): readonly CheckResult[] {
+function reportCrashLoop(
+  entry: ClusterService,
+  looping: readonly FailingSlot[],
+  cluster: Cluster,
+): readonly CheckResult[] {
   const { service } = entry
   const all = listFailures(looping)
   const [latest] = all
@@ -127,6 +136,7 @@ function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[])
     times: all.length,
     withinMs: latest.at - (all.at(-1) ?? latest).at,
     end: describeTaskEnd(latest.task, service),
+    cause: explainError(latest.task, cluster).cause,
     task: latest.task,
     spec: service,
   })
@@ -161,9 +171,9 @@ const listSubjects = (entry: ClusterService, slots: readonly FailingSlot[]): rea
   slots.map(({ slot, failures }) => slotSubject(entry, slot, { count: failures.length }))
 
 export const FAILURE_EXPLANATIONS = {
-  'crash-loop': ({ service, times, withinMs, end, subjects }) => ({
+  'crash-loop': ({ service, times, withinMs, end, cause, task, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'keeps', `of ${service} keep`)} failing: ${formatFailureReason(end)}`,
-    why: `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}. ${explainLoop(end)}`,
+    why: `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}. ${cause || explainLoop(end, task)}`,
   }),
   recovered: ({ service, times, end, since, subjects }, now) => ({
     text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times`}, running for ${formatShortDuration(now - since)}`,
@@ -171,7 +181,8 @@ export const FAILURE_EXPLANATIONS = {
   }),
 } satisfies Partial<Explanations>
 
-function explainLoop({ error, exitCode, isProbablyUnhealthy }: TaskEnd): string {
+function explainLoop({ error, exitCode, isProbablyUnhealthy }: TaskEnd, task: Task): string {
+  if (hasFailedToStart(task)) return 'Its container does not start, so it has no log'
   if (isProbablyUnhealthy)
     return 'The engine stops a container that stays unhealthy. If the program then exits with 0, Docker shows Complete and no error'
   return error === '' && exitCode === 0

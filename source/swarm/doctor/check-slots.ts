@@ -6,6 +6,7 @@ import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
 import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { findTroubledServices, findTroubledSlots, hasNoNode } from '../cluster/troubled.ts'
+import { explainError } from '../errors/explain-error.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { checkFailures } from './check-failures.ts'
 import { type CheckResult, type Explanations, type FindingOf, groupIntoFinding, rateShortage } from './finding.ts'
@@ -15,7 +16,7 @@ import { formatSubjects, serviceSubject, slotSubject } from './subject.ts'
 export function checkSlots(cluster: Cluster): readonly CheckResult[] {
   const { services, snapshot } = cluster
   return findTroubledServices(services).flatMap(service => {
-    const failures = checkFailures(service, snapshot.takenAt)
+    const failures = checkFailures(service, cluster)
     const causes = [
       ...failures.filter(({ kind }) => kind === 'crash-loop'),
       ...findPending(service, cluster),
@@ -73,6 +74,7 @@ function findStuckTasks(service: ClusterService, cluster: Cluster): readonly Che
         spec: service.service,
         task: first.liveTask,
         node: nodes.size === 1 ? formatNodeName(first.downReason.nodeId, cluster) : 'its node',
+        cause: explainError(first.liveTask, cluster).cause,
       },
     )
   })
@@ -85,6 +87,7 @@ function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: b
   const broken = findBrokenSlots(entry, cluster.snapshot.takenAt)
   const ended = broken.filter(({ downReason }) => downReason?.kind === 'ended')
   if (isExplained && ended.length === 0) return []
+  const lastTask = ended[0]?.tasks[0] ?? null
   return [
     {
       id: `short ${service.id}`,
@@ -96,7 +99,8 @@ function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: b
       desired,
       serviceKind: kind,
       cause: formatShortageCause(ended.length > 0 ? { service, slots: ended } : entry, cluster),
-      lastTask: ended[0]?.tasks[0] ?? null,
+      lastTask,
+      lastCause: lastTask === null ? '' : explainError(lastTask, cluster).cause,
       spec: service,
     },
   ]
@@ -149,13 +153,17 @@ export const SLOT_EXPLANATIONS = {
     text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${cause || 'no node has been chosen yet'}`,
     why: "It waits for a node with enough room that fits its constraints, ports and limits. Swarm doesn't move other tasks to make room",
   }),
-  'stuck-task': ({ spec, task, state, node, subjects }) => ({
+  'stuck-task': ({ spec, task, state, node, cause, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}`,
-    why: `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`,
+    why:
+      cause ||
+      (task.error
+        ? `Its last error: ${task.error}`
+        : `Usual causes: ${explainTaskState(task, { service: spec, node }).causes}`),
   }),
   short: finding => ({
     text: formatShortage(finding.subjects[0].name, { ...finding, kind: finding.serviceKind }),
-    why: `${explainShortage(finding)}${explainNoRestart(finding)}`,
+    why: `${explainShortage(finding)}${explainNoRestart(finding)}${finding.lastCause && `. ${finding.lastCause}`}`,
   }),
   'no-node': ({ cause, subjects: [first] }) => ({
     text: `${first.name} runs on no node: ${cause}`,

@@ -72,6 +72,8 @@ type FindingData =
       readonly times: number
       readonly withinMs: number
       readonly end: TaskEnd
+      /** The cause of the last error; `''` if it is unknown. */
+      readonly cause: string
       /** The task that failed last. */
       readonly task: Task
       readonly spec: Service
@@ -97,6 +99,8 @@ type FindingData =
       readonly spec: Service
       readonly task: Task
       readonly node: string
+      /** The cause of an error after which the node tries again; `''` without one. */
+      readonly cause: string
     }
   /** `cause`: text such as `m3 is down`, or `''`. `lastTask`: a task that Swarm does not restart, or null. */
   | {
@@ -106,6 +110,8 @@ type FindingData =
       readonly serviceKind: ServiceKind
       readonly cause: string
       readonly lastTask: Task | null
+      /** The cause of the error of `lastTask`; `''` if it is unknown. */
+      readonly lastCause: string
       readonly spec: Service
     }
   | { readonly kind: 'update-paused'; readonly isRollback: boolean; readonly message: string }

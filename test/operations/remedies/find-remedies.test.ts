@@ -88,8 +88,8 @@ test('logs are suggested only for tasks that have started', () => {
     why,
   ])
   assert.deepEqual(listRemedies('crash-loop', failures({ state: 'rejected' })), [
+    'On w1, read the log of the engine: journalctl --unit docker --unit containerd --lines 50',
     why,
-    'If the registry needs a login, run docker login and send it with the service: docker service update --with-registry-auth web',
   ])
 })
 

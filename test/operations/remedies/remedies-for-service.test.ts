@@ -17,7 +17,13 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
     )
     const services = [apiService({ name: 'web', ...service })]
     const [advice] = reportAdvice(clusterOf({ nodes: [...three, ...workers], services, tasks }))
-    return [advice?.kind, advice?.text, advice?.why, ...(advice?.helps ?? []), advice?.commands.at(-1)]
+    return [
+      advice?.kind,
+      advice?.text,
+      advice?.why,
+      ...(advice?.helps ?? []),
+      advice?.commands.findLast(one => one.includes('update')),
+    ]
   }
   const force = 'docker service update --force web'
   const error = 'task: non-zero exit (1)'
@@ -29,6 +35,7 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
       'The service is down. Swarm stopped restarting it after 2 attempts',
       'Read its logs',
       'Fix the cause, then force an update',
+      'Check what failed',
       force,
     ],
   )

@@ -55,8 +55,8 @@ describe('a service that runs on another node than its data', () => {
     const lines = slotFacts(stateOf({ reading, view })).map(fact => `${fact.label}: ${textOfFact(fact)}`)
     assert.deepEqual(lines.slice(1, 4), [
       'data: db runs on node4, its volume dbdata stayed on node5',
-      'get it back: Start node5',
-      `: Then limit db to node5: ${LIMIT_TO_NODE5}`,
+      'get it back: · Start node5',
+      `: · Then limit db to node5: ${LIMIT_TO_NODE5}`,
     ])
   })
 

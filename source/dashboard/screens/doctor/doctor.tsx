@@ -201,8 +201,9 @@ function drawKey({ finding, subject }: DoctorRow, { state }: CellContext): Span 
   if (subject === null) return span(open && `${open} each`, QUIET)
   if (subject.kind === 'managers') return span(open && `${open} nodes`, QUIET)
   if (subject.kind === 'network') return span(open && `${open} networks`, QUIET)
-  const [first] = findRemedies(finding, subject, cluster)
-  const action = first?.keyAction ?? null
+  const actions = findRemedies(finding, subject, cluster).map(({ keyAction }) => keyAction)
+  // A later operation is no substitute for a first remedy without a key: it may remove a node.
+  const action = actions[0] ?? (actions.includes('why') ? 'why' : null)
   const key = action === null ? '' : keyOf(state, action)
   return span(action === null || key === '' ? '' : `${key} ${action.replaceAll('-', ' ')}`, KEY)
 }

@@ -1,6 +1,5 @@
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { removeRpcPrefix } from '../../../swarm/cluster/explain-error.ts'
-import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import { explainEngineProblem, removeRpcPrefix } from '../../../swarm/connection/engine-problem.ts'
 import type { FollowedLogStream, OpenLog } from '../../state/log.ts'
 import type { State } from '../../state/state.ts'
 import { formatLogSource, listLogSources, tasksOfLog } from './log-sources.ts'

@@ -4,7 +4,7 @@ import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
-import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
 import { findWorstSlot, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
@@ -81,12 +81,12 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
   if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
     const hasCause = reason.error !== '' || reason.state === 'complete'
-    return `not restarted: ${hasCause ? formatFailureReason(reason) : `its task ended as ${reason.state}`}`
+    return `not restarted: ${hasCause ? shortenStartError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
   }
   // A slot in a crash loop runs between two failures.
   const isFailing = reason === null || reason.kind === 'failing'
   const failed = isFailing ? slot.tasks.find(task => hasEndedUnexpectedly(task, kind)) : undefined
-  if (failed !== undefined) return formatFailureReason(describeTaskEnd(failed, service))
+  if (failed !== undefined) return shortenStartError(formatFailureReason(describeTaskEnd(failed, service)))
   return formatCause(slot) || `${slot.name} has no running task`
 }
 

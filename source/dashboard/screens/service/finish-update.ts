@@ -1,5 +1,6 @@
 import { formatDockerCommand } from '../../../operations/operation.ts'
 import { listWaysAroundOldTask } from '../../../operations/remedies/remedies-for-service.ts'
+import type { Advice } from '../../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   canBeMissingNetwork,
@@ -9,7 +10,7 @@ import {
 } from '../../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
-import { commandLine, type Fact, type FactLine, fact, factList } from '../../components/facts/fact.ts'
+import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
@@ -47,35 +48,56 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 
 /** How to finish an update that Swarm does not finish: the key and the command for each way. */
 export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
+  const lines = listFinishSteps(entry, cluster, keys).flatMap(({ instruction, command }): readonly FactLine[] => {
+    if (command === '') return [{ name: instruction, parts: [span(instruction)] }]
+    // The service's page does not wrap, so a long instruction would push its command out of sight.
+    return instruction.length <= MAX_INLINE_LENGTH
+      ? [{ name: command, ...commandLine(`${instruction}: `, command) }]
+      : [
+          { name: instruction, parts: [span(instruction)] },
+          { name: command, ...commandLine('', command) },
+        ]
+  })
+  return factList('what to do', lines)
+}
+
+const MAX_INLINE_LENGTH = 30
+
+/** `fixes`: the remedies for the failure that stopped the update, if they are known. They come first. */
+export function listFinishSteps(
+  entry: ClusterService,
+  cluster: Cluster,
+  keys: readonly KeyBinding[],
+  fixes: readonly Advice[] = [],
+): readonly Advice[] {
   const { id: serviceId, name } = entry.service
   const removed = findRemovedReference(entry)
   if (removed !== null) {
     const { next, command } = explainReferenceReplacement(removed, entry.service)
-    return factList('what to do', [
-      { name: 'replace', parts: [span(next)] },
-      { name: 'replace command', ...commandLine('', command) },
-    ])
+    return [{ instruction: next, command }]
   }
-  if (canBeMissingNetwork(entry)) return [fact('what to do', span(RECREATE_SERVICE_ADVICE))]
-  const waysAround = listWaysAroundOldTask(entry, cluster).flatMap(({ instruction, command }): readonly FactLine[] => [
-    { name: instruction, parts: [span(instruction)] },
-    { name: command, ...commandLine('', command) },
-  ])
-  if (waysAround.length > 0) return factList('what to do', waysAround)
-  const waysToFinish = findWaysToFinish(entry, cluster).map((way): FactLine => {
+  if (canBeMissingNetwork(entry)) return [{ instruction: RECREATE_SERVICE_ADVICE, command: '' }]
+  const waysAround = listWaysAroundOldTask(entry, cluster)
+  if (waysAround.length > 0) return waysAround
+  const ways = findWaysToFinish(entry, cluster)
+  const operations = ways.map(way => {
     const key = findKeyName(keys, way)
-    const label = `${FINISH_LABELS[way]}${key && ` (${key})`}: `
-    return { name: way, ...commandLine(label, formatDockerCommand({ kind: way, serviceId, name }, cluster)) }
+    return {
+      instruction: `${FINISH_LABELS[way]}${key && ` (${key})`}`,
+      command: formatDockerCommand({ kind: way, serviceId, name }, cluster),
+    }
   })
   // A forced update is also an update.
-  const newUpdate = waysToFinish.some(({ name: way }) => way === 'force-update')
-    ? []
-    : [{ name: 'update', parts: [span('fix the cause, then update again')] }]
-  return factList('what to do', [...newUpdate, ...waysToFinish])
+  const needsHint = fixes.length === 0 && !ways.includes('force-update')
+  return [
+    ...fixes,
+    ...(needsHint ? [{ instruction: 'Fix the cause, then update again', command: '' }] : []),
+    ...operations,
+  ]
 }
 
 const FINISH_LABELS: Readonly<Record<WayToFinish, string>> = {
-  'roll-back': 'or roll back',
-  'resume-update': 'or resume',
-  'force-update': 'start the update again',
+  'roll-back': 'Or roll back',
+  'resume-update': 'Or resume',
+  'force-update': 'Start the update again',
 }

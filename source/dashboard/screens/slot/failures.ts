@@ -1,7 +1,7 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
-import { isImageMissing } from '../../../swarm/cluster/explain-error.ts'
 import {
+  createFailureKey,
   type EndedTaskGroup,
   formatFailureCount,
   formatFailureTiming,
@@ -10,6 +10,7 @@ import {
 } from '../../../swarm/cluster/failures.ts'
 import { hasHealthCheck } from '../../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { formatNodeName } from '../../../swarm/snapshot/task.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
@@ -80,8 +81,9 @@ const MAX_FAILURE_AGE_MS = 3_600_000
 const MAX_FAILURE_GROUPS = 3
 
 /** For a missing image: its name, and the images that the service's running tasks use, by node. */
-function imageFacts(group: EndedTaskGroup, { service, cluster }: SlotContext): readonly Fact[] {
-  if (!isImageMissing({ ...group, image: group.images[0] ?? '' })) return []
+function imageFacts(group: EndedTaskGroup, { service, tasks, cluster }: SlotContext): readonly Fact[] {
+  const latest = tasks.find(observed => createFailureKey(observed) === group.key)?.task
+  if (latest === undefined || explainError(latest, cluster).step !== 'pull') return []
   const running = service.slots.flatMap(({ liveTask, isRunning }) => (isRunning && liveTask !== null ? [liveTask] : []))
   const byImage = [...Map.groupBy(running, ({ image }) => image)]
   const runningImages = byImage.map(([image, tasks]) => {

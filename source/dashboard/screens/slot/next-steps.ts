@@ -1,93 +1,49 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
-import { healthCheckRemedy, restartAlwaysRemedy } from '../../../operations/remedies/remedies-for-service.ts'
-import type { Remedy } from '../../../operations/remedies/remedy.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
-import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
-import { hasFailedToStart } from '../../../swarm/cluster/explain-error.ts'
-import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
-import { canBeMissingNetwork, findRemovedReference } from '../../../swarm/cluster/removed-references.ts'
+import type { Cluster, ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
-import { describeTaskEnd } from '../../../swarm/cluster/task-end.ts'
-import { hasEndedByItself } from '../../../swarm/cluster/task-life.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
-import { repositoryOf } from '../../../swarm/rules/images.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
+import { type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
-import { finishFacts } from '../service/finish-update.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /**
- * The next steps of Swarm, and those of the user.
+ * The next steps of Swarm.
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go (Restart, shouldRestart)
  */
 export function nextStepFacts(context: SlotContext): readonly Fact[] {
-  const { downReason } = context.slot
-  if (downReason === null) return []
-  if (downReason.kind === 'under-way' || (downReason.kind === 'pending' && downReason.error === ''))
-    return stepFacts(downReason, context)
-  const hasFailed = downReason.kind === 'failing' || downReason.kind === 'ended'
-  const latest = hasFailed ? context.tasks.find(({ task }) => isTerminal(task.state))?.task : undefined
-  const isExplained = latest !== undefined && hasFailedToStart(latest)
-  return [
-    ...(isExplained ? stateFacts(latest, context) : []),
-    ...(latest?.state === 'complete' ? exitFacts(latest, downReason, context) : []),
-    ...nextFacts(explainNextSteps(downReason, context)),
-  ]
-}
-
-/** The remedies for a server whose task has ended without an error. */
-function exitFacts(task: Task, reason: DownReason, { service: { service }, cluster }: SlotContext): readonly Fact[] {
-  const remedies = [
-    ...(describeTaskEnd(task, service).isProbablyUnhealthy ? [healthCheckRemedy(task, cluster)] : []),
-    ...(reason.kind === 'ended' && service.restartCondition !== 'any' ? [restartAlwaysRemedy(service, cluster)] : []),
-  ]
-  return remedyFacts('what to do', remedies)
-}
-
-const nextFacts = (lines: readonly string[]): readonly Fact[] =>
-  lines.map((text, index) => ({ id: `next-${index}`, label: index === 0 ? 'next' : '', parts: [span(text)] }))
-
-/** A step is explained only if it takes longer than usual. */
-function stepFacts({ since }: Extract<DownReason, { readonly since: number }>, context: SlotContext): readonly Fact[] {
-  const { service, slot, tasks, now } = context
-  const isHeldUp = now - since >= SLOW_AFTER_MS || hasExhaustedNetwork(context)
-  if (slot.liveTask !== null && isHeldUp) return stateFacts(slot.liveTask, context)
+  const { service, slot, tasks } = context
+  const { downReason } = slot
+  if (downReason === null || findHeldUpTask(context) !== null) return []
+  if (downReason.kind !== 'under-way' && !isUnscheduled(downReason))
+    return nextFacts(explainNextSteps(downReason, context))
   const hasEndedBefore = service.kind === 'server' && tasks.some(({ task }) => task.state === 'complete')
   return nextFacts([hasEndedBefore ? 'Starting again' : 'Starting'])
 }
 
-const SLOW_AFTER_MS = 30_000
-
-/** Whether running tasks of the service use an image from the same repository. */
-const isRepositoryInUse = ({ image }: Task, { slots }: ClusterService): boolean =>
-  slots.some(
-    ({ isRunning, liveTask }) => isRunning && liveTask !== null && repositoryOf(liveTask.image) === repositoryOf(image),
-  )
-
-/** The usual causes of a task's state, and what to do next. */
-function stateFacts(task: Task, context: SlotContext): readonly Fact[] {
-  const { service, cluster } = context
-  const { causes, next, command } = explainTaskState(task, {
-    service: service.service,
-    node: formatNodeName(task.nodeId, cluster),
-    isRepositoryKnown: isRepositoryInUse(task, service),
-  })
-  const isCauseKnown = hasExhaustedNetwork(context)
-  return [
-    ...(causes === '' || isCauseKnown ? [] : [{ id: 'cause', label: 'cause', parts: [span(`Usually ${causes}`)] }]),
-    ...(next === '' ? [] : [{ id: 'what to do', label: 'what to do', parts: [span(next)] }]),
-    ...(command === undefined ? [] : [{ id: 'what to do command', label: '', ...commandLine('', command) }]),
-  ]
+/** The live task of the slot, if a step of its start takes longer than usual. */
+export function findHeldUpTask(context: SlotContext): Task | null {
+  const { downReason, liveTask } = context.slot
+  if (downReason === null || downReason.kind === 'no-task') return null
+  if (downReason.kind !== 'under-way' && !isUnscheduled(downReason)) return null
+  return context.now - downReason.since >= SLOW_AFTER_MS || hasExhaustedNetwork(context) ? liveTask : null
 }
+
+const isUnscheduled = (reason: DownReason): boolean => reason.kind === 'pending' && reason.error === ''
+
+const nextFacts = (lines: readonly string[]): readonly Fact[] =>
+  lines.map((text, index) => ({ id: `next-${index}`, label: index === 0 ? 'next' : '', parts: [span(text)] }))
+
+const SLOW_AFTER_MS = 30_000
 
 function explainNextSteps(
   reason: Exclude<DownReason, { readonly kind: 'under-way' }>,
@@ -170,9 +126,7 @@ function explainNextAttempt(context: SlotContext): readonly string[] {
       : `New attempt: ${liveTask.state} for ${formatShortDuration(now - liveTask.stateAt)}`
     : `Next attempt ${formatStartTime(latest?.task.createdAt ?? now, service.service, now)}`
   const attempts = restart.maxAttempts === 0 ? '' : ` (${formatUsedAttempts(context)})`
-  const hasLog = latest !== undefined && hasEndedByItself(latest.task) && !hasFailedToStart(latest.task)
-  const advice = hasLog ? '. Check the logs for the cause.' : ''
-  return [`${timing}${attempts}${advice}`]
+  return [`${timing}${attempts}`]
 }
 
 /** Swarm counts every replacement, whatever its cause. A new spec restarts the count. */
@@ -195,11 +149,9 @@ function explainNoRestart(context: SlotContext): string {
     return 'Not restarted: it exited without an error, and the restart condition is on-failure'
   }
   if (settings.restart.maxAttempts > 0) {
-    return `Not restarted: ${formatUsedAttempts(context)}. To try again, force update the service.`
+    return `Not restarted: ${formatUsedAttempts(context)}`
   }
-  return slot.liveTask === null
-    ? 'Not replaced. To start a new task, force update the service.'
-    : 'Stopped. What happens next is unknown.'
+  return slot.liveTask === null ? 'Not replaced' : 'Stopped. What happens next is unknown.'
 }
 
 /**
@@ -220,7 +172,8 @@ export const networkFacts = (context: SlotContext): readonly Fact[] =>
   )
 
 /** A network without free addresses certainly keeps the task in state New. */
-const hasExhaustedNetwork = (context: SlotContext): boolean => findNetworks(context).some(({ use }) => use?.free === 0)
+export const hasExhaustedNetwork = (context: SlotContext): boolean =>
+  findNetworks(context).some(({ use }) => use?.free === 0)
 
 /** `network`: `null` if the list has no network with this ID or name. */
 type TargetNetwork = {
@@ -251,18 +204,14 @@ function addressUsePiece({ name, subnets, total, free, isEstimated }: AddressUse
  * How an update of the service affects the slot.
  * Source: moby/swarmkit manager/orchestrator/update/updater.go
  */
-export function updateFacts({ service: entry, slot, cluster, now }: SlotContext): readonly Fact[] {
+export function updateFacts({ service: entry, cluster, now }: SlotContext): readonly Fact[] {
   const { id: serviceId, update } = entry.service
   const described = describeUpdate(entry, cluster)
   if (update === null || described === null) return []
   if (update.state === 'completed' || update.state === 'rollback_completed') return []
   const stalled = findStalledUpdate(entry, cluster)
   const isBlocked = findBlockedSlots(entry, cluster).length > 0
-  const isStopped = isBlocked || stalled !== null || update.state === 'paused' || update.state === 'rollback_paused'
-  // The task that needs a removed object already explains what to do about it.
-  const isExplainedWithTask =
-    (slot.downReason?.kind === 'failing' && findRemovedReference(entry) !== null) ||
-    (slot.downReason?.kind === 'under-way' && canBeMissingNetwork(entry))
+  const isStopped = isUpdateStopped(entry, cluster)
   const reason =
     stalled !== null ? formatNoProgress(stalled, now) : isBlocked ? '' : explainStoppedUpdate(entry, cluster)
   return [
@@ -276,9 +225,15 @@ export function updateFacts({ service: entry, slot, cluster, now }: SlotContext)
       ],
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
-    // Without keys: they work only on the service's page.
-    ...(isStopped && !isExplainedWithTask ? finishFacts(entry, cluster, []) : []),
   ]
+}
+
+/** Whether the update of the service is paused, stalled or blocked. */
+export function isUpdateStopped(entry: ClusterService, cluster: Cluster): boolean {
+  const state = entry.service.update?.state
+  if (state === undefined || state === 'completed' || state === 'rollback_completed') return false
+  const isPaused = state === 'paused' || state === 'rollback_paused'
+  return isPaused || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry, cluster).length > 0
 }
 
 function explainUpdateEffect({ service }: ClusterService, isStopped: boolean): string {
@@ -288,16 +243,3 @@ function explainUpdateEffect({ service }: ClusterService, isStopped: boolean): s
     ? 'each new task starts before the old one stops, so there must be room for both'
     : 'each old task stops before its new one starts'
 }
-
-/** Each step with its command. */
-export const remedyFacts = (
-  label: string,
-  steps: readonly Pick<Remedy, 'instruction' | 'command'>[],
-): readonly Fact[] =>
-  factList(
-    label,
-    steps.map(({ instruction, command }) => ({
-      name: instruction,
-      ...(command === '' ? { parts: [span(instruction)] } : commandLine(`${instruction}: `, command)),
-    })),
-  )

@@ -1,4 +1,5 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { capitalise } from '../../../basics/text.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, DownReason, IdleReason, Slot } from '../../../swarm/cluster/cluster.ts'
@@ -18,6 +19,7 @@ import {
 } from '../../../swarm/cluster/placement.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { countsAsFailure, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
+import { isStartError } from '../../../swarm/cluster/task-end.ts'
 import {
   findCurrentTask,
   findMostRelevantTask,
@@ -39,8 +41,9 @@ import { currentView, screenOf } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
+import { adviceFacts, remedyFacts } from './advice.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
-import { networkFacts, nextStepFacts, remedyFacts, updateFacts } from './next-steps.ts'
+import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /** The page that explains the state of a slot: current state, obstacles, failures, next steps. */
@@ -118,17 +121,12 @@ function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[
     ...networkFacts(context),
     ...failureFacts(context),
     ...completedTaskFacts(context),
-    ...(isUpdatePausedByFailure(context)
-      ? [...updateFacts(context), ...nextStepFacts(context)]
-      : [...nextStepFacts(context), ...updateFacts(context)]),
+    ...updateFacts(context),
+    ...adviceFacts(context),
+    ...nextStepFacts(context),
     serviceFact(context, isLastKnown),
   ]
 }
-
-/** The user must finish the paused update first: the next attempt would fail like the last one. */
-const isUpdatePausedByFailure = ({ service: { service }, slot }: SlotContext): boolean =>
-  slot.downReason?.kind === 'failing' &&
-  (service.update?.state === 'paused' || service.update?.state === 'rollback_paused')
 
 function currentStateFact(context: SlotContext): Fact {
   const { slot, cluster, now } = context
@@ -211,8 +209,10 @@ const RECENT_FAILURE_MS = 300_000
 
 /** Short for failures: the facts below give the error, the count and the node. */
 function formatDownReason(reason: DownReason, nodeName: (id: string) => string, now: number): string {
+  if (reason.kind === 'ended' && reason.error !== '') return `${capitalise(reason.state)}, not restarted`
   if (reason.kind !== 'failing') return explainDownReason(reason, nodeName, now)
   if (reason.exitCode === 0 && reason.error === '') return reason.times === 1 ? 'It has exited' : 'It keeps exiting'
+  if (isStartError(reason.error)) return reason.times === 1 ? 'It did not start' : 'It keeps failing to start'
   return reason.times === 1 ? 'It failed' : reason.exitCode === null ? 'It keeps failing' : 'It keeps crashing'
 }
 

@@ -7,6 +7,7 @@ import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { hasFailedOrWasLost, toObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -104,11 +105,12 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   ]
 }
 
-/** The meaning of the state in which a task ended. */
+/** The cause of the error with which a task ended, or the meaning of its state. */
 function explainEnded(task: Task, service: Service | null, cluster: Cluster): readonly Prose[] {
   const { meaning, causes } = explainTaskState(task, { service, node: formatNodeName(task.nodeId, cluster) })
   if (meaning === '') return []
-  const text = `${capitalise(task.state)}: ${meaning}${causes === '' ? '' : `; usually ${causes}`}`
+  const { cause } = explainError(task, cluster)
+  const text = `${capitalise(task.state)}: ${cause || `${meaning}${causes && `; usually ${causes}`}`}`
   return [{ text, look: PLAIN }]
 }
 

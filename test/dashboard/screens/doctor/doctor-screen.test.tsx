@@ -12,8 +12,8 @@ test('the border has the number of nodes that were read, and the position above 
   assert.deepEqual(lines.slice(-5), [
     '┃ ─ ┃',
     '┃ web: 0 of 2 running; web.2 is not restarted: Rejected, No such image: web:1 ┃',
-    '┃ The service is down. ┃',
-    '┃ w Check what failed docker service ps --no-trunc web ┃',
+    '┃ The service is down. w2 could not pull the image. Usually the name or tag is wrong, or w2 ┃',
+    "┃ can't reach the registry or has no login. ┃",
     '┗━┛',
   ])
 })

@@ -86,9 +86,9 @@ test('a paused update shows the failed task, the error and what to do', () => {
     'api.1 failed on w1: task: non-zero exit (137), killed (SIGKILL), often out of memory',
   ])
   assert.deepEqual(textsUnder(facts, 'what to do'), [
-    'fix the cause, then update again',
-    'or roll back (u): docker service rollback api',
-    'or resume (U): docker service update api',
+    'Fix the cause, then update again',
+    'Or roll back (u): docker service rollback api',
+    'Or resume (U): docker service update api',
   ])
   assert.deepEqual(textsUnder(facts, 'failed'), [
     '2 × task: non-zero exit (137), killed (SIGKILL), often out of memory on w1, last 30 seconds ago',

@@ -96,7 +96,8 @@ describe('a slot whose tasks keep exiting without an error', () => {
     assert.deepEqual(explainSlot(slot), [
       'now: api.1 is not running. It keeps exiting',
       'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago, about every 12 s',
-      'next: New attempt: starting for 2 s. Check the logs for the cause.',
+      'what to do: Read its logs: docker service logs --tail 50 api',
+      'next: New attempt: starting for 2 s',
       'service: 0 of 1 running',
     ])
   })
@@ -213,7 +214,10 @@ describe('a slot that fails', () => {
     assert.deepEqual(explainSlot({ tasks: [waits, ...[0, 1, 2, 3].map(index => crash(index))] }), [
       'now: api.1 is not running. It keeps crashing',
       'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
-      'next: Next attempt in 3 s. Check the logs for the cause.',
+      'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
+      "what to do: · On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
+      ': · Read its logs: docker service logs --tail 50 api',
+      'next: Next attempt in 3 s',
       'service: 0 of 1 running',
     ])
   })
@@ -275,7 +279,7 @@ test('a paused update names the slot whose task failed', () => {
     lines.find(line => line.startsWith('update')) ?? '',
     /^update: paused: api\.1 failed on .*; the other slots keep their old tasks$/,
   )
-  assert.ok(lines.includes(': or resume: docker service update api'))
+  assert.ok(lines.includes(': · Or resume: docker service update api'))
 })
 
 test('a slot that takes minutes to start shows the usual causes', () => {

@@ -1,0 +1,66 @@
+import { formatCores } from '../../basics/amounts.ts'
+import { advise, DISK_FULL, type Step, updateService } from './known-error.ts'
+
+/**
+ * The settings that managers accept, and that only the engine of the node checks.
+ * Source: moby/moby daemon/daemon_unix.go (verifyPlatformContainerResources), daemon/create.go, daemon/container.go;
+ * moby/swarmkit template/expand.go
+ */
+export const CREATE: Step = {
+  name: 'create',
+  marker: /^expanding (?:env|hostname|mounts) failed/,
+  errors: [
+    {
+      sentence: /^expanding (env|hostname|mounts) failed/,
+      cause: (_, part) => `A template in the ${part === 'env' ? 'environment' : part} of the service has an error`,
+      fixes: () => [advise('Correct the template')],
+    },
+    {
+      sentence: /^range of CPUs is from 0\.01 to \S+ as there are only (\d+) CPUs/i,
+      isRuledOut: ({ task }, cpus) => task.limit.nanoCpus <= Number(cpus) * 1e9,
+      cause: ({ task, node }, cpus) =>
+        `The CPU limit is ${formatCores(task.limit.nanoCpus)}, and ${node} has only ${cpus}. The scheduler ignores limits`,
+      fixes: (_, cpus) => [updateService('Lower the limit', '--limit-cpu', cpus)],
+    },
+    {
+      sentence: /^NanoCPUs can not be set/,
+      cause: ({ node }) => `The kernel of ${node} can't enforce a CPU limit`,
+      fixes: ({ node }) => [
+        advise(`Enable the cpu cgroup on ${node}`),
+        updateService('Or remove the limit', '--limit-cpu', '0'),
+      ],
+    },
+    {
+      sentence: /^minimum memory limit allowed is (\d+)MB/i,
+      cause: (_, megabytes) => `The memory limit is below ${megabytes} MiB, the engine's minimum`,
+      fixes: () => [advise('Raise the limit with --limit-memory. A number without a unit means bytes')],
+    },
+    {
+      sentence: /^no command specified/i,
+      cause: () => 'Neither the image nor the service has a command',
+      fixes: () => [advise('Give the service a command')],
+    },
+    {
+      sentence: /^invalid environment variable/,
+      cause: () => 'An environment variable of the service has no name',
+      fixes: () => [advise('Correct the variable, or remove it')],
+    },
+    {
+      sentence: /^the working directory '(.*)' is invalid|^Cannot mkdir: (.*) is not a directory/,
+      cause: (_, relative, file) =>
+        file === '' ? `The working directory ${relative} is not absolute` : `The working directory ${file} is a file`,
+      fixes: () => [advise('Correct it with --workdir')],
+    },
+    {
+      sentence: /^invalid CapAdd: unknown capability: "(\w+)"/,
+      cause: ({ node }, capability) => `The engine on ${node} has no capability ${capability}`,
+      fixes: (_, capability) => [updateService('Remove it from the service', '--cap-drop', capability)],
+    },
+    {
+      sentence: /^invalid signal: (.*)/i,
+      cause: (_, signal) => `The stop signal ${signal} does not exist`,
+      fixes: () => [updateService('Use the usual signal', '--stop-signal', 'SIGTERM')],
+    },
+    DISK_FULL,
+  ],
+}

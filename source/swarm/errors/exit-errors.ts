@@ -1,0 +1,96 @@
+import { formatMemory } from '../../basics/amounts.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import type { Task } from '../snapshot/task.ts'
+import { advise, type Failure, type Fix, type Step, updateService } from './known-error.ts'
+
+/**
+ * The ends of a container that ran. For most exit codes, only its log has the cause.
+ * Source: moby/moby daemon/cluster/executor/container/controller.go (Start, Wait), errors.go
+ */
+export const RUN: Step = {
+  name: 'run',
+  marker: /^task: non-zero exit/,
+  errors: [
+    {
+      // The engine kills an unhealthy container that ignores the stop signal, so this row wins over the code 137.
+      sentence: /dockerexec: unhealthy container/,
+      cause: () => 'Its health check failed, so the engine stopped it',
+      fixes: ({ task, node }) => [inspectHealthCheck(task, node)],
+    },
+    {
+      sentence: /^task: non-zero exit \(137\)/,
+      isRuledOut: ({ task }) => task.limit.memoryBytes === 0,
+      cause: ({ task }) => `It probably exceeded its memory limit of ${formatMemory(task.limit.memoryBytes)}`,
+      fixes: failure => [...raiseMemoryLimit(failure), ...confirmOutOfMemory(failure)],
+    },
+    {
+      sentence: /^task: non-zero exit \(137\)/,
+      cause: ({ node }) => `It has no memory limit, so ${node} ran out of memory, or a program killed it`,
+      fixes: confirmOutOfMemory,
+    },
+    {
+      sentence: /^No such container|dockerexec: container destroyed/,
+      cause: ({ node }) => `Its container is gone from ${node}: the engine was restarted, or a program removed it`,
+      fixes: () => [],
+    },
+  ],
+}
+
+/**
+ * The managers reject a task, also a running one, when its node or volume changes.
+ * Source: moby/swarmkit manager/orchestrator/constraintenforcer, volumeenforcer
+ */
+export const PLACEMENT: Step = {
+  name: 'placement',
+  marker: null,
+  errors: [
+    {
+      sentence: /^assigned node no longer meets constraints/,
+      cause: explainEviction,
+      fixes: ({ node }) => [advise(`Nothing to do if another node fits. Otherwise, undo the change of ${node}`)],
+    },
+    {
+      sentence: /^attached to volume which is being drained/,
+      cause: () => 'Its cluster volume is being drained',
+      fixes: () => [advise('Make the volume active again with docker volume update --availability active')],
+    },
+  ],
+}
+
+/** The same sentence is used for a node that has lost CPUs or memory. */
+function explainEviction({ task, service, node }: Failure): string {
+  const hasConstraints = service === null || service.constraints.length > 0
+  const hasReservation = task.reservation.nanoCpus + task.reservation.memoryBytes > 0
+  const unmet = [
+    ...(hasConstraints ? ['no longer meets the constraints of the service'] : []),
+    ...(hasReservation || !hasConstraints ? ['no longer has the resources that the task reserves'] : []),
+  ]
+  return `${node} ${unmet.join(', or ')}`
+}
+
+/** Only the engine of the task's node has the results of its health check. */
+export const inspectHealthCheck = (task: Task, node: string): Fix =>
+  task.containerId === ''
+    ? advise('Correct the health check, or give the program a longer start period')
+    : { instruction: `On ${node}, see why the health check fails`, command: formatInspect(task, 'json .State.Health') }
+
+function confirmOutOfMemory({ task, node }: Failure): readonly Fix[] {
+  if (task.containerId === '') return []
+  return [
+    { instruction: `On ${node}, check that it ran out of memory`, command: formatInspect(task, '.State.OOMKilled') },
+  ]
+}
+
+const formatInspect = ({ containerId }: Task, field: string): string =>
+  formatShellCommand(['docker', 'inspect', '--format', `{{${field}}}`], [containerId.slice(0, 12)])
+
+/** Doubles the limit, if the node has that much. */
+export function raiseMemoryLimit({ task, node, cluster }: Failure): readonly Fix[] {
+  const mebibytes = Math.ceil((2 * task.limit.memoryBytes) / MEBIBYTE)
+  const capacity = cluster.nodeById.get(task.nodeId)?.node.capacity.memoryBytes || Number.POSITIVE_INFINITY
+  return mebibytes * MEBIBYTE <= capacity
+    ? [updateService('Raise the limit', '--limit-memory', `${mebibytes}M`)]
+    : [advise(`Make the program use less memory, or give it a larger node: ${node} has ${formatMemory(capacity)}`)]
+}
+
+const MEBIBYTE = 2 ** 20

@@ -1,0 +1,87 @@
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import type { Cluster } from '../cluster/cluster.ts'
+import type { Network } from '../snapshot/network.ts'
+import type { Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+
+/** A step in the life of a task, with the errors that it can end with. */
+export type Step = {
+  readonly name: 'placement' | 'network' | 'mount' | 'pull' | 'create' | 'log driver' | 'start' | 'run'
+  /** The words by which an error names this step. No other step can explain such an error. */
+  readonly marker: RegExp | null
+  /** Sentences that only this step has. */
+  readonly errors: readonly KnownError[]
+  /** Sentences that many steps have, such as `connection refused`. They count only together with the marker. */
+  readonly details?: readonly KnownError[]
+  /** Whether the task can have failed in this step at all. */
+  readonly isPossible?: (task: Task) => boolean
+}
+
+/** A row of the table of errors. `words`: the groups of `sentence`, `''` for a group that did not match. */
+export type KnownError = {
+  readonly sentence: RegExp
+  /** A fact that contradicts the cause. The row then does not match. */
+  readonly isRuledOut?: (failure: Failure, ...words: string[]) => boolean
+  /** No more than the sentence and the facts prove. A guess says so: "usually", "probably". */
+  readonly cause: (failure: Failure, ...words: string[]) => string
+  readonly fixes: (failure: Failure, ...words: string[]) => readonly Fix[]
+}
+
+/** A task with an error, and the facts that can confirm a cause or rule it out. */
+export type Failure = {
+  readonly task: Task
+  /** `null` if the service was removed. */
+  readonly service: Service | null
+  /** The name of the task's node. */
+  readonly node: string
+  /** The running tasks of the service. */
+  readonly running: readonly Task[]
+  /** The names of the other nodes that run the same version of the service, as text; `''` if there are none. */
+  readonly workingNodes: string
+  readonly cluster: Cluster
+  /** `null` if the networks were not read. */
+  readonly networks: readonly Network[] | null
+}
+
+/** `command`: for a shell. `flags`: for a `docker service update` that replaces the tasks of the service. */
+export type Fix = { readonly instruction: string; readonly command?: string; readonly flags?: readonly string[] }
+
+export const advise = (instruction: string): Fix => ({ instruction })
+
+export const updateService = (instruction: string, ...flags: string[]): Fix => ({ instruction, flags })
+
+/** A command for a shell on the task's node. `operands` may come from the cluster. */
+export const runOnNode = (node: string, purpose: string, command: string, ...operands: string[]): Fix => ({
+  instruction: `On ${node}, ${purpose}`,
+  command: formatShellCommand(command.split(' '), operands),
+})
+
+export const readEngineLog = (node: string): Fix =>
+  runOnNode(node, 'read the log of the engine', 'journalctl --unit docker --unit containerd --lines 50')
+
+export const restartEngine = (node: string): Fix => advise(`Drain ${node}, then restart its engine`)
+
+/** The kernel has the same words for a full table of cgroups or keys, so the path must be on a disk. */
+export const DISK_FULL: KnownError = {
+  sentence: / \/(?!sys\/|proc\/|dev\/)\S+: no space left on device/,
+  cause: ({ node }) => `A disk of ${node} is full, or has no inodes left`,
+  fixes: ({ node }) => [
+    advise(`Delete unused images with :prune ${node}`),
+    runOnNode(node, 'see what else takes the space', 'docker system df'),
+  ],
+}
+
+/**
+ * A plugin that the scheduler saw on the node can be gone by now.
+ * Source: moby/moby daemon/pkg/plugin/errors.go
+ */
+export const PLUGIN_MISSING: KnownError = {
+  sentence: /plugin "?([^\s"]+)"? (not found|found but disabled)/,
+  cause: ({ node }, plugin, state) =>
+    `The plugin ${plugin} is ${state === 'not found' ? 'not installed' : 'disabled'} on ${node}`,
+  fixes: ({ node }, plugin, state) => [
+    state === 'not found'
+      ? advise(`Install the plugin on ${node}, or correct its name`)
+      : runOnNode(node, 'enable the plugin', 'docker plugin enable', plugin),
+  ],
+}

@@ -1,0 +1,189 @@
+import { findAddressUse } from '../cluster/address-use.ts'
+import { parseSubnet, subnetsOverlap } from '../rules/subnets.ts'
+import type { Network } from '../snapshot/network.ts'
+import { advise, type Failure, PLUGIN_MISSING, restartEngine, runOnNode, type Step } from './known-error.ts'
+
+/**
+ * The managers assign subnets and addresses, and each node enters them into its own tables. Most errors are conflicts
+ * with an entry that the node already has.
+ * Source: moby/moby daemon/cluster/executor/container/adapter.go, daemon/libnetwork (ipamapi, portallocator, drivers)
+ */
+export const NETWORK: Step = {
+  name: 'network',
+  marker:
+    /failed to set up container networking|sandbox join failed|on GW Network failed|external connectivity|failed to create endpoint|failed to allocate gateway/,
+  errors: [
+    {
+      sentence: /cannot create a swarm scoped network when swarm is not active/,
+      cause: ({ node }) => `The swarm part of the engine on ${node} has probably stopped working`,
+      fixes: ({ node }) => [advise(`Restart the engine on ${node}`)],
+    },
+    {
+      sentence: /^node is missing network attachments/,
+      isRuledOut: hasFreeAddresses,
+      cause: ({ node }) =>
+        `${node} got no address in a network of the service. Usually the network is full: each node needs an address too`,
+      fixes: () => [advise('Stop tasks that use its networks, or move the service to a larger network')],
+    },
+    {
+      sentence: /Pool overlaps with other one on this address space/,
+      cause: explainOverlap,
+      fixes: ({ node }) => [
+        runOnNode(node, 'find the other network', 'docker network ls'),
+        advise('Remove one of the two networks, and create it with another --subnet'),
+        advise(`If no network there has that subnet, restart the engine on ${node}`),
+      ],
+    },
+    {
+      sentence: /failed to allocate gateway \(([^\s)]*)\): Address already in use/,
+      cause: ({ node }, address) =>
+        `${node} already uses the gateway address ${address}, usually for a network that it has not cleaned up`,
+      fixes: ({ node }) => [runOnNode(node, 'look for the old network', 'docker network ls'), restartEngine(node)],
+    },
+    {
+      // The kernel's error for a port is in lower case.
+      sentence: /(?:^|failed: |networking: )Address already in use$/,
+      cause: ({ node }) => `${node} still holds the IP address that the managers gave to the task`,
+      fixes: ({ node }) => [advise(`If the next tasks fail too, drain ${node} and restart its engine`)],
+    },
+    {
+      sentence: /error creating vxlan interface: file exists/,
+      cause: ({ node }) => `${node} already has a VXLAN interface for this network, usually left by an earlier one`,
+      fixes: ({ node }) => [
+        runOnNode(node, 'find the old interface, then delete it with ip link delete', 'ip -d link show type vxlan'),
+        advise(`Or drain ${node}, then reboot it`),
+      ],
+    },
+    {
+      sentence: /(?:creating (vxlan) interface|\((veth)\w+\) pair interfaces): operation not supported/,
+      cause: ({ node }, vxlan, veth) => `The kernel of ${node} can't create ${vxlan || veth} interfaces`,
+      fixes: ({ node }, vxlan, veth) => [
+        runOnNode(node, 'load the module', 'sudo modprobe', vxlan || veth),
+        advise(`If the kernel was upgraded, reboot ${node}`),
+      ],
+    },
+    {
+      sentence: /Bind for \S*:(\d+) failed: port is already allocated/,
+      isRuledOut: hasNoHostPort,
+      cause: ({ node }, port) => `Another container on ${node} publishes port ${port}`,
+      fixes: ({ node }, port) => [
+        runOnNode(node, 'find the container', `docker ps --filter publish=${port}`),
+        advise('Stop it, or publish another port'),
+      ],
+    },
+    {
+      sentence: /no available IPv\d addresses on this network's address pools: (\S+)/,
+      cause: ({ node }, network) => `The network ${network} has no free address on ${node}`,
+      fixes: ({ node }, network) => [
+        runOnNode(node, 'see what holds the addresses', 'docker network inspect', network),
+        advise('Remove containers that are not needed, or create the network with a larger subnet'),
+      ],
+    },
+    {
+      sentence:
+        /non-overlapping IPv4 address pool among the defaults|predefined address pools have been fully subnetted/,
+      cause: ({ node }) => `${node} has no free subnet for another local network`,
+      fixes: ({ node }) => [advise(`On ${node}, remove unused networks, or set default-address-pools in daemon.json`)],
+    },
+    {
+      sentence: /\(([^\s()]+)\): conflicts with network \w+ \(([^\s()]+)\): networks have overlapping IPv/,
+      cause: ({ node }, one, other) => `The subnets of the bridges ${one} and ${other} on ${node} overlap`,
+      fixes: ({ node }) => [advise(`On ${node}, create one of the two networks again with another subnet`)],
+    },
+    {
+      sentence: /configuration network "([^"]+)" does not exist/,
+      cause: ({ node }, network) => `The config-only network ${network} is missing on ${node}`,
+      fixes: () => [advise('Create it with docker network create --config-only on each node that may run the service')],
+    },
+    {
+      sentence: /network (\S+) is already using parent interface (\S+)/,
+      cause: ({ node }, network, parent) => `The network ${network} on ${node} already uses the interface ${parent}`,
+      fixes: () => [advise('Remove that network, or use a VLAN interface as the parent')],
+    },
+    {
+      sentence: /endpoint with name (\S+) already exists in network (\S+)/,
+      cause: ({ node }, _, network) => `${node} still has an endpoint of this task in the network ${network}`,
+      fixes: ({ node }, name, network) => [
+        runOnNode(node, 'remove the endpoint', 'docker network disconnect --force', network, name),
+      ],
+    },
+    {
+      sentence: /cannot join secure network: encryption keys not present/,
+      cause: ({ node }) => `${node} has no keys for the encrypted network`,
+      fixes: ({ node }) => [restartEngine(node)],
+    },
+    {
+      sentence: /ingress sandbox already present/,
+      cause: ({ node }) => `${node} still has the sandbox of an earlier ingress network`,
+      fixes: ({ node }) => [restartEngine(node)],
+    },
+    {
+      // Managers do not remove a network that a task uses, so only the node's copy can be missing.
+      sentence: /(?:^|: )network (\S+) not found$/,
+      cause: ({ node, networks }, id) =>
+        `${node} did not have the network ${networks?.find(network => network.id === id)?.name ?? id} when the task joined it`,
+      fixes: ({ node }) => [advise(`If the next tasks fail too, drain ${node} and restart its engine`)],
+    },
+    // Errors about the plugins of volumes and logs name their step.
+    PLUGIN_MISSING,
+  ],
+  details: [
+    {
+      sentence: /:(\d+)(?:\/\w+|: bind|:[\d.]+:\d+\/\w+): address already in use/,
+      isRuledOut: hasNoHostPort,
+      cause: ({ node }, port) => `A program on ${node} listens on port ${port}`,
+      fixes: ({ node }, port) => [
+        runOnNode(node, 'find the program', `sudo ss -lntup sport = :${port}`),
+        advise('Stop it, or publish another port'),
+      ],
+    },
+    {
+      sentence: /No chain\/target\/match by that name/,
+      cause: ({ node }) =>
+        `iptables on ${node} refused a rule. Usually a firewall has deleted Docker's chains, or a module is missing`,
+      fixes: ({ node }) => [restartEngine(node)],
+    },
+  ],
+}
+
+function hasNoHostPort({ service }: Failure): boolean {
+  return service?.ports.every(({ mode }) => mode !== 'host') ?? false
+}
+
+/** An estimate does not count: it can't see addresses that the managers have leaked. */
+function hasFreeAddresses(failure: Failure): boolean {
+  const { networks, cluster } = failure
+  const own = listTaskNetworks(failure)
+  if (networks === null || own.length === 0) return false
+  const uses = findAddressUse(networks, cluster)
+  return own.map(({ id }) => uses.get(id)).every(use => use !== undefined && !use.isEstimated && use.free > 0)
+}
+
+function listTaskNetworks({ task, service, networks }: Failure): readonly Network[] {
+  const targets = [...task.networkIds, ...(service?.networks ?? [])]
+  return (networks ?? []).filter(({ id, name }) => targets.includes(id) || targets.includes(name))
+}
+
+/** The list has only the local networks of the engine that answered. */
+function explainOverlap(failure: Failure): string {
+  const { task, node, networks, cluster } = failure
+  const isOwnNode = task.nodeId === cluster.snapshot.self.nodeId
+  const locals = isOwnNode ? (networks ?? []).filter(({ scope }) => scope === 'local') : []
+  const wanted = listTaskNetworks(failure).flatMap(({ name, subnets }) =>
+    subnets.map(({ subnet }) => ({ name, subnet })),
+  )
+  for (const { name, subnet } of wanted) {
+    const local = locals.find(({ subnets }) => subnets.some(other => doOverlap(subnet, other.subnet)))
+    if (local !== undefined)
+      return `The subnet ${subnet} of ${name} overlaps the local network ${local.name} on ${node}`
+  }
+  const [only, ...others] = wanted
+  const subject =
+    only !== undefined && others.length === 0 ? `The subnet ${only.subnet} of ${only.name}` : 'A subnet of the service'
+  return `${subject} overlaps another network on ${node}`
+}
+
+function doOverlap(oneText: string, otherText: string): boolean {
+  const [one, other] = [parseSubnet(oneText), parseSubnet(otherText)]
+  return one !== null && other !== null && subnetsOverlap(one, other)
+}

@@ -1,0 +1,144 @@
+import { formatNames } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { repositoryOf } from '../rules/images.ts'
+import { formatNodeName } from '../snapshot/task.ts'
+import { advise, DISK_FULL, type Failure, type Fix, runOnNode, type Step } from './known-error.ts'
+
+/**
+ * Before Engine 29.7, every failed pull ends as `No such image`, and only the engine's log has the reason.
+ * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare), daemon/containerd/image_pull.go,
+ * daemon/internal/distribution/errors.go; containerd/containerd core/remotes/docker
+ */
+export const PULL: Step = {
+  name: 'pull',
+  marker:
+    /failed to resolve reference|error from registry: |(?:Get|Head) "?https?:\/\/[^\s/]+\/v2\/|failed to (?:register|extract) layer|error pulling image|io\.containerd\.content\./,
+  // A task with a container has its image.
+  isPossible: ({ state, containerId }) => containerId === '' && state !== 'failed',
+  errors: [
+    {
+      sentence: /^No such image: sha256:/,
+      cause: ({ node }) => `The service names an image by its ID, which can't be pulled, and ${node} does not have it`,
+      fixes: () => [advise('Push the image, and give the service its name and tag')],
+    },
+    {
+      sentence: /^No such image/,
+      cause: failure => `${failure.node} could not pull the image. ${guessPullFailure(failure)}`,
+      fixes: failure => [
+        pullByHand(failure),
+        ...(isOnlyTagNew(failure) ? [advise('Correct the tag of the image, or push it')] : sendLogin(failure)),
+      ],
+    },
+    {
+      sentence: /toomanyrequests: |pull rate limit|429 Too Many Requests/,
+      cause: ({ node }) => `The registry limits how many images ${node} may pull`,
+      fixes: failure => [...sendLogin(failure), advise('Or use a mirror of the registry')],
+    },
+    {
+      sentence: /no basic auth credentials/,
+      cause: ({ node }) => `The registry needs a login, and ${node} got none with the service`,
+      fixes: sendLogin,
+    },
+    {
+      sentence: /pull access denied|requested access to the resource is denied/,
+      cause: explainRefusal,
+      fixes: sendLogin,
+    },
+    {
+      sentence: /no matching manifest for (\S+)/,
+      cause: ({ node }, platform) => `The image has no version for ${platform}, the platform of ${node}`,
+      fixes: () => [advise('Build the image for this platform, or limit the service to nodes that fit')],
+    },
+    {
+      sentence: /manifest unknown|^manifest for \S+ not found|^failed to resolve reference \S+ \S+: not found$/,
+      cause: ({ task }) => `The registry does not have this ${task.image.includes('@') ? 'digest' : 'name or tag'}`,
+      fixes: () => [advise('Correct the tag of the image, or push it')],
+    },
+    {
+      sentence: /(?:received unexpected HTTP status|unexpected status from .*): (5\d\d)\b/,
+      cause: (_, status) => `The registry or its proxy answers with the server error ${status}`,
+      fixes: () => [advise('Check the registry and its proxy')],
+    },
+    {
+      sentence: /filesystem layer verification failed/,
+      cause: ({ node }) => `A layer that ${node} downloaded does not match its digest`,
+      fixes: failure => [pullByHand(failure), advise('If it fails on all nodes, push the image again')],
+    },
+  ],
+  details: [
+    DISK_FULL,
+    {
+      sentence: /unauthorized: |401 Unauthorized|403 Forbidden/,
+      cause: ({ node }) => `The registry or its proxy refused ${node}. Usually the login is missing or has expired`,
+      fixes: sendLogin,
+    },
+    {
+      sentence: /x509: certificate has expired/,
+      cause: ({ node }) => `The certificate of the registry has expired, or the clock of ${node} is wrong`,
+      fixes: ({ node }) => [advise(`Renew the certificate, or set the clock of ${node}`)],
+    },
+    {
+      sentence: /x509: certificate signed by unknown authority/,
+      cause: ({ node }) => `${node} does not trust the certificate of the registry`,
+      fixes: ({ node }) => [advise(`On ${node}, put the registry's CA into /etc/docker/certs.d/HOST/ca.crt`)],
+    },
+    {
+      sentence: /server gave HTTP response to HTTPS client/,
+      cause: ({ node }) => `The registry has no TLS, and ${node} requires it`,
+      fixes: ({ node }) => [advise(`Give the registry a certificate, or list it in insecure-registries on ${node}`)],
+    },
+    {
+      sentence: /lookup ([^\s:]+).*: (?:no such host|server misbehaving)/,
+      cause: ({ node }, host) => `${node} can't resolve ${host}`,
+      fixes: ({ node }, host) => [runOnNode(node, 'check the name and the DNS', 'getent hosts', host)],
+    },
+    {
+      sentence:
+        /connection refused|no route to host|network is unreachable|i\/o timeout|handshake timeout|Client\.Timeout/,
+      cause: ({ node, workingNodes }) =>
+        `${node} can't reach the registry or its proxy${workingNodes && `. The same version runs on ${workingNodes}`}`,
+      fixes: failure => [advise(`Check the registry, and the firewall of ${failure.node}`), pullByHand(failure)],
+    },
+  ],
+}
+
+/** A running task or a digest shows that the image exists. */
+function guessPullFailure(failure: Failure): string {
+  const { task, node, running, cluster } = failure
+  const access = `${node} can't reach the registry or has no login`
+  const holders = running.flatMap(({ image, nodeId }) =>
+    image === task.image ? [formatNodeName(nodeId, cluster)] : [],
+  )
+  if (holders.length > 0)
+    return `It runs on ${formatNames([...new Set(holders)])}, so usually it was never pushed, or ${access}`
+  if (task.image.includes('@')) return `It has a digest, so usually the registry has deleted it, or ${access}`
+  return `Usually the ${isOnlyTagNew(failure) ? 'tag' : 'name or tag'} is wrong, or ${access}`
+}
+
+/** Whether tasks run other tags of the repository, and nothing shows that this tag exists. */
+const isOnlyTagNew = (failure: Failure): boolean =>
+  isRepositoryInUse(failure) &&
+  !failure.task.image.includes('@') &&
+  failure.running.every(({ image }) => image !== failure.task.image)
+
+const isRepositoryInUse = ({ task, running }: Failure): boolean =>
+  running.some(({ image }) => repositoryOf(image) === repositoryOf(task.image))
+
+/** Registries give the same answer for a private repository and for one that does not exist. */
+function explainRefusal(failure: Failure): string {
+  const reason = isRepositoryInUse(failure) ? 'the repository was never pushed' : 'the name is wrong'
+  return `The registry refused the image to ${failure.node}: the login is missing or has expired, or ${reason}`
+}
+
+const pullByHand = ({ node, task }: Failure): Fix => runOnNode(node, 'pull it to see why', 'docker pull', task.image)
+
+/** Nodes receive the login of the user who updates the service, if the command sends it. Running tasks stay. */
+function sendLogin({ service }: Failure): readonly Fix[] {
+  if (service === null) return []
+  return [
+    {
+      instruction: 'If the registry needs a login, run docker login and send it with the service',
+      command: formatShellCommand(['docker', 'service', 'update', '--with-registry-auth'], [service.name]),
+    },
+  ]
+}

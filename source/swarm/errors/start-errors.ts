@@ -1,0 +1,156 @@
+import { raiseMemoryLimit } from './exit-errors.ts'
+import {
+  advise,
+  DISK_FULL,
+  type Failure,
+  type Fix,
+  readEngineLog,
+  runOnNode,
+  type Step,
+  updateService,
+} from './known-error.ts'
+
+/**
+ * The start of the container by containerd and its runtime. The words depend on their versions, not on Docker's. crun
+ * quotes with backticks.
+ * Source: opencontainers/runc libcontainer (process_linux.go, init_linux.go, configs/validate); containerd/containerd
+ * core/runtime/v2, cmd/containerd-shim-runc-v2; moby/moby daemon/oci_linux.go, daemon/apparmor_default.go
+ */
+export const START: Step = {
+  name: 'start',
+  marker: /OCI runtime \w+ failed|failed to (?:create|start) shim/,
+  errors: [
+    {
+      sentence: /unable to find (user|group) (.+): no matching entries/i,
+      cause: (failure, kind, name) => blameImage(failure, `The ${kind} ${name} does not exist in the image`),
+      fixes: (failure, kind) => correctImage(failure, `Use a numeric ID, or add the ${kind} to the image`),
+    },
+    {
+      sentence: /docker-default profile could not be loaded|unable to apply apparmor profile/,
+      cause: ({ node }) => `${node} can't load Docker's AppArmor profile`,
+      fixes: ({ node }) => [advise(`Install the package apparmor on ${node}, then restart its engine`)],
+    },
+    {
+      sentence: /dial unix \S*containerd\.sock: /,
+      cause: ({ node }) => `The engine on ${node} can't reach containerd`,
+      fixes: ({ node }) => [runOnNode(node, 'check containerd', 'systemctl status containerd')],
+    },
+  ],
+  details: [
+    {
+      sentence: /unable to retrieve OCI runtime error .*(?:fork\/exec (\S+): no such file|exec: "([^"]*)": executable)/,
+      cause: ({ node }, path, name) => `The runtime ${path || name} is missing on ${node}`,
+      fixes: ({ node }) => [advise(`Install it on ${node}, or correct default-runtime in daemon.json`)],
+    },
+    {
+      // The output of a hook can contain any of the sentences below.
+      sentence: /(?:error running|Running) (?:\w+ )?hook #\d/,
+      cause: ({ node, task }) =>
+        task.error.includes('nvidia-container-cli')
+          ? `NVIDIA's runtime on ${node} could not prepare the GPU`
+          : `A hook of the runtime on ${node} failed`,
+      fixes: ({ node, task }) => [
+        task.error.includes('version mismatch')
+          ? advise(`Drain ${node}, then reboot it to load the new driver`)
+          : advise('Follow the output of the hook, at the end of the error'),
+      ],
+    },
+    {
+      sentence:
+        /exec: "([^"]*)": (?:executable file not found|stat .*: no such file)|executable file `([^`]*)` not found/,
+      cause: (failure, runc, crun) => blameImage(failure, `The command ${runc || crun} is not in the container`),
+      fixes: failure => correctImage(failure, 'Correct the command or the image. A mount can hide the file'),
+    },
+    {
+      sentence:
+        /exec: "([^"]*)": (?:permission denied|is a directory)|: open executable: (?:Operation not permitted|Permission denied)/,
+      cause: (failure, command) => blameImage(failure, `${command || 'The command'} is not an executable file`),
+      fixes: failure =>
+        correctImage(failure, 'Correct the command, or run chmod +x on the file in the image or the mount'),
+    },
+    {
+      sentence: /chdir to cwd \("([^"]*)"\).*permission denied/,
+      cause: (_, folder) => `The user of the container may not enter the working directory ${folder}`,
+      fixes: () => [advise('Correct the permissions of the folder, or the user of the service')],
+    },
+    {
+      sentence: /open sysctl \S+ file: reopen fd \d+: permission denied/,
+      cause: ({ node, workingNodes }) =>
+        `runc on ${node} may not set a sysctl. Usually ${node} is an LXC container whose AppArmor profile is older than runc${workingNodes && `. The same version runs on ${workingNodes}`}`,
+      fixes: ({ node }) => [advise(`Update LXC, Incus or Proxmox on the host of ${node}, or move ${node} to a VM`)],
+    },
+    {
+      sentence: /sysctl ["`]([\w./-]+)["`] is not (?:in a separate kernel namespace|namespaced)/,
+      cause: (_, name) => `The sysctl ${name} belongs to the whole machine, and a container can't set it`,
+      fixes: (_, name) => [updateService('Set it on the nodes, and remove it from the service', '--sysctl-rm', name)],
+    },
+    {
+      sentence: /(?:error setting rlimit type \d+|setrlimit `\w+`): operation not permitted/i,
+      cause: ({ node }) => `A ulimit of the container is higher than ${node} allows`,
+      fixes: ({ node }) => [advise(`Lower the ulimit of the service, or raise the limit of containerd on ${node}`)],
+    },
+    {
+      sentence: /unable to apply caps: operation not permitted/,
+      cause: ({ node }) => `The runtime on ${node} lacks a capability that the container needs`,
+      fixes: ({ node }) => [advise(`Remove the capability from the service, or give it to ${node}`)],
+    },
+    {
+      sentence: /sethostname: invalid argument/i,
+      cause: () => 'The hostname of the container is longer than 64 characters',
+      fixes: () => [advise('Shorten it with --hostname')],
+    },
+    {
+      sentence: /container init was OOM-killed/,
+      isRuledOut: ({ task }) => task.limit.memoryBytes === 0,
+      cause: () => 'The memory limit is too low to start the container',
+      fixes: raiseMemoryLimit,
+    },
+    {
+      sentence: /error loading seccomp filter.*errno 524/,
+      cause: ({ node }) => `The kernel of ${node} refuses more seccomp filters, usually at its limit for BPF programs`,
+      fixes: ({ node }) => [advise(`On ${node}, raise net.core.bpf_jit_limit, or update the kernel`)],
+    },
+    {
+      sentence: /error setting cgroup config .*\/(\w+)\.[\w.]+: no such file or directory/,
+      cause: ({ node }, controller) => `The ${controller} cgroup is not available on ${node}`,
+      fixes: ({ node }) => [advise(`Enable it on ${node}, or remove the limit from the service`)],
+    },
+    {
+      sentence: /mkdir \/sys\/fs\/cgroup\S*: (?:no space left on device|cannot allocate memory)/,
+      cause: ({ node }) => `The kernel of ${node} can't create more cgroups. This is not about a disk`,
+      fixes: ({ node }) => [advise(`Drain ${node}, then reboot it`)],
+    },
+    {
+      sentence: /unable to create session key: disk quota exceeded/,
+      cause: ({ node }) => `The kernel of ${node} is at its limit for keys. This is not about a disk`,
+      fixes: ({ node }) => [advise(`On ${node}, raise kernel.keys.maxkeys and kernel.keys.root_maxkeys`)],
+    },
+    {
+      sentence: /fork\/exec \S+: resource temporarily unavailable/,
+      cause: ({ node }) => `${node} is at a limit for processes`,
+      fixes: ({ node }) => [advise(`On ${node}, find what starts them, or raise TasksMax and kernel.pid_max`)],
+    },
+    {
+      sentence: /: too many open files/,
+      cause: ({ node }) => `containerd on ${node} is at a limit for open files`,
+      fixes: ({ node }) => [
+        advise(`On ${node}, raise LimitNOFILE and fs.inotify.max_user_instances`),
+        readEngineLog(node),
+      ],
+    },
+    DISK_FULL,
+  ],
+}
+
+/** If the same version runs elsewhere, its settings are right, and the files on this node differ. */
+function blameImage({ node, workingNodes }: Failure, fault: string): string {
+  return workingNodes === ''
+    ? fault
+    : `${fault} on ${node}. The same version runs on ${workingNodes}, so ${node} has another build or other mounted files`
+}
+
+function correctImage({ node, task, workingNodes }: Failure, instruction: string): readonly Fix[] {
+  if (workingNodes === '') return [advise(instruction)]
+  const pull = task.image.includes('@') ? [] : [runOnNode(node, 'pull the image again', 'docker pull', task.image)]
+  return [...pull, advise(`Compare the mounted files on ${node} with those on ${workingNodes}`)]
+}

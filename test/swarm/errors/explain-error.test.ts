@@ -1,0 +1,184 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { describe, test } from 'node:test'
+import { hasFailedToStart } from '../../../source/swarm/cluster/task-end.ts'
+import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
+import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
+import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { type FailureFields, readingWithFailure } from './failed-task.ts'
+
+/**
+ * A model assembled these sentences from the source that each one names, with made-up values: moby 20.10.24 and 29.7.2,
+ * containerd 1.6.20 and 2.2.7, runc 1.0.3, 1.1.5 and 1.3.6. Words of Go, the kernel and plugins inside them are from
+ * memory. Only sentences whose source says "observed" are an engine's own output.
+ */
+const SENTENCES = JSON.parse(readFileSync(new URL('sentences.json', import.meta.url), 'utf8'))
+
+function explain(fields: FailureFields, networks: object[] | null = null) {
+  const cluster = clusterOf(readingWithFailure(fields))
+  const task = cluster.snapshot.tasks.find(({ error }) => error !== '')
+  const { step, cause, fixes } = explainError(task, cluster, networks && readNetworkList(networks))
+  const lines = fixes.map(({ instruction, command, flags }) => `${instruction}: ${command ?? flags?.join(' ') ?? ''}`)
+  return { task, step, cause, fixes: lines.join('\n') }
+}
+
+const START = 'starting container failed: '
+const RUNC = `${START}failed to create shim task: OCI runtime create failed: runc create failed: `
+const HOST_PORT = { ports: [{ PublishedPort: 80, PublishMode: 'host' }] }
+
+describe('the sentences of engines', () => {
+  const service = { ...HOST_PORT, constraints: ['node.role==worker'] }
+  for (const { versions, state, error, step, cause } of SENTENCES) {
+    test(`${versions}: ${error.slice(-90)}`, () => {
+      const found = explain({ error, state, service, limits: { NanoCPUs: 4e9, MemoryBytes: 2 ** 28 } })
+      assert.deepEqual([found.step, found.cause], [step, cause])
+      assert.ok(found.fixes !== '' || step === 'run')
+      if (step !== 'pull') assert.doesNotMatch(`${found.cause} ${found.fixes}`, /registry/)
+      if (step !== 'run' && step !== 'placement') assert.ok(hasFailedToStart(found.task))
+    })
+  }
+
+  test('cover each row of the table', () => {
+    const rows = STEPS.flatMap(({ errors, details = [] }) => [...errors, ...details])
+    const unused = rows.filter(({ sentence }) => !SENTENCES.some(({ error }) => sentence.test(error)))
+    assert.deepEqual(unused, [])
+  })
+})
+
+describe('the step decides', () => {
+  const REFUSED = 'dial tcp 192.0.2.7:443: connect: connection refused'
+  const CASES = [
+    [`${START}failed to initialize logging driver: ${REFUSED}`, 'log driver', /collector/],
+    [`Get "https://registry.example.com/v2/": ${REFUSED}`, 'pull', /registry/],
+    [`${START}error while mounting volume '/v': Post "http://plugin/v2/x": ${REFUSED}`, 'mount', /^$/],
+    [
+      `${START}failed to initialize logging driver: Post "https://logs/v2/": x509: certificate has expired`,
+      'log driver',
+      /^$/,
+    ],
+    [`${RUNC}error mounting "/srv" to rootfs at "/srv": permission denied`, 'mount', /^$/],
+    [`${START}failed to set up container networking: bind: too many open files`, 'network', /^$/],
+    ['task: non-zero exit (1): Pool overlaps with other one on this address space', 'run', /^$/],
+    [REFUSED, null, /^$/],
+    ['unauthorized: authentication required', null, /^$/],
+    ['some text that no engine had before, about a network, a volume and a registry timeout', null, /^$/],
+  ] as const
+  for (const [error, step, cause] of CASES) {
+    test(error, () => {
+      assert.equal(explain({ error }).step, step)
+      assert.match(explain({ error }).cause, cause)
+    })
+  }
+
+  test('an unknown error of a container that never ran sends you to the log of the engine', () => {
+    assert.match(explain({ error: `${START}something new` }).fixes, /^On w1, read the log of the engine: journalctl/)
+    assert.equal(explain({ error: 'task: non-zero exit (1)' }).fixes, '')
+  })
+})
+
+describe('a fact wins over a word', () => {
+  const missing = { error: 'No such image: shop/api:2' }
+
+  test('a task with a container has its image', () => {
+    assert.equal(explain({ error: `${START}pull access denied for shop/api` }).cause, '')
+  })
+
+  test('an image that runs elsewhere has no wrong tag', () => {
+    const { cause, fixes } = explain({ ...missing, running: [{ node: 'm1' }] })
+    assert.match(cause, /It runs on m1, so usually it was never pushed/)
+    assert.doesNotMatch(`${cause} ${fixes}`, /\btag\b/)
+  })
+
+  test('a repository that is in use has no wrong name', () => {
+    const running = [{ node: 'm1', image: 'shop/api:1' }]
+    assert.match(explain({ ...missing, running }).cause, /Usually the tag is wrong/)
+    assert.match(explain({ ...missing, running }).fixes, /Correct the tag/)
+    assert.match(explain({ ...missing, running: [{ node: 'm1', image: 'shop/old:1' }] }).cause, /name or tag is wrong/)
+    const refused = { error: 'pull access denied for shop/api', image: 'shop/api:2' }
+    assert.doesNotMatch(explain({ ...refused, running }).cause, /name is wrong/)
+  })
+
+  test('a command that runs elsewhere is not wrong', () => {
+    const error = `${RUNC}exec: "/entry.sh": permission denied: unknown`
+    const { cause, fixes } = explain({ error, running: [{ node: 'm1' }] })
+    assert.match(cause, /runs on m1, so w1 has another build or other mounted files$/)
+    assert.match(fixes, /^On w1, pull the image again/)
+    for (const running of [[{ node: 'm1', image: 'shop/api:0' }], [{ node: 'w1' }, { node: 'm1' }]])
+      assert.equal(explain({ error, running }).cause, '/entry.sh is not an executable file')
+  })
+
+  test('a service without a host port has no port that is taken', () => {
+    const error = `${START}driver failed programming external connectivity: listen tcp4 0.0.0.0:80: bind: address already in use`
+    assert.equal(explain({ error, service: HOST_PORT }).cause, 'A program on w1 listens on port 80')
+    assert.equal(explain({ error, service: { ports: [{ PublishedPort: 80 }] } }).cause, '')
+  })
+
+  test('a CPU limit that fits is not too high', () => {
+    const error = 'Range of CPUs is from 0.01 to 2.00, as there are only 2 CPUs available'
+    assert.equal(explain({ error, limits: { NanoCPUs: 2e9 } }).cause, '')
+    assert.equal(explain({ error, limits: { NanoCPUs: 2.01e9 } }).fixes, 'Lower the limit: --limit-cpu 2')
+  })
+
+  test('only a task with a memory limit can exceed it', () => {
+    const error = 'task: non-zero exit (137)'
+    assert.match(explain({ error }).cause, /^It has no memory limit/)
+    assert.doesNotMatch(explain({ error }).fixes, /--limit-memory/)
+    assert.equal(explain({ error: `${RUNC}container init was OOM-killed` }).cause, '')
+  })
+
+  test('a memory limit is doubled only if the node has that much', () => {
+    const fixesAt = (MemoryBytes: number) =>
+      explain({ error: 'task: non-zero exit (137)', limits: { MemoryBytes } }).fixes
+    assert.match(fixesAt(2 ** 31), /^Raise the limit: --limit-memory 4096M\n/)
+    assert.match(fixesAt(2 ** 31 + 2 ** 20), /^Make the program use less memory, .* w1 has 4 GiB/)
+  })
+
+  test('a service without constraints was not evicted by one', () => {
+    assert.match(
+      explain({ error: 'assigned node no longer meets constraints' }).cause,
+      /^w1 no longer has the resources/,
+    )
+  })
+
+  const overlay = {
+    Id: 'n1',
+    Name: 'back',
+    Scope: 'swarm',
+    Driver: 'overlay',
+    IPAM: { Config: [{ Subnet: '10.0.4.0/24' }] },
+  }
+  const service = { networks: ['n1'] }
+
+  test('a network with free addresses is not full', () => {
+    const causeWith = (Status?: object) =>
+      explain({ error: 'node is missing network attachments, ip addresses may be exhausted', service }, [
+        { ...overlay, Status },
+      ]).cause
+    const free = (DynamicIPsAvailable: number) => ({ IPAM: { Subnets: { '10.0.4.0/24': { DynamicIPsAvailable } } } })
+    assert.equal(causeWith(free(1)), '')
+    assert.match(causeWith(free(0)), /Usually the network is full/)
+    assert.match(causeWith(), /Usually the network is full/)
+  })
+
+  test("the local networks of one engine say nothing about another node's", () => {
+    const local = (Subnet: string) => ({ Id: Subnet, Name: 'lan', Scope: 'local', IPAM: { Config: [{ Subnet }] } })
+    const causeOn = (node: string, subnet: string) =>
+      explain({ error: 'Pool overlaps with other one on this address space', node, service }, [overlay, local(subnet)])
+        .cause
+    assert.equal(causeOn('m1', '10.0.0.0/16'), 'The subnet 10.0.4.0/24 of back overlaps the local network lan on m1')
+    assert.equal(causeOn('m1', '10.0.5.0/24'), 'The subnet 10.0.4.0/24 of back overlaps another network on m1')
+    assert.equal(causeOn('w1', '10.0.0.0/16'), 'The subnet 10.0.4.0/24 of back overlaps another network on w1')
+  })
+})
+
+test('words of an error are quoted in commands', () => {
+  const { fixes } = explain({ error: `${START}error while creating mount source path '/a; reboot $(id)': file exists` })
+  assert.equal(fixes, "On w1, check the file system: findmnt --target '/a; reboot $(id)'")
+})
+
+test('the password of a share is masked in the error of its mount', () => {
+  const errorWith = (options: string) =>
+    explain({ error: `failed to mount local volume: mount //nas/a:/v, data: ${options}: permission denied` }).task.error
+  assert.match(errorWith('user=app,password=a: b,,c,vers=3.0'), /,password=•••,vers=3.0: permission denied$/)
+  assert.match(errorWith('pass=hunter2'), / pass=•••: permission denied$/)
+})

@@ -1,0 +1,36 @@
+import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import type { ApiTask } from '../../../source/swarm/api/task.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND } from '../../helpers/api-builders.ts'
+
+export type FailureFields = {
+  readonly error: string
+  readonly state?: string
+  readonly node?: string
+  readonly image?: string
+  readonly limits?: object
+  readonly service?: Partial<Parameters<typeof apiService>[0]>
+  /** Further slots of the service, which run. */
+  readonly running?: readonly { readonly node: string; readonly image?: string }[]
+}
+
+/** A reading in which the first slot of `api` has failed three times with this error, and waits for its next attempt. */
+export function readingWithFailure(fields: FailureFields): Pick<ApiReading, 'nodes' | 'services' | 'tasks'> {
+  const { error, node = 'w1', limits = {}, running = [] } = fields
+  const { image = /^No such image: (.*)/.exec(error)?.[1] ?? 'registry.example.com/shop/api:1.4' } = fields
+  const { state = /^(?:starting container|task: )/.test(error) ? 'failed' : 'rejected' } = fields
+  const exitCode = Number(/exit \((\d+)/.exec(error)?.[1] ?? (/no such file/i.test(error) ? 127 : 128))
+  const base = { service: 'api', slot: 1, node, image }
+  const withLimits = (task: ApiTask): ApiTask => ({ ...task, Spec: { ...task.Spec, Resources: { Limits: limits } } })
+  const failed = [4, 14, 24].map(seconds =>
+    apiTask({ ...base, state, error, createdAgoMs: seconds * SECOND, ...(state === 'failed' && { exitCode }) }),
+  )
+  return {
+    nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })],
+    services: [apiService({ name: 'api', image, replicas: 1 + running.length, ...fields.service })],
+    tasks: [
+      ...failed.map(withLimits),
+      apiTask({ ...base, state: 'ready', desired: 'ready', createdAgoMs: 3 * SECOND }),
+      ...running.map((other, index) => apiTask({ ...base, slot: index + 2, ...other })),
+    ],
+  }
+}
