@@ -44,6 +44,8 @@ export const LIMITS = {
     lists: 30 * SECOND,
     /** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
     planIds: SECOND,
+    /** The reading waits for them. After this time it goes on without them. */
+    clusterVolumes: 2 * SECOND,
     /** Longer than the engine's own limits for a registry that does not answer. */
     registry: 90 * SECOND,
     /** ssh gives up after 30 s without a connection, and reports the reason. */

@@ -11,6 +11,7 @@ import type { EngineClient } from './client.ts'
 import { type Engine, type EngineResult, failedResult, okResult } from './engine.ts'
 import { HangingCallDetector } from './hanging-calls.ts'
 import { ListParser } from './list-parser.ts'
+import { ClusterVolumeReader } from './read-cluster-volumes.ts'
 import { TaskReader } from './read-tasks.ts'
 import { requestList, requestObject } from './request.ts'
 
@@ -29,6 +30,7 @@ export function createSwarmReader(
     nodes: new ListParser(),
     services: new ListParser(),
     tasks: new TaskReader(client),
+    clusterVolumes: new ClusterVolumeReader(client, clock),
     hanging: new HangingCallDetector(clock, isOneByOne),
   }
   return async (signal, onProgress, serviceIds = null, onEarlyReading) => {
@@ -58,6 +60,7 @@ type ReaderState = {
   readonly nodes: ListParser<ApiNode>
   readonly services: ListParser<ApiService>
   readonly tasks: TaskReader
+  readonly clusterVolumes: ClusterVolumeReader
   readonly hanging: HangingCallDetector
 }
 
@@ -139,12 +142,14 @@ async function readSwarm(
   const isOtherSwarm = options.serviceIds !== null && getClusterId(info.value) !== state.clusterId
   const tasks = isOtherSwarm ? await state.tasks.read(null, { ...get, onProgress: options.onProgress }) : someTasks
   if (!tasks.ok) return failedResult(addNodeDetails(tasks.problem, info.value))
+  const clusterVolumes = await state.clusterVolumes.read(services.value, signal)
   return okResult({
     info: addSystemTime(info.value, options.clock),
     version: version.value,
     nodes: nodes.value,
     services: services.value,
     tasks: tasks.value,
+    ...(clusterVolumes !== null && { clusterVolumes }),
   })
 }
 

@@ -4,6 +4,7 @@ import type { Node, NodeDescription, NodePlugin } from '../simulator/state/objec
 import type { Raft } from '../simulator/state/swarm.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiGenericResource, ApiNode } from '../swarm/api/node.ts'
+import { readTopologies } from '../swarm/snapshot/node.ts'
 import { asCount, asLabels, asList, asObject, asOneOf, asText } from '../swarm/snapshot/read-field.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
@@ -107,7 +108,6 @@ function readNode(apiNode: ApiNode, clock: ReadingClock): Node {
   }
 }
 
-/** An engine without a list of plugins has the built-in ones. */
 function readDescription(apiDescription: ApiNode['Description']): NodeDescription {
   const { Hostname, Platform, Resources, Engine } = asObject(apiDescription)
   const { NanoCPUs, MemoryBytes, GenericResources } = asObject(Resources)
@@ -116,6 +116,7 @@ function readDescription(apiDescription: ApiNode['Description']): NodeDescriptio
     (plugin): NodePlugin => ({ Type: asText(asObject(plugin).Type), Name: asText(asObject(plugin).Name) }),
   )
   const generic = asList(GenericResources).filter(isGenericResource)
+  const topologies = readTopologies(asObject(apiDescription))
   return {
     hostname: asText(Hostname),
     os: asText(asObject(Platform).OS),
@@ -124,8 +125,9 @@ function readDescription(apiDescription: ApiNode['Description']): NodeDescriptio
     memoryBytes: asCount(MemoryBytes),
     engineVersion: asText(EngineVersion),
     engineLabels: asLabels(Labels),
-    ...(plugins.length > 0 && { plugins }),
+    plugins,
     ...(generic.length > 0 && { genericResources: generic }),
+    ...(topologies.length > 0 && { topologies }),
   }
 }
 

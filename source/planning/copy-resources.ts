@@ -1,13 +1,15 @@
 import { isId, newRecord } from '../basics/objects.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../simulator/state/new-swarm.ts'
-import type { ClusterVolume, Network, Pool, Secret, Service } from '../simulator/state/objects.ts'
+import type { Network, Pool, Secret, Service, StoredVolume } from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
+import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiNetwork } from '../swarm/api/network.ts'
 import type { ApiSecret } from '../swarm/api/secret.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTask } from '../swarm/api/task.ts'
 import { NOT_RECORDED } from '../swarm/masking/masking.ts'
 import { asCount, asLabels, asList, asObject, asText } from '../swarm/snapshot/read-field.ts'
+import { readClusterVolume } from '../swarm/snapshot/volume.ts'
 import type { ExistingIds, ReadingClock } from './initial-swarm.ts'
 
 /** Returns the networks of the swarm by ID, without the local networks of the engine. */
@@ -70,11 +72,20 @@ export function copySecrets(apiSecrets: readonly ApiSecret[], clock: ReadingCloc
   return secrets
 }
 
-type ReferencedObjects = Pick<Swarm, 'networks' | 'secrets' | 'configs' | 'volumes'>
+export function copyClusterVolumes({ clusterVolumes }: ApiReading): Pick<Swarm, 'volumes' | 'hasUnknownVolumes'> {
+  const volumes = newRecord<StoredVolume>()
+  if (clusterVolumes === undefined) return { volumes, hasUnknownVolumes: true }
+  for (const volume of clusterVolumes.map(readClusterVolume)) {
+    if (isId(volume.id)) volumes[volume.id] = { ...NEW_OBJECT, ...volume }
+  }
+  return { volumes }
+}
+
+type ReferencedObjects = Pick<Swarm, 'networks' | 'secrets' | 'configs'>
 
 /**
  * Creates the objects that services refer to, since a reading does not contain them. Removed objects are left out. The
- * networks never run out of addresses, and cluster volumes are available on every node.
+ * networks never run out of addresses.
  */
 export function copyReferencedObjects(
   services: Readonly<Record<string, Service>>,
@@ -87,11 +98,10 @@ export function copyReferencedObjects(
     networks: newRecord(),
     secrets: newRecord(),
     configs: newRecord(),
-    volumes: newRecord(),
   }
   for (const { spec, previous } of Object.values(services)) {
     for (const { TaskTemplate } of previous === null ? [spec] : [spec, previous.spec]) {
-      const { Secrets, Configs, Mounts } = TaskTemplate?.ContainerSpec ?? {}
+      const { Secrets, Configs } = TaskTemplate?.ContainerSpec ?? {}
       for (const { Target = '' } of TaskTemplate?.Networks ?? []) {
         if (!removed.has(Target)) objects.networks[Target] = newNetwork(Target, drivers.get(Target) ?? '')
       }
@@ -99,9 +109,6 @@ export function copyReferencedObjects(
         if (!removed.has(SecretID)) objects.secrets[SecretID] = newSecret(SecretID, SecretName)
       for (const { ConfigID = '', ConfigName = '' } of Configs ?? [])
         if (!removed.has(ConfigID)) objects.configs[ConfigID] = newSecret(ConfigID, ConfigName)
-      for (const { Type, Source = '' } of Mounts ?? []) {
-        if (Type === 'cluster') objects.volumes[Source] = newVolume(Source)
-      }
     }
   }
   return objects
@@ -198,9 +205,4 @@ function newNetwork(id: string, driver: string): Network {
 
 function newSecret(id: string, name: string): Secret {
   return { ...NEW_OBJECT, id, name, labels: {}, data: '', driver: null, templating: null }
-}
-
-function newVolume(source: string): ClusterVolume {
-  const group = source.startsWith('group:') ? source.slice('group:'.length) : ''
-  return { ...NEW_OBJECT, id: source, name: group === '' ? source : '', group }
 }

@@ -19,7 +19,7 @@ import { machineOfNode, newWorld, type World } from '../simulator/state/world.ts
 import type { ApiReading } from '../swarm/api/info.ts'
 import { asCount, asObject } from '../swarm/snapshot/read-field.ts'
 import { copyNodes, type NameMachine, nameAsHost, SWARM_KEY } from './copy-nodes.ts'
-import { copyReferencedObjects } from './copy-resources.ts'
+import { copyClusterVolumes, copyReferencedObjects } from './copy-resources.ts'
 import { copyServices } from './copy-services.ts'
 import { copyTasks } from './copy-tasks.ts'
 import { estimateBehaviours } from './estimate-behaviours.ts'
@@ -78,6 +78,7 @@ export function copyWorld(
   const swarm: Swarm = {
     ...newSwarm(random, SWARM_KEY, 0, clock.epochMs),
     ...copyReferencedObjects(services, reading.tasks, existingIds),
+    ...copyClusterVolumes(reading),
     commitIndex: indexAbove([copiedNodes.nodes, services, tasks]),
     nodes: copiedNodes.nodes,
     services,

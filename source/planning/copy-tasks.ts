@@ -38,6 +38,10 @@ function readTask(apiTask: ApiTask, service: Service, origin: TaskOrigin, clock:
   const { spec, specVersion, serviceSpec } = origin
   const createdAt = clock.at(apiTask.CreatedAt)
   const genericResources = asList(apiTask.GenericResources)
+  const volumes = asList(apiTask.Volumes).map(element => {
+    const { ID, Source, Target } = asObject(element)
+    return { id: asText(ID), source: asText(Source), target: asText(Target) }
+  })
   return {
     id: apiTask.ID,
     version: asCount(asObject(apiTask.Version).Index),
@@ -56,6 +60,7 @@ function readTask(apiTask: ApiTask, service: Service, origin: TaskOrigin, clock:
     desiredState: readDesiredState(apiTask.DesiredState),
     status: readStatus(apiTask, clock),
     ...(genericResources.length > 0 && { assignedGenericResources: genericResources }),
+    ...(volumes.length > 0 && { volumes }),
     jobIteration: isJob(service) ? asCount(asObject(apiTask.JobIteration).Index) : null,
     appliedAt: null,
   }

@@ -1,3 +1,4 @@
+import { renderClusterVolumes } from '../simulator/engine-api/volumes.ts'
 import { createSimulator } from '../simulator/simulator.ts'
 import { machineOfNode } from '../simulator/state/world.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
@@ -22,7 +23,8 @@ export function readCluster({ world, swarm }: SwarmCopy, serviceId?: string): Cl
   const filter =
     serviceId === undefined ? '' : `?filters=${encodeURIComponent(JSON.stringify({ service: [serviceId] }))}`
   const lists = { nodes: list('/nodes'), services: list('/services'), tasks: list(`/tasks${filter}`) }
-  return buildCluster(readSnapshot({ info: {}, version: {}, ...lists } satisfies ApiReading))
+  const volumes = swarm.hasUnknownVolumes ? {} : { clusterVolumes: renderClusterVolumes(world, swarm) }
+  return buildCluster(readSnapshot({ info: {}, version: {}, ...lists, ...volumes } satisfies ApiReading))
 }
 
 /**

@@ -11,10 +11,12 @@ import { planOperations } from './plan-operations.ts'
 
 export type ReadingList = 'nodes' | 'services' | 'tasks'
 
+type ReadingHeader = Omit<ApiReading, ReadingList>
+
 /** A message to the worker: first a reading in parts, then the operations or the command to simulate on it. */
 export type PlanWorkerMessage =
   /** Starts a new reading. */
-  | { readonly kind: 'begin'; readonly info: ApiReading['info']; readonly version: ApiReading['version'] }
+  | ({ readonly kind: 'begin' } & ReadingHeader)
   | { readonly kind: 'add'; readonly list: ReadingList; readonly items: readonly object[] }
   | {
       readonly kind: 'request-plan'
@@ -37,15 +39,17 @@ type ReadingLists = { [List in ReadingList]: ApiReading[List][number][] }
 export function createPlanMessageHandler(
   answer: (answer: PlanWorkerAnswer | CopyWorkerAnswer) => void,
 ): (message: PlanWorkerMessage) => void {
-  let header: Pick<ApiReading, 'info' | 'version'> = { info: {}, version: {} }
+  let header: ReadingHeader = { info: {}, version: {} }
   let lists: ReadingLists = { nodes: [], services: [], tasks: [] }
   let copy: CommandCopy | null = null
   return message => {
     switch (message.kind) {
-      case 'begin':
-        header = { info: message.info, version: message.version }
+      case 'begin': {
+        const { kind: _, ...rest } = message
+        header = rest
         lists = { nodes: [], services: [], tasks: [] }
         return
+      }
       case 'add':
         ;(lists[message.list] as object[]).push(...message.items)
         return

@@ -28,6 +28,7 @@ import {
 
 const version = fieldsOf({ Index: recordNumber })
 const texts = listOf(recordText)
+const topology = fieldsOf({ Segments: recordSettings })
 
 const cluster = fieldsOf({
   ID: recordText,
@@ -112,6 +113,7 @@ const node = fieldsOf({
       Plugins: listOf(fieldsOf({ Type: recordText, Name: recordText })),
     }),
     TLSInfo: fieldsOf({ CertIssuerSubject: recordText }),
+    CSIInfo: listOf(fieldsOf({ PluginName: recordText, AccessibleTopology: topology })),
   }),
   Status: fieldsOf({ State: recordText, Message: recordText, Addr: recordText }),
   ManagerStatus: fieldsOf({ Leader: recordFlag, Reachability: recordText, Addr: recordText }),
@@ -161,6 +163,7 @@ const task = fieldsOf({
   NetworksAttachments: listOf(
     fieldsOf({ Network: fieldsOf({ ID: recordText, DriverState: fieldsOf({ Name: recordText }) }), Addresses: texts }),
   ),
+  Volumes: listOf(fieldsOf({ ID: recordText, Source: recordText, Target: recordText })),
 })
 
 const network = fieldsOf({
@@ -193,6 +196,15 @@ const volume = fieldsOf({
   Scope: recordText,
   Options: recordSettings,
   Labels: recordSettings,
+  ClusterVolume: fieldsOf({
+    ID: recordText,
+    Spec: fieldsOf({
+      Group: recordText,
+      AccessMode: fieldsOf({ Scope: recordText, Sharing: recordText }),
+      Availability: recordText,
+    }),
+    Info: fieldsOf({ VolumeID: recordHiddenText, AccessibleTopology: listOf(topology) }),
+  }),
 })
 
 /** A secret or a config. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { scheduleTasks } from '../../source/simulator/scheduler/scheduler.ts'
 import { tasksOfNode, tasksOfService, transact } from '../../source/simulator/state/store.ts'
+import { clusterVolume } from '../helpers/placement-builders.ts'
 import { type ServiceOptions, type Stage, stage } from './harness.ts'
 
 const MB = 1e6
@@ -379,7 +380,9 @@ function addFailingReplicas(swarm: Stage, times: number, specVersion: number): r
 
 function addVolume({ simulator, swarm, api }: Stage): string {
   const id = 'volume'.padEnd(25, '0')
-  transact(simulator.world, swarm, transaction => transaction.create('volume', { id, name: 'disk1', group: 'disks' }))
+  transact(simulator.world, swarm, transaction =>
+    transaction.create('volume', clusterVolume('disk1', { id, group: 'disks' })),
+  )
   api.nodes()
   return id
 }

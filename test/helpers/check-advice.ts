@@ -24,6 +24,12 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
   [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],
   [/^(?:journalctl|docker network (?:ls|inspect))\b/, 'only shows something'],
   [/^docker service update --limit-memory \d+M \S+$/, 'replaces tasks that are killed at the old limit'],
+  [/^docker plugin (?:ls|install \S+)$/, 'changes no service'],
+  [/^docker volume update --availability active \S+$/, 'tasks that run keep running'],
+  [
+    /^docker service update --(?:reserve-cpu|reserve-memory|generic-resource-rm|log-driver|constraint-rm) .+$/,
+    'lets a pending task start; its instruction warns of local data',
+  ],
   [/^docker system df$/, 'only shows something'],
   [/^docker pull \S+$/, 'changes no service'],
   [/^docker service update --with-registry-auth \S+$/, 'tasks that run keep running'],

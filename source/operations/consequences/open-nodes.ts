@@ -1,11 +1,20 @@
+import { sum } from '../../basics/amounts.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
-import { holdsResources, isLive } from '../../swarm/rules/task-states.ts'
+import type { CheckedNode } from '../../swarm/cluster/placement.ts'
+import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import {
+  acceptsNewTasks,
+  countAllowedReplicas,
+  countFittingTasks,
+  type PlacementObstacle,
+  preparePipeline,
+  type SchedulerView,
+} from '../../swarm/rules/scheduler-filters.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 
 /** The nodes that take new tasks. Whether a certain task fits is not checked. */
 export const findOpenNodes = ({ nodes }: Cluster): readonly ClusterNode[] =>
-  nodes.filter(({ node }) => node.state === 'ready' && node.availability === 'active')
+  nodes.filter(({ node }) => acceptsNewTasks(node.state, node.availability))
 
 export const findOtherOpenNodes = ({ node }: ClusterNode, cluster: Cluster): readonly ClusterNode[] =>
   findOpenNodes(cluster).filter(({ node: { id } }) => id !== node.id)
@@ -19,40 +28,52 @@ export function checkOtherNodes(
   closed: ReadonlySet<string>,
   cluster: Cluster,
 ): 'open' | 'perhaps' | 'none' {
+  const { findObstacle } = preparePipeline(readTaskNeeds(service, null, cluster), viewAfterLeaving(closed, cluster))
   let places: 'perhaps' | 'none' = 'none'
   for (const entry of cluster.nodes) {
     if (closed.has(entry.node.id)) continue
-    const obstacle = findPlacementObstacle(entry, service, null, cluster)
+    const obstacle = findObstacle(entry)
     if (obstacle === null) return 'open'
-    if (TEMPORARY_OBSTACLES.has(obstacle.kind)) places = 'perhaps'
+    if (isTemporary(obstacle)) places = 'perhaps'
   }
   return places
 }
 
-const TEMPORARY_OBSTACLES: ReadonlySet<string> = new Set(['cpu', 'memory', 'port', 'max-replicas'])
+function isTemporary(obstacle: PlacementObstacle): boolean {
+  if (obstacle.kind === 'generic') return obstacle.wanted <= obstacle.total
+  if (obstacle.kind === 'volume') return obstacle.refused.some(({ problem }) => problem.kind === 'in-use')
+  return ['cpu', 'memory', 'port', 'max-replicas'].includes(obstacle.kind)
+}
+
+/** `room`: the number of tasks that fit on all of `nodes` together. Infinity if nothing limits the number. */
+type RoomElsewhere = { readonly nodes: readonly CheckedNode[]; readonly room: number }
 
 /**
- * Counts how many more tasks of a service fit on these nodes, each of which has room for one at least. Infinity if
- * nothing limits the number. Only the reservations, the limit per node and the host ports of this service count.
- * Source: moby/swarmkit manager/scheduler/filter.go
+ * Checks the other nodes for the tasks of a service that leave one node. With `start-first`, the old tasks keep their
+ * cluster volumes while the new ones are placed. The needs of other services that move at the same time do not count.
  */
-export function countRoom(service: Service, nodes: readonly ClusterNode[]): number {
-  return nodes.reduce((sum, node) => sum + countRoomOn(node, service), 0)
+export function findRoomElsewhere(
+  service: Service,
+  from: ClusterNode,
+  order: 'stop-first' | 'start-first',
+  cluster: Cluster,
+): RoomElsewhere {
+  const needs = readTaskNeeds(service, null, cluster)
+  const view = order === 'stop-first' ? viewAfterLeaving(new Set([from.node.id]), cluster) : viewCluster(cluster)
+  const { findObstacle } = preparePipeline(needs, view)
+  const nodes = cluster.nodes
+    .filter(({ node }) => node.id !== from.node.id)
+    .map(node => ({ node, obstacle: findObstacle(node) }))
+  const countRoom = (node: ClusterNode): number =>
+    Math.min(
+      countFittingTasks(needs, view, node),
+      countAllowedReplicas(needs.maxReplicas, view.countActiveTasks(node, service.id)),
+    )
+  return { nodes, room: sum(nodes.map(({ node, obstacle }) => (obstacle === null ? countRoom(node) : 0))) }
 }
 
-function countRoomOn({ node, reserved, tasks }: ClusterNode, service: Service): number {
-  const { reservation, maxReplicasPerNode, ports, id } = service
-  const own = tasks.filter(
-    ({ serviceId, state, desired }) => serviceId === id && holdsResources(state) && isLive(desired),
-  )
-  return Math.min(
-    countFitting(node.capacity.nanoCpus - reserved.nanoCpus, reservation.nanoCpus),
-    countFitting(node.capacity.memoryBytes - reserved.memoryBytes, reservation.memoryBytes),
-    maxReplicasPerNode === 0 ? Number.POSITIVE_INFINITY : maxReplicasPerNode - own.length,
-    ports.some(({ mode, published }) => mode === 'host' && published > 0) ? 1 : Number.POSITIVE_INFINITY,
-  )
+/** The swarm after the tasks on these nodes have released their cluster volumes. */
+function viewAfterLeaving(nodeIds: ReadonlySet<string>, cluster: Cluster): SchedulerView<ClusterNode> {
+  const view = viewCluster(cluster)
+  return { ...view, listVolumeUsers: id => view.listVolumeUsers(id).filter(({ nodeId }) => !nodeIds.has(nodeId)) }
 }
-
-/** Counts how many reservations of this size fit into the free resources. */
-export const countFitting = (free: number, reservation: number): number =>
-  reservation <= 0 ? Number.POSITIVE_INFINITY : Math.max(0, Math.floor(free / reservation))

@@ -2,9 +2,8 @@ import { memoizeLast } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { findPlacementObstacles } from '../../swarm/cluster/placement.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { countRoom, findOtherOpenNodes } from '../consequences/open-nodes.ts'
+import { findOtherOpenNodes, findRoomElsewhere } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceNow, toleranceWithoutHosts } from '../consequences/tolerance.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
@@ -103,12 +102,9 @@ function checkRoom(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan'])
   const { moving } = tasksOnNode(entry, cluster)
   if (moving.length === 0) return check('good', 'No tasks have to move')
   if (findOtherOpenNodes(entry, cluster).length === 0) return check('bad', 'No other node is ready and active')
-  const crowded = [...Map.groupBy(moving, ({ service }) => service)].filter(([{ service }, tasks]) => {
-    const open = findPlacementObstacles(service, null, cluster).flatMap(({ node, obstacle }) =>
-      obstacle === null && node.node.id !== entry.node.id ? [node] : [],
-    )
-    return countRoom(service, open) < tasks.length
-  })
+  const crowded = [...Map.groupBy(moving, ({ service }) => service)].filter(
+    ([{ service }, tasks]) => findRoomElsewhere(service, entry, 'stop-first', cluster).room < tasks.length,
+  )
   return crowded.length === 0
     ? check('good', `Other nodes have room for ${formatCount(moving.length, 'task')}`)
     : check(

@@ -2,10 +2,10 @@ import { memoizePair } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { findPlacementObstacles, formatPlacementObstacle } from '../../swarm/cluster/placement.ts'
 import { type Consequence, info, warning } from '../consequences/consequence.ts'
-import { countRoom } from '../consequences/open-nodes.ts'
+import { findRoomElsewhere } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { explainDrain } from '../drain.ts'
 import { explainForceUpdate } from '../force-update.ts'
@@ -183,18 +183,17 @@ function findUpdateObstacle({ service, slots }: ClusterService): string | null {
  * do. An update without room never ends.
  * Source: moby/swarmkit manager/orchestrator/update/updater.go, without a time limit.
  */
-function findLackOfRoom(entry: ClusterService, tasks: number, { node }: ClusterNode, cluster: Cluster): string | null {
+function findLackOfRoom(entry: ClusterService, tasks: number, node: ClusterNode, cluster: Cluster): string | null {
   const { service, desired } = entry
-  const others = findPlacementObstacles(service, null, cluster).filter(other => other.node.node.id !== node.id)
-  const open = others.flatMap(({ node: other, obstacle }) => (obstacle === null ? [other] : []))
-  const needed = tasks + (service.settings.updateConfig.order === 'start-first' && desired > tasks ? 1 : 0)
-  const room = countRoom(service, open)
+  const { order } = service.settings.updateConfig
+  const { nodes: others, room } = findRoomElsewhere(service, node, order, cluster)
+  const needed = tasks + (order === 'start-first' && desired > tasks ? 1 : 0)
   if (room >= needed) return null
   const closed = others.flatMap(({ node: other, obstacle }) =>
     obstacle === null ? [] : [`${other.name} ${formatPlacementObstacle(obstacle)}`],
   )
   const why = closed.length === 0 ? '' : ` (${formatNames(closed)})`
-  return open.length === 0
+  return closed.length === others.length
     ? `no other node can run it${why}`
     : `it needs room for ${formatCount(needed, 'task')}, but other nodes only have room for ${room}${why}`
 }

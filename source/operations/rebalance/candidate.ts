@@ -153,9 +153,6 @@ function explainUpdate(update: ServiceUpdate | null): string | null {
 }
 
 function explainUnlessChosen(service: Service): string | null {
-  if (service.settings.genericReservations.length > 0) {
-    return `reserves ${formatNames(service.settings.genericReservations.map(({ kind }) => kind))}, which swarmtop can't count`
-  }
   if (service.mode.kind !== 'replicated' || service.mode.replicas > 1) return null
   return service.settings.updateConfig.order === 'start-first' ? 'one task' : 'one task: short outage'
 }

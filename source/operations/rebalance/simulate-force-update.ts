@@ -1,3 +1,4 @@
+import { countAllowedReplicas } from '../../swarm/rules/scheduler-filters.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import type { NodeRoom, PreferenceBranch, TaskSpread } from './spread.ts'
 
@@ -98,7 +99,7 @@ type HasRoom = (room: NodeRoom) => boolean
  */
 function placeTasks(batch: readonly number[], run: UpdateRun): boolean {
   const { service, tree, counts, randomOrder, isStopFirst } = run
-  const maxPerNode = service.maxReplicasPerNode === 0 ? Number.POSITIVE_INFINITY : service.maxReplicasPerNode
+  const maxPerNode = countAllowedReplicas(service.maxReplicasPerNode, 0)
   const ending = countByRoom(batch, tree.rooms.length)
   const hasRoom: HasRoom = ({ index, maxTasks }) =>
     countOf(counts.held, index) < maxTasks && countOf(counts.active, index) < maxPerNode

@@ -1,11 +1,18 @@
 import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { findEligibleNodes, isPlatformSupported, listHostPorts } from '../../swarm/cluster/placement.ts'
+import { listHostPorts, readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import {
+  countFittingTasks,
+  keepFixedNeeds,
+  NO_NEEDS,
+  preparePipeline,
+  type SchedulerView,
+  type TaskClaims,
+} from '../../swarm/rules/scheduler-filters.ts'
 import { holdsResources, isLive } from '../../swarm/rules/task-states.ts'
-import type { Node } from '../../swarm/snapshot/node.ts'
+import type { Node, Resources } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { countFitting } from '../consequences/open-nodes.ts'
 
 /** Number of tasks of one service on each node, by node ID. */
 export type TaskSpread = ReadonlyMap<string, number>
@@ -16,7 +23,13 @@ export type Occupancy = ReadonlyMap<string, NodeOccupancy>
 /**
  * The active tasks on a node, and the reservations of all tasks that have not ended. The scheduler uses these values.
  */
-type NodeOccupancy = { readonly active: number; readonly nanoCpus: number; readonly memoryBytes: number }
+type NodeOccupancy = {
+  readonly active: number
+  readonly nanoCpus: number
+  readonly memoryBytes: number
+  /** The number of tasks of each service whose tasks have moved to or from the node since the reading. */
+  readonly moved?: ReadonlyMap<Service, number>
+}
 
 /** Returns one node ID for each task that has not ended, in the order of the slots. */
 export const listTaskNodeIds = ({ slots }: ClusterService): readonly string[] =>
@@ -46,18 +59,20 @@ const EMPTY_NODE: NodeOccupancy = { active: 0, nanoCpus: 0, memoryBytes: 0 }
 /** Returns the occupancy after tasks of one service have moved. */
 export function updateOccupancy(
   occupancy: Occupancy,
-  { reservation }: Service,
+  service: Service,
   before: TaskSpread,
   after: TaskSpread,
 ): Occupancy {
+  const { reservation } = service
   const changed = new Map(occupancy)
   for (const nodeId of new Set([...before.keys(), ...after.keys()])) {
     const change = (after.get(nodeId) ?? 0) - (before.get(nodeId) ?? 0)
-    const { active, nanoCpus, memoryBytes } = findNodeOccupancy(occupancy, nodeId)
+    const { active, nanoCpus, memoryBytes, moved } = findNodeOccupancy(occupancy, nodeId)
     changed.set(nodeId, {
       active: active + change,
       nanoCpus: nanoCpus + change * reservation.nanoCpus,
       memoryBytes: memoryBytes + change * reservation.memoryBytes,
+      moved: new Map(moved).set(service, after.get(nodeId) ?? 0),
     })
   }
   return changed
@@ -129,77 +144,87 @@ export type NodeRoom = {
   readonly maxTasks: number
 }
 
-/**
- * Returns the nodes on which the scheduler could place at least one task of a service.
- * Source: moby/swarmkit manager/scheduler/filter.go; plugins and generic resources are not known here.
- */
+/** Returns the nodes on which the scheduler could place at least one task of a service. */
 export function findRoomsForService(
   service: Service,
   cluster: Cluster,
   occupancy: Occupancy,
   ownSpread: TaskSpread,
 ): readonly NodeRoom[] {
-  const ports = new Set(listHostPorts(service))
+  const needs = readTaskNeeds(service, null, cluster)
+  const view = viewOccupancy(service, cluster, occupancy, ownSpread)
+  const volumes = preparePipeline({ ...NO_NEEDS, clusterMounts: needs.clusterMounts }, view)
   return findNodesForService(service, cluster)
-    .map((node): NodeRoom => {
-      const ownTasks = ownSpread.get(node.node.id) ?? 0
-      const { active, nanoCpus, memoryBytes } = findNodeOccupancy(occupancy, node.node.id)
-      const { reservation } = service
-      const { capacity } = node.node
-      return {
-        index: 0,
-        node,
-        otherTasks: active - ownTasks,
-        maxTasks: Math.min(
-          countFitting(capacity.nanoCpus - nanoCpus + ownTasks * reservation.nanoCpus, reservation.nanoCpus),
-          countFitting(
-            capacity.memoryBytes - memoryBytes + ownTasks * reservation.memoryBytes,
-            reservation.memoryBytes,
-          ),
-          ports.size === 0 ? Number.POSITIVE_INFINITY : hasPortConflict(ports, node, service, cluster) ? 0 : 1,
-        ),
-      }
-    })
+    .filter(node => volumes.findObstacle(node) === null)
+    .map(node => ({
+      node,
+      otherTasks: findNodeOccupancy(occupancy, node.node.id).active - (ownSpread.get(node.node.id) ?? 0),
+      maxTasks: countFittingTasks(needs, view, node),
+    }))
     .filter(({ maxTasks }) => maxTasks > 0)
     .map((room, index) => ({ ...room, index }))
 }
 
+/** The swarm without the resources and ports of the service. Only the task that is being replaced frees its volumes. */
+function viewOccupancy(
+  service: Service,
+  cluster: Cluster,
+  occupancy: Occupancy,
+  ownSpread: TaskSpread,
+): SchedulerView<ClusterNode> {
+  const view = viewCluster(cluster)
+  const isStopFirst = service.settings.updateConfig.order === 'stop-first'
+  const findFree = ({ id, capacity }: Node, amount: keyof Resources): number =>
+    capacity[amount] - findNodeOccupancy(occupancy, id)[amount] + (ownSpread.get(id) ?? 0) * service.reservation[amount]
+  return {
+    ...view,
+    freeNanoCpusOf: ({ node }) => findFree(node, 'nanoCpus'),
+    freeMemoryBytesOf: ({ node }) => findFree(node, 'memoryBytes'),
+    listClaims: node => {
+      const moved = [...new Map(findNodeOccupancy(occupancy, node.node.id).moved).set(service, 0)]
+      const kept = view.listClaims(node).filter(claims => !moved.some(([{ name }]) => name === claims.service))
+      return [...kept, ...moved.flatMap(([other, count]) => Array.from({ length: count }, () => claimsOf(other)))]
+    },
+    listVolumeUsers: id => {
+      const users = view.listVolumeUsers(id)
+      const replaced = isStopFirst ? users.find(user => user.service === service.name) : undefined
+      return users.filter(user => user !== replaced)
+    },
+  }
+}
+
+const claimsOf = (service: Service): TaskClaims => ({
+  service: service.name,
+  hostPorts: listHostPorts(service),
+  genericResources: service.settings.genericReservations,
+})
+
 /** Returns the nodes that could run the service if they had room. Cached for services with the same requirements. */
 export function findNodesForService(service: Service, cluster: Cluster): readonly ClusterNode[] {
   const cached = nodesByRequirements(cluster)
-  const key = JSON.stringify([service.constraints, service.settings.platforms])
+  const needs = keepFixedNeeds(readTaskNeeds(service, null, cluster))
+  const key = JSON.stringify([needs.constraints, needs.platforms, needs.plugins])
   const found = cached.get(key)
   if (found !== undefined) return found
-  const nodes = findEligibleNodes(service, cluster.nodes).filter(
-    ({ node }) => node.state === 'ready' && isPlatformSupported(node, service),
-  )
+  const { findObstacle } = preparePipeline(needs, viewCluster(cluster))
+  const nodes = cluster.nodes.filter(node => findObstacle(node) === null)
   cached.set(key, nodes)
   return nodes
 }
 
 const nodesByRequirements = memoize((_: Cluster) => new Map<string, readonly ClusterNode[]>())
 
-/** Whether eligible nodes may differ for the service, because of resources, host ports or placement preferences. */
+/** Whether eligible nodes may differ for the service, because of resources, volumes, ports or preferences. */
 export function needsRoomCheck(service: Service): boolean {
   const { nanoCpus, memoryBytes } = service.reservation
   return (
     nanoCpus > 0 ||
     memoryBytes > 0 ||
+    service.settings.genericReservations.length > 0 ||
+    service.mounts.some(({ type }) => type === 'cluster') ||
     listHostPorts(service).length > 0 ||
     service.settings.spreadPreferences.length > 0
   )
-}
-
-function hasPortConflict(
-  ports: ReadonlySet<string>,
-  { tasks }: ClusterNode,
-  service: Service,
-  cluster: Cluster,
-): boolean {
-  return tasks.some(({ serviceId, state }) => {
-    const holder = serviceId === service.id ? undefined : cluster.serviceById.get(serviceId)?.service
-    return holder !== undefined && holdsResources(state) && listHostPorts(holder).some(port => ports.has(port))
-  })
 }
 
 /** A tree of rooms with one level for each placement preference. The last level has no `branches`. */

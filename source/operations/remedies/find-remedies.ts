@@ -23,6 +23,7 @@ import {
   remediesForRootCertificate,
   remediesForZone,
 } from './remedies-for-nodes.ts'
+import { remediesForPendingSlot } from './remedies-for-pending.ts'
 import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
 import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
 
@@ -120,8 +121,12 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
             ...remediesForEndedTask(finding.lastTask, finding.spec, cluster),
             ...(finding.lastTask.error === '' ? [] : [showTasks('Check what failed')]),
           ]
-    case 'pending':
-      return [showTasks('Check what is blocking it')]
+    case 'pending': {
+      const entry = cluster.serviceById.get(serviceId)
+      const slot = entry?.slots.find(other => other.name === name)
+      const remedies = entry === undefined || slot === undefined ? [] : remediesForPendingSlot(slot, entry, cluster)
+      return [showTasks('Check what is blocking it'), ...remedies]
+    }
     case 'recovered':
     case 'agent-was-stuck':
       return []

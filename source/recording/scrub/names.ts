@@ -112,7 +112,7 @@ export function createNameReplacer(): NameReplacer {
 const DEFAULT_NETWORKS: ReadonlySet<string> = new Set(['ingress', 'bridge', 'host', 'none', 'docker_gwbridge'])
 
 /** The first four letters of the replaced ID. */
-export type IdKind = 'node' | 'serv' | 'task' | 'netw' | 'secr' | 'conf' | 'clus' | 'item'
+export type IdKind = 'node' | 'serv' | 'task' | 'netw' | 'secr' | 'conf' | 'volu' | 'clus' | 'item'
 
 type Ids = {
   readonly replace: (kind: IdKind, text: string) => string

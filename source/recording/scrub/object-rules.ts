@@ -1,8 +1,9 @@
 import { ENDPOINT_SPEC, GENERIC_RESOURCES, PORTS, SERVICE_SPEC } from '../../swarm/api/service-spec.ts'
+import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { TASK_STATES } from '../../swarm/rules/task-states.ts'
 import { keepKnownSystem, replaceArchitecture, replaceDriver, replaceOperatingSystem } from './known-values.ts'
 import { labelsRule, replaceLabelName, replaceLabelValue } from './labels.ts'
-import type { StackObjectKind } from './names.ts'
+import type { NameReplacer, StackObjectKind } from './names.ts'
 import {
   keepFlag,
   keepNumber,
@@ -16,7 +17,14 @@ import {
   replaceList,
   replaceText,
 } from './rules.ts'
-import { createFieldRules, driverNameRule, leftOutRule, platformRule, resourcesRule } from './spec-rules.ts'
+import {
+  createFieldRules,
+  driverNameRule,
+  leftOutRule,
+  platformRule,
+  replaceVolume,
+  resourcesRule,
+} from './spec-rules.ts'
 
 /*
  * The fields of the engine's objects that a scrubbed copy contains. All others are left out.
@@ -137,6 +145,12 @@ export function nodeRule({ names, replaceSentences, replaceCertificates }: Repla
         TrustRoot: replaceText(replaceCertificates),
         CertIssuerSubject: keepWord(DEFAULT_ISSUER),
       }),
+      CSIInfo: replaceList(
+        replaceFields({
+          PluginName: replaceText(name => replaceDriver(names, name)),
+          AccessibleTopology: topologyRule(names),
+        }),
+      ),
     }),
     Status: replaceFields({
       State: keepWord('unknown', 'down', 'ready', 'disconnected'),
@@ -216,6 +230,13 @@ export function taskRule({ names, replaceSentences, specKey }: ReplacersWithSpec
         Addresses: replaceList(replaceText(names.replaceAddress)),
       }),
     ),
+    Volumes: replaceList(
+      replaceFields({
+        ID: replaceText(id => names.ids.replace('volu', id)),
+        Source: replaceText(source => replaceVolume(names, source)),
+        Target: replaceText(names.replacePath),
+      }),
+    ),
   })
 }
 
@@ -275,8 +296,28 @@ export function volumeRule({ names }: Replacers): Rule {
     CreatedAt: keepTime,
     Scope: keepWord('local', 'global'),
     Labels: labelsRule(names),
+    ClusterVolume: replaceFields({
+      ID: replaceText(id => names.ids.replace('volu', id)),
+      Spec: replaceFields({
+        Group: replaceText(group => names.replaceOther('group', group)),
+        AccessMode: replaceFields({
+          Scope: keepWord('single', 'multi'),
+          Sharing: keepWord('none', 'readonly', 'onewriter', 'all'),
+        }),
+        Availability: keepWord('active', 'pause', 'drain'),
+      }),
+      Info: replaceFields({ VolumeID: keepWord(NOT_RECORDED), AccessibleTopology: replaceList(topologyRule(names)) }),
+    }),
   })
 }
+
+const topologyRule = (names: NameReplacer): Rule =>
+  replaceFields({
+    Segments: replaceEntries(
+      name => names.replaceOther('segment', name),
+      () => replaceText(value => names.replaceOther('place', value)),
+    ),
+  })
 
 export function secretRule({ names }: Replacers, kind: StackObjectKind & ('secret' | 'config')): Rule {
   return replaceFields({

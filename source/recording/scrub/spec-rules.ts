@@ -1,6 +1,7 @@
 import type { Field, FieldTable, TextContent } from '../../swarm/api/field.ts'
 import { PLATFORM, RESOURCES, TASK_SPEC } from '../../swarm/api/service-spec.ts'
 import type { ApiMount } from '../../swarm/api/task.ts'
+import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { readMountData } from '../../swarm/snapshot/mount.ts'
 import { replaceConstraint, replaceSpread } from './constraints.ts'
 import { replaceArchitecture, replaceDriver, replaceOperatingSystem } from './known-values.ts'
@@ -119,9 +120,9 @@ function replaceMountSource(names: NameReplacer, source: string, mount: ApiMount
 }
 
 /** A mount may name a group of volumes, `group:NAME`, and gets any volume of it. */
-function replaceVolume(names: NameReplacer, name: string): string {
-  const group = /^group:(.*)$/s.exec(name)?.[1]
-  return group === undefined ? names.replaceName('volume', name) : `group:${names.replaceOther('group', group)}`
+export function replaceVolume(names: NameReplacer, name: string): string {
+  const group = readVolumeGroup(name)
+  return group === null ? names.replaceName('volume', name) : `group:${names.replaceOther('group', group)}`
 }
 
 /** Keeps only the options that show whether the data of a volume is bound to its node. */

@@ -120,5 +120,11 @@ function renderDescription(swarm: Swarm, description: NodeDescription): NonNulla
     },
     Engine: { EngineVersion: engineVersion, Labels: engineLabels, Plugins: description.plugins ?? ENGINE_PLUGINS },
     TLSInfo: renderTlsInfo(swarm.cluster.trustRoot),
+    ...(description.topologies && {
+      CSIInfo: description.topologies.map(({ driver, topology }) => ({
+        PluginName: driver,
+        AccessibleTopology: { Segments: topology },
+      })),
+    }),
   }
 }

@@ -53,5 +53,4 @@ export const NOT_SIMULATED: readonly (readonly [method: string, path: string])[]
   ['POST', '/session'],
   ['POST', '/volumes/create'],
   ['POST', '/volumes/prune'],
-  ['PUT', '/volumes/{id}'],
 ]

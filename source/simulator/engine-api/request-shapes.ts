@@ -42,6 +42,10 @@ export const nodeSpecShape: Shape<ApiNodeSpec> = struct('swarm.NodeSpec', {
   Availability: text,
 })
 
+export const volumeUpdateShape = struct('volume.UpdateOptions', {
+  Spec: struct('volume.ClusterVolumeSpec', { Availability: text }),
+})
+
 /** Configs have this shape, too, without a driver. */
 export const secretSpecShape = struct('swarm.SecretSpec', {
   Name: text,

@@ -34,7 +34,7 @@ import {
 } from './swarm.ts'
 import { getDiskUsage, getInfo, getVersion, inspectDistribution, inspectPlugin, listPlugins, ping } from './system.ts'
 import { inspectTask, listTasks } from './tasks.ts'
-import { deleteVolume, inspectVolume, listVolumes } from './volumes.ts'
+import { deleteVolume, inspectVolume, listVolumes, putVolume } from './volumes.ts'
 
 type Route = {
   readonly method: string
@@ -74,6 +74,7 @@ export const ROUTES: readonly Route[] = [
   route('DELETE', '/images/{image}', deleteImage),
   route('GET', '/volumes', listVolumes),
   route('GET', '/volumes/{id}', inspectVolume),
+  route('PUT', '/volumes/{id}', withLeader(putVolume)),
   route('DELETE', '/volumes/{id}', deleteVolume),
   route('GET', '/system/df', getDiskUsage),
   route('GET', '/plugins', listPlugins),

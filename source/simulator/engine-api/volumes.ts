@@ -1,22 +1,27 @@
+import type { ApiVolume } from '../../swarm/api/volume.ts'
 import { findVolume, mountPointsOf, removeVolume, volumeDirectory } from '../agent/volumes.ts'
+import { findClusterVolume, updateClusterVolume } from '../control-api/volumes.ts'
 import { hasLabel, matchesFilter } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Machine } from '../state/machine.ts'
-import type { LocalVolume } from '../state/objects.ts'
+import type { LocalVolume, StoredVolume } from '../state/objects.ts'
+import { listObjects, listSortedById } from '../state/store.ts'
+import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { readBooleanFilter, readFilters } from './filters.ts'
-import { askLeader, checkManager } from './leader.ts'
+import { askLeader, checkManager, type LeaderAnswer } from './leader.ts'
 import { compilePattern } from './patterns.ts'
-import { type Call, isVersionBelow } from './request.ts'
-import { errorResult, jsonResult, NO_CONTENT, toResult } from './result.ts'
+import { type Call, type ClusterCall, isVersionBelow, readBody, readVersion } from './request.ts'
+import { volumeUpdateShape } from './request-shapes.ts'
+import { EMPTY_RESULT, errorResult, jsonResult, NO_CONTENT, toResult } from './result.ts'
 
 const FILTERS = ['dangling', 'driver', 'label', 'name']
 
 /**
- * Lists the engine's own volumes. A manager also requests the cluster volumes from the leader. A simulation has none,
- * but a failed request adds a warning to the answer.
+ * Lists the engine's own volumes. A manager also requests the cluster volumes from the leader. Filters do not apply to
+ * them, and a failed request adds a warning to the answer.
  *
  * Source: moby/moby api/server/router/volume/volume_routes.go (getVolumesList), volume/service/convert.go (filtersToBy)
  */
@@ -26,8 +31,7 @@ export function listVolumes(call: Call): RouteResult {
   if (!filters.ok) return toResult(filters)
   const isDangling = readBooleanFilter(filters.value, 'dangling')
   if (!isDangling.ok) return toResult(isDangling)
-  const needsLeader = !isVersionBelow(call.version, '1.42') && checkManager(world, machine).ok
-  const answer = needsLeader ? askLeader(call, 'read') : null
+  const answer = askForClusterVolumes(call)
   if (answer?.kind === 'wait') return answer
   const patterns = (filters.value.name ?? []).map(compilePattern)
   const users = findVolumeUsers(machine)
@@ -38,14 +42,45 @@ export function listVolumes(call: Call): RouteResult {
       (filters.value.label ?? []).every(label => hasLabel(labels ?? {}, label)) &&
       (isDangling.value === null || isDangling.value !== users.has(name)),
   )
+  const clusterVolumes = answer?.kind === 'answered' ? renderClusterVolumes(world, answer.swarm) : []
   return jsonResult({
-    Volumes: volumes.map(volume => renderVolume(world, volume)),
-    Warnings: answer?.kind === 'refused' ? [answer.refusal.message] : null,
+    Volumes: [...volumes.map(volume => renderVolume(world, volume)), ...clusterVolumes],
+    Warnings: listWarnings(answer),
   })
 }
 
+/** Returns `null` if the engine or the client's API version has no cluster volumes. */
+function askForClusterVolumes(call: Call): LeaderAnswer | null {
+  const needsLeader = !isVersionBelow(call.version, '1.42') && checkManager(call.world, call.machine).ok
+  return needsLeader ? askLeader(call, 'read') : null
+}
+
+/** Without a warning, clients would conclude that the volumes which a copy lacks do not exist. */
+function listWarnings(answer: LeaderAnswer | null): readonly string[] | null {
+  if (answer?.kind === 'refused') return [answer.refusal.message]
+  if (answer?.kind !== 'answered' || !answer.swarm.hasUnknownVolumes) return null
+  const isMounted = listObjects(answer.swarm.services).some(({ spec }) =>
+    spec.TaskTemplate?.ContainerSpec?.Mounts?.some(({ Type }) => Type === 'cluster'),
+  )
+  return isMounted ? ['the cluster volumes of this swarm were not recorded'] : null
+}
+
 export function inspectVolume(call: Call): RouteResult {
-  return toResult(findRequestedVolume(call), volume => jsonResult(renderVolume(call.world, volume)))
+  const local = findRequestedVolume(call)
+  const answer = local.ok ? null : askForClusterVolumes(call)
+  if (answer?.kind === 'wait') return answer
+  const found = answer?.kind === 'answered' ? findClusterVolume(answer.swarm, call.id) : undefined
+  if (found !== undefined) return jsonResult(renderClusterVolume(call.world, found))
+  return toResult(local, volume => jsonResult(renderVolume(call.world, volume)))
+}
+
+export function putVolume(call: ClusterCall): RouteResult {
+  const version = readVersion(call, 'swarm object')
+  if (!version.ok) return toResult(version)
+  const body = readBody(call, 'UpdateOptions', volumeUpdateShape)
+  if (!body.ok) return toResult(body)
+  const availability = body.value.Spec?.Availability ?? ''
+  return toResult(updateClusterVolume(call.world, call.swarm, call.id, version.value, availability), () => EMPTY_RESULT)
 }
 
 export function deleteVolume(call: Call): RouteResult {
@@ -97,5 +132,37 @@ function renderVolume(world: World, { name, createdAt, driver, labels, options }
     Name: name,
     Options: options,
     Scope: 'local',
+  }
+}
+
+export function renderClusterVolumes(world: World, swarm: Swarm): readonly ApiVolume[] {
+  return listSortedById(swarm.volumes).map(volume => renderClusterVolume(world, volume))
+}
+
+/**
+ * Source: moby/moby daemon/cluster/convert/volume.go (VolumeFromGRPC)
+ * Leaves out: labels, options, capacity, and the nodes on which the volume is published.
+ */
+function renderClusterVolume(world: World, volume: StoredVolume): ApiVolume {
+  const { id, version, group, scope, sharing, availability, pluginVolumeId, topologies } = volume
+  return {
+    ClusterVolume: {
+      ID: id,
+      Version: { Index: version },
+      Spec: {
+        ...(group !== '' && { Group: group }),
+        AccessMode: { Scope: scope, Sharing: sharing },
+        Availability: availability,
+      },
+      ...(pluginVolumeId !== '' && {
+        Info: { VolumeID: pluginVolumeId, AccessibleTopology: topologies.map(Segments => ({ Segments })) },
+      }),
+    },
+    CreatedAt: formatTime(world, volume.createdAt),
+    Driver: volume.driver,
+    Labels: null,
+    Mountpoint: '',
+    Name: volume.name,
+    Scope: 'global',
   }
 }

@@ -1,6 +1,5 @@
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
-import { matchesConstraints } from '../scheduler/filters.ts'
-import { hasGenericResources } from '../scheduler/generic-resources.ts'
+import { hasGenericResources, matchesConstraints } from '../scheduler/filters.ts'
 import { distinct } from '../state/key-set.ts'
 import { isLiveTask, isTerminalTask, type Node, type Task } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
@@ -37,11 +36,7 @@ function findNoncompliantTasks(swarm: Swarm, node: Node): readonly Task[] {
     if (!isLiveTask(task) || isTerminalTask(task)) continue
     const { NanoCPUs: nanoCpus = 0, MemoryBytes: memoryBytes = 0 } = task.spec.Resources?.Reservations ?? {}
     const fits = nanoCpus <= available.nanoCpus && memoryBytes <= available.memoryBytes
-    if (
-      !fits ||
-      !matchesConstraints(findTemplate(swarm, task), node) ||
-      !hasGenericResources(node, task.assignedGenericResources ?? [])
-    ) {
+    if (!fits || !matchesConstraints(findTemplate(swarm, task), node) || !hasGenericResources(node, task)) {
       rejected.push(task)
       continue
     }

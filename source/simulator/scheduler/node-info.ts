@@ -62,6 +62,11 @@ export function updateNodeUsage(memory: SchedulerMemory, task: Task, sign: 1 | -
   const { Reservations: reservations } = task.spec.Resources ?? {}
   usage.nanoCpus += sign * Number(reservations?.NanoCPUs ?? 0)
   usage.memoryBytes += sign * Number(reservations?.MemoryBytes ?? 0)
+  if (task.volumes !== undefined) {
+    memory.tasksWithVolumes ??= {}
+    if (sign > 0) memory.tasksWithVolumes[task.id] = true
+    else delete memory.tasksWithVolumes[task.id]
+  }
   if (!isLiveTask(task)) return
   usage.activeTasks += sign
   const active = (usage.activeByService[task.serviceId] ?? 0) + sign

@@ -1,13 +1,14 @@
 import { getField } from '../../basics/objects.ts'
+import type { Pipeline } from '../../swarm/rules/scheduler-filters.ts'
 import type { Node, Task } from '../state/objects.ts'
 import { drawBelow } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { logChoice, pickRandomOrder, type World } from '../state/world.ts'
-import type { CandidateNode, Pipeline } from './filters.ts'
+import type { CandidateNode } from './filters.ts'
 import { countRecentFailuresByNode } from './node-info.ts'
 
 type TaskGroup = {
-  readonly pipeline: Pipeline
+  readonly pipeline: Pipeline<CandidateNode>
   /** Negative if the first node is better for these tasks. */
   readonly compare: (one: CandidateNode, other: CandidateNode) => number
   /** Assigns the next task and counts it at once, because the next choice depends on the usage. */
@@ -31,7 +32,7 @@ export function placeTaskGroup(
   swarm: Swarm,
   interchangeable: readonly Task[],
   candidates: readonly CandidateNode[],
-  pipeline: Pipeline,
+  pipeline: Pipeline<CandidateNode>,
   assign: (task: Task, nodeId: string) => void,
 ): readonly Task[] {
   const tasks = pickRandomOrder(world, interchangeable)
@@ -89,7 +90,7 @@ function placeInBranch(group: TaskGroup, branch: Branch, count: number): number 
 /** Also logs every node that ranks equal to a chosen one, because Swarm could have chosen it instead. */
 function placeInLeaf(group: TaskGroup, candidates: readonly CandidateNode[], count: number): number {
   const { pipeline, compare, possibleNodeIds } = group
-  const passing = candidates.filter(pipeline.passes)
+  const passing = candidates.filter(candidate => pipeline.findObstacle(candidate) === null)
   if (possibleNodeIds === null) return placeOnNodes(group, passing, count)
   // An update places one task at a time. Sorting all nodes for each would take most of the time of a plan.
   const [best] = count === 1 ? selectBestNodes(passing, compare, 1) : []
@@ -131,7 +132,7 @@ function placeOnNodes(
   while (placed < count && eligible.length > 0) {
     const here = eligible[index]
     if (here === undefined) break
-    if (!pipeline.passes(here)) {
+    if (pipeline.findObstacle(here) !== null) {
       eligible = eligible.filter(candidate => candidate !== here)
       if (index >= eligible.length) {
         index = 0

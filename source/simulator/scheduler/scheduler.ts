@@ -5,8 +5,7 @@ import { listObjects, type Transaction, transact } from '../state/store.ts'
 import type { Change, Swarm } from '../state/swarm.ts'
 import { setLeaderTimer } from '../state/timers.ts'
 import { logDraw, pickRandomOrder, type World } from '../state/world.ts'
-import { type CandidateNode, chooseVolumes, preparePipeline } from './filters.ts'
-import { selectGenericResources } from './generic-resources.ts'
+import { type CandidateNode, prepareFilters, selectGenericResources, selectVolumes } from './filters.ts'
 import {
   applyTaskChange,
   dropFailuresOfService,
@@ -107,8 +106,8 @@ function confirmBoundTasks(pass: Pass, transaction: Transaction): void {
     const node = swarm.nodes[task?.nodeId ?? '']
     if (task === undefined || node === undefined) continue
     const candidate = { node, usage: getNodeUsage(swarm.leaderMemory.scheduler, node.id) }
-    const pipeline = preparePipeline(task, swarm)
-    if (pipeline.passes(candidate)) {
+    const pipeline = prepareFilters(task, swarm)
+    if (pipeline.findObstacle(candidate) === null) {
       assignToNode(pass, transaction, task, node.id, 'scheduler confirmed task can run on preassigned node')
     } else {
       if (isNodeShared) logDraw(world)
@@ -141,7 +140,7 @@ function placeUnassignedTasks(pass: Pass, transaction: Transaction): void {
   for (const tasks of pickRandomOrder(world, [...groups.values()])) {
     const [first] = tasks
     if (first === undefined) continue
-    const pipeline = preparePipeline(first, swarm)
+    const pipeline = prepareFilters(first, swarm)
     const unplaced = placeTaskGroup(world, swarm, tasks, candidates, pipeline, (task, nodeId) => {
       assignToNode(pass, transaction, task, nodeId, 'scheduler assigned task to node')
     })
@@ -179,8 +178,9 @@ function assignToNode(
   message: string,
 ): void {
   const node = swarm.nodes[nodeId]
-  const claims = node === undefined ? [] : (selectGenericResources(swarm, task, node) ?? [])
-  const volumes = chooseVolumes(swarm, task) ?? []
+  if (node === undefined) return
+  const claims = selectGenericResources(swarm, task, node)
+  const volumes = selectVolumes(swarm, task, { node, usage: getNodeUsage(swarm.leaderMemory.scheduler, nodeId) })
   transaction.updateTask(task.id, {
     nodeId,
     status: { ...task.status, at: world.now, state: 'assigned', message, error: '' },

@@ -1,6 +1,8 @@
 import type { ApiGenericResource } from '../../swarm/api/node.ts'
 import type { ApiEndpointSpec, ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
+import type { ClusterVolume, NodeTopology } from '../../swarm/rules/cluster-volumes.ts'
+import { acceptsNewTasks } from '../../swarm/rules/scheduler-filters.ts'
 import { holdsResources, isLive, isTerminal, stateRank, type TaskState } from '../../swarm/rules/task-states.ts'
 
 /** The fields that every object in the swarm's store has. Times are in the world's time. */
@@ -199,9 +201,10 @@ export type NodeDescription = {
   readonly memoryBytes: number
   readonly engineVersion: string
   readonly engineLabels: Readonly<Record<string, string>>
-  /** Missing if the engine has only the plugins that every engine has. */
+  /** Missing if the engine has only the plugins that every engine has. Empty if they are unknown. */
   readonly plugins?: readonly NodePlugin[]
   readonly genericResources?: readonly ApiGenericResource[]
+  readonly topologies?: readonly NodeTopology[]
 }
 
 export type NodePlugin = { readonly Type: string; readonly Name: string }
@@ -222,7 +225,7 @@ export function isInvalidNode(node: Node | undefined): boolean {
 
 /** The scheduler can place new tasks on the node. */
 export function isAvailableNode(node: Node): boolean {
-  return node.status.state === 'ready' && node.spec.availability === 'active'
+  return acceptsNewTasks(node.status.state, node.spec.availability)
 }
 
 const LOG_DRIVERS = ['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'splunk', 'syslog']
@@ -311,12 +314,8 @@ export type Config = Secret
 
 export type Driver = { readonly name: string; readonly options: Readonly<Record<string, string>> }
 
-/** A volume that the swarm manages through a CSI plugin. Volumes of a single engine are `LocalVolume`. */
-export type ClusterVolume = StoredObject & {
-  readonly name: string
-  /** Mounts can request any volume of a group: `group:NAME`. */
-  readonly group: string
-}
+/** Volumes of a single engine are `LocalVolume`. */
+export type StoredVolume = StoredObject & ClusterVolume
 
 /** A volume of a single engine. */
 export type LocalVolume = {

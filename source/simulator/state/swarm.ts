@@ -2,17 +2,7 @@ import type { ApiCluster } from '../../swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { EngineEvent } from './event.ts'
 import type { KeySet } from './key-set.ts'
-import type {
-  ClusterVolume,
-  Config,
-  Network,
-  Node,
-  Secret,
-  Service,
-  StoredObject,
-  Task,
-  TaskStatus,
-} from './objects.ts'
+import type { Config, Network, Node, Secret, Service, StoredObject, StoredVolume, Task, TaskStatus } from './objects.ts'
 import type { TrustRoot } from './root-certificate.ts'
 import type { LeaderTimerEvent } from './timers.ts'
 
@@ -32,7 +22,9 @@ export type Swarm = {
   removedNetworks?: Record<string, Network>
   secrets: Record<string, Secret>
   configs: Record<string, Config>
-  volumes: Record<string, ClusterVolume>
+  volumes: Record<string, StoredVolume>
+  /** In a copy of a swarm whose cluster volumes were not read. Every cluster mount is then accepted. */
+  readonly hasUnknownVolumes?: true
   /** Task IDs by service, by node and by slot (`slotKey`). */
   tasksByService: TaskIndex
   tasksByNode: TaskIndex
@@ -154,6 +146,8 @@ type ReaperMemory = {
 }
 
 export type SchedulerMemory = {
+  /** The tasks that hold cluster volumes, by ID. Missing until there is one. */
+  tasksWithVolumes?: Record<string, true>
   /** Pending tasks without a node, by ID. */
   unassigned: KeySet
   /** Pending tasks that were created for one node, by ID. */
@@ -220,7 +214,7 @@ export type Stored = {
   readonly network: Network
   readonly secret: Secret
   readonly config: Config
-  readonly volume: ClusterVolume
+  readonly volume: StoredVolume
 }
 
 export type Kind = keyof Stored

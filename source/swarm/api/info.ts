@@ -2,6 +2,7 @@ import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiNode } from './node.ts'
 import type { ApiService } from './service.ts'
 import type { ApiTask } from './task.ts'
+import type { ApiVolume } from './volume.ts'
 
 /** The part of the answer to `GET /info` that concerns the swarm. Source: moby/moby api/types/system/info.go */
 export type ApiInfo = {
@@ -98,4 +99,6 @@ export type ApiReading = {
   readonly nodes: readonly ApiNode[]
   readonly services: readonly ApiService[]
   readonly tasks: readonly ApiTask[]
+  /** Missing if no service mounts a cluster volume, and if they could not be read. */
+  readonly clusterVolumes?: readonly ApiVolume[]
 }

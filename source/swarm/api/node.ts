@@ -1,4 +1,5 @@
 import type { Integer } from '../../basics/exact-json.ts'
+import type { ApiTopology } from './volume.ts'
 
 /**
  * A node in the answer to `GET /nodes`. Every field except the ID can be missing: a node that has just joined has no
@@ -25,6 +26,10 @@ export type ApiNode = {
       readonly CertIssuerSubject?: string
       readonly CertIssuerPublicKey?: string
     }
+    /** Since API 1.42, one entry for each CSI plugin. */
+    readonly CSIInfo?:
+      | readonly { readonly PluginName?: string; readonly AccessibleTopology?: ApiTopology | null }[]
+      | null
   }
   readonly Status?: { readonly State?: string; readonly Message?: string; readonly Addr?: string }
   readonly ManagerStatus?: { readonly Leader?: boolean; readonly Reachability?: string; readonly Addr?: string } | null

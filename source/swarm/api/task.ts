@@ -35,8 +35,13 @@ export type ApiTask = {
   readonly JobIteration?: { readonly Index?: number } | null
   /** Only from the state `pending` on. */
   readonly NetworksAttachments?:
-    | readonly { readonly Network?: { readonly ID?: string }; readonly Addresses?: readonly string[] | null }[]
+    | readonly {
+        readonly Network?: { readonly ID?: string; readonly DriverState?: { readonly Name?: string } }
+        readonly Addresses?: readonly string[] | null
+      }[]
     | null
+  /** The cluster volumes that the scheduler chose for the mounts with these sources and targets. */
+  readonly Volumes?: readonly { readonly ID?: string; readonly Source?: string; readonly Target?: string }[] | null
 }
 
 /** The task template of a service, and the copy of it in each task. `TASK_SPEC` lists the fields. */

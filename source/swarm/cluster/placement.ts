@@ -1,13 +1,11 @@
-import { formatCores } from '../../basics/amounts.ts'
-import { assertNever } from '../../basics/assert-never.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
-import { formatCount } from '../../basics/text.ts'
-import { type Constraint, meetsConstraints, type PlacementNode, parseConstraints } from '../rules/constraints.ts'
-import { holdsResources, isLive } from '../rules/task-states.ts'
+import { type Constraint, meetsConstraints, parseConstraints } from '../rules/constraints.ts'
+import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode } from './cluster.ts'
+import { readTaskNeeds, toPlacementNode, viewCluster } from './scheduler-view.ts'
 
 type NodeEntry = { readonly node: Node }
 
@@ -74,152 +72,28 @@ export const canTakeTasks = (node: Node): boolean => node.state !== 'down' && no
 export const nodeMeetsConstraints = (node: Node, constraints: readonly Constraint[]): boolean =>
   meetsConstraints(toPlacementNode(node), constraints)
 
-/** The fields of a node to which constraints can refer. */
-export const toPlacementNode = (node: Node): PlacementNode => ({
-  id: node.id,
-  hostname: node.hostname,
-  ip: node.address,
-  role: node.manager === null ? 'worker' : 'manager',
-  platform: node.platform,
-  labels: node.labels,
-  engineLabels: node.engineLabels,
-})
-
-export type PlacementObstacle =
-  | { readonly kind: 'state'; readonly state: Node['state'] }
-  | { readonly kind: 'availability'; readonly availability: Node['availability'] }
-  | { readonly kind: 'cpu' | 'memory'; readonly wanted: number; readonly free: number }
-  | { readonly kind: 'constraint'; readonly constraint: string }
-  | { readonly kind: 'platform'; readonly platform: string }
-  | { readonly kind: 'port'; readonly port: string; readonly heldBy: string }
-  | { readonly kind: 'max-replicas'; readonly limit: number }
+export type CheckedNode = { readonly node: ClusterNode; readonly obstacle: PlacementObstacle | null }
 
 /**
- * Finds for each node why it cannot take the task. `null` if a reading shows no reason: plugins, cluster volumes and
- * generic resources are not checked. Only the first reason is returned, in the order in which the scheduler checks.
- * Source: moby/swarmkit manager/scheduler/filter.go, pipeline.go
+ * Finds for each node the first reason why it cannot take the task, in the order in which the scheduler checks. `null`
+ * if the reading shows no reason. Without a task, a new task of the service is checked.
  */
-export function findPlacementObstacles(
-  service: Service,
-  task: Task | null,
-  cluster: Cluster,
-): readonly { readonly node: ClusterNode; readonly obstacle: PlacementObstacle | null }[] {
-  const nodes =
-    task !== null && task.nodeId !== '' ? cluster.nodes.filter(({ node }) => node.id === task.nodeId) : cluster.nodes
-  return nodes.map(node => ({ node, obstacle: findPlacementObstacle(node, service, task, cluster) }))
+export function findPlacementObstacles(service: Service, task: Task | null, cluster: Cluster): readonly CheckedNode[] {
+  const { findObstacle } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))
+  return listNodesForTask(task, cluster).map(node => ({ node, obstacle: findObstacle(node) }))
 }
 
-export function findPlacementObstacle(
+export const findPlacementObstacle = (
   entry: ClusterNode,
   service: Service,
   task: Task | null,
   cluster: Cluster,
-): PlacementObstacle | null {
-  const { node } = entry
-  if (node.state !== 'ready') return { kind: 'state', state: node.state }
-  if (node.availability !== 'active') return { kind: 'availability', availability: node.availability }
-  return (
-    findMissingResource(entry, service, task) ??
-    findUnmetConstraint(node, service.constraints) ??
-    findWrongPlatform(node, service) ??
-    findUsedPort(entry, service, cluster) ??
-    findReplicaLimit(entry, service)
-  )
+): PlacementObstacle | null =>
+  preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster)).findObstacle(entry)
+
+/** A task of a global service has its node from the start. */
+export function listNodesForTask(task: Task | null, { nodes, nodeById }: Cluster): readonly ClusterNode[] {
+  if (task === null || task.nodeId === '') return nodes
+  const node = nodeById.get(task.nodeId)
+  return node === undefined ? [] : [node]
 }
-
-/** Free resources are the capacity without the reservations of all running tasks, including those that are stopping. */
-function findMissingResource(
-  { node, reserved }: ClusterNode,
-  service: Service,
-  task: Task | null,
-): PlacementObstacle | null {
-  const wanted = task?.reservation ?? service.reservation
-  const freeCpus = node.capacity.nanoCpus - reserved.nanoCpus
-  if (wanted.nanoCpus > 0 && wanted.nanoCpus > freeCpus) {
-    return { kind: 'cpu', wanted: wanted.nanoCpus, free: Math.max(0, freeCpus) }
-  }
-  const freeBytes = node.capacity.memoryBytes - reserved.memoryBytes
-  if (wanted.memoryBytes > 0 && wanted.memoryBytes > freeBytes) {
-    return { kind: 'memory', wanted: wanted.memoryBytes, free: Math.max(0, freeBytes) }
-  }
-  return null
-}
-
-function findUnmetConstraint(node: Node, constraints: readonly string[]): PlacementObstacle | null {
-  const unmet = constraints.find(constraint => {
-    const parsed = parseConstraints([constraint])
-    return !parsed.ok || !nodeMeetsConstraints(node, parsed.constraints)
-  })
-  return unmet === undefined ? null : { kind: 'constraint', constraint: unmet }
-}
-
-function findWrongPlatform(node: Node, service: Service): PlacementObstacle | null {
-  const { os, architecture } = node.platform
-  return isPlatformSupported(node, service) ? null : { kind: 'platform', platform: `${os}/${architecture}` }
-}
-
-/** Whether the image of a service supports the platform of a node. `true` if the spec names no platforms. */
-export function isPlatformSupported({ platform }: Node, { settings }: Service): boolean {
-  const { platforms } = settings
-  const fits = platforms.some(
-    ({ os, architecture }) =>
-      (os === '' || os === platform.os) &&
-      (architecture === '' || normaliseArchitecture(architecture) === normaliseArchitecture(platform.architecture)),
-  )
-  return platforms.length === 0 || fits
-}
-
-function normaliseArchitecture(architecture: string): string {
-  if (architecture === 'x86_64') return 'amd64'
-  return architecture === 'aarch64' ? 'arm64' : architecture
-}
-
-function findUsedPort({ tasks }: ClusterNode, service: Service, cluster: Cluster): PlacementObstacle | null {
-  const wanted = new Set(listHostPorts(service))
-  if (wanted.size === 0) return null
-  for (const { serviceId } of tasks.filter(({ state }) => holdsResources(state))) {
-    const holder = cluster.serviceById.get(serviceId)?.service
-    const port = holder === undefined ? undefined : listHostPorts(holder).find(name => wanted.has(name))
-    if (holder !== undefined && port !== undefined) return { kind: 'port', port, heldBy: holder.name }
-  }
-  return null
-}
-
-/** The host-mode ports of a service: `80/tcp`. Left out are ports without a number, for which Docker chooses one. */
-export const listHostPorts = ({ ports }: Service): readonly string[] =>
-  ports
-    .filter(({ mode, published }) => mode === 'host' && published > 0)
-    .map(({ published, protocol }) => `${published}/${protocol || 'tcp'}`)
-
-function findReplicaLimit({ tasks }: ClusterNode, { id, maxReplicasPerNode }: Service): PlacementObstacle | null {
-  if (maxReplicasPerNode === 0) return null
-  const active = tasks.filter(task => task.serviceId === id && holdsResources(task.state) && isLive(task.desired))
-  return active.length < maxReplicasPerNode ? null : { kind: 'max-replicas', limit: maxReplicasPerNode }
-}
-
-/** Nodes with the same text are shown in one line. */
-export function formatPlacementObstacle(obstacle: PlacementObstacle): string {
-  switch (obstacle.kind) {
-    case 'state':
-      return obstacle.state === 'down' ? 'down' : `not ready (${obstacle.state})`
-    case 'availability':
-      return obstacle.availability === 'drain' ? 'drained' : 'paused: gets no new tasks'
-    case 'cpu':
-      return `not enough CPU: needs ${formatCores(obstacle.wanted)}, ${formatCores(obstacle.free)} free`
-    case 'memory':
-      return `not enough memory: needs ${formatGibibytes(obstacle.wanted)}, ${formatGibibytes(obstacle.free)} free`
-    case 'constraint':
-      return `does not meet ${obstacle.constraint}`
-    case 'platform':
-      return `is ${obstacle.platform}, which the image doesn't support`
-    case 'port':
-      return `port ${obstacle.port} is used by ${obstacle.heldBy}`
-    case 'max-replicas':
-      return `already has ${formatCount(obstacle.limit, 'replica')}, the limit per node`
-    default:
-      return assertNever(obstacle)
-  }
-}
-
-const formatGibibytes = (bytes: number): string =>
-  bytes < 2 ** 30 ? `${Math.round(bytes / 2 ** 20)} MiB` : `${(bytes / 2 ** 30).toFixed(1)} GiB`

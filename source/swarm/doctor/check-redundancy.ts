@@ -1,8 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
 import { isSameList } from '../../basics/objects.ts'
-import type { ClusterNode, ClusterService, JoinedParts } from '../cluster/cluster.ts'
-import { canTakeTasks, isPlatformSupported, toPlacementNode } from '../cluster/placement.ts'
-import { meetsConstraints, parseConstraints } from '../rules/constraints.ts'
+import type { ClusterService, JoinedParts } from '../cluster/cluster.ts'
+import { canTakeTasks } from '../cluster/placement.ts'
+import { listHostPorts, readTaskNeeds, viewNodes } from '../cluster/scheduler-view.ts'
+import { keepFixedNeeds, preparePipeline } from '../rules/scheduler-filters.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
@@ -16,7 +17,7 @@ type Weakness = 'placement' | 'host-port' | 'max-replicas' | 'all-on-one-node' |
  */
 export function checkRedundancy(cluster: JoinedParts): readonly CheckResult[] {
   if (cluster.nodes.length < 2) return []
-  const countPossibleNodes = createNodeCounter(cluster.nodes)
+  const countPossibleNodes = createNodeCounter(cluster)
   const byWeakness = Map.groupBy(
     cluster.services.flatMap(service => {
       const weakness = findWeakness(service, countPossibleNodes)
@@ -53,8 +54,7 @@ function findWeakness(entry: ClusterService, countPossibleNodes: (service: Servi
   // No node can run the service now, so `checkSlots` reports a pending task.
   if (possibleNodes === 0) return null
   if (possibleNodes === 1) return 'placement'
-  const hasHostPort = service.ports.some(({ mode, published }) => mode === 'host' && published > 0)
-  if (hasHostPort && possibleNodes - 1 < replicas) return 'host-port'
+  if (listHostPorts(service).length > 0 && possibleNodes - 1 < replicas) return 'host-port'
   const { maxReplicasPerNode } = service
   if (maxReplicasPerNode > 0 && (possibleNodes - 1) * maxReplicasPerNode < replicas) return 'max-replicas'
   if (replicas === 1) return 'single-replica'
@@ -70,25 +70,25 @@ const nameRunningNodes = (service: ClusterService, { nodeById }: JoinedParts): s
   [...runningNodeIdsOf(service)].map(id => nodeById.get(id)?.name ?? id).join()
 
 /**
- * Counts the nodes that can run a service. The counts are cached by constraints and platforms until a node changes. If
+ * Counts the nodes that meet the fixed needs of a service. The counts are cached by these needs until a node changes. If
  * every service has its own constraints, this would otherwise take longer than all other checks together.
  */
-function createNodeCounter(nodes: readonly ClusterNode[]): (service: Service) => number {
-  const openNodes = nodes.map(({ node }) => node).filter(canTakeTasks)
+function createNodeCounter(cluster: JoinedParts): (service: Service) => number {
+  const entries = cluster.nodes.filter(({ node }) => canTakeTasks(node))
+  const openNodes = entries.map(({ node }) => node)
   if (!isSameList(cache.openNodes, openNodes)) cache = { openNodes, counts: new Map() }
   const { counts } = cache
+  // A node whose state is unknown after an election counts, too.
+  const view = { ...viewNodes(cluster), stateOf: () => 'ready' as const }
   return service => {
-    const { constraints, settings } = service
-    if (constraints.length === 0 && settings.platforms.length === 0) return openNodes.length
-    const key = JSON.stringify([constraints, settings.platforms])
+    const needs = readTaskNeeds(service, null, cluster)
+    const { constraints, platforms, plugins } = needs
+    if (constraints.length + platforms.length + plugins.length === 0) return openNodes.length
+    const key = JSON.stringify([constraints, platforms, plugins])
     const cached = counts.get(key)
     if (cached !== undefined) return cached
-    const parsed = parseConstraints(constraints)
-    const count = parsed.ok
-      ? openNodes.filter(
-          node => meetsConstraints(toPlacementNode(node), parsed.constraints) && isPlatformSupported(node, service),
-        ).length
-      : 0
+    const { findObstacle } = preparePipeline(keepFixedNeeds(needs), view)
+    const count = entries.filter(entry => findObstacle(entry) === null).length
     if (counts.size >= MAX_CACHED) counts.clear()
     counts.set(key, count)
     return count

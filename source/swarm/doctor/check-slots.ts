@@ -1,7 +1,8 @@
 import { capitalise, formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterService } from '../cluster/cluster.ts'
+import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
+import { explainPendingTasks } from '../cluster/pending-tasks.ts'
 import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
 import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
@@ -35,8 +36,8 @@ export function checkSlots(cluster: Cluster): readonly CheckResult[] {
 /** A task that is pending for longer is reported even without an error. */
 const LONG_PENDING_MS = 60_000
 
-function findPending(service: ClusterService, { snapshot, nodeById }: Cluster): readonly CheckResult[] {
-  const now = snapshot.takenAt
+function findPending(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
+  const now = cluster.snapshot.takenAt
   const waiting = findTroubledSlots(service).flatMap(slot => {
     const { downReason } = slot
     if (downReason?.kind !== 'pending' || (downReason.error === '' && now - downReason.since < LONG_PENDING_MS))
@@ -51,10 +52,22 @@ function findPending(service: ClusterService, { snapshot, nodeById }: Cluster): 
         kind: 'pending',
         severity: rateShortage(service),
         service: service.service.name,
-        cause: error && (explainMissingNodes(service.service, nodeById) ?? error),
+        cause:
+          error &&
+          (explainPendingSlots(
+            service,
+            group.map(({ slot }) => slot),
+            cluster,
+          ) ??
+            error),
       },
     ),
   )
+}
+
+function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[], cluster: Cluster): string | null {
+  const tasks = slots.flatMap(({ liveTask }) => liveTask ?? [])
+  return explainMissingNodes(service, cluster.nodeById) ?? explainPendingTasks(service, tasks, cluster)
 }
 
 /** Stuck tasks in the same step share a finding. */
@@ -151,7 +164,7 @@ const OVERDUE_MS = 5 * 60_000
 export const SLOT_EXPLANATIONS = {
   pending: ({ service, cause, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${cause || 'no node has been chosen yet'}`,
-    why: "It waits for a node with enough room that fits its constraints, ports and limits. Swarm doesn't move other tasks to make room",
+    why: "It waits for a node that meets all its needs and has room. Swarm doesn't move other tasks to make room",
   }),
   'stuck-task': ({ spec, task, state, node, cause, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}`,

@@ -1,5 +1,6 @@
 import { BlockList, isIP } from 'node:net'
 import { getField } from '../../basics/objects.ts'
+import type { Platform } from './platforms.ts'
 
 /** A parsed placement constraint, such as `node.labels.zone == a`. */
 export type Constraint = { readonly key: string; readonly operator: '==' | '!='; readonly value: string }
@@ -16,7 +17,7 @@ export type PlacementNode = {
   /** `''` if it is unknown. */
   readonly ip: string
   readonly role: string
-  readonly platform: { readonly os: string; readonly architecture: string }
+  readonly platform: Platform
   readonly labels: Readonly<Record<string, string>>
   readonly engineLabels: Readonly<Record<string, string>>
 }
@@ -50,6 +51,15 @@ const VALUE = /^[a-z0-9:\-_ \t\n\f\r.*()?+[\]\\^$|/]+$/i
  */
 export const meetsConstraints = (node: PlacementNode, constraints: readonly Constraint[]): boolean =>
   constraints.every(constraint => meetsConstraint(node, constraint))
+
+/** Returns a function that finds the first constraint that a node does not meet. No node meets a malformed one. */
+export function prepareConstraints(texts: readonly string[]): (node: PlacementNode) => string | null {
+  const all = texts.map(text => ({ text, parsed: parseConstraints([text]) }))
+  return node => {
+    for (const { text, parsed } of all) if (!parsed.ok || !meetsConstraints(node, parsed.constraints)) return text
+    return null
+  }
+}
 
 function meetsConstraint(node: PlacementNode, constraint: Constraint): boolean {
   const key = constraint.key.toLowerCase()

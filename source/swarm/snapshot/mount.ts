@@ -11,6 +11,8 @@ export type Mount = {
   readonly target: string
   readonly isReadOnly: boolean
   readonly sizeBytes: number
+  /** The driver of a volume. `''` if the mount names none. */
+  readonly driver: string
   readonly dataAfterMove: DataAfterMove
 }
 
@@ -36,6 +38,7 @@ export const readMounts = (raw: NonNullable<ApiTaskSpec['ContainerSpec']>['Mount
       target: asText(mount.Target),
       isReadOnly: mount.ReadOnly === true,
       sizeBytes: asCount(asObject(mount.TmpfsOptions).SizeBytes),
+      driver: asText(asObject(asObject(mount.VolumeOptions).DriverConfig).Name),
       dataAfterMove: readMountData(mount),
     }
   })

@@ -1,5 +1,9 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { ApiGenericResource, ApiNode, ApiResources } from '../api/node.ts'
+import type { NodeTopology } from '../rules/cluster-volumes.ts'
+import type { GenericResource } from '../rules/generic-resources.ts'
+import type { Platform } from '../rules/platforms.ts'
+import type { Plugin } from '../rules/plugins.ts'
 import { removePort } from '../rules/subnets.ts'
 import { asCount, asLabels, asList, asObject, asOneOf, asText } from './read-field.ts'
 
@@ -19,8 +23,12 @@ export type Node = {
   /** `null` if the node is not a raft member, whatever its role is. The leader computes this for each request. */
   readonly manager: ManagerStatus | null
   readonly engineVersion: string
-  readonly platform: { readonly os: string; readonly architecture: string }
+  readonly platform: Platform
   readonly capacity: Resources
+  readonly genericResources: readonly GenericResource[]
+  /** Empty if the node does not list its plugins. */
+  readonly plugins: readonly Plugin[]
+  readonly topologies: readonly NodeTopology[]
   readonly labels: Readonly<Record<string, string>>
   readonly engineLabels: Readonly<Record<string, string>>
   /** Milliseconds since 1970, by the managers' clocks. */
@@ -45,9 +53,6 @@ export type Resources = {
   readonly memoryBytes: number
 }
 
-/** A number of resources of one kind, or a single named resource. `name`: `''` without a name. */
-export type GenericResource = { readonly kind: string; readonly count: number; readonly name: string }
-
 export function readNode(raw: ApiNode): Node {
   const node = asObject(raw)
   const spec = asObject(node.Spec)
@@ -69,6 +74,9 @@ export function readNode(raw: ApiNode): Node {
     engineVersion: asText(engine.EngineVersion),
     platform: { os: asText(platform.OS), architecture: asText(platform.Architecture) },
     capacity: readResources(description.Resources),
+    genericResources: readGenericResources(asObject(description.Resources).GenericResources),
+    plugins: readPlugins(description),
+    topologies: readTopologies(description),
     labels: asLabels(spec.Labels),
     engineLabels: asLabels(engine.Labels),
     createdAt: parseTime(asText(node.CreatedAt)),
@@ -97,6 +105,20 @@ function readManagerStatus(raw: ApiNode['ManagerStatus']): ManagerStatus | null 
   }
 }
 
+type Description = NonNullable<ApiNode['Description']>
+
+const readPlugins = ({ Engine }: Description): readonly Plugin[] =>
+  asList(asObject(Engine).Plugins).map(element => {
+    const { Type, Name } = asObject(element)
+    return { type: asText(Type), name: asText(Name) }
+  })
+
+export const readTopologies = ({ CSIInfo }: Description): readonly NodeTopology[] =>
+  asList(CSIInfo).flatMap(element => {
+    const { PluginName, AccessibleTopology: place } = asObject(element)
+    return place ? [{ driver: asText(PluginName), topology: asLabels(asObject(place).Segments) }] : []
+  })
+
 export function readResources(raw: ApiResources | undefined): Resources {
   const resources = asObject(raw)
   const [nanoCpus, memoryBytes] = [asCount(resources.NanoCPUs), asCount(resources.MemoryBytes)]
@@ -123,7 +145,6 @@ export const readGenericResources = (
 type NodeDetails = {
   /** Names of plugins by kind: `Volume`, `Network`, `Log`. */
   readonly plugins: ReadonlyMap<string, readonly string[]>
-  readonly genericResources: readonly GenericResource[]
   /** The common name of the CA that signed the node's certificate. `''` if it is unknown. */
   readonly certificateIssuer: string
 }
@@ -131,14 +152,9 @@ type NodeDetails = {
 /** Reads the answer to `GET /nodes/{id}`. Never throws. */
 export function readNodeDetails(raw: unknown): NodeDetails {
   const description = asObject(asObject(raw as ApiNode).Description)
-  const plugins = asList(asObject(description.Engine).Plugins).map(element => {
-    const plugin = asObject(element)
-    return { kind: asText(plugin.Type), name: asText(plugin.Name) }
-  })
-  const byKind = Map.groupBy(plugins, ({ kind }) => kind)
+  const byKind = Map.groupBy(readPlugins(description), ({ type }) => type)
   return {
     plugins: new Map([...byKind].map(([kind, group]) => [kind, group.map(({ name }) => name)])),
-    genericResources: readGenericResources(asObject(description.Resources).GenericResources),
     certificateIssuer: readCommonName(asText(asObject(description.TLSInfo).CertIssuerSubject)),
   }
 }

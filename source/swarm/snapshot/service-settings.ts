@@ -1,8 +1,10 @@
 import { isInteger } from '../../basics/exact-json.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
+import type { GenericResource } from '../rules/generic-resources.ts'
+import type { Platform } from '../rules/platforms.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../rules/service-defaults.ts'
-import { type GenericResource, type Resources, readGenericResources, readResources } from './node.ts'
+import { type Resources, readGenericResources, readResources } from './node.ts'
 import { asCount, asLabels, asList, asNumber, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 
 /**
@@ -41,7 +43,7 @@ export type ServiceSettings = {
   /** The placement preferences, such as `node.labels.zone`. */
   readonly spreadPreferences: readonly string[]
   /** Empty if the service runs on any platform. */
-  readonly platforms: readonly { readonly os: string; readonly architecture: string }[]
+  readonly platforms: readonly Platform[]
   readonly endpointMode: 'vip' | 'dnsrr'
 }
 

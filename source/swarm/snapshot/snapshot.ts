@@ -2,10 +2,12 @@ import { parseTime } from '../../basics/durations.ts'
 import { type ConvertedList, convertList, NOTHING_CONVERTED } from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
+import type { ClusterVolume } from '../rules/cluster-volumes.ts'
 import { type Node, readNode } from './node.ts'
 import { asCount, asList, asObject, asText, asTexts } from './read-field.ts'
 import { readService, type Service } from './service.ts'
 import { readTask, type Task } from './task.ts'
+import { readClusterVolume } from './volume.ts'
 
 /** The state of the whole swarm at `takenAt`, as one manager reported it. */
 export type Snapshot = {
@@ -34,6 +36,8 @@ export type Snapshot = {
   readonly nodes: readonly Node[]
   readonly services: readonly Service[]
   readonly tasks: readonly Task[]
+  /** `null` if they were not read. */
+  readonly clusterVolumes: readonly ClusterVolume[] | null
 }
 
 /**
@@ -74,6 +78,7 @@ export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): 
     nodes: yield* readNodes(asList(reading.nodes), previous?.nodes),
     services: yield* readServices(asList(reading.services), previous?.services),
     tasks: yield* readTasks(asList(reading.tasks), previous?.tasks),
+    clusterVolumes: reading.clusterVolumes?.map(readClusterVolume) ?? null,
   }
 }
 

@@ -2,8 +2,9 @@ import { parseTime } from '../../basics/durations.ts'
 import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiTask } from '../api/task.ts'
 import { maskQuotedValues } from '../masking/mask-quoted-values.ts'
+import type { GenericResource } from '../rules/generic-resources.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
-import { type Resources, readResources } from './node.ts'
+import { type Resources, readGenericResources, readResources } from './node.ts'
 import { asCount, asList, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 
@@ -30,6 +31,7 @@ export type Task = {
   readonly forceUpdate: Integer
   readonly jobIteration: number
   readonly reservation: Resources
+  readonly genericReservations: readonly GenericResource[]
   /** 0 for a resource without a limit. */
   readonly limit: Resources
   /** `''` until the node has created the container. */
@@ -38,6 +40,10 @@ export type Task = {
   readonly ports: readonly Port[]
   /** The networks in which the task has an address. */
   readonly networkIds: readonly string[]
+  /** The drivers of its networks, without `overlay`, which every engine has. */
+  readonly networkDrivers: readonly string[]
+  /** The cluster volumes that the scheduler chose for the task. */
+  readonly volumes: readonly { readonly id: string; readonly isReadOnly: boolean }[]
   readonly createdAt: number
 }
 
@@ -47,6 +53,7 @@ export function readTask(raw: ApiTask): Task {
   const status = asObject(task.Status)
   const container = asObject(status.ContainerStatus)
   const state = asOneOf(status.State, TASK_STATES)
+  const reservations = asObject(asObject(spec.Resources).Reservations)
   return {
     id: asText(task.ID),
     serviceId: asText(task.ServiceID),
@@ -61,11 +68,14 @@ export function readTask(raw: ApiTask): Task {
     image: asText(asObject(spec.ContainerSpec).Image),
     forceUpdate: asUint64(spec.ForceUpdate),
     jobIteration: asCount(asObject(task.JobIteration).Index),
-    reservation: readResources(asObject(spec.Resources).Reservations),
+    reservation: readResources(reservations),
+    genericReservations: reservations.GenericResources ? readGenericResources(reservations.GenericResources) : NONE,
     limit: readResources(asObject(spec.Resources).Limits),
     containerId: asText(container.ContainerID),
     ports: readPorts(asObject(status.PortStatus).Ports),
     networkIds: readNetworkIds(task.NetworksAttachments),
+    networkDrivers: readNetworkDrivers(task.NetworksAttachments),
+    volumes: task.Volumes ? readTaskVolumes(task) : NONE,
     createdAt: parseTime(asText(task.CreatedAt)),
   }
 }
@@ -73,14 +83,32 @@ export function readTask(raw: ApiTask): Task {
 /** Local networks of the node, such as `host`, have no address here and are left out. */
 function readNetworkIds(raw: ApiTask['NetworksAttachments']): readonly string[] {
   const attachments = asList(raw)
-  if (attachments.length === 0) return NO_NETWORKS
+  if (attachments.length === 0) return NONE
   return attachments.flatMap(element => {
     const { Network, Addresses } = asObject(element)
     return asList(Addresses).length === 0 ? [] : [asText(asObject(Network).ID)]
   })
 }
 
-const NO_NETWORKS: readonly string[] = []
+function readNetworkDrivers(raw: ApiTask['NetworksAttachments']): readonly string[] {
+  let drivers: readonly string[] = NONE
+  for (const element of asList(raw)) {
+    const driver = asText(asObject(asObject(asObject(element).Network).DriverState).Name)
+    if (driver !== '' && driver !== 'overlay') drivers = [...drivers, driver]
+  }
+  return drivers
+}
+
+function readTaskVolumes({ Spec, Volumes }: Partial<ApiTask>): Task['volumes'] {
+  const mounts = asList(asObject(asObject(Spec).ContainerSpec).Mounts).map(mount => asObject(mount))
+  return asList(Volumes).map(element => {
+    const { ID, Target } = asObject(element)
+    return { id: asText(ID), isReadOnly: mounts.some(mount => mount.Target === Target && mount.ReadOnly === true) }
+  })
+}
+
+/** Most tasks share this list. */
+const NONE: readonly never[] = []
 
 /** The API sends 0 while a container runs and −1 while it is stopping. A rejected task never had a container. */
 function readExitCode(

@@ -3,11 +3,11 @@ import { describe, test } from 'node:test'
 import type { ApiNode, ApiResources } from '../../../source/swarm/api/node.ts'
 import type { ApiPort, ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
+import { formatPlacementObstacle } from '../../../source/swarm/cluster/format-obstacle.ts'
 import {
   explainMissingNodes,
   findEligibleNodes,
   findPlacementObstacles,
-  formatPlacementObstacle,
 } from '../../../source/swarm/cluster/placement.ts'
 import { apiNode, apiService, apiTask } from '../../helpers/api-builders.ts'
 import { clusterOf, serviceNamed } from '../../helpers/cluster-builders.ts'

@@ -41,10 +41,19 @@ test('reads networks, mounts, secrets and configs, including networks in their o
       target: '/var/lib/data',
       isReadOnly: false,
       sizeBytes: 0,
+      driver: '',
       dataAfterMove: 'volume',
     },
-    { type: 'bind', source: '/etc/certs', target: '/certs', isReadOnly: true, sizeBytes: 0, dataAfterMove: 'files' },
-    { type: 'tmpfs', source: '', target: '/tmp', isReadOnly: false, sizeBytes: 0, dataAfterMove: 'none' },
+    {
+      type: 'bind',
+      source: '/etc/certs',
+      target: '/certs',
+      isReadOnly: true,
+      sizeBytes: 0,
+      driver: '',
+      dataAfterMove: 'files',
+    },
+    { type: 'tmpfs', source: '', target: '/tmp', isReadOnly: false, sizeBytes: 0, driver: '', dataAfterMove: 'none' },
   ])
   assert.deepEqual(service.secrets, [{ id: 's1', name: 'password', target: 'db-password' }])
   assert.deepEqual(service.configs, [

@@ -50,7 +50,7 @@ export const NETWORKS_SCREEN = screenWithDetails(NETWORKS, (state, row) =>
   resourceDetails(state, `Network ${row.network.name}`, networkRowFacts(state, row), row.usedBy),
 )
 export const VOLUMES_SCREEN = screenWithDetails(VOLUMES, (state, { volume, usedBy }) =>
-  resourceDetails(state, `Volume ${volume.name}`, volumeFacts(state, volume), usedBy),
+  resourceDetails(state, `Volume ${volume.name}`, volumeFacts(state, volume), usedBy ?? []),
 )
 export const SECRETS_SCREEN = screenWithDetails(SECRETS, (state, { secret, usedBy }) =>
   resourceDetails(state, `Secret ${secret.name}`, secretFacts(state, secret), usedBy),

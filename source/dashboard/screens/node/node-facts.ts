@@ -1,4 +1,4 @@
-import { formatCores, formatMemory, formatPercent, sum } from '../../../basics/amounts.ts'
+import { formatCores, formatMemory, formatPercent } from '../../../basics/amounts.ts'
 import { formatDockerDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
@@ -12,8 +12,9 @@ import type { NodeHealth } from '../../../swarm/nodes/health.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import { type NodeUsage, sumUsage } from '../../../swarm/nodes/usage.ts'
 import { parseConstraints } from '../../../swarm/rules/constraints.ts'
+import { countResourcesOfKind } from '../../../swarm/rules/generic-resources.ts'
 import { holdsResources, isTerminal } from '../../../swarm/rules/task-states.ts'
-import { type GenericResource, readNodeDetails } from '../../../swarm/snapshot/node.ts'
+import { readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import { explainEngineState } from '../../../swarm/snapshot/snapshot.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { FactPart } from '../../components/facts/fact.ts'
@@ -71,7 +72,7 @@ export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluste
     ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
     ...markLastKnown(state, taskFacts(entry, cluster)),
     // A column has no room for the free amounts.
-    ...resourceFacts(entry, cluster, null, findNodeUsage(state, entry.node.id)).map(line => ({
+    ...resourceFacts(entry, findNodeUsage(state, entry.node.id)).map(line => ({
       ...line,
       parts: line.parts.slice(0, 3),
     })),
@@ -103,7 +104,7 @@ const factsOf = memoizeLast(
     ...engineStateFact(entry, cluster),
     ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
-    ...resourceFacts(entry, cluster, resource, usage),
+    ...resourceFacts(entry, usage),
     ...labelFacts('Labels', entry.node.labels),
     ...engineFacts(entry),
     ...pluginFacts(resource),
@@ -228,15 +229,9 @@ function nodeConstraints({ service }: ClusterService) {
     .filter(({ key, operator }) => operator === '==' && (key === 'node.id' || key === 'node.hostname'))
 }
 
-function resourceFacts(
-  entry: ClusterNode,
-  cluster: Cluster,
-  resource: Resource | null,
-  usage: NodeUsage | null,
-): readonly Fact[] {
+function resourceFacts(entry: ClusterNode, usage: NodeUsage | null): readonly Fact[] {
   const { capacity } = entry.node
   const used = usage === null ? null : sumUsage(usage)
-  const details = detailsOf(resource)
   return [
     heading('Resources', span('  of tasks', QUIET)),
     amountFact('CPU reserved', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
@@ -245,7 +240,7 @@ function resourceFacts(
     ...(used === null
       ? []
       : [usedFact('memory in use', used.memoryBytes, capacity.memoryBytes, formatMemory, MEMORY_LOOK)]),
-    ...genericResourceFacts(details?.genericResources ?? [], entry, cluster),
+    ...genericResourceFacts(entry),
   ]
 }
 
@@ -280,21 +275,16 @@ function usedFact(
   )
 }
 
-/** The names of assigned resources are only in the task. The reserved amounts come from its service. */
-function genericResourceFacts(
-  resources: readonly GenericResource[],
-  { tasks }: ClusterNode,
-  cluster: Cluster,
-): readonly Fact[] {
-  const reservingTasks = tasks.filter(({ state }) => holdsResources(state))
-  return [...Map.groupBy(resources, ({ kind }) => kind)].map(([kind, ofKind]) => {
-    const capacity = sum(ofKind.map(({ count }) => count))
-    const reservations = reservingTasks.flatMap(
-      ({ serviceId }) => cluster.serviceById.get(serviceId)?.service.settings.genericReservations ?? [],
-    )
-    const reserved = sum(reservations.filter(reservation => reservation.kind === kind).map(({ count }) => count))
-    return amountFact(`${kind} reserved`, reserved, capacity, String)
-  })
+function genericResourceFacts({ node, tasks }: ClusterNode): readonly Fact[] {
+  const reserved = tasks.flatMap(({ state, genericReservations }) => (holdsResources(state) ? genericReservations : []))
+  return [...new Set(node.genericResources.map(({ kind }) => kind))].map(kind =>
+    amountFact(
+      `${kind} reserved`,
+      countResourcesOfKind(reserved, kind),
+      countResourcesOfKind(node.genericResources, kind),
+      String,
+    ),
+  )
 }
 
 const detailsOf = (resource: Resource | null) =>

@@ -1,11 +1,12 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { ObjectKind, Ref } from '../../../swarm/api/references.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { type Network, readNetworkList } from '../../../swarm/snapshot/network.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
+import { readVolumeList } from '../../../swarm/snapshot/volume.ts'
 import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
+import { usersOfVolume } from './volume-users.ts'
 
 /** The names of the services whose tasks are attached to the network, in the order of the reading. */
 export function usersOfNetwork({ id, name, isIngress }: Network, cluster: Cluster): readonly string[] {
@@ -18,10 +19,6 @@ export const usersOfSecret = (id: string, cluster: Cluster): readonly string[] =
 
 export const usersOfConfig = (id: string, cluster: Cluster): readonly string[] => usersByConfig(cluster).get(id) ?? NONE
 
-/** Services that mount the volume in a task on the connected node. On other nodes the name means another volume. */
-export const usersOfVolume = (name: string, cluster: Cluster): readonly string[] =>
-  usersByVolume(cluster).get(name) ?? NONE
-
 const NONE: readonly string[] = []
 
 const servicesWithIngressPorts = memoize((cluster: Cluster) =>
@@ -33,17 +30,6 @@ const servicesWithIngressPorts = memoize((cluster: Cluster) =>
 const usersByNetwork = memoizeUsers(({ networks }) => networks)
 const usersBySecret = memoizeUsers(({ secrets }) => secrets.map(({ id }) => id))
 const usersByConfig = memoizeUsers(({ configs }) => configs.map(({ id }) => id))
-
-const usersByVolume = memoize((cluster: Cluster) => {
-  const connectedNode = cluster.nodeById.get(cluster.snapshot.self.nodeId)
-  const connectedServiceIds = new Set(
-    connectedNode?.tasks.filter(({ state }) => !isTerminal(state)).map(({ serviceId }) => serviceId),
-  )
-  return groupUsers(cluster, ({ id, mounts }) =>
-    connectedServiceIds.has(id) ? mounts.filter(({ type }) => type === 'volume').map(({ source }) => source) : [],
-  )
-})
-
 type Users = ReadonlyMap<string, readonly string[]>
 
 function memoizeUsers(usesOf: (service: Service) => readonly string[]): (cluster: Cluster) => Users {
@@ -71,8 +57,10 @@ export function usersOfObject(state: State, ref: Ref<ObjectKind>): readonly stri
       return usersOfSecret(ref.id, cluster)
     case 'config':
       return usersOfConfig(ref.id, cluster)
-    case 'volume':
-      return usersOfVolume(ref.id, cluster)
+    case 'volume': {
+      const [volume] = readVolumeList({ Volumes: [findResource(state, ref)?.value] })
+      return volume === undefined ? null : usersOfVolume(volume, cluster)
+    }
     case 'network': {
       const [network] = readNetworkList([findResource(state, ref)?.value])
       return network === undefined ? null : usersOfNetwork(network, cluster)

@@ -11,12 +11,6 @@ import {
   findReplacementBlocker,
 } from '../../../swarm/cluster/down-reason.ts'
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/local-data.ts'
-import {
-  findPlacementObstacle,
-  findPlacementObstacles,
-  formatPlacementObstacle,
-  type PlacementObstacle,
-} from '../../../swarm/cluster/placement.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { countsAsFailure, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import { isStartError } from '../../../swarm/cluster/task-end.ts'
@@ -44,6 +38,7 @@ import { findShownService } from '../shown-service.ts'
 import { adviceFacts, remedyFacts } from './advice.ts'
 import { completedTaskFacts, failureFacts } from './failures.ts'
 import { networkFacts, nextStepFacts, updateFacts } from './next-steps.ts'
+import { explainObstacle, slotPlacementFacts } from './placement.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /** The page that explains the state of a slot: current state, obstacles, failures, next steps. */
@@ -268,24 +263,6 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
 
 const isOnEachNode = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
 
-/** A global service runs one task on each node that is ready, active and suitable. `null` without an obstacle. */
-function explainObstacle(service: Service, slot: Slot, cluster: Cluster): string | null {
-  const node = cluster.nodeById.get(slot.key)
-  if (node === undefined) return `${slot.name} is not needed: its node is no longer in the swarm`
-  const obstacle: PlacementObstacle | null = findPlacementObstacle(node, service, slot.tasks[0] ?? null, cluster)
-  switch (obstacle?.kind) {
-    case 'state':
-      return `${node.name} is ${formatPlacementObstacle(obstacle)}, so the state of ${slot.name} is unknown. Swarm starts it again when ${node.name} is back.`
-    case 'availability':
-      return `${slot.name} is not running while ${node.name} is ${formatPlacementObstacle(obstacle)}`
-    case 'constraint':
-    case 'platform':
-      return `${slot.name} is not needed: ${node.name} ${formatPlacementObstacle(obstacle)}`
-    default:
-      return null
-  }
-}
-
 /** Data that the slot left on another node, and how to get it back. */
 function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
   const missing = findMissingData(slot, cluster)
@@ -295,33 +272,3 @@ function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
     ...remedyFacts('get it back', listDataRecoverySteps(missing, cluster)),
   ]
 }
-
-/**
- * Why no node can run the task. The scheduler's message only counts nodes for each reason; this names them.
- * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
- */
-function slotPlacementFacts({ service, slot, cluster }: SlotContext): readonly Fact[] {
-  const { downReason, liveTask } = slot
-  if (downReason?.kind !== 'pending' || downReason.error === '') return []
-  const found = findPlacementObstacles(service.service, liveTask, cluster)
-  const groups = Map.groupBy(found, ({ obstacle }) => (obstacle === null ? '' : formatPlacementObstacle(obstacle)))
-  return [...groups].map(([text, members]) => {
-    const names = members.slice(0, MAX_NAMED_NODES).map(({ node }) => node.name)
-    const more = members.length > MAX_NAMED_NODES ? ` and ${members.length - MAX_NAMED_NODES} more` : ''
-    const [first] = members
-    return {
-      id: `nodes-${text}`,
-      label: text === '' ? 'may fit' : 'unsuitable',
-      parts:
-        text === ''
-          ? [
-              span(`${names.join(', ')}${more}`, STRONG),
-              span(' (plugins, cluster volumes and generic resources are not checked)', QUIET),
-            ]
-          : [span(`${names.join(', ')}${more}`, STRONG), span(`: ${text}`, WARNING)],
-      ...(first === undefined ? {} : { opens: screenOf({ kind: 'node', id: first.node.node.id }) }),
-    }
-  })
-}
-
-const MAX_NAMED_NODES = 8

@@ -16,10 +16,10 @@ import { labelField } from '../panels/rows.ts'
 import { createResourceRows } from '../resources/resource-rows.ts'
 import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
-import { usersOfVolume } from '../resources/used-by.ts'
 import { usedByColumn } from '../resources/used-by-column.ts'
+import { usersOfVolume } from '../resources/volume-users.ts'
 
-type VolumeRow = { readonly volume: Volume; readonly usedBy: readonly string[] }
+type VolumeRow = { readonly volume: Volume; readonly usedBy: readonly string[] | null }
 
 /** The volumes of the current engine. Other nodes' volumes cannot be read through it, so the border names the engine. */
 export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
@@ -30,7 +30,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
   needs: [{ kind: 'volumes' }],
   rows: createResourceRows({ kind: 'volumes' }, (answer, cluster) =>
     readVolumeList(answer)
-      .map(volume => ({ volume, usedBy: usersOfVolume(volume.name, cluster) }))
+      .map(volume => ({ volume, usedBy: usersOfVolume(volume, cluster) }))
       .toSorted((one, other) => compareNaturally(one.volume.name, other.volume.name)),
   ),
   idOf: ({ volume }) => volume.name,
@@ -40,7 +40,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
     scope: volume.scope,
     mount: volume.mountPoint,
     stack: readStackLabel(volume.labels),
-    used: usedBy.join(' '),
+    used: usedBy?.join(' ') ?? '',
     label: labelField(volume.labels),
   }),
   columns: [
@@ -111,15 +111,17 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
 }
 
 function Volumes(pane: PaneProps): ReactNode {
-  const note = `on ${engineName(useDashboardState())} only`
+  const state = useDashboardState()
+  const hasClusterVolumes = VOLUMES.rows(state).some(({ volume }) => volume.clusterVolume !== null)
+  const note = `on ${engineName(state)}${hasClusterVolumes ? ', and cluster volumes' : ' only'}`
   return <ResourceTable panel={VOLUMES} pane={pane} resource={{ kind: 'volumes' }} note={note} />
 }
 
 export const volumeFacts = (state: State, volume: Volume): readonly Fact[] => [
-  fact('node', span(engineName(state))),
+  volume.clusterVolume === null ? fact('node', span(engineName(state))) : fact('scope', span('cluster volume')),
   fact('driver', span(volume.driver)),
   fact('created', span(formatAge(volume.createdAt, swarmNow(state)) || 'unknown')),
-  fact('mount point', span(volume.mountPoint)),
+  ...(volume.clusterVolume === null ? [fact('mount point', span(volume.mountPoint))] : []),
   ...labelFacts('Labels', volume.labels),
 ]
 

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { apiService } from '../../../helpers/api-builders.ts'
 import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
 import { resourcesWith } from '../../../helpers/resource-builders.ts'
 
@@ -19,4 +20,14 @@ test('the position follows the engine', () => {
 
 test('the age of an old list replaces the engine', () => {
   assert.equal(renderScreen(volumes(20_000), 5)[0], '┏━ Volumes 2 ━ data is 20 s old ━┓')
+})
+
+test('a cluster volume is used by the services that mount it or its group', () => {
+  const Volumes = [{ Name: 'certs', Driver: 'nas', ClusterVolume: { ID: 'v1', Spec: { Group: 'tls' } } }]
+  const services = Object.entries({ mail: 'group:tls', other: 'group:certs', proxy: 'certs' }).map(([name, Source]) =>
+    apiService({ name, mounts: [{ Type: 'cluster', Source, Target: '/certs' }] }),
+  )
+  const change = resourcesWith({ kind: 'volumes' }, { value: { Volumes }, readAgoMs: 0 })
+  const lines = renderScreen(stateOn({ kind: 'volumes' }, { reading: { services }, change }), 5)
+  assert.equal(lines[2], '┃ › certs nas mail proxy ┃')
 })

@@ -11,6 +11,7 @@ import { type Node, readNode } from '../../../../swarm/snapshot/node.ts'
 import { readService } from '../../../../swarm/snapshot/service.ts'
 import { readSnapshot, type Snapshot } from '../../../../swarm/snapshot/snapshot.ts'
 import { readTask, type Task } from '../../../../swarm/snapshot/task.ts'
+import { isClusterVolume } from '../../../../swarm/snapshot/volume.ts'
 import { hasStateChanged, type ReadingContext, type TaskDifference } from '../../../state/task-history.ts'
 import { RecordedCollection } from './recorded-collection.ts'
 
@@ -74,12 +75,15 @@ export class RecordedSwarm {
   }
 
   toReading(): ApiReading {
+    // Older recordings do not mark cluster volumes, so a list without any does not prove that there were none.
+    const clusterVolumes = Object.values(this.#otherResources.volumes ?? {}).filter(isClusterVolume)
     return {
       info: this.#info,
       version: this.#version,
       nodes: [...this.#nodes.values()],
       services: Array.from(this.#services.values(), service => restoreService(service, this.#findSpec)),
       tasks: Array.from(this.#tasks.values(), task => restoreTask(task, this.#findSpec)),
+      ...(clusterVolumes.length > 0 && { clusterVolumes }),
     }
   }
 

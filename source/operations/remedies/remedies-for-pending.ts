@@ -1,0 +1,367 @@
+import { sum } from '../../basics/amounts.ts'
+import { assertNever } from '../../basics/assert-never.ts'
+import { memoizeLast } from '../../basics/memoize.ts'
+import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
+import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { listRejectedNodes, type RejectedNode } from '../../swarm/cluster/pending-tasks.ts'
+import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
+import { parseConstraints } from '../../swarm/rules/constraints.ts'
+import { isArmMismatch } from '../../swarm/rules/platforms.ts'
+import { lacksPlugin } from '../../swarm/rules/plugins.ts'
+import {
+  countAllowedReplicas,
+  countFittingTasks,
+  type PlacementObstacle,
+  type RefusedVolume,
+} from '../../swarm/rules/scheduler-filters.ts'
+import { holdsResources } from '../../swarm/rules/task-states.ts'
+import { readStackLabel } from '../../swarm/snapshot/service.ts'
+import type { Task } from '../../swarm/snapshot/task.ts'
+import { formatServiceCommand } from '../changes/docker-command.ts'
+import { formatLock, readLock } from '../maintenance/lock.ts'
+import type { Operation } from '../operation.ts'
+import { checkData } from './remedies-for-service.ts'
+import { manualRemedy, operationRemedy, type Remedy } from './remedy.ts'
+
+/**
+ * Returns the remedies for a slot whose live task no node accepts. They are meant for all tasks of the service that are
+ * pending with the same message. Empty if the reading does not show the reason.
+ */
+export function remediesForPendingSlot({ liveTask }: Slot, entry: ClusterService, cluster: Cluster): readonly Remedy[] {
+  if (liveTask?.state !== 'pending' || liveTask.error === '') return []
+  return findRemediesOnce(entry, cluster, liveTask.error)
+}
+
+/** Cached: `status` asks for each of the slots, and each answer examines all nodes. */
+const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, error: string): readonly Remedy[] => {
+  const tasks = entry.slots.flatMap(({ liveTask }) =>
+    liveTask?.state === 'pending' && liveTask.error === error ? [liveTask] : [],
+  )
+  const isBound = tasks.some(({ nodeId }) => nodeId !== '')
+  const rejected = listRejectedNodes(entry.service, tasks, cluster)
+  const blocks = (isBound ? rejected : keepClosest(rejected)).flatMap(({ node, obstacles }) =>
+    obstacles.map(obstacle => ({ node, obstacle })),
+  )
+  const remedies = [...Map.groupBy(blocks, ({ obstacle }) => obstacle.kind).values()].flatMap(group =>
+    proposeForObstacle(group, { entry, tasks, isBound, cluster }).map((remedy, index) =>
+      index === 0 ? remedy : asAlternative(remedy),
+    ),
+  )
+  const isCrowded = !isBound && blocks.some(({ obstacle }) => isCrowding(obstacle))
+  return [...remedies, ...(isCrowded ? proposeFewerReplicas(entry, cluster).map(asAlternative) : [])]
+})
+
+/** `isBound`: each of the pending `tasks` has a node of its own, so a remedy has to work on all of these nodes. */
+type PendingService = {
+  readonly entry: ClusterService
+  readonly tasks: readonly Task[]
+  readonly isBound: boolean
+  readonly cluster: Cluster
+}
+
+type Block<Obstacle = PlacementObstacle> = { readonly node: ClusterNode; readonly obstacle: Obstacle }
+
+type ObstacleOf<Kind extends PlacementObstacle['kind']> = Extract<PlacementObstacle, { readonly kind: Kind }>
+
+/** `status` prints all instructions as one paragraph, where they would read as steps. */
+const asAlternative = (remedy: Remedy): Remedy => ({
+  ...remedy,
+  instruction: `Or ${remedy.instruction.slice(0, 1).toLowerCase()}${remedy.instruction.slice(1)}`,
+})
+
+/** Removing one obstacle does not help on a node that has a second one. */
+function keepClosest(rejected: readonly RejectedNode[]): readonly RejectedNode[] {
+  const fewest = rejected.reduce((least, { obstacles }) => Math.min(least, obstacles.length), Number.POSITIVE_INFINITY)
+  return rejected.filter(({ obstacles }) => obstacles.length === fewest)
+}
+
+/** Whether the obstacle is due to the number of tasks. */
+const isCrowding = (obstacle: PlacementObstacle): boolean =>
+  obstacle.kind === 'volume'
+    ? obstacle.refused.some(({ problem }) => problem.kind === 'in-use')
+    : ['cpu', 'memory', 'generic', 'port', 'max-replicas'].includes(obstacle.kind)
+
+/** All obstacles of `blocks` have the same kind. */
+function proposeForObstacle(blocks: readonly Block[], pending: PendingService): readonly Remedy[] {
+  const obstacle = blocks[0]?.obstacle
+  const nodes = blocks.map(({ node }) => node)
+  switch (obstacle?.kind) {
+    case undefined:
+      return []
+    case 'state':
+      return [manualRemedy(`Bring ${nameNodes(nodes, pending)} back`)]
+    case 'availability':
+      return proposeActivation(nodes, pending)
+    case 'cpu':
+    case 'memory':
+      return proposeForAmount(obstacle.kind, obstacle.wanted, nodes, pending)
+    case 'generic':
+      return proposeForGenericResource(obstacle, blocks, pending)
+    case 'plugin':
+      return proposeForPlugins(obstacle, blocks, pending)
+    case 'constraint':
+      return proposeForConstraint(obstacle, pending)
+    case 'platform':
+      return proposeForPlatform(obstacle, blocks, pending)
+    case 'port':
+      return [proposeForPort(obstacle, blocks, pending)]
+    case 'max-replicas':
+      return [proposeHigherLimit(obstacle, nodes, pending)]
+    case 'volume':
+      return proposeForVolume(obstacle, pending)
+    default:
+      return assertNever(obstacle)
+  }
+}
+
+const nameNodes = (nodes: readonly ClusterNode[], { isBound }: PendingService): string =>
+  (isBound ? formatList : formatAlternatives)(nodes.map(({ name }) => name))
+
+/** An update of the service. It replaces all tasks, so the instruction warns of data that they leave behind. */
+const updateRemedy = (instruction: string, flags: readonly string[], { entry, cluster }: PendingService): Remedy =>
+  manualRemedy(
+    `${instruction}${entry.running > 0 ? checkData(entry.service, cluster).caution : ''}`,
+    formatServiceCommand(['update', ...flags], entry.service.id, cluster),
+  )
+
+/** The keys of operations act on the selected node or service, and here a slot is selected. */
+const keylessRemedy = (instruction: string, operation: Operation, cluster: Cluster): Remedy => ({
+  ...operationRemedy(instruction, operation, cluster),
+  keyAction: null,
+})
+
+/** Proposes one node. Managers are often drained on purpose, and a node in maintenance belongs to its operator. */
+function proposeActivation(nodes: readonly ClusterNode[], { cluster }: PendingService): readonly Remedy[] {
+  const unlocked = nodes.filter(({ node }) => readLock(node) === null)
+  const chosen = unlocked.find(({ node }) => node.role === 'worker') ?? unlocked[0] ?? nodes[0]
+  if (chosen === undefined) return []
+  const { node, name } = chosen
+  const lock = readLock(node)
+  if (lock !== null) return [manualRemedy(`Wait for ${name}, which is in maintenance ${formatLock(lock)}`)]
+  const words = `Activate ${name}${node.role === 'manager' ? ', unless it should only manage the swarm' : ''}`
+  return [keylessRemedy(words, { kind: 'activate', nodeId: node.id, name }, cluster)]
+}
+
+/** `step`: the unit of a proposed reservation. `least`: Swarm refuses less than 4 MiB. */
+const AMOUNTS = {
+  cpu: { noun: 'CPU', need: 'nanoCpus', step: 1e7, least: 1, format: (steps: number) => String(steps / 100) },
+  memory: { noun: 'memory', need: 'memoryBytes', step: 2 ** 20, least: 4, format: (steps: number) => `${steps}M` },
+} as const
+
+function proposeForAmount(
+  kind: 'cpu' | 'memory',
+  wanted: number,
+  nodes: readonly ClusterNode[],
+  pending: PendingService,
+): readonly Remedy[] {
+  const { noun, step, least, format } = AMOUNTS[kind]
+  const steps = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
+  const flags = [`--reserve-${kind}`, format(steps)]
+  return [
+    ...(steps < least ? [] : [updateRemedy(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending)]),
+    manualRemedy(
+      pending.isBound
+        ? `Move other tasks away from ${nameNodes(nodes, pending)}`
+        : `Make room: add a node, or reserve less ${noun} for other services`,
+    ),
+  ]
+}
+
+/**
+ * Whether all pending tasks fit with a lower reservation while the others keep theirs: the update may begin with any
+ * slot, and waits until its task runs. With start-first, it needs room for one more task.
+ */
+function hasRoomFor(
+  kind: 'cpu' | 'memory',
+  amount: number,
+  nodes: readonly ClusterNode[],
+  { entry: { service, running }, tasks, isBound, cluster }: PendingService,
+): boolean {
+  const needs = { ...readTaskNeeds(service, null, cluster), [AMOUNTS[kind].need]: amount }
+  const view = viewCluster(cluster)
+  const rooms = nodes.map(node =>
+    Math.min(
+      countFittingTasks(needs, view, node),
+      countAllowedReplicas(needs.maxReplicas, view.countActiveTasks(node, service.id)),
+    ),
+  )
+  const spare = running > 0 && service.settings.updateConfig.order === 'start-first' ? 1 : 0
+  return isBound ? rooms.every(room => room > 0) : sum(rooms) >= tasks.length + spare
+}
+
+/** Returns the largest number up to `max` that passes, or 0. All numbers below one that passes must pass. */
+function findLargest(max: number, passes: (count: number) => boolean): number {
+  let [low, high] = [0, max]
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2)
+    if (passes(middle)) low = middle
+    else high = middle - 1
+  }
+  return low
+}
+
+function proposeForGenericResource(
+  { resource, wanted }: ObstacleOf<'generic'>,
+  blocks: readonly Block[],
+  pending: PendingService,
+): readonly Remedy[] {
+  const holders = blocks
+    .flatMap(({ obstacle }) =>
+      obstacle.kind === 'generic' && obstacle.resource === resource && obstacle.total >= wanted ? obstacle.heldBy : [],
+    )
+    .filter(name => name !== pending.entry.service.name)
+  return [
+    ...(holders.length === 0
+      ? []
+      : [manualRemedy(`Scale down ${formatAlternatives([...new Set(holders)])} to free ${resource}`)]),
+    manualRemedy(
+      `Add ${resource} to a node: list it under node-generic-resources in daemon.json, and restart the engine`,
+    ),
+    updateRemedy(
+      `Remove the reservation, if it can run without ${resource}`,
+      ['--generic-resource-rm', resource],
+      pending,
+    ),
+  ]
+}
+
+function proposeForPlugins(
+  { plugins }: ObstacleOf<'plugin'>,
+  blocks: readonly Block[],
+  pending: PendingService,
+): readonly Remedy[] {
+  // Remedies for one obstacle are alternatives, so further plugins are named when this one is there.
+  const [plugin] = plugins
+  if (plugin === undefined) return []
+  const nodes = blocks.flatMap(({ node }) => (lacksPlugin(node.node.plugins, plugin) ? [node] : []))
+  const words = `Install or enable ${formatPlugin(plugin)} on ${nameNodes(nodes, pending)}`
+  const install = ['docker', 'plugin', 'install']
+  return [
+    // A short name is an alias, which does not show where the plugin comes from.
+    plugin.name.includes('/')
+      ? manualRemedy(words, formatShellCommand(install, [plugin.name]))
+      : manualRemedy(`${words}: ${formatShellCommand([...install, '--alias', plugin.name])} PLUGIN`),
+    ...(plugin.type === 'Log' && plugin.name !== 'json-file'
+      ? [updateRemedy('Keep the logs on the nodes', ['--log-driver', 'json-file'], pending)]
+      : []),
+  ]
+}
+
+/** No node meets all constraints. A constraint of a service with local data is what keeps it with that data. */
+function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending: PendingService): readonly Remedy[] {
+  const parsed = parseConstraints([constraint])
+  const [first] = parsed.ok ? parsed.constraints : []
+  const label = first?.operator === '==' ? /^node\.labels\.(.+)$/i.exec(first.key)?.[1] : undefined
+  return [
+    manualRemedy(
+      label === undefined ? `Add a node that meets ${constraint}` : `Give a node the label ${label}=${first?.value}`,
+    ),
+    ...(findNodeLocalMounts(pending.entry.service).length > 0
+      ? []
+      : [updateRemedy('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
+  ]
+}
+
+/**
+ * No flag of `docker service update` removes the platforms, not even `--no-resolve-image`. With `--image`, the CLI
+ * reads them from the registry again and leaves out the architecture `arm`. A stack deploy sends a whole new spec.
+ * Source: moby/moby client/service_create.go (imageDigestAndPlatforms), docker/cli cli/command/service/update.go
+ */
+function proposeForPlatform(
+  { platform, supported }: ObstacleOf<'platform'>,
+  blocks: readonly Block[],
+  pending: PendingService,
+): readonly Remedy[] {
+  const arm = blocks.find(({ node }) => isArmMismatch(supported, node.node.platform))?.node.node.platform
+  if (arm === undefined) {
+    const name = formatOsAndArchitecture(platform)
+    const other = pending.isBound ? `exclude ${name} with a constraint` : 'add a node that the image supports'
+    return [manualRemedy(`Use an image that is built for ${name}, or ${other}`)]
+  }
+  const { image, labels } = pending.entry.service
+  const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, so that the docker CLI drops arm`
+  return [
+    updateRemedy(words, ['--image', image], pending),
+    ...(readStackLabel(labels) === '' ? [] : [manualRemedy('Deploy its stack with --resolve-image never')]),
+  ]
+}
+
+function proposeForPort({ port }: ObstacleOf<'port'>, blocks: readonly Block[], { entry }: PendingService): Remedy {
+  const holders = new Set(blocks.flatMap(({ obstacle }) => (obstacle.kind === 'port' ? [obstacle.heldBy] : [])))
+  holders.delete(entry.service.name)
+  return manualRemedy(
+    holders.size === 0
+      ? `Add a node, or publish ${port} in ingress mode`
+      : `Publish another port than ${port}, or take it from ${formatAlternatives([...holders])}`,
+  )
+}
+
+function proposeHigherLimit(
+  { limit }: ObstacleOf<'max-replicas'>,
+  nodes: readonly ClusterNode[],
+  pending: PendingService,
+): Remedy {
+  const higher = limit + Math.ceil(pending.tasks.length / nodes.length)
+  return updateRemedy('Raise the limit per node', ['--replicas-max-per-node', String(higher)], pending)
+}
+
+function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: PendingService): readonly Remedy[] {
+  const group = readVolumeGroup(source)
+  const problems = [...Map.groupBy(refused, ({ problem }) => problem.kind).values()].flatMap(same => same.slice(0, 1))
+  const remedies = problems.flatMap(problem => proposeForVolumeProblem(problem, pending))
+  if (group !== null) return [...remedies, manualRemedy(`Create a cluster volume with --group ${group}`)]
+  return refused.length > 0 ? remedies : [manualRemedy(`Create the cluster volume ${source}, or correct the mount`)]
+}
+
+function proposeForVolumeProblem({ volume, problem }: RefusedVolume, { entry }: PendingService): readonly Remedy[] {
+  const { name, driver, topologies } = volume
+  switch (problem.kind) {
+    case 'not-created':
+      return [
+        manualRemedy(
+          `On each manager, check that the plugin ${driver} is enabled, and read the engine's log`,
+          'docker plugin ls',
+        ),
+      ]
+    case 'unavailable': {
+      const command = formatShellCommand(['docker', 'volume', 'update', '--availability', 'active'], [name])
+      return [manualRemedy(`Activate the volume ${name}`, command)]
+    }
+    case 'read-only':
+      return [manualRemedy(`Mount ${name} read-only`)]
+    case 'out-of-reach':
+      return [manualRemedy(`Add a node in ${formatTopologies(topologies)}`)]
+    case 'in-use':
+      return [
+        manualRemedy(
+          problem.user.service === entry.service.name
+            ? `Use a volume that several ${problem.rule === 'one-node' ? 'nodes' : 'tasks'} can share`
+            : `Stop ${problem.user.service} to free ${name}`,
+        ),
+      ]
+    default:
+      return assertNever(problem)
+  }
+}
+
+/** Swarm removes the slots without a node first. */
+function proposeFewerReplicas({ service, slots }: ClusterService, cluster: Cluster): readonly Remedy[] {
+  const { id: serviceId, name, mode } = service
+  const replicas = slots.filter(
+    ({ isRunning, liveTask }) => isRunning || (liveTask !== null && holdsResources(liveTask.state)),
+  ).length
+  if (mode.kind !== 'replicated' || replicas === 0 || replicas >= mode.replicas) return []
+  if (findNodeLocalMounts(service).length > 0) return []
+  return [
+    keylessRemedy(
+      `Run only ${formatCount(replicas, 'replica')}`,
+      { kind: 'scale', serviceId, name, replicas },
+      cluster,
+    ),
+  ]
+}

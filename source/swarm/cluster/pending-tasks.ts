@@ -1,0 +1,88 @@
+import { formatCores, formatMemory } from '../../basics/amounts.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
+import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
+import type { Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterNode } from './cluster.ts'
+import { formatOsAndArchitecture, formatPlacementObstacle, formatPlatforms, formatPlugins } from './format-obstacle.ts'
+import { canTakeTasks, listNodesForTask } from './placement.ts'
+import { readTaskNeeds, viewCluster } from './scheduler-view.ts'
+
+/** `obstacles`: all of them, in the scheduler's order. */
+export type RejectedNode = { readonly node: ClusterNode; readonly obstacles: readonly PlacementObstacle[] }
+
+/**
+ * Lists the nodes that are meant for these pending tasks of a service: those that meet its constraints, or all if none
+ * does. Empty if the reading shows no obstacle on one of them.
+ */
+export function listRejectedNodes(service: Service, tasks: readonly Task[], cluster: Cluster): readonly RejectedNode[] {
+  const [first] = tasks
+  if (first === undefined) return []
+  const { listObstacles } = preparePipeline(readTaskNeeds(service, first, cluster), viewCluster(cluster))
+  const nodes =
+    first.nodeId === '' ? cluster.nodes : [...new Set(tasks.flatMap(task => listNodesForTask(task, cluster)))]
+  const checked = nodes.map(node => ({ node, obstacles: listObstacles(node) }))
+  if (checked.some(({ obstacles }) => obstacles.length === 0)) return []
+  const matching = checked.filter(({ obstacles }) => !obstacles.some(({ kind }) => kind === 'constraint'))
+  return matching.length > 0 ? matching : checked
+}
+
+/**
+ * Explains in one line why no node takes these tasks, with the names and numbers that the scheduler's message lacks.
+ * `null` if the reading does not show the reason. Untrusted text.
+ */
+export function explainPendingTasks(service: Service, tasks: readonly Task[], cluster: Cluster): string | null {
+  const rejected = listRejectedNodes(service, tasks, cluster)
+  const available = rejected.filter(({ node }) => canTakeTasks(node.node))
+  const firstObstacles = (available.length > 0 ? available : rejected).flatMap(({ node, obstacles: [obstacle] }) =>
+    obstacle === undefined ? [] : [{ name: node.name, obstacle }],
+  )
+  const groups = [...Map.groupBy(firstObstacles, ({ obstacle }) => identifyCause(obstacle)).values()]
+  return groups.length === 0 ? null : groups.map(group => formatCause(group, groups.length === 1)).join('; ')
+}
+
+type NamedObstacle = { readonly name: string; readonly obstacle: PlacementObstacle }
+
+/** Nodes that differ only in the free amount of a resource have the same cause. */
+function identifyCause(obstacle: PlacementObstacle): string {
+  if (obstacle.kind === 'generic') return `generic ${obstacle.resource}`
+  return 'free' in obstacle ? obstacle.kind : formatPlacementObstacle(obstacle)
+}
+
+/** Names only the best of the nodes without room. `isOnly`: no other node has another cause. */
+function formatCause(group: readonly NamedObstacle[], isOnly: boolean): string {
+  const { name, obstacle } = group.reduce((best, other) => (rateRoom(other) > rateRoom(best) ? other : best))
+  const names = formatList(group.map(member => member.name))
+  const formatLack = (wanted: string, free: string): string =>
+    `${isOnly ? 'no node has room' : 'no room'}, ${wanted} asked, ${free} free on ${name}`
+  switch (obstacle.kind) {
+    case 'state':
+    case 'availability':
+      return `${names} ${group.length === 1 ? 'is' : 'are'} ${formatPlacementObstacle(obstacle)}`
+    case 'cpu':
+      return formatLack(`${formatCores(obstacle.wanted)} CPU`, `${formatCores(obstacle.free)} CPU`)
+    case 'memory':
+      return formatLack(formatMemory(obstacle.wanted), formatMemory(obstacle.free))
+    case 'generic': {
+      const { resource, wanted, free, total, heldBy } = obstacle
+      if (total === 0) return `there is no ${resource} on ${names}`
+      const holders = heldBy.length === 0 ? '' : `, ${total - free} held by ${formatNames(heldBy)}`
+      return `${formatLack(`${wanted} ${resource}`, String(free))}${holders}`
+    }
+    case 'plugin':
+      return `${names} ${group.length === 1 ? 'lacks' : 'lack'} ${formatPlugins(obstacle.plugins)}`
+    case 'platform':
+      return `the image is for ${formatPlatforms(obstacle.supported)}, not for ${formatOsAndArchitecture(obstacle.platform)} (${names})`
+    case 'max-replicas':
+      return `the limit of ${formatCount(obstacle.limit, 'replica')} per node is reached on ${names}`
+    default:
+      return `${formatPlacementObstacle(obstacle)}${obstacle.kind === 'volume' && isOnly ? '' : ` (${names})`}`
+  }
+}
+
+/** A node whose resources are all taken is still better than a node without them. */
+function rateRoom({ obstacle }: NamedObstacle): number {
+  if (obstacle.kind === 'generic' && obstacle.total === 0) return -1
+  return 'free' in obstacle ? obstacle.free : 0
+}

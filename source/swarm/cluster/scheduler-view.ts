@@ -1,0 +1,103 @@
+import { lazy, memoize } from '../../basics/memoize.ts'
+import type { VolumeUser } from '../rules/cluster-volumes.ts'
+import type { PlacementNode } from '../rules/constraints.ts'
+import { listNeededPlugins } from '../rules/plugins.ts'
+import { nameHostPort, type SchedulerView, type TaskClaims, type TaskNeeds } from '../rules/scheduler-filters.ts'
+import { holdsResources, isLive } from '../rules/task-states.ts'
+import type { Node } from '../snapshot/node.ts'
+import type { Service } from '../snapshot/service.ts'
+import { formatNodeName, type Task } from '../snapshot/task.ts'
+import type { Cluster, ClusterNode, JoinedParts } from './cluster.ts'
+
+/**
+ * The needs of a task, or of a new task of the service. Only tasks name the drivers of their networks, so a new task is
+ * presumed to need those of a live one.
+ */
+export function readTaskNeeds(service: Service, task: Task | null, { serviceById }: JoinedParts): TaskNeeds {
+  const { id, constraints, mounts, settings } = service
+  const { nanoCpus, memoryBytes } = task?.reservation ?? service.reservation
+  const example = task ?? serviceById.get(id)?.slots[0]?.liveTask
+  return {
+    serviceId: id,
+    nanoCpus,
+    memoryBytes,
+    genericResources: task?.genericReservations ?? settings.genericReservations,
+    plugins: listNeededPlugins({
+      volumes: mounts.filter(({ type }) => type === 'volume').map(({ driver }) => driver),
+      networks: example?.networkDrivers ?? [],
+      log: settings.logDriver?.name ?? '',
+    }),
+    constraints,
+    platforms: settings.platforms,
+    hostPorts: listHostPorts(service),
+    maxReplicas: service.maxReplicasPerNode,
+    clusterMounts: mounts.filter(({ type }) => type === 'cluster'),
+  }
+}
+
+/** A reading as the scheduler sees it. */
+export const viewCluster = memoize((cluster: Cluster): SchedulerView<ClusterNode> => {
+  const usersByVolume = lazy(() => groupVolumeUsers(cluster))
+  return {
+    ...viewNodes(cluster),
+    listVolumes: () => cluster.snapshot.clusterVolumes,
+    listVolumeUsers: id => usersByVolume().get(id) ?? [],
+  }
+})
+
+/** Like `viewCluster`, without the cluster volumes. */
+export const viewNodes = ({ serviceById }: JoinedParts): SchedulerView<ClusterNode> => ({
+  stateOf: ({ node }) => node.state,
+  availabilityOf: ({ node }) => node.availability,
+  freeNanoCpusOf: ({ node, reserved }) => node.capacity.nanoCpus - reserved.nanoCpus,
+  freeMemoryBytesOf: ({ node, reserved }) => node.capacity.memoryBytes - reserved.memoryBytes,
+  genericResourcesOf: ({ node }) => node.genericResources,
+  pluginsOf: ({ node }) => node.plugins,
+  placementNodeOf: ({ node }) => toPlacementNode(node),
+  volumeNodeOf: ({ node }) => node,
+  listClaims: ({ tasks }) =>
+    tasks.filter(({ state }) => holdsResources(state)).map(task => readClaims(task, serviceById)),
+  countActiveTasks: ({ tasks }, id) =>
+    tasks.filter(({ serviceId, state, desired }) => serviceId === id && holdsResources(state) && isLive(desired))
+      .length,
+  listVolumes: () => null,
+  listVolumeUsers: () => [],
+})
+
+/** The fields of a node to which constraints can refer. */
+export const toPlacementNode = (node: Node): PlacementNode => ({
+  id: node.id,
+  hostname: node.hostname,
+  ip: node.address,
+  role: node.manager === null ? 'worker' : 'manager',
+  platform: node.platform,
+  labels: node.labels,
+  engineLabels: node.engineLabels,
+})
+
+export const listHostPorts = memoize(({ ports }: Service): readonly string[] =>
+  ports.flatMap(({ mode, published, protocol }) => nameHostPort(mode, published, protocol) ?? []),
+)
+
+function readClaims({ serviceId, genericReservations }: Task, serviceById: Cluster['serviceById']): TaskClaims {
+  const service = serviceById.get(serviceId)?.service
+  return {
+    service: service?.name ?? serviceId,
+    hostPorts: service === undefined ? [] : listHostPorts(service),
+    genericResources: genericReservations,
+  }
+}
+
+function groupVolumeUsers(cluster: Cluster): ReadonlyMap<string, readonly VolumeUser[]> {
+  const users = new Map<string, VolumeUser[]>()
+  for (const { serviceId, nodeId, state, volumes } of cluster.snapshot.tasks) {
+    if (volumes.length === 0 || !holdsResources(state)) continue
+    const service = cluster.serviceById.get(serviceId)?.service.name ?? serviceId
+    for (const { id, isReadOnly } of volumes) {
+      const ofVolume = users.get(id) ?? []
+      ofVolume.push({ service, nodeId, node: formatNodeName(nodeId, cluster), isReadOnly })
+      users.set(id, ofVolume)
+    }
+  }
+  return users
+}
