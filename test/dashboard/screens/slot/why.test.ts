@@ -144,7 +144,7 @@ describe('a slot without a suitable node', () => {
     const cpu = pending('no suitable node (…)', { reservations: { NanoCPUs: 1.5e9 } })
     const taken = { id: 'other', slot: 2, node: 'w1', reservations: { NanoCPUs: 1e9 } }
     assert.deepEqual(listNodeChecks({ tasks: [cpu, taken] }), [
-      'may fit: m1 (plugins, cluster volumes and generic resources are not checked)',
+      "may fit: m1: passes all of the scheduler's filters now",
       'unsuitable: w1: not enough CPU: needs 1.5, 1 free',
       ...unavailable,
     ])
@@ -174,7 +174,7 @@ describe('a slot without a suitable node', () => {
       apiTask({ service: 'proxy', slot: 1, node: 'w1' }),
     ]
     assert.deepEqual(listNodeChecks({ more: { services, tasks } }), [
-      'may fit: m1 (plugins, cluster volumes and generic resources are not checked)',
+      "may fit: m1: passes all of the scheduler's filters now",
       'unsuitable: w1: port 8080/tcp is used by proxy',
       ...unavailable,
     ])
@@ -187,7 +187,7 @@ describe('a slot without a suitable node', () => {
     const tasks = [apiTask({ service: 'api', slot: 1, ...pending('no suitable node (…)') })]
     const services = [{ ...service, Spec: { ...spec, TaskTemplate: arm } }]
     assert.deepEqual(listNodeChecks({ more: { services, tasks } }), [
-      "unsuitable: m1, w1: is linux/x86_64, which the image doesn't support",
+      'unsuitable: m1, w1: is linux/x86_64, but the image is for linux/aarch64',
       ...unavailable,
     ])
   })
