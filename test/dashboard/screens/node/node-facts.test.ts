@@ -75,21 +75,19 @@ test('a drained node shows how many tasks are left on it', () => {
 
 test('reserved and free resources are shown, including generic resources', () => {
   const GenericResources = [{ DiscreteResourceSpec: { Kind: 'gpu', Value: 4 } }]
-  const resources = { NanoCPUs: 2e9, MemoryBytes: 4 * 2 ** 30 }
-  const reservations = { NanoCPUs: 5e8, MemoryBytes: 2 ** 30 }
+  const resources = { NanoCPUs: 2e9, MemoryBytes: 4 * 2 ** 30, GenericResources }
   const oneGpu = { DiscreteResourceSpec: { Kind: 'gpu', Value: 1 } }
+  const reservations = { NanoCPUs: 5e8, MemoryBytes: 2 ** 30, GenericResources: [oneGpu] }
   const reading = {
     nodes: [apiManager('m1', { isLeader: true, resources })],
-    services: [apiService({ name: 'api', reservations: { ...reservations, GenericResources: [oneGpu] } })],
+    services: [apiService({ name: 'api', reservations })],
     tasks: [
       apiTask({ service: 'api', slot: 1, node: 'm1', reservations }),
       apiTask({ service: 'api', slot: 2, node: 'm1', reservations }),
       apiTask({ service: 'api', slot: 3, node: 'm1', reservations, state: 'failed' }),
     ],
   }
-  const object = { kind: 'node', id: nodeIdOf('m1') } as const
-  const value = { Description: { Resources: { GenericResources } } }
-  const facts = factsOf('m1', reading, { resources: answered(object, value) })
+  const facts = factsOf('m1', reading)
   assert.deepEqual(textsUnder(facts, 'CPU reserved'), ['[50]  50%  1 of 2  1 free'])
   assert.deepEqual(textsUnder(facts, 'memory reserved'), ['[50]  50%  2 GiB of 4 GiB  2 GiB free'])
   assert.deepEqual(textsUnder(facts, 'gpu reserved'), ['[50]  50%  2 of 4  2 free'])

@@ -128,7 +128,7 @@ describe('a slot without a suitable node', () => {
     const lines = explainSlot({ tasks: [pending('no suitable node (2 nodes not available for new tasks)')] })
     assert.deepEqual(lines, [
       'now: api.1 is not running. Pending 40 s: no suitable node (2 nodes not available for new tasks)',
-      `may fit: ${all.m1}, ${all.w1} (plugins, cluster volumes and generic resources are not checked)`,
+      `may fit: ${all.m1}, ${all.w1}: passes all of the scheduler's filters now`,
       ...unavailable,
       'next: Starts once a node fits: fix one of the reasons above',
       'service: 0 of 1 running',
