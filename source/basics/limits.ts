@@ -39,6 +39,8 @@ export const LIMITS = {
     removal: 90 * SECOND,
     /** An engine that leaves first stops its tasks. */
     membership: 2 * MINUTE,
+    /** Swarm waits for a silent node until that node is down. Over ssh, the first call includes a login. */
+    logTail: 15 * SECOND,
     planReading: 90 * SECOND,
     /** Networks, secrets and configs together, for a plan or an export. */
     lists: 30 * SECOND,
@@ -80,6 +82,8 @@ export const LIMITS = {
   plannedRequestBytes: 64 * MIB,
   /** The end of the output of a command, which is the only part that is kept. */
   keptOutputBytes: 256 * KIB,
+  /** The end of a failed task's log. More lines are read than shown, because blank ones are dropped. */
+  logTail: { lines: 20, lineLength: 500 },
   /** From SIGTERM to SIGKILL. swarmtop ends within a second of Ctrl+C. */
   stopGraceMs: 500,
 

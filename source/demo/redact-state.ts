@@ -12,6 +12,7 @@ import { RECORDERS } from '../recording/allowed-fields.ts'
 import { recordState } from '../recording/record-state.ts'
 import type { ObjectKind } from '../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import type { LogTail } from '../swarm/logs/tail.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 import { redactPrompt } from './redact-prompt.ts'
@@ -60,6 +61,7 @@ const hideList = (list: readonly string[]): readonly string[] => (list.length ==
 /** Lists of objects stay as they are: their screens show only data that recordings contain. */
 const redactResource = memoize((resource: Resource): Resource => {
   const { ref, value } = resource
+  if (ref.kind === 'log-tail' && value !== null) return { ...resource, value: redactLogTail(value as LogTail) }
   return !('id' in ref) || ref.kind === 'swarm' || typeof value !== 'object' || value === null
     ? resource
     : { ...resource, value: redactObject(value, ref.kind) }
@@ -78,6 +80,8 @@ const redactObject = memoizeLast((value: object, kind: ObjectKind): object => {
       return RECORDERS[kind].record(value) as object
   }
 })
+
+const redactLogTail = (tail: LogTail): LogTail => ({ ...tail, lines: tail.lines.map(() => NOT_RECORDED) })
 
 const redactLogChunk = memoize(
   (chunk: LogChunk): LogChunk => ({

@@ -12,7 +12,7 @@ const ANSWER_KINDS: readonly (readonly [path: RegExp, kind: keyof typeof LIMITS.
   [/^\/(?:tasks|services|configs)$/, 'largeList'],
   [/^\/(?:nodes|networks|secrets|volumes)$/, 'list'],
   [/^\/(?:containers|images)\/json$/, 'nodeList'],
-  [/^\/(?:_ping$|version$|containers\/|exec\/|distribution\/)/, 'short'],
+  [/^\/(?:_ping$|version$|containers\/|exec\/|distribution\/|tasks\/[^/]+\/logs$)/, 'short'],
 ]
 
 /** An answer while it arrives. */

@@ -3,16 +3,24 @@ import type { ResourceRef } from '../swarm/api/references.ts'
 import { readIds } from '../swarm/snapshot/read-field.ts'
 import type { EngineClient } from './client.ts'
 import { type Engine, type EngineResult, failedResult, type ListedKind, okResult } from './engine.ts'
+import { readLogTail } from './follow-logs.ts'
 import { NetworkReader } from './read-networks.ts'
 import { requestJson } from './request.ts'
 
 /**
  * Creates the function that reads a list or an object as the engine sends it. Like `docker service inspect`, a service
- * includes default values that are missing in its spec.
+ * includes default values that are missing in its spec. `tailClient` reads the ends of logs.
  */
-export function createResourceFetcher(client: EngineClient, clock: Clock): Engine['fetchResource'] {
+export function createResourceFetcher(
+  client: EngineClient,
+  tailClient: EngineClient,
+  clock: Clock,
+): Engine['fetchResource'] {
   const networks = new NetworkReader(client, clock)
-  return (ref, signal) => (ref.kind === 'networks' ? networks.read(signal) : fetchResource(client, ref, signal))
+  return (ref, signal) => {
+    if (ref.kind === 'log-tail') return readLogTail(tailClient, ref.taskId, signal, clock)
+    return ref.kind === 'networks' ? networks.read(signal) : fetchResource(client, ref, signal)
+  }
 }
 
 export async function listIds(

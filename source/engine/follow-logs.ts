@@ -1,12 +1,14 @@
 import { addAbortSignal, type Readable } from 'node:stream'
+import { type Clock, withTimeout } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import type { LogSource } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { createLineReader, createPartJoiner, type LogLine } from '../swarm/logs/line.ts'
+import { createLogTail, type LogTail } from '../swarm/logs/tail.ts'
 import type { EngineClient } from './client.ts'
-import type { LogListener, LogStart } from './engine.ts'
+import { type EngineResult, failedResult, type LogListener, type LogStart, okResult } from './engine.ts'
 import { type LogFrame, LogFrameParser } from './log-frames.ts'
-import { requestStream } from './request.ts'
+import { requestBytes, requestStream } from './request.ts'
 
 /** Reads the log of a service or a task and follows new lines until `signal` aborts or the log ends. */
 export async function followLogs(
@@ -31,6 +33,33 @@ export async function followLogs(
 }
 
 const LOG_OPTIONS = { follow: true, stdout: true, stderr: true, timestamps: true, details: true }
+
+/** Reads the last lines of a task in one answer. */
+export async function readLogTail(
+  client: EngineClient,
+  taskId: string,
+  signal: AbortSignal,
+  clock: Clock,
+): Promise<EngineResult<LogTail>> {
+  const path = `/tasks/${encodeURIComponent(taskId)}/logs`
+  const query = { ...LOG_OPTIONS, follow: false, tail: LIMITS.logTail.lines }
+  const limitMs = LIMITS.callsMs.logTail
+  const body = await withTimeout(clock, limitMs, async limit => {
+    const call = { method: 'GET', path, query, signal: AbortSignal.any([signal, limit]), clock } as const
+    const answer = await requestBytes(client, call)
+    return !answer.ok && limit.aborted
+      ? failedResult({ kind: 'over-limit', path, limit: 'time', amount: limitMs })
+      : answer
+  })
+  if (!body.ok) return body
+  const parser = new LogFrameParser()
+  const frames = parser.push(body.value)
+  if (frames === null) return failedResult({ kind: 'bad-answer', path, detail: 'not a log stream' })
+  const errors: string[] = []
+  const readFrame = createFrameReader(text => errors.push(text))
+  const texts = [...frames, ...parser.flush()].flatMap(frame => readFrame(frame)?.text ?? [])
+  return okResult(createLogTail(texts, errors[0] ?? ''))
+}
 
 function readStream(answer: Readable, path: string, signal: AbortSignal, listener: LogListener): void {
   const parser = new LogFrameParser()
@@ -74,10 +103,15 @@ function createFrameReader(onEngineError: (text: string) => void): (frame: LogFr
       onEngineError(text.trim())
       return null
     }
-    const isWhole = text.endsWith('\n') || payload.length >= LIMITS.streams.logFrameBytes
+    const isWhole = text.endsWith('\n') || payload.length < PART_BYTES || payload.length >= LIMITS.streams.logFrameBytes
     return join({ ...readLine(text.replace(/\r*\n$/, '')), isError: stream === STDERR, isWhole })
   }
 }
 
+/**
+ * The engine splits lines into parts of this size. A shorter frame without a line break is the last output of a program.
+ * Source: moby/moby daemon/logger/copier.go (defaultBufSize)
+ */
+const PART_BYTES = 16 * 1024
 const STDERR = 2
 const SYSTEM_ERROR = 3

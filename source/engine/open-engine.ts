@@ -41,6 +41,8 @@ export function openEngine(
   const pingAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
   const eventAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
   const logAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
+  // The end of a log can hang too. Its connection stays open: over ssh, a crash loop would cause a login for each task.
+  const tailAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
   const closed = new AbortController()
   const plainClient = createEngineClient(endpoint, callAgent)
   // Over ssh the search includes the login, which may take long.
@@ -52,6 +54,7 @@ export function openEngine(
   const pingClient = createEngineClient(endpoint, pingAgent)
   const eventClient = negotiation.addVersionTo(createEngineClient(endpoint, eventAgent))
   const logClient = negotiation.addVersionTo(createEngineClient(endpoint, logAgent))
+  const tailClient = negotiation.addVersionTo(createEngineClient(endpoint, tailAgent))
   // Only an agent can add a header that docker-modem must not print. A docker CLI has few different credentials.
   const registryAgents = new Map<string, EngineAgent>()
   const openRegistryClient = (credentials: string): EngineClient => {
@@ -68,7 +71,7 @@ export function openEngine(
     ping: signal => ping(pingClient, signal, clock),
     watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, signal, onEvent, onEnd),
     performOperation: (operation, signal) => performOperation(callClient, operation, signal, clock),
-    fetchResource: createResourceFetcher(callClient, clock),
+    fetchResource: createResourceFetcher(callClient, tailClient, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),
     askRegistry: (image, credentials, signal) => askRegistry(openRegistryClient(credentials), image, signal),
     // After `close`, `onEnd` must not be called: the caller would open the log again.
@@ -78,7 +81,8 @@ export function openEngine(
     logins,
     close: () => {
       closed.abort()
-      for (const agent of [callAgent, pingAgent, eventAgent, logAgent, ...registryAgents.values()]) agent.destroy()
+      for (const agent of [callAgent, pingAgent, eventAgent, logAgent, tailAgent, ...registryAgents.values()])
+        agent.destroy()
     },
   }
 }

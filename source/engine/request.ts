@@ -30,7 +30,12 @@ export async function requestText(client: EngineClient, call: RequestCall): Prom
   return body.ok ? okResult(body.value.toString()) : body
 }
 
-async function requestBytes(client: EngineClient, call: RequestCall, last?: Buffer): Promise<EngineResult<Buffer>> {
+/** Like `requestText`, for binary data. `last`: as in `readAnswerBody`. */
+export async function requestBytes(
+  client: EngineClient,
+  call: RequestCall,
+  last?: Buffer,
+): Promise<EngineResult<Buffer>> {
   const answer = await client.send(call)
   return answer.ok ? readSuccess(client, answer.value, call, last) : answer
 }

@@ -100,10 +100,18 @@ test('Characters that arrive in two chunks are complete', async t => {
 
 test('A line that the engine has cut is joined', async t => {
   const { received, stream } = await startLog(t)
-  stream.write(logFrame({ time: TIME, origin: ORIGIN, text: 'first half, ', ending: '' }))
+  const part = 'x'.repeat(16 * 1024)
+  stream.write(logFrame({ time: TIME, origin: ORIGIN, text: part, ending: '' }))
   stream.write(logFrame({ time: TIME, origin: ORIGIN, text: 'second half' }))
   await received.until(({ lines }) => lines.length === 1)
-  assert.equal(received.lines[0]?.text, 'first half, second half')
+  assert.equal(received.lines[0]?.text, `${part}second half`)
+})
+
+test('The last output of a program is a line, also without a line break', async t => {
+  const { received, stream } = await startLog(t)
+  stream.write(logFrame({ time: TIME, origin: ORIGIN, text: 'no such file', ending: '' }))
+  await received.until(({ lines }) => lines.length === 1)
+  assert.equal(received.lines[0]?.text, 'no such file')
 })
 
 test('An error of the engine in the log is reported', async t => {

@@ -5,7 +5,10 @@ import { asObject } from '../../swarm/snapshot/read-field.ts'
 import type { PastMoment, Resource } from './observations.ts'
 import type { PastState, State } from './state.ts'
 
-export const resourceKey = (ref: ResourceRef): string => (isObject(ref) ? `${ref.kind}/${ref.id}` : ref.kind)
+export function resourceKey(ref: ResourceRef): string {
+  if (ref.kind === 'log-tail') return `${ref.kind}/${ref.taskId}`
+  return isObject(ref) ? `${ref.kind}/${ref.id}` : ref.kind
+}
 
 /** The swarm has no ID, so it is the same resource as an object and as a list. */
 type ObjectRef = Ref<Exclude<ObjectKind, 'swarm'>>

@@ -172,6 +172,13 @@ function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster)
   return operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)
 }
 
+/** For a service with the log driver `none`. Unlike `json-file`, the driver `local` limits its files by default. */
+export const logDriverRemedy = (service: Service, cluster: Cluster): Remedy =>
+  manualRemedy(
+    `Replace its tasks with ones that keep a log${checkData(service, cluster).caution}`,
+    formatServiceCommand(['update', '--log-driver', 'local'], service.id, cluster),
+  )
+
 /** For a service that uses a removed secret or config. */
 function replaceReferenceRemedy(reference: RemovedReference, service: Service): Remedy {
   const { next, command } = explainReferenceReplacement(reference, service)

@@ -181,6 +181,15 @@ function pickFields(image: ImageBehaviour, keys: ImageBehaviour['setByScenario']
   return Object.fromEntries(keys.map(key => [key, image[key]]))
 }
 
+/**
+ * An engine keeps a local copy for drivers that cannot read their lines back.
+ * Source: moby/moby daemon/container/container.go (StartLogger)
+ */
+function isLogReadable({ LogDriver }: ApiTaskSpec): boolean {
+  const name = LogDriver?.Name ?? ''
+  return READABLE_LOG_DRIVERS.includes(name) || (name !== 'none' && LogDriver?.Options?.['cache-disabled'] !== 'true')
+}
+
 const READABLE_LOG_DRIVERS = ['', 'json-file', 'local', 'journald']
 
 /**
@@ -201,7 +210,7 @@ export function planLog(
       : { firstLines: opening, loop: toLogLoop(log), jitterMs: (log.everyMs[1] - log.everyMs[0]) / 2 }),
     lastLines,
     isTty: spec.ContainerSpec?.TTY === true,
-    isReadable: READABLE_LOG_DRIVERS.includes(spec.LogDriver?.Name ?? ''),
+    isReadable: isLogReadable(spec),
   }
 }
 

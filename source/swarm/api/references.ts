@@ -15,4 +15,8 @@ export type ObjectKind = 'node' | 'service' | 'task' | 'network' | 'volume' | 's
 export type LogSource = Ref<'service' | 'task'>
 
 /** Data that is requested only when it is needed. Nodes, services and tasks are part of every reading. */
-export type ResourceRef = { readonly kind: 'swarm' | 'networks' | 'volumes' | 'secrets' | 'configs' } | Ref<ObjectKind>
+export type ResourceRef =
+  | { readonly kind: 'swarm' | 'networks' | 'volumes' | 'secrets' | 'configs' }
+  | Ref<ObjectKind>
+  /** The last lines of a task that has ended. The value is a `LogTail`. */
+  | { readonly kind: 'log-tail'; readonly taskId: string }

@@ -164,7 +164,7 @@ function readHealthCheck(raw: ApiContainerSpec['Healthcheck']): HealthCheck | nu
 
 type ApiContainerSpec = NonNullable<ApiTaskSpec['ContainerSpec']>
 
-function readLogDriver(raw: ApiTaskSpec['LogDriver']): ServiceSettings['logDriver'] {
+export function readLogDriver(raw: ApiTaskSpec['LogDriver']): ServiceSettings['logDriver'] {
   const driver = asObject(raw)
   const name = asText(driver.Name)
   return name === '' ? null : { name, options: asLabels(driver.Options) }

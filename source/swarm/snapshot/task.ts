@@ -7,6 +7,7 @@ import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts
 import { type Resources, readGenericResources, readResources } from './node.ts'
 import { asCount, asList, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
+import { readLogDriver, type ServiceSettings } from './service-settings.ts'
 
 /** A task of the swarm. Swarm never restarts or moves a task: a new task replaces it in its slot. */
 export type Task = {
@@ -34,6 +35,8 @@ export type Task = {
   readonly genericReservations: readonly GenericResource[]
   /** 0 for a resource without a limit. */
   readonly limit: Resources
+  /** `null`: the default of the swarm or of the node's engine. */
+  readonly logDriver: ServiceSettings['logDriver']
   /** `''` until the node has created the container. */
   readonly containerId: string
   /** Host-mode ports that the task holds on its node. */
@@ -71,6 +74,7 @@ export function readTask(raw: ApiTask): Task {
     reservation: readResources(reservations),
     genericReservations: reservations.GenericResources ? readGenericResources(reservations.GenericResources) : NONE,
     limit: readResources(asObject(spec.Resources).Limits),
+    logDriver: readLogDriver(spec.LogDriver),
     containerId: asText(container.ContainerID),
     ports: readPorts(asObject(status.PortStatus).Ports),
     networkIds: readNetworkIds(task.NetworksAttachments),

@@ -20,6 +20,8 @@ export type Fact = {
   readonly isHeading?: true
   /** The last part is an image, whose tag is never cut. */
   readonly isImage?: true
+  /** The text keeps to one row, also on a page that wraps its facts. */
+  readonly isCut?: true
   /** The screen that Enter opens. */
   readonly opens?: ScreenRef
   /** What `c` copies, if that is not the text. */

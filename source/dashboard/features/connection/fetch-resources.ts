@@ -22,11 +22,13 @@ const BACKGROUND_INTERVAL_MS = 60_000
 const REQUEST_TIMEOUT_MS = 30_000
 /** The latest resources are kept for when their screens are opened again. */
 const MAX_KEPT = 20
+/** Counted apart, so that a crash loop does not displace the other resources. */
+const MAX_KEPT_LOG_TAILS = 8
 
 /** The resources that the screen needs in addition to the reading. The join form needs the swarm's tokens. */
 export function resourcesOnScreen(state: State): readonly ResourceRef[] {
   const view = currentView(state)
-  const ofView = findScreen(view.screen).needs?.(view) ?? []
+  const ofView = findScreen(view.screen).needs?.(view, state) ?? []
   const lacksTokens = state.ui.navigation.prompt?.form?.kind === 'join' && !ofView.some(({ kind }) => kind === 'swarm')
   return lacksTokens ? [...ofView, { kind: 'swarm' }] : ofView
 }
@@ -91,11 +93,21 @@ function dueAt(state: State, ref: ResourceRef): number {
   // Without a leader these calls hang. Over ssh, they would block readings.
   if (polling.link.kind !== 'live' && !isOnScreen(state, ref)) return Number.POSITIVE_INFINITY
   const resource = findResource(state, ref)
+  if (ref.kind === 'log-tail') return isLogTailDue(state, resource) ? state.now : Number.POSITIVE_INFINITY
   if (resource === null) return state.now
   if (resource.requestId !== null) return resource.requestedAt + REQUEST_TIMEOUT_MS
   if (!isOnScreen(state, ref)) return resource.requestedAt + BACKGROUND_INTERVAL_MS
   return isValueDropped(resource) ? state.now : resource.requestedAt + REFRESH_INTERVAL_MS
 }
+
+/** The log of an ended task does not change, so only `fetchNow` repeats its request. One log is read at a time. */
+function isLogTailDue({ swarm: { polling, resources } }: State, resource: Resource | null): boolean {
+  const isBusy = Object.values(resources).some(other => isLogTail(other) && other.requestId !== null)
+  const isWanted = resource === null || resource.requestedAt === Number.NEGATIVE_INFINITY
+  return isWanted && !isBusy && polling.link.kind === 'live'
+}
+
+const isLogTail = ({ ref }: Resource): boolean => ref.kind === 'log-tail'
 
 const isOnScreen = (state: State, ref: ResourceRef): boolean =>
   resourcesOnScreen(state).some(needed => resourceKey(needed) === resourceKey(ref))
@@ -119,5 +131,8 @@ function sendFetch(state: State, ref: ResourceRef): Step {
 function withResource(state: State, resource: Resource): State {
   const key = resourceKey(resource.ref)
   const others = Object.entries(state.swarm.resources).filter(([other]) => other !== key)
-  return withSwarm(state, { resources: Object.fromEntries([...others.slice(1 - MAX_KEPT), [key, resource]]) })
+  const all = [...others, [key, resource] as const]
+  const tails = all.filter(([, other]) => isLogTail(other)).slice(-MAX_KEPT_LOG_TAILS)
+  const rest = all.filter(([, other]) => !isLogTail(other)).slice(-MAX_KEPT)
+  return withSwarm(state, { resources: Object.fromEntries([...rest, ...tails]) })
 }

@@ -18,7 +18,7 @@ import type { PaneProps } from '../panels/panel.ts'
 import { type PanelDefinition, WITHOUT_ROWS } from '../panels/panel.ts'
 import { filterLogLines, findMatchingLines, type LogLineList, type NumberedLine } from './log-lines.ts'
 import { isLogFullScreen, logOptionsOf, SINCE_TEXTS } from './log-options.ts'
-import { hasLogEnded, listLogProblems } from './log-problems.ts'
+import { explainEmptyLog, hasLogEnded, listLogProblems } from './log-problems.ts'
 import { parseSearch, searchWithTimeout } from './log-search.ts'
 import { MAX_LOG_PROBLEMS, maxTopIndex } from './log-size.ts'
 import { formatLogSubject } from './log-sources.ts'
@@ -133,7 +133,7 @@ function LogLines({ log, height }: { readonly log: OpenLog; readonly height: num
   const hasNodes = useWidth() >= COLUMNS_FOR_NODES
   const options = logOptionsOf(state)
   const shown = filterLogLines(log, options)
-  if (shown.count === 0) return <Line look={QUIET}>{` ${explainNoLines(state, log)}`}</Line>
+  if (shown.count === 0) return <NoLines log={log} height={height} />
   const first =
     log.topLine === null ? shown.count - height : Math.min(maxTopIndex(state, log, shown), shown.indexOf(log.topLine))
   const hasNames = hasManyWriters(log)
@@ -157,6 +157,17 @@ function LogLines({ log, height }: { readonly log: OpenLog; readonly height: num
       markHits={texts => markHits(texts, options.search)}
     />
   )
+}
+
+function NoLines({ log, height }: { readonly log: OpenLog; readonly height: number }): ReactNode {
+  const state = useDashboardState()
+  const { layOut } = useTypesetter()
+  const width = useWidth()
+  const passages = (log.lineCount === 0 ? explainEmptyLog(state, log) : null) ?? [
+    { line: [span(explainNoLines(state, log), QUIET)] },
+  ]
+  const rows = layOut(passages, width - 1).slice(0, height)
+  return <Lines rows={rows.map(row => [span(' '), ...row])} />
 }
 
 const COLUMNS_FOR_NODES = 100

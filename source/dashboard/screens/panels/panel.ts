@@ -125,7 +125,7 @@ export type ScreenDefinition = {
   readonly firstSorts?: View['sorts']
   /** Changes the view with which the screen opens. `view`: the saved one, or a new one. */
   readonly adjustView?: (view: View, state: State) => View
-  readonly needs?: (view: View) => readonly ResourceRef[]
+  readonly needs?: (view: View, state: State) => readonly ResourceRef[]
   /** Whether the object of the screen is in this reading. If not, a message replaces the screen. */
   readonly exists?: (screen: ScreenRef, cluster: Cluster) => boolean
   /** Omitted: the first panel fills the body. */

@@ -9,14 +9,17 @@ import { ServiceSummary } from '../service/service-summary.tsx'
 import { findShownService, hasService } from '../shown-service.ts'
 import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
+import { listNeededLogs } from './last-lines.ts'
+import { slotFacts } from './why.ts'
 import { measureFacts, WHY } from './why-panel.tsx'
+import { MIN_SUMMARY_HEIGHT, MIN_TASKS_HEIGHT } from './why-size.ts'
 
 /** The page of a slot: why it is in its state, and its tasks. */
 export const SLOT_SCREEN = {
   name: 'slot',
   panels: [WHY, TASKS],
   firstFocus: 'tasks',
-  needs: () => [{ kind: 'networks' }],
+  needs: (_, state) => [{ kind: 'networks' }, ...listNeededLogs(state, slotFacts(state))],
   exists: hasService,
   layout: layoutSlot,
   Summary: ServiceSummary,
@@ -43,7 +46,3 @@ function layoutSlot(state: State, body: Area): ScreenLayout {
   ]
   return { top: summary, bands }
 }
-
-/** A border, the headings and one task. */
-const MIN_TASKS_HEIGHT = 4
-const MIN_SUMMARY_HEIGHT = 3

@@ -1,15 +1,14 @@
 import type { ReactNode } from 'react'
 import { findMostRelevantTask } from '../../../swarm/cluster/task-life.ts'
-import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState, useGlyphs, useTypesetter } from '../../components/contexts.ts'
-import { type Fact, partsRow, textOfFact } from '../../components/facts/fact.ts'
+import type { Fact } from '../../components/facts/fact.ts'
 import { Line, Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
-import { textWidth } from '../../components/text/cells.ts'
-import { type Row, span } from '../../components/text/row.ts'
-import { visibleText } from '../../components/text/visible-text.ts'
-import { KEY, PLAIN, QUIET } from '../../components/theme/theme.ts'
+import { span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { KEY, QUIET } from '../../components/theme/theme.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { factsPanel } from '../panels/facts-panel.tsx'
@@ -17,9 +16,11 @@ import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { emptyText, findSelectedId, listRows } from '../panels/rows.ts'
 import { useClickableRows } from '../panels/use-list.ts'
 import { findShownService } from '../shown-service.ts'
+import { insertLastLines } from './last-lines.ts'
 import { slotFacts } from './why.ts'
+import { wrapFacts } from './why-size.ts'
 
-/** Explains the state of a slot. All facts are shown in full. */
+/** Explains the state of a slot. Facts are wrapped, except log lines. */
 export const WHY: PanelDefinition<Fact, 'story'> = factsPanel({
   name: 'story',
   title: 'Why',
@@ -28,7 +29,7 @@ export const WHY: PanelDefinition<Fact, 'story'> = factsPanel({
     return slot === undefined ? 'Why' : `Why: ${slot.name}`
   },
   keys: ['task'],
-  facts: slotFacts,
+  facts: state => insertLastLines(state, slotFacts(state)),
   taskOf: (_, state) => {
     const slot = findSlot(state)
     return slot === undefined ? null : findMostRelevantTask(slot)
@@ -49,7 +50,7 @@ function Why(pane: PaneProps): ReactNode {
   const { pointer } = useGlyphs()
   const facts = listRows(state, WHY)
   const selectedId = findSelectedId(state, WHY)
-  const wrapped = useWrappedFacts(facts, pane.width - BORDER_COLUMNS - POINTER_WIDTH)
+  const wrapped = wrapFacts(facts, pane.width, useTypesetter())
   const selected = facts.findIndex(({ id }) => id === selectedId)
   const selectedRow = wrapped.slice(0, Math.max(0, selected)).flat().length
   const rows = wrapped.flat().map((row, index) => [span(index === selectedRow ? `${pointer} ` : '  ', KEY), ...row])
@@ -64,31 +65,6 @@ function Why(pane: PaneProps): ReactNode {
   )
 }
 
-/** Each fact in full, in as many rows as it needs. */
-function useWrappedFacts(facts: readonly Fact[], width: number): readonly (readonly Row[])[] {
-  const { layOut, fit, glyphs } = useTypesetter()
-  const labelWidth = labelColumns(facts)
-  return facts.map(({ label, parts, command }) => {
-    const passages = [
-      ...(parts.length === 0 ? [] : [{ text: partsRow(parts, glyphs) }]),
-      ...(command === undefined ? [] : [{ command, look: PLAIN }]),
-    ]
-    const rows = layOut(passages, Math.max(1, width - labelWidth))
-    return rows.map((row, index) => [...fit([span(index === 0 ? label : '', QUIET)], labelWidth), ...row])
-  })
-}
-
-/** For the pointer before the selected fact. */
-const POINTER_WIDTH = 2
-
-/** The number of rows that the facts need at this width. It can be one too many. */
-export function measureFacts(state: State, width: number): number {
-  const facts = listRows(state, WHY)
-  const room = Math.max(1, width - BORDER_COLUMNS - POINTER_WIDTH - labelColumns(facts) - FREE_AT_END)
-  return facts.reduce((sum, fact) => sum + Math.max(1, Math.ceil(textWidth(visibleText(textOfFact(fact))) / room)), 0)
-}
-
-/** The average free space at the end of a row, because words are not broken. */
-const FREE_AT_END = 4
-
-const labelColumns = (facts: readonly Fact[]): number => Math.max(0, ...facts.map(({ label }) => textWidth(label))) + 2
+/** The number of rows that the facts need at this width. */
+export const measureFacts = (state: State, width: number): number =>
+  wrapFacts(listRows(state, WHY), width, typesetterOf(state)).flat().length

@@ -277,7 +277,7 @@ describe('the problems of a log', () => {
     })
     assert.deepEqual(problemsOf(app), [
       'The log of api ended. Reconnecting…',
-      'Lines are missing: node w9 is not available',
+      'Lines are missing: node w9 is not available; use docker logs there',
     ])
   })
 

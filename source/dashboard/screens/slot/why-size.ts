@@ -1,0 +1,42 @@
+import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
+import { type Fact, partsRow } from '../../components/facts/fact.ts'
+import { textWidth } from '../../components/text/cells.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { type Typesetter, typesetterOf } from '../../components/text/typesetter.ts'
+import { PLAIN, QUIET } from '../../components/theme/theme.ts'
+import type { State } from '../../state/state.ts'
+import { bodySize } from '../../state/terminal-size.ts'
+
+/** A border, the headings and one task. */
+export const MIN_TASKS_HEIGHT = 4
+export const MIN_SUMMARY_HEIGHT = 3
+
+/** The rows that these facts leave free when the other panels are as small as possible. */
+export function countFreeRows(state: State, facts: readonly Fact[]): number {
+  const { columns, rows } = bodySize(state.ui.size)
+  const used = wrapFacts(facts, columns, typesetterOf(state)).flat().length
+  return rows - MIN_SUMMARY_HEIGHT - MIN_TASKS_HEIGHT - BORDER_ROWS - used
+}
+
+/** The rows of each fact in the explanation of a slot. `panelWidth` includes the border and the pointer. */
+export function wrapFacts(
+  facts: readonly Fact[],
+  panelWidth: number,
+  { layOut, fit, truncate, glyphs }: Typesetter,
+): readonly (readonly Row[])[] {
+  const labelWidth = Math.max(0, ...facts.map(({ label }) => textWidth(label))) + LABEL_GAP
+  const width = Math.max(1, panelWidth - BORDER_COLUMNS - POINTER_WIDTH - labelWidth)
+  return facts.map(({ label, parts, command, isCut }) => {
+    const text = partsRow(parts, glyphs)
+    const passages = [
+      ...(parts.length === 0 ? [] : [{ text }]),
+      ...(command === undefined ? [] : [{ command, look: PLAIN }]),
+    ]
+    const rows = isCut ? [truncate(text, width)] : layOut(passages, width)
+    return rows.map((row, index) => [...fit([span(index === 0 ? label : '', QUIET)], labelWidth), ...row])
+  })
+}
+
+const LABEL_GAP = 2
+/** For the pointer before the selected fact. */
+const POINTER_WIDTH = 2

@@ -1,0 +1,255 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { withUi } from '../../../../source/dashboard/state/change-state.ts'
+import { resourceKey } from '../../../../source/dashboard/state/resource.ts'
+import type { ApiReading } from '../../../../source/swarm/api/info.ts'
+import type { ApiTask, ApiTaskSpec } from '../../../../source/swarm/api/task.ts'
+import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
+import { createLogTail } from '../../../../source/swarm/logs/tail.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND, serviceIdOf } from '../../../helpers/api-builders.ts'
+import { type App, appWith } from '../../../helpers/app.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
+import { openScreenAt } from '../../../helpers/every-screen.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
+
+const SLOT = { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } } as const
+const leader = apiManager('m1', { isLeader: true })
+
+/** A higher number is a later attempt. */
+const attempt = (number: number, fields: Partial<Parameters<typeof apiTask>[0]> = {}): ApiTask =>
+  apiTask({
+    ...{ service: 'api', slot: 1, node: 'w1', id: `t${number}`, createdAgoMs: (60 - number) * SECOND },
+    ...{ state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1 },
+    ...fields,
+  })
+
+const rejected = (number: number): ApiTask => attempt(number, { state: 'rejected', error: 'No such image: api:1' })
+
+const withDriver = (task: ApiTask, LogDriver: NonNullable<ApiTaskSpec['LogDriver']>): ApiTask => ({
+  ...task,
+  Spec: { ...task.Spec, LogDriver },
+})
+
+const readingOf = (tasks: readonly ApiTask[], fields: Partial<ApiReading> = {}): Partial<ApiReading> => ({
+  nodes: [leader, apiNode({ name: 'w1' })],
+  services: [apiService({ name: 'api' })],
+  tasks: [
+    ...tasks,
+    apiTask({ service: 'api', slot: 1, node: 'm1', state: 'ready', desired: 'ready', createdAgoMs: 0 }),
+  ],
+  ...fields,
+})
+
+function openWhy(reading: Partial<ApiReading>, size = { columns: 80, rows: 24 }): App {
+  const app = appWith(reading)
+  app.state = withUi(app.state, { size })
+  return openScreenAt(app, SLOT, 'story').pass(0)
+}
+
+/** The IDs of the tasks whose logs were requested, in order. */
+const requested = ({ effects }: App): readonly string[] =>
+  effects.flatMap(effect => (effect.kind === 'fetch' && effect.ref.kind === 'log-tail' ? effect.ref.taskId : []))
+
+function lastRequest({ effects }: App) {
+  const effect = effects.findLast(other => other.kind === 'fetch' && other.ref.kind === 'log-tail')
+  assert.ok(effect?.kind === 'fetch')
+  return { key: resourceKey(effect.ref), requestId: effect.requestId }
+}
+
+const send = (app: App, lines: readonly string[], missingLogs = ''): App =>
+  app.happen({ kind: 'fetched', ...lastRequest(app), value: createLogTail(lines, missingLogs) })
+
+const refuse = (app: App, problem: EngineProblem): App =>
+  app.happen({ kind: 'fetch-failed', ...lastRequest(app), problem })
+
+/** The rows of the explanation, without its border and pointer. */
+const why = ({ state }: App): readonly string[] =>
+  frameOf(state)
+    .split('\n')
+    .filter(line => line.startsWith('┃'))
+    .map(line => line.slice(4, -1).trimEnd())
+
+function logRows(app: App): readonly string[] {
+  const rows = why(app)
+  const first = rows.findIndex(row => row.startsWith('log '))
+  const end = rows.findIndex((row, index) => index > first && /^\S/.test(row))
+  return first < 0 ? [] : rows.slice(first, end < 0 ? undefined : end).map(row => row.replace(/^(?:log)? +/, ''))
+}
+
+const labels = (app: App): readonly string[] => why(app).flatMap(row => /^\S+/.exec(row) ?? [])
+const numbered = (count: number): readonly string[] => Array.from({ length: count }, (_, index) => `line ${index + 1}`)
+
+describe('the last lines of a failed task', () => {
+  test('are between the failure and the next step', () => {
+    const app = openWhy(readingOf([attempt(1), attempt(2)]))
+    assert.deepEqual(logRows(app), ['Reading the last lines…'])
+    send(app, numbered(9))
+    assert.deepEqual(requested(app), ['t2'])
+    assert.deepEqual(labels(app), ['now', 'failed', 'log', 'next', 'service'])
+    assert.deepEqual(logRows(app), ['line 7', 'line 8', 'line 9'])
+  })
+
+  test('are more in a higher terminal', () => {
+    const app = send(openWhy(readingOf([attempt(1)]), { columns: 120, rows: 36 }), numbered(9))
+    assert.deepEqual(logRows(app), numbered(9).slice(3))
+  })
+
+  test('are fewer if the other facts need the rows', () => {
+    const failures = [1, 2, 3].map(number =>
+      attempt(number, { error: `${'cause '.repeat(number === 3 ? 25 : 15)}${'xyz'[number - 1]}` }),
+    )
+    const app = send(openWhy(readingOf(failures)), numbered(9))
+    assert.ok(logRows(app).length < 3)
+    assert.equal(logRows(app).at(-1), 'line 9')
+    assert.ok(labels(app).includes('next'))
+  })
+
+  test('come last if they would push the next step out of the panel', () => {
+    const failures = [1, 2, 3].map(number => attempt(number, { error: `${'cause '.repeat(25)}${'xyz'[number - 1]}` }))
+    const app = send(openWhy(readingOf(failures), { columns: 80, rows: 23 }), numbered(9))
+    assert.deepEqual(labels(app), ['now', 'failed', 'failed', 'failed', 'next'])
+    assert.deepEqual(logRows(app.press('end')), ['line 7', 'line 8', 'line 9'])
+  })
+
+  test('are cut, and have no passwords, colours or control characters', () => {
+    const lines = [
+      '\u001b[31mpassword\u001b[0m=hunter2x\u0000\t!',
+      '',
+      'dial postgres://app:s3cret@db\r\u0008',
+      'x'.repeat(900),
+    ]
+    const app = send(openWhy(readingOf([attempt(1)])), lines)
+    const [first, ...others] = logRows(app)
+    assert.match(first ?? '', /^password=•••/)
+    assert.deepEqual(others, ['dial postgres://app:•••@db␍␈', `${'x'.repeat(64)}…`])
+  })
+
+  test('keep the words of common errors', () => {
+    const lines = [
+      'FATAL: password authentication failed for user "app"',
+      'open /run/secrets/db_password: no such file',
+    ]
+    assert.deepEqual(logRows(send(openWhy(readingOf([attempt(1)])), lines)), lines)
+  })
+
+  test('are shown for a server that exits with 0', () => {
+    const app = openWhy(readingOf([attempt(1, { state: 'complete', desired: 'shutdown', error: '', exitCode: 0 })]))
+    assert.deepEqual(logRows(send(app, ['usage: api serve'])), ['usage: api serve'])
+  })
+
+  test('open the whole log of their task', () => {
+    const app = send(openWhy(readingOf([attempt(1)])), ['gives up']).press('down', 'down', 'enter')
+    assert.deepEqual(app.view.screen, { kind: 'logs', ref: { kind: 'task', id: 't1' } })
+  })
+
+  test('stay until those of the next attempt arrive, and keep their rows', () => {
+    const app = send(openWhy(readingOf([attempt(1)])), numbered(3))
+    app.readNext(readingOf([attempt(1), attempt(2)])).pass(0)
+    assert.deepEqual(logRows(app), numbered(3))
+    assert.deepEqual(logRows(send(app, ['short'])), ['short', '', ''])
+  })
+})
+
+describe('the log of a failed task is requested', () => {
+  test('once, and again with the key that reads now', () => {
+    const reading = readingOf([attempt(1)])
+    const app = send(openWhy(reading), ['gives up'])
+    for (let second = 0; second < 70; second += 1) app.readNext(reading)
+    assert.deepEqual(requested(app), ['t1'])
+    assert.deepEqual(requested(app.press('R').pass(0)), ['t1', 't1'])
+  })
+
+  test('after the previous request has ended', () => {
+    const app = openWhy(readingOf([attempt(1)]))
+    app.readNext(readingOf([attempt(1), attempt(2), attempt(3)])).pass(0)
+    assert.deepEqual(requested(app), ['t1'])
+    assert.deepEqual(requested(send(app, []).pass(0)), ['t1', 't3'])
+  })
+
+  test('only while the page is open', () => {
+    const app = send(openWhy(readingOf([attempt(1)])), []).press('1')
+    assert.deepEqual(requested(app.readNext(readingOf([attempt(1), attempt(2)])).pass(0)), ['t1'])
+  })
+
+  test('only if its container ran', () => {
+    const app = openWhy(readingOf([rejected(1)]))
+    assert.deepEqual([requested(app), logRows(app)], [[], []])
+    assert.deepEqual(requested(openWhy(readingOf([attempt(1), rejected(2)]))), ['t1'])
+  })
+
+  test('only while the page shows its failure', () => {
+    const tasks = [attempt(1, { createdAgoMs: 7200 * SECOND }), apiTask({ service: 'api', slot: 1, node: 'w1' })]
+    assert.deepEqual(requested(openWhy(readingOf([], { tasks }))), [])
+  })
+
+  test('neither when looking back nor in a replay', () => {
+    const live = new AppWithMoments().pass(0).answerWith(readingOf([attempt(1)]))
+    live.readNext(readingOf([attempt(1), attempt(2)])).readNext(readingOf([attempt(1), attempt(2)]))
+    for (const app of [replayOf(live), live.press(',').settle()]) {
+      assert.notEqual(app.state.past, null)
+      openScreenAt(app, SLOT, 'story').pass(1000).press('R').pass(0)
+      assert.ok(labels(app).includes('failed'))
+      assert.deepEqual([requested(app), logRows(app)], [[], []])
+    }
+  })
+})
+
+describe('a log without lines is explained', () => {
+  const gelf = { Name: 'gelf' }
+  const onWorker = (fields: Omit<Parameters<typeof apiNode>[0], 'name'>) => ({
+    nodes: [leader, apiNode({ name: 'w1', ...fields })],
+  })
+  const UNREADABLE: readonly (readonly [text: string, reading: Partial<ApiReading>])[] = [
+    ["Can't be read while w1 is down", readingOf([attempt(1)], onWorker({ state: 'down' }))],
+    ['No lines: its node has left the swarm', readingOf([attempt(1)], { nodes: [leader] })],
+    ['No lines: the log driver is none', readingOf([withDriver(attempt(1), { Name: 'none' })])],
+    [
+      'No lines: they go only to gelf, because cache-disabled is set',
+      readingOf([withDriver(attempt(1), { ...gelf, Options: { 'cache-disabled': 'true' } })]),
+    ],
+    [
+      'No lines: they go only to gelf, because Engine 19.03.9 keeps no copy',
+      readingOf([withDriver(attempt(1), gelf)], onWorker({ engineVersion: '19.03.9' })),
+    ],
+  ]
+  for (const [text, reading] of UNREADABLE) {
+    test(`without a request: ${text}`, () => {
+      const app = openWhy(reading)
+      assert.deepEqual([requested(app), logRows(app).join(' ')], [[], text])
+    })
+  }
+
+  test('but is read if the engine keeps a copy for its driver', () => {
+    const reading = readingOf([withDriver(attempt(1), gelf)], onWorker({ engineVersion: '20.10.0' }))
+    assert.deepEqual(requested(openWhy(reading)), ['t1'])
+  })
+
+  test('until its node is back', () => {
+    const app = openWhy(readingOf([attempt(1)], onWorker({ state: 'down' })))
+    assert.deepEqual(requested(app.readNext(readingOf([attempt(1)])).pass(0)), ['t1'])
+  })
+
+  test('if Swarm has deleted the task, unless its lines were read before', () => {
+    const unread = openScreenAt(appWith(readingOf([attempt(1)])).readNext(readingOf([])), SLOT, 'story').pass(0)
+    assert.deepEqual(requested(unread), [])
+    assert.match(logRows(unread).join(), /^Deleted with its task: the task history limit is \d+$/)
+    const read = send(openWhy(readingOf([attempt(1)])), ['gives up']).readNext(readingOf([]))
+    assert.deepEqual(logRows(read), ['gives up'])
+  })
+
+  const ANSWERS: readonly (readonly [text: string, answer: (app: App) => App])[] = [
+    ['Empty, or its container was removed from w1', app => send(app, ['', ' '])],
+    ['node w1 is not available (R retries)', app => send(app, [], 'Error grabbing logs: node w1 is not available')],
+    [
+      'w1 did not send the log in time (R retries)',
+      app => refuse(app, { kind: 'over-limit', path: '/tasks/t1/logs', limit: 'time', amount: 15_000 }),
+    ],
+    ['Deleted with its task', app => refuse(app, { kind: 'http', status: 404, message: 'task t1 not found' })],
+  ]
+  for (const [text, answer] of ANSWERS) {
+    test(`after the answer: ${text}`, () => {
+      const app = answer(openWhy(readingOf([attempt(1)]))).pass(1000)
+      assert.deepEqual([requested(app), logRows(app)], [['t1'], [text]])
+    })
+  }
+})
