@@ -60,11 +60,11 @@ function layoutStack(state: State, body: Area): ScreenLayout {
   })
 }
 
-function countsRow({ services, running, desired, tasks, networks }: StackRow, isLastKnown: boolean): Row {
+function countsRow({ services, running, desired, tasks, ended, networks }: StackRow, isLastKnown: boolean): Row {
   return joinRows([
     [span(formatCount(services.length, 'service'), STRONG)],
     [span(formatRunningCount(running, desired, isLastKnown), running < desired ? WARNING : GOOD)],
-    [span(formatCount(tasks, 'task'))],
+    [span(formatCount(tasks, 'task')), span(ended === 0 ? '' : ` (${ended} ended)`, QUIET)],
     ...(networks === null ? [] : [[span(formatCount(networks, 'network'))]]),
   ])
 }

@@ -31,8 +31,9 @@ export type StackRow = {
   /** Without jobs, like `Cluster.running` and `.desired`. */
   readonly running: number
   readonly desired: number
-  /** Tasks that have not ended. */
+  /** All tasks that Swarm lists, as in the table of tasks. `ended`: a part of them. */
   readonly tasks: number
+  readonly ended: number
   readonly belowTarget: readonly ClusterService[]
   /** Services with an unfinished update or rollback. */
   readonly updating: readonly ClusterService[]
@@ -171,20 +172,19 @@ const groupByStack = memoizeLast((cluster: Cluster, resource: Resource | null): 
 
 function createStackRow(id: string, services: readonly ClusterService[], networks: number | null): StackRow {
   const withoutJobs = services.filter(({ service }) => !isJob(service))
+  const tasks = services.flatMap(({ slots }) => slots.flatMap(slot => slot.tasks))
   return {
     id,
     services,
     running: sum(withoutJobs.map(({ running }) => running)),
     desired: sum(withoutJobs.map(({ desired, idle }) => desired - idle)),
-    tasks: sum(services.map(countTasks)),
+    tasks: tasks.length,
+    ended: tasks.filter(({ state }) => isTerminal(state)).length,
     belowTarget: services.filter(({ isBelowTarget }) => isBelowTarget),
     updating: services.filter(({ service }) => isUpdating(service)),
     networks,
   }
 }
-
-const countTasks = ({ slots }: ClusterService): number =>
-  sum(slots.map(({ tasks }) => tasks.filter(({ state }) => !isTerminal(state)).length))
 
 const formatShortage = ({ service, running, desired }: ClusterService, stack: string): string =>
   `${dropStackName(service.name, stack)} ${running}/${desired}`
