@@ -18,7 +18,24 @@ export function diagnoseErrorAnswer({ status, path, body }: ErrorAnswer, engine:
   if (status === 403 && parseMessage(body) === null) return { kind: 'forbidden', path }
   const text = findErrorMessage(body)
   if (text === null) return { kind: 'bad-answer', path, detail: `a web page with HTTP status ${status}` }
-  return diagnoseErrorMessage(text, engine) ?? { kind: 'http', status, message: removeRpcPrefix(text) }
+  return (
+    diagnoseErrorMessage(text, engine) ??
+    diagnoseLargeList(text, path) ?? { kind: 'http', status, message: removeRpcPrefix(text) }
+  )
+}
+
+/** Only a list counts: for other calls, the same error is about a spec that is too large. */
+function diagnoseLargeList(text: string, path: string): EngineProblem | null {
+  const [, size, max] = /received message larger than max \((\d{1,15}) vs\. (\d{1,15})\)/.exec(text) ?? []
+  if (size === undefined || !/^\/(?:tasks|services|nodes|networks|secrets|configs)$/.test(path)) return null
+  return {
+    kind: 'list-too-large',
+    path,
+    sizeBytes: Number(size),
+    maxBytes: Number(max),
+    version: '',
+    historyLimit: null,
+  }
 }
 
 /**
@@ -121,7 +138,7 @@ export function diagnoseSwarmState(info: ApiInfo): EngineProblem | null {
 }
 
 /**
- * Adds the node name, the managers and the simulation label from `/info` to a problem whose error answer lacks them.
+ * Adds the node name, the managers and other details from `/info` to a problem whose error answer lacks them.
  */
 export function addNodeDetails(problem: EngineProblem, info: ApiInfo): EngineProblem {
   if (problem.kind === 'no-leader') {
@@ -129,6 +146,14 @@ export function addNodeDetails(problem: EngineProblem, info: ApiInfo): EnginePro
       ...problem,
       ...(info.Swarm?.RemoteManagers ? { managers: listManagerHosts(info) } : {}),
       ...(readScenarioLabel(info.Labels) === '' ? {} : { isSimulated: true }),
+    }
+  }
+  if (problem.kind === 'list-too-large') {
+    const limit = info.Swarm?.Cluster?.Spec?.Orchestration?.TaskHistoryRetentionLimit
+    return {
+      ...problem,
+      version: asText(info.ServerVersion),
+      historyLimit: Number.isSafeInteger(limit) ? Number(limit) : null,
     }
   }
   if (!('node' in problem) || problem.node !== '') return problem

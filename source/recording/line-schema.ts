@@ -171,6 +171,13 @@ const problem = unionOf<EngineProblem>({
   'other-swarm': { address: text },
   'bad-answer': { path: text, detail: text },
   'over-limit': { path: text, limit: oneOf({ size: true, time: true, budget: true }), amount: count },
+  'list-too-large': {
+    path: text,
+    sizeBytes: count,
+    maxBytes: count,
+    version: text,
+    historyLimit: z.number().int().nullable(),
+  },
   forbidden: { path: text },
   closed: { path: text, detail: text },
   http: { status: z.number().int(), message: text },

@@ -13,6 +13,7 @@ const health = z.object({
   disk: z.object({ freeBytes: amount, totalBytes: amount }).nullable(),
   images: z.object({ count: amount, bytes: amount, isUpperBound: z.boolean() }).nullable(),
   clock: z.object({ offsetMs: z.number(), errorMs: amount }).nullable(),
+  lacksMemoryCgroup: z.literal(true).exactOptional(),
 })
 
 export const nodeLineSchema: z.ZodType<RecordedLine & { readonly kind: 'node' }> = z.object({

@@ -163,7 +163,10 @@ test('a call that an older engine refuses is repeated in its version', async t =
     '/info': ({ url }, response) =>
       response.writeHead(url === '/v1.41/info' ? 200 : 400, { 'Api-Version': '1.41' }).end('{"Swarm":{"NodeID":"n1"}}'),
   })
-  assert.deepEqual(await identifyEngine(client, NEVER_ABORTED), { ok: true, value: { nodeId: 'n1', time: 0 } })
+  assert.deepEqual(await identifyEngine(client, NEVER_ABORTED), {
+    ok: true,
+    value: { nodeId: 'n1', time: 0, lacksMemoryCgroup: false },
+  })
 })
 
 test('a call through a proxy has the whole URL and the custom headers', async t => {

@@ -1,5 +1,6 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import type { NodeReport } from '../../recording/line.ts'
+import { findNodesWithoutMemoryCgroup } from '../../swarm/cluster/memory-cgroup.ts'
 import { isDiskLow, type NodeHealth } from '../../swarm/nodes/health.ts'
 import {
   explainNodeProblem,
@@ -74,6 +75,10 @@ const listValidHealth = memoizeLast(
   (health: NodeReports['health'], now: number): ReadonlyMap<string, NodeHealth> =>
     new Map([...health].flatMap(([id, report]) => (isRecent(report, now, KEPT_MS) ? [[id, report.value]] : []))),
 )
+
+export const lacksMemoryCgroup = (state: State, nodeId: string): boolean =>
+  state.swarm.reading !== null &&
+  findNodesWithoutMemoryCgroup(state.swarm.reading.cluster, findAllHealth(state)).some(({ node }) => node.id === nodeId)
 
 /** Why the last request to the node's own engine failed; `null` if it did not. */
 export const findNodeProblem = ({ swarm }: State, nodeId: string, topic: 'usage' | 'health'): NodeProblem | null =>

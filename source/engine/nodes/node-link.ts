@@ -7,6 +7,7 @@ import type { ApiInfo } from '../../swarm/api/info.ts'
 import type { DiskSpace } from '../../swarm/nodes/health.ts'
 import { parseUsageLines, type Usage } from '../../swarm/nodes/usage.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { reportsNoMemoryCgroup } from '../../swarm/snapshot/snapshot.ts'
 import { createEngineClient, type EngineClient } from '../client.ts'
 import { diagnoseConnectionError } from '../connection-problem.ts'
 import type { Endpoint, SshEndpoint } from '../endpoint.ts'
@@ -33,7 +34,7 @@ export type NodeLink = {
 }
 
 /** `time`: by the node's clock, milliseconds since 1970; 0 if it is not reported. */
-export type NodeIdentity = { readonly nodeId: string; readonly time: number }
+export type NodeIdentity = { readonly nodeId: string; readonly time: number; readonly lacksMemoryCgroup: boolean }
 
 /** Runs the node's own docker CLI, which prints a fortieth of the bytes that the API sends for a task. */
 export function openSshLink(endpoint: SshEndpoint, logins: LoginGuard): NodeLink {
@@ -59,8 +60,13 @@ export function openSshLink(endpoint: SshEndpoint, logins: LoginGuard): NodeLink
 
 /** The login shell and the docker CLI may print other lines. */
 function parseIdentity(text: string): NodeIdentity {
-  const [, nodeId = '', time = ''] = /^(\w*) (\d{4}-\d\d-\d\dT\S+)$/m.exec(text) ?? []
-  return { nodeId, time: parseTime(time) }
+  const [, nodeId = '', time = '', OSType = '', limit] =
+    /^(\w*) (\d{4}-\d\d-\d\dT\S+)(?: (\w*) (true|false))?$/m.exec(text) ?? []
+  return {
+    nodeId,
+    time: parseTime(time),
+    lacksMemoryCgroup: reportsNoMemoryCgroup({ OSType, MemoryLimit: limit !== 'false' }),
+  }
 }
 
 async function runDf(session: NodeSession, signal: AbortSignal): Promise<DiskSpace | null> {
@@ -97,7 +103,11 @@ export async function identifyEngine(client: EngineClient, signal: AbortSignal):
   const info = await readInfo(client, signal)
   if (!info.ok) return info
   const { Swarm, SystemTime } = info.value
-  return okResult({ nodeId: asText(asObject(Swarm).NodeID), time: parseTime(asText(SystemTime)) })
+  return okResult({
+    nodeId: asText(asObject(Swarm).NodeID),
+    time: parseTime(asText(SystemTime)),
+    lacksMemoryCgroup: reportsNoMemoryCgroup(info.value),
+  })
 }
 
 type StorageInfo = ApiInfo & { readonly DockerRootDir?: string; readonly DriverStatus?: readonly unknown[] }

@@ -11,7 +11,7 @@ import { createLoginArguments, listDockerOptions, SshError, startSsh } from '../
  * `api` serves one HTTP request: the engine then closes the connection, which ends `dial-stdio`.
  */
 const COMMANDS = {
-  info: 'docker "$@" version 2>&1 >/dev/null && docker "$@" info --format "{{.Swarm.NodeID}} {{.SystemTime}}" 2>&1',
+  info: 'docker "$@" version 2>&1 >/dev/null && docker "$@" info --format "{{.Swarm.NodeID}} {{.SystemTime}} {{.OSType}} {{.MemoryLimit}}" 2>&1',
   stats: [
     'lines=$(docker "$@" stats --no-stream --format "{{.Name}} {{.CPUPerc}} {{.MemUsage}}" 2>&1)',
     '&& echo "$lines" | while read -r name cpu memory rest; do',

@@ -1,4 +1,4 @@
-import type { ClockDifference, NodeHealth } from '../../swarm/nodes/health.ts'
+import type { NodeHealth } from '../../swarm/nodes/health.ts'
 import { findUnusedImages, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import type { EngineClient } from '../client.ts'
@@ -13,29 +13,30 @@ export async function readHealth(
   neededImages: readonly string[],
   signal: AbortSignal,
 ): Promise<EngineResult<NodeHealth>> {
-  const clock = manager === null ? okResult({ offsetMs: 0, errorMs: 0 }) : await compareClocks(link, manager, signal)
-  if (!clock.ok) return clock
+  const engine =
+    manager === null ? okResult({ clock: { offsetMs: 0, errorMs: 0 } }) : await readEngineHealth(link, manager, signal)
+  if (!engine.ok) return engine
   const disk = await link.readDisk(signal)
   const images = await listUnusedImages(link.client, neededImages, signal)
-  return okResult({ clock: clock.value, disk, images: images.ok ? summarizeImages(images.value) : null })
+  return okResult({ ...engine.value, disk, images: images.ok ? summarizeImages(images.value) : null })
 }
 
 /** The node reads its clock between two readings of the manager's. The clock of this machine does not matter. */
-async function compareClocks(
+async function readEngineHealth(
   link: NodeLink,
   manager: EngineClient,
   signal: AbortSignal,
-): Promise<EngineResult<ClockDifference | null>> {
+): Promise<EngineResult<Pick<NodeHealth, 'clock' | 'lacksMemoryCgroup'>>> {
   const before = await identifyEngine(manager, signal)
   const node = await link.identify(signal)
   if (!node.ok) return node
   const after = await identifyEngine(manager, signal)
-  if (!before.ok || !after.ok || [before, node, after].some(({ value }) => value.time === 0)) return okResult(null)
+  const memory = node.value.lacksMemoryCgroup && ({ lacksMemoryCgroup: true } as const)
+  if (!before.ok || !after.ok || [before, node, after].some(({ value }) => value.time === 0))
+    return okResult({ ...memory, clock: null })
   const [from, to] = [before.value.time, after.value.time]
-  return okResult({
-    offsetMs: Math.round(node.value.time - (from + to) / 2),
-    errorMs: Math.ceil(Math.abs(to - from) / 2),
-  })
+  const clock = { offsetMs: Math.round(node.value.time - (from + to) / 2), errorMs: Math.ceil(Math.abs(to - from) / 2) }
+  return okResult({ ...memory, clock })
 }
 
 /** Does not use `/system/df`: before API 1.42 it measures all volumes too, which can take minutes. */

@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatAlternatives } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
@@ -21,6 +22,7 @@ import {
   remediesForNewAddress,
   remediesForOldAddress,
   remediesForRootCertificate,
+  remediesForRotation,
   remediesForZone,
 } from './remedies-for-nodes.ts'
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
@@ -93,6 +95,10 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [manualRemedy(`On ${it}, turn on time synchronisation`, 'sudo timedatectl set-ntp true')]
     case 'root-ends':
       return remediesForRootCertificate(cluster)
+    case 'rotation-waits':
+      return remediesForRotation(nodeId, name, { it, its }, cluster)
+    case 'no-memory-cgroup':
+      return [manualRemedy(`On ${it}, ${ENABLE_MEMORY_CGROUP}`)]
     case 'down-but-answers':
       return remediesForNewAddress(nodeId, name, finding, cluster)
     case 'manager-moved':
@@ -193,7 +199,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return service === undefined ? [] : remediesForService(finding, service, cluster)
     }
     case 'unreserved-on-manager':
-      return remediesForManagerWorkloads(subject, cluster)
+      return remediesForManagerWorkloads(nodeId, finding.services.get(nodeId) ?? [], cluster)
     case 'dead-counted': {
       const isInMaintenance = cluster.nodes.some(
         ({ node, name: n }) => finding.downNodes.includes(n) && readLock(node) !== null,

@@ -9,6 +9,7 @@ import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { findRemedies } from './find-remedies.ts'
+import { mergeRemedies } from './remedy.ts'
 
 /** The problems and the findings for `swarmtop status`. */
 export type Judgement = { readonly problems: readonly SwarmProblem[]; readonly advice: readonly AdviceReport[] }
@@ -38,7 +39,7 @@ function reportFinding(finding: Finding, cluster: Cluster): AdviceReport {
       note: explainSubject(finding, subject, takenAt),
     })),
     ...explainFinding(finding, takenAt),
-    helps: [...new Set(remedies.map(({ instruction }) => instruction))],
+    helps: mergeRemedies(remedies).map(({ instruction }) => instruction),
     commands: [...new Set(remedies.map(({ command }) => command))].filter(Boolean),
   }
 }

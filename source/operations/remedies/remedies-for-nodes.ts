@@ -13,7 +13,7 @@ import type { Subject } from '../../swarm/doctor/subject.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
 import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
-import { manualRemedy, operationRemedy, type Pronouns, type Remedy, viewRemedy } from './remedy.ts'
+import { listingRemedy, manualRemedy, operationRemedy, type Pronouns, type Remedy, viewRemedy } from './remedy.ts'
 
 /** With autolock, the unlock is the first remedy for a missing manager. The key is needed before a restart. */
 export function remediesForAutolock(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
@@ -42,6 +42,7 @@ const MISSING_MANAGER: readonly Finding['kind'][] = [
   'no-raft-member',
   'node-down',
   'node-unready',
+  'rotation-waits',
 ]
 const NEEDS_RESTART: readonly Finding['kind'][] = ['agent-stuck', 'down-but-answers', 'mixed-engines']
 
@@ -111,28 +112,60 @@ export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, clu
 }
 
 /** A rotation of the root certificate waits for every node, including those that are Down. */
-export function remediesForRootCertificate({ nodes }: Cluster): readonly Remedy[] {
+export function remediesForRootCertificate({ nodes, snapshot }: Cluster): readonly Remedy[] {
   const down = nodes.filter(({ node }) => node.state === 'down').map(({ name }) => name)
   return [
     ...(down.length === 0
       ? []
       : [manualRemedy(`First start or remove ${formatList(down)}: the change waits for every node`)]),
-    manualRemedy('Rotate the root certificate while all nodes are running', 'docker swarm ca --rotate'),
+    snapshot.isRootRotating
+      ? manualRemedy('Wait for the rotation that has begun')
+      : manualRemedy('Rotate the root certificate while all nodes are running', 'docker swarm ca --rotate'),
+  ]
+}
+
+/** For a node that is down and holds up a rotation of the root CA. Swarm refuses to remove a manager. */
+export function remediesForRotation(
+  nodeId: string,
+  name: string,
+  { it, its }: Pronouns,
+  cluster: Cluster,
+): readonly Remedy[] {
+  const isManager = cluster.nodeById.get(nodeId)?.node.role === 'manager'
+  return [
+    manualRemedy(`Start ${its} machine: the rotation then continues`),
+    isManager
+      ? operationRemedy(
+          `Demote ${it} if it never comes back, then remove it`,
+          { kind: 'demote', nodeId, name },
+          cluster,
+        )
+      : operationRemedy(
+          `Remove ${it} if it never comes back`,
+          { kind: 'remove-node', nodeId, name, isForced: false },
+          cluster,
+        ),
   ]
 }
 
 /** Suggests a drain only if every moved task finds another node and leaves no data behind. */
-export function remediesForManagerWorkloads(subject: Subject, cluster: Cluster): readonly Remedy[] {
-  const entry = subject.kind === 'node' ? cluster.nodeById.get(subject.id) : undefined
-  const limits = manualRemedy(`Reserve and limit memory for ${subject.detail ?? 'them'}`)
+export function remediesForManagerWorkloads(
+  nodeId: string,
+  services: readonly string[],
+  cluster: Cluster,
+): readonly Remedy[] {
+  const entry = cluster.nodeById.get(nodeId)
+  const limits = listingRemedy(services, names => manualRemedy(`Reserve and limit memory for ${names}`))
   if (entry === undefined || !canBeDrained(entry, cluster)) return [limits]
-  const { id: nodeId } = entry.node
+  const drain = { kind: 'drain', nodeId, name: entry.name } as const
   return [
     limits,
-    operationRemedy(
-      `Or drain ${entry.name}, so that it only manages the swarm`,
-      { kind: 'drain', nodeId, name: entry.name },
-      cluster,
+    listingRemedy([entry.name], (names, count) =>
+      operationRemedy(
+        `Or drain ${names}, so that ${count === 1 ? 'it only manages' : 'they only manage'} the swarm`,
+        drain,
+        cluster,
+      ),
     ),
   ]
 }
@@ -154,7 +187,7 @@ function canBeDrained(entry: ClusterNode, cluster: Cluster): boolean {
 /** A node with an unusual engine version is either outdated or was upgraded first. */
 export const remediesForEngineVersion = ({ name, detail = '' }: Subject, usual: string): readonly Remedy[] => [
   compareNaturally(detail, usual) < 0
-    ? viewRemedy('maintenance', `Upgrade ${name} to ${usual}`)
+    ? listingRemedy([name], names => viewRemedy('maintenance', `Upgrade ${names} to ${usual}`))
     : manualRemedy(`Upgrade the other nodes to ${detail}, one after another`),
 ]
 

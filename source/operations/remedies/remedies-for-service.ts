@@ -17,7 +17,7 @@ import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatKeepOnNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { formatDockerCommand } from '../operation.ts'
-import { type Advice, manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
+import { type Advice, listingRemedy, manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
 
 type ServiceFindingKind =
   | 'update-paused'
@@ -85,12 +85,16 @@ export function remediesForService(
       return [
         data === ''
           ? operationRemedy('Spread its tasks over the nodes', { kind: 'force-update', ...target }, cluster)
-          : manualRemedy(`Keep a backup of ${data}: on another node the tasks start without it`),
+          : listingRemedy([data], names =>
+              manualRemedy(`Keep a backup of ${names}: on another node the tasks start without it`),
+            ),
       ]
     case 'mixed-digests':
       return [
         canMove
-          ? manualRemedy(`Update it once its data is safe: tasks that move start without ${data}`)
+          ? listingRemedy([data], names =>
+              manualRemedy(`Update it once its data is safe: tasks that move start without ${names}`),
+            )
           : operationRemedy(
               'Replace all tasks, so that they use the same image',
               { kind: 'force-update', ...target },
@@ -102,7 +106,11 @@ export function remediesForService(
     case 'moved-tag':
       return [
         canMove
-          ? manualRemedy(`Use a fixed version instead of this tag; tasks that an update moves start without ${data}`)
+          ? listingRemedy([data], names =>
+              manualRemedy(
+                `Use a fixed version instead of this tag; tasks that an update moves start without ${names}`,
+              ),
+            )
           : {
               keyAction: 'change-image',
               instruction: 'Use a fixed version instead of this tag, or update the tasks that are behind',
@@ -186,13 +194,17 @@ function replaceReferenceRemedy(reference: RemovedReference, service: Service): 
 }
 
 function remedyForSecondReplica(service: Service, data: string, cluster: Cluster): Remedy {
-  if (data !== '') return manualRemedy(`Keep a backup of ${data}: a second replica would start without it`)
+  if (data !== '')
+    return listingRemedy([data], names =>
+      manualRemedy(`Keep a backup of ${names}: a second replica would start without it`),
+    )
   const shared = service.mounts.filter(
     ({ type, isReadOnly }) => !isReadOnly && (type === 'volume' || type === 'cluster'),
   )
   if (shared.length > 0) {
-    const volumes = formatNames(shared.map(formatMountName))
-    return manualRemedy(`Run two replicas only if both can write to ${volumes} at the same time`)
+    return listingRemedy(shared.map(formatMountName), names =>
+      manualRemedy(`Run two replicas only if both can write to ${names} at the same time`),
+    )
   }
   const operation = { kind: 'scale', serviceId: service.id, name: service.name, replicas: 2 } as const
   return operationRemedy('Add a second replica if the service can run twice', operation, cluster)
@@ -209,7 +221,9 @@ function remedyForSpareNode(
     case 'placement':
       return data === ''
         ? manualRemedy('Give a second node the label that the service needs, or relax its constraints')
-        : manualRemedy(`Keep a backup of ${data}: on another node it would start without it`)
+        : listingRemedy([data], names =>
+            manualRemedy(`Keep a backup of ${names}: on another node it would start without it`),
+          )
     case 'host-port': {
       const replicas = mode.kind === 'replicated' ? mode.replicas - 1 : 0
       if (replicas < 1 || data !== '') return manualRemedy('Add a node')

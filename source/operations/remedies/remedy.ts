@@ -1,3 +1,4 @@
+import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { formatDockerCommand, type Operation, type OperationKind } from '../operation.ts'
 
@@ -10,6 +11,8 @@ export type Remedy = {
   readonly command: string
   /** The operations of the command, in order. Empty if the command changes nothing. */
   readonly operations: readonly Operation[]
+  /** The names in the instruction, and the same instruction for other names. `mergeRemedies` needs them. */
+  readonly listing?: { readonly names: readonly string[]; readonly format: (names: readonly string[]) => string }
 }
 
 /** The part of a remedy that a page without keys shows. */
@@ -45,3 +48,19 @@ export const operationRemedy = (instruction: string, operation: Operation, clust
   command: formatDockerCommand(operation, cluster),
   operations: [operation],
 })
+
+/** A remedy whose instruction differs between the subjects of a finding only in these names. */
+export function listingRemedy(names: readonly string[], create: (names: string, count: number) => Remedy): Remedy {
+  const createFor = (listed: readonly string[]): Remedy => create(formatNames(listed), new Set(listed).size)
+  return { ...createFor(names), listing: { names, format: listed => createFor(listed).instruction } }
+}
+
+/** The remedies for several subjects, with each instruction once. A merged remedy keeps the command of its first subject. */
+export function mergeRemedies(remedies: readonly Remedy[]): readonly Remedy[] {
+  const groups = Map.groupBy(remedies, ({ instruction, listing }) => listing?.format([]) ?? instruction)
+  return [...groups.values()].flatMap(group => {
+    const [first] = group
+    if (first?.listing === undefined) return first ?? []
+    return { ...first, instruction: first.listing.format(group.flatMap(({ listing }) => listing?.names ?? [])) }
+  })
+}

@@ -39,6 +39,7 @@ export function infoRule(replacers: Replacers): Rule {
     Labels: replaceList(engineLabelRule(replacers)),
     NCPU: keepNumber,
     MemTotal: keepNumber,
+    MemoryLimit: keepFlag,
     OperatingSystem: replaceText(keepKnownSystem),
     OSType: replaceText(value => replaceOperatingSystem(names, value)),
     Architecture: replaceText(value => replaceArchitecture(names, value)),
@@ -144,6 +145,7 @@ export function nodeRule({ names, replaceSentences, replaceCertificates }: Repla
       TLSInfo: replaceFields({
         TrustRoot: replaceText(replaceCertificates),
         CertIssuerSubject: keepWord(DEFAULT_ISSUER),
+        CertIssuerPublicKey: replaceText(key => names.ids.replace('item', key)),
       }),
       CSIInfo: replaceList(
         replaceFields({

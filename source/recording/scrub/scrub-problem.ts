@@ -64,6 +64,9 @@ export function createProblemScrubber({ names, replaceSentences }: Replacers): S
       case 'bad-answer':
       case 'closed':
         return { ...problem, path: replaceApiPath(problem.path), detail: replaceSentences(problem.detail) }
+      case 'list-too-large':
+        // A vendor's build can have any name after the numbers.
+        return { ...problem, path: replaceApiPath(problem.path), version: /^[\d.]*/.exec(problem.version)?.[0] ?? '' }
       case 'over-limit':
       case 'forbidden':
         return { ...problem, path: replaceApiPath(problem.path) }

@@ -19,7 +19,8 @@ export type KeyRotation = { readonly workerToken: boolean; readonly managerToken
  * deletes the key.
  *
  * Source: moby/swarmkit manager/controlapi/cluster.go (UpdateCluster)
- * Leaves out: that the nodes' certificates move to a new root one by one; here they all have it at once.
+ * Leaves out: that the nodes' certificates move to a new root one by one, and that the root and the tokens change only
+ * after the last one. Here they change at once, and only nodes that are not ready keep the rotation open.
  */
 export function updateCluster(
   world: World,
@@ -48,8 +49,16 @@ export function updateCluster(
       unlockKey: chooseUnlockKey(world, cluster, spec.value.EncryptionConfig?.AutoLockManagers, rotation.unlockKey),
     }),
   )
-  if (hasNewRoot) for (const nodeId of Object.keys(swarm.nodes)) renewCertificate(world, swarm, nodeId)
+  if (hasNewRoot) moveNodesToNewRoot(world, swarm, cluster.trustRoot)
   return granted(null)
+}
+
+/** Source: moby/swarmkit ca/reconciler.go (runReconcilerLoop) */
+function moveNodesToNewRoot(world: World, swarm: Swarm, oldRoot: TrustRoot): void {
+  for (const { id, status, formerRoot } of Object.values(swarm.nodes)) {
+    if (status.state === 'ready') renewCertificate(world, swarm, id)
+    else transact(world, swarm, transaction => transaction.updateNode(id, { formerRoot: formerRoot ?? oldRoot }))
+  }
 }
 
 function rotateToken(world: World, root: TrustRoot, token: string, isRotated: boolean): string {

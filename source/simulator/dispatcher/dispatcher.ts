@@ -82,7 +82,8 @@ function markNodeReady(world: World, swarm: Swarm, machine: Machine, nodeId: str
   if (node === undefined) return
   const description = { ...node.description, ...describeMachine(machine) }
   const status = { state: 'ready', message: '', address: machine.address } as const
-  transact(world, swarm, transaction => transaction.updateNode(nodeId, { status, description }))
+  const renewed = node.formerRoot && { formerRoot: null }
+  transact(world, swarm, transaction => transaction.updateNode(nodeId, { status, description, ...renewed }))
 }
 
 /**

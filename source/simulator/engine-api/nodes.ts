@@ -90,7 +90,7 @@ function renderNode(world: World, swarm: Swarm, node: Node): ApiNode {
       Role: spec.role,
       Availability: spec.availability,
     },
-    Description: renderDescription(swarm, description),
+    Description: renderDescription(description, node.formerRoot ?? swarm.cluster.trustRoot),
     Status: {
       State: status.state,
       ...(status.message !== '' && { Message: status.message }),
@@ -107,7 +107,7 @@ function renderNode(world: World, swarm: Swarm, node: Node): ApiNode {
 }
 
 /** Until the agent of a node has registered, all fields of the description are empty. */
-function renderDescription(swarm: Swarm, description: NodeDescription): NonNullable<ApiNode['Description']> {
+function renderDescription(description: NodeDescription, root: TrustRoot): NonNullable<ApiNode['Description']> {
   const { hostname, os, architecture, nanoCpus, memoryBytes, engineVersion, engineLabels } = description
   if (hostname === '') return { Platform: {}, Resources: {}, Engine: {}, TLSInfo: {} }
   return {
@@ -119,7 +119,7 @@ function renderDescription(swarm: Swarm, description: NodeDescription): NonNulla
       ...(description.genericResources && { GenericResources: description.genericResources }),
     },
     Engine: { EngineVersion: engineVersion, Labels: engineLabels, Plugins: description.plugins ?? ENGINE_PLUGINS },
-    TLSInfo: renderTlsInfo(swarm.cluster.trustRoot),
+    TLSInfo: renderTlsInfo(root),
     ...(description.topologies && {
       CSIInfo: description.topologies.map(({ driver, topology }) => ({
         PluginName: driver,

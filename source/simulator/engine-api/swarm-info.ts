@@ -40,7 +40,7 @@ export function renderSwarmInfo(world: World, machine: Machine, answer: FinalLea
   }
 }
 
-export function renderCluster(world: World, { cluster }: Swarm): ClusterInfo {
+export function renderCluster(world: World, { cluster, nodes }: Swarm): ClusterInfo {
   const { defaultAddressPool, trustRoot } = cluster
   return {
     ID: cluster.id,
@@ -49,7 +49,8 @@ export function renderCluster(world: World, { cluster }: Swarm): ClusterInfo {
     UpdatedAt: formatTime(world, cluster.updatedAt),
     Spec: cluster.spec,
     TLSInfo: renderTlsInfo(trustRoot),
-    RootRotationInProgress: false,
+    RootRotationInProgress:
+      (cluster.spec.CAConfig?.ForceRotate ?? 0) > 0 && Object.values(nodes).some(node => node.formerRoot),
     DefaultAddrPool: defaultAddressPool.length > 0 ? defaultAddressPool : null,
     SubnetSize: cluster.subnetSize,
     DataPathPort: cluster.dataPathPort,

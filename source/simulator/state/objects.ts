@@ -4,6 +4,7 @@ import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import type { ClusterVolume, NodeTopology } from '../../swarm/rules/cluster-volumes.ts'
 import { acceptsNewTasks } from '../../swarm/rules/scheduler-filters.ts'
 import { holdsResources, isLive, isTerminal, stateRank, type TaskState } from '../../swarm/rules/task-states.ts'
+import type { TrustRoot } from './root-certificate.ts'
 
 /** The fields that every object in the swarm's store has. Times are in the world's time. */
 export type StoredObject = {
@@ -179,6 +180,8 @@ export type Node = StoredObject & {
    * address yet.
    */
   readonly attachments?: readonly NetworkAttachment[]
+  /** The issuer of the node's certificate, if the node was absent when the root CA was rotated. */
+  readonly formerRoot?: TrustRoot | null
 }
 
 export type NodeRole = 'manager' | 'worker'

@@ -13,6 +13,7 @@ export type ApiInfo = {
   readonly Labels?: readonly string[] | null
   readonly NCPU?: number
   readonly MemTotal?: number
+  readonly MemoryLimit?: boolean
   readonly OperatingSystem?: string
   readonly OSType?: string
   readonly Architecture?: string

@@ -2,6 +2,7 @@ import { formatMemory } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDockerDuration, formatShortDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { compareNaturally } from '../../basics/text.ts'
 import { explainSsh } from './explain-ssh.ts'
 
 /**
@@ -77,6 +78,18 @@ export type EngineProblem =
   | { readonly kind: 'bad-answer'; readonly path: string; readonly detail: string }
   /** swarmtop has stopped reading the answer. */
   | ({ readonly kind: 'over-limit'; readonly path: string } & ExceededLimit)
+  /**
+   * A list is larger than the gRPC messages between the engine and its manager may be. `version`: of the engine, or
+   * `''`. `historyLimit`: the swarm's task history limit, or `null` if it is unknown.
+   */
+  | {
+      readonly kind: 'list-too-large'
+      readonly path: string
+      readonly sizeBytes: number
+      readonly maxBytes: number
+      readonly version: string
+      readonly historyLimit: number | null
+    }
   /** A proxy in front of the engine blocked the call. The engine did not receive it. */
   | { readonly kind: 'forbidden'; readonly path: string }
   | { readonly kind: 'closed'; readonly path: string; readonly detail: string }
@@ -148,6 +161,8 @@ export function explainEngineProblem(problem: EngineProblem): string {
       return `The answer to ${problem.path} is not from a Docker engine: ${problem.detail}; check the address`
     case 'over-limit':
       return explainOverLimit(problem)
+    case 'list-too-large':
+      return explainLargeList(problem)
     case 'forbidden':
       return `A proxy in front of the engine blocks ${problem.path}; allow it there, or do without it`
     case 'closed':
@@ -243,7 +258,7 @@ function explainOverLimit({ path, limit, amount }: ProblemOf<'over-limit'>): str
   const answer = `The answer to ${path.replace(/(?<=\/[\da-f]{12})[\da-f]{52}\b/, '')}`
   switch (limit) {
     case 'size':
-      return `${answer} is larger than ${formatMemory(amount)}; check the engine, and any proxy before it`
+      return `${answer} is larger than ${formatMemory(amount)}; ${path === '/tasks' ? `${LOWER_HISTORY_LIMIT}, or check` : 'check'} the engine, and any proxy before it`
     case 'time':
       return `${answer} did not end within ${formatShortDuration(amount)}; check the engine and the connection to it`
     case 'budget':
@@ -252,6 +267,25 @@ function explainOverLimit({ path, limit, amount }: ProblemOf<'over-limit'>): str
       return assertNever(limit)
   }
 }
+
+/**
+ * Engines raised the limit of 4 MiB to 2 GiB: for tasks and services in 18.06.2 and 18.09.0, and for the other lists by
+ * 18.09.7. A lower history limit deletes the old tasks of a slot only when the slot gets its next task.
+ * Source: moby/moby daemon/cluster/tasks.go (GetTasks), moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go
+ */
+function explainLargeList({ path, sizeBytes, maxBytes, version, historyLimit }: ProblemOf<'list-too-large'>): string {
+  const isOld = /^\d/.test(version) && compareNaturally(version, '18.09.7') < 0
+  const canLower = path === '/tasks' && historyLimit !== 0 && historyLimit !== 1
+  const present = historyLimit === null ? '' : ` (it is ${historyLimit}; a slot drops old tasks when it gets a new one)`
+  const remedies = [
+    ...(isOld ? [`update the managers from Engine ${version} to 18.09.7 or later`] : []),
+    ...(canLower ? [`${LOWER_HISTORY_LIMIT}${present}`] : []),
+    `remove ${path === '/tasks' ? 'services' : path.slice(1)} that you don't need`,
+  ]
+  return `The list ${path} has ${formatMemory(sizeBytes)}, and the engine accepts only ${formatMemory(maxBytes)} from its manager; ${remedies.join(', or ')}`
+}
+
+const LOWER_HISTORY_LIMIT = 'lower the task history limit with docker swarm update --task-history-limit 1'
 
 function formatEngineAtStart({ node }: { readonly node: string }): string {
   return node || 'This engine'

@@ -1,4 +1,5 @@
 import type { Cluster } from '../cluster/cluster.ts'
+import { findNodesWithoutMemoryCgroup } from '../cluster/memory-cgroup.ts'
 import {
   formatClockOffset,
   formatDiskSpace,
@@ -12,10 +13,10 @@ import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFi
 import { formatSubjects, nodeSubject, type Subject } from './subject.ts'
 
 /** Finds problems in the data that the engines of the nodes have reported themselves. */
-export function checkHealth({ nodeById }: Cluster, context: DiagnosisContext): readonly CheckResult[] {
+export function checkHealth(cluster: Cluster, context: DiagnosisContext): readonly CheckResult[] {
   const findSubjects = (findDetail: (health: NodeHealth) => string | false): readonly Subject[] =>
     [...context.health].flatMap(([id, health]) => {
-      const [entry, detail] = [nodeById.get(id), findDetail(health)]
+      const [entry, detail] = [cluster.nodeById.get(id), findDetail(health)]
       return entry === undefined || detail === false ? [] : [nodeSubject(entry, { detail })]
     })
   return [
@@ -30,6 +31,10 @@ export function checkHealth({ nodeById }: Cluster, context: DiagnosisContext): r
     ...groupIntoFinding(
       findSubjects(({ images }) => images !== null && isWorthPruning(images) && formatUnusedImages(images)),
       { kind: 'unused-images', severity: 'advice' },
+    ),
+    ...groupIntoFinding(
+      findNodesWithoutMemoryCgroup(cluster, context.health).map(entry => nodeSubject(entry)),
+      { kind: 'no-memory-cgroup', severity: 'advice' },
     ),
   ]
 }
@@ -46,5 +51,9 @@ export const HEALTH_EXPLANATIONS = {
   'unused-images': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `has ${subjects[0].detail}`, 'have many unused images'),
     why: 'Swarm never deletes images, so each update takes more of the disk',
+  }),
+  'no-memory-cgroup': ({ subjects }) => ({
+    text: formatSubjects(subjects, 'node', 'has memory cgroups turned off', 'have memory cgroups turned off'),
+    why: "Memory limits are not enforced there, so one task can take all memory. The memory use of tasks can't be measured",
   }),
 } satisfies Partial<Explanations>

@@ -4,6 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, QuorumAdvice, QuorumMember } from '../cluster/cluster.ts'
 import { formatLostMajority } from '../cluster/quorum.ts'
+import { findUnrotatedNodes } from '../cluster/root-rotation.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
 import { faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
 import { removePort } from '../rules/subnets.ts'
@@ -141,6 +142,13 @@ export function checkRootCa({ snapshot }: Cluster): readonly CheckResult[] {
 
 const EXPIRY_WARNING_MS = 30 * 24 * 3_600_000
 
+/** Nodes that are up get their new certificates without help. */
+export const checkRootRotation = (cluster: Cluster): readonly CheckResult[] =>
+  groupIntoFinding(
+    findUnrotatedNodes(cluster).flatMap(entry => (entry.node.state === 'down' ? nodeSubject(entry) : [])),
+    { kind: 'rotation-waits', severity: 'advice' },
+  )
+
 export const MANAGER_EXPLANATIONS = {
   'quorum-lost': finding => ({
     text: formatLostMajority(finding),
@@ -214,6 +222,10 @@ export const MANAGER_EXPLANATIONS = {
       ? `All ${members} managers are in zone ${zone}`
       : `If zone ${zone} fails, you can't change the swarm`,
     why: `Without zone ${zone}, too few managers are left for a majority of ${members}. Spread them evenly over three zones: then any zone can fail`,
+  }),
+  'rotation-waits': ({ subjects }) => ({
+    text: `The rotation of the root CA waits for ${subjects.length === 1 ? `${subjects[0].name}, which is down` : `${subjects.length} nodes that are down`}`,
+    why: 'A rotation ends only when every node has a new certificate, and a node that is down gets none. Until then, the old root CA and the old join tokens stay valid',
   }),
   'root-ends': ({ expiresAt, remainingMs }) => {
     const day = new Date(expiresAt).toISOString().slice(0, 10)

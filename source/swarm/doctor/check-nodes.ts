@@ -175,19 +175,20 @@ function findMixedEngines(nodes: readonly ClusterNode[]): readonly CheckResult[]
 /** With only one node, services have no other place to run. */
 function findUnreservedOnManagers({ nodes, serviceById }: JoinedParts): readonly CheckResult[] {
   if (nodes.length < 2) return []
+  const managers = findNotableNodes(nodes).flatMap(entry => {
+    if (entry.node.manager === null || isDown(entry)) return []
+    const unbounded = new Map<string, string>()
+    for (const task of entry.tasks) {
+      if (task.state !== 'running' || !isLive(task.desired) || unbounded.has(task.serviceId)) continue
+      const service = serviceById.get(task.serviceId)?.service
+      if (service !== undefined && isUnbounded(service)) unbounded.set(service.id, service.name)
+    }
+    return unbounded.size === 0 ? [] : [{ entry, names: [...unbounded.values()] }]
+  })
+  const services = new Map(managers.map(({ entry, names }) => [entry.node.id, names]))
   return groupIntoFinding(
-    findNotableNodes(nodes).flatMap(entry => {
-      if (entry.node.manager === null || isDown(entry)) return []
-      const unbounded = new Map<string, string>()
-      for (const task of entry.tasks) {
-        if (task.state !== 'running' || !isLive(task.desired) || unbounded.has(task.serviceId)) continue
-        const service = serviceById.get(task.serviceId)?.service
-        if (service !== undefined && isUnbounded(service)) unbounded.set(service.id, service.name)
-      }
-      if (unbounded.size === 0) return []
-      return [nodeSubject(entry, { detail: listNames([...unbounded.values()], MAX_NAMED) })]
-    }),
-    { kind: 'unreserved-on-manager', severity: 'advice' },
+    managers.map(({ entry, names }) => nodeSubject(entry, { detail: listNames(names, MAX_NAMED) })),
+    { kind: 'unreserved-on-manager', severity: 'advice', services },
   )
 }
 

@@ -3,7 +3,7 @@ import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { checkAgents } from './check-agents.ts'
 import { checkHealth } from './check-health.ts'
-import { checkManagers, checkRootCa } from './check-managers.ts'
+import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkFreeAddresses, checkImages, checkLabels, checkLocalData } from './check-services.ts'
@@ -76,7 +76,7 @@ const TROUBLE_CHECKS: readonly Check[] = [checkManagers, checkAgents, checkRootC
 
 /** These checks need only the cluster, so their results are memoized. */
 const CLUSTER_CHECKS: readonly Check[] = [
-  ...[...TROUBLE_CHECKS, checkLocalData].map(check => memoize(check)),
+  ...[...TROUBLE_CHECKS, checkLocalData, checkRootRotation].map(check => memoize(check)),
   ...[checkRedundancy, checkImages, checkLabels, checkNodeSetup].map(check => memoizeUntilChanged(check)),
 ]
 
@@ -116,6 +116,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'agent-was-stuck': 10,
   'data-left': 10,
   'low-disk': 10,
+  'rotation-waits': 10,
   'no-tolerance': 11,
   'single-manager': 12,
   'one-zone': 13,
@@ -126,6 +127,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'few-addresses': 17,
   'invalid-label': 17,
   'clock-off': 17,
+  'no-memory-cgroup': 17,
   'no-spare-node': 18,
   'all-on-one-node': 19,
   'single-replica': 20,

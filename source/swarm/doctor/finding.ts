@@ -66,6 +66,8 @@ type FindingData =
   | { readonly kind: 'agent-was-stuck'; readonly lastAt: number }
   /** The root CA, which signs the certificates of all nodes, expires soon or has expired. */
   | { readonly kind: 'root-ends'; readonly expiresAt: number; readonly remainingMs: number }
+  /** A rotation of the root CA waits for the subjects: nodes that are down. */
+  | { readonly kind: 'rotation-waits' }
   | {
       readonly kind: 'crash-loop'
       readonly service: string
@@ -142,7 +144,8 @@ type FindingData =
   | { readonly kind: 'moved-tag'; readonly image: string }
   /** The label `swarmtop.keeps-running` is neither `true` nor `false`. */
   | { readonly kind: 'invalid-label'; readonly value: string }
-  | { readonly kind: 'unreserved-on-manager' }
+  /** `services`: the names of those without a reservation or limit, by the ID of the manager. */
+  | { readonly kind: 'unreserved-on-manager'; readonly services: ReadonlyMap<string, readonly string[]> }
   | { readonly kind: 'no-spare-node'; readonly because: 'placement' | 'host-port' | 'max-replicas' }
   | { readonly kind: 'all-on-one-node' }
   | { readonly kind: 'single-replica' }
@@ -154,6 +157,7 @@ type FindingData =
   | { readonly kind: 'low-disk' }
   | { readonly kind: 'clock-off' }
   | { readonly kind: 'unused-images' }
+  | { readonly kind: 'no-memory-cgroup' }
   /** The subjects are overlay networks. `isFull`: they have no free address. */
   | { readonly kind: 'few-addresses'; readonly isFull: boolean }
 

@@ -7,6 +7,8 @@ export type NodeHealth = {
   readonly disk: DiskSpace | null
   readonly images: UnusedImages | null
   readonly clock: ClockDifference | null
+  /** Missing for the connected engine, which reports it with each reading. */
+  readonly lacksMemoryCgroup?: true
 }
 
 /** The file system of Docker's root folder. As in `df`, space that is reserved for root counts in neither number. */

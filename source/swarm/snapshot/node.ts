@@ -31,6 +31,8 @@ export type Node = {
   readonly topologies: readonly NodeTopology[]
   readonly labels: Readonly<Record<string, string>>
   readonly engineLabels: Readonly<Record<string, string>>
+  /** The public key of the CA that signed the node's certificate; `''` if it is not reported. */
+  readonly issuerKey: string
   /** Milliseconds since 1970, by the managers' clocks. */
   readonly createdAt: number
   readonly updatedAt: number
@@ -79,6 +81,7 @@ export function readNode(raw: ApiNode): Node {
     topologies: readTopologies(description),
     labels: asLabels(spec.Labels),
     engineLabels: asLabels(engine.Labels),
+    issuerKey: asText(asObject(description.TLSInfo).CertIssuerPublicKey),
     createdAt: parseTime(asText(node.CreatedAt)),
     updatedAt: parseTime(asText(node.UpdatedAt)),
   }

@@ -25,6 +25,9 @@ export type Snapshot = {
   readonly scenario: string
   /** The root certificates of the swarm as PEM. `''` if the engine does not report them. */
   readonly trustRoot: string
+  readonly isRootRotating: boolean
+  /** Of the engine that answered. */
+  readonly lacksMemoryCgroup: boolean
   /**
    * The engine that answered. `state`: its `LocalNodeState`, or `''`. A manager in the state `error` can still answer:
    * Docker keeps this state until the whole engine is restarted, even after the swarm component has recovered.
@@ -66,6 +69,8 @@ export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): 
     apiVersion: asText(version.ApiVersion),
     scenario: readScenarioLabel(info.Labels),
     trustRoot: asText(asObject(cluster.TLSInfo).TrustRoot),
+    isRootRotating: cluster.RootRotationInProgress === true,
+    lacksMemoryCgroup: reportsNoMemoryCgroup(info),
     self: {
       nodeId: asText(swarm.NodeID),
       name: asText(info.Name),
@@ -96,6 +101,10 @@ function createListReader<Raw extends { readonly ID: string }, Item>(read: (raw:
     return converted.results
   }
 }
+
+/** Windows has no cgroups, and limits memory in another way. */
+export const reportsNoMemoryCgroup = ({ OSType, MemoryLimit }: ApiReading['info']): boolean =>
+  OSType === 'linux' && MemoryLimit === false
 
 /** Simulated engines have a label with the name of their scenario. */
 export function readScenarioLabel(labels: ApiReading['info']['Labels']): string {

@@ -267,6 +267,7 @@ const PROBLEMS: readonly EngineProblem[] = [
   problem({ kind: 'bad-answer', path: '/nodes', detail: 'x' }),
   problem({ kind: 'forbidden', path: '/services/x/logs' }),
   problem({ kind: 'over-limit', path: '/services/x', limit: 'size', amount: 1 }),
+  problem({ kind: 'list-too-large', path: '/tasks', sizeBytes: 2, maxBytes: 1, version: '18.06.1', historyLimit: 5 }),
   problem({ kind: 'http', status: 500, message: 'x' }),
   problem({ kind: 'configuration', text: 'x' }),
 ]

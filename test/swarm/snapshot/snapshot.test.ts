@@ -28,6 +28,7 @@ test('a node that has just joined has no description', () => {
   assert.deepEqual(node, {
     id: 'joining',
     version: 0,
+    issuerKey: '',
     hostname: '',
     role: 'worker',
     availability: 'active',

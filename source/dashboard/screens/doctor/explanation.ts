@@ -1,5 +1,7 @@
+import { memoizeLast } from '../../../basics/memoize.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
-import type { Remedy } from '../../../operations/remedies/remedy.ts'
+import { mergeRemedies, type Remedy } from '../../../operations/remedies/remedy.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { CHECKED_TOPICS } from '../../../swarm/doctor/diagnose.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
@@ -59,13 +61,17 @@ export function explainDoctorRow(state: State, row: DoctorRow, width: number): r
   const { finding, subject } = row
   const { text, why } = explainFinding(finding, cluster.snapshot.takenAt)
   const title = row.isPart && subject !== null ? `${subject.name}: ${text}` : text
-  const remedies = findRemedies(finding, subject ?? finding.subjects[0], cluster)
+  const remedies = subject === null ? findAllRemedies(finding, cluster) : findRemedies(finding, subject, cluster)
   return [
     { text: title.replace(LAST_LINE_ENDS, ''), look: STRONG },
     { text: `${why}.` },
     ...remedies.flatMap(remedy => explainRemedy(state, remedy, subject, width)),
   ]
 }
+
+const findAllRemedies = memoizeLast((finding: Finding, cluster: Cluster): readonly Remedy[] =>
+  mergeRemedies(finding.subjects.flatMap(subject => findRemedies(finding, subject, cluster))),
+)
 
 /** Errors often end with a line break, which would be shown as `␊`. */
 const LAST_LINE_ENDS = /[\n\r\u2028](?= |$)/g

@@ -1,4 +1,5 @@
-import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { ENABLE_MEMORY_CGROUP } from '../../../swarm/cluster/memory-cgroup.ts'
 import {
   formatClockComparison,
   formatDiskSpace,
@@ -42,5 +43,17 @@ export function healthFacts(
       : clock === null
         ? fact('clock', NOT_REPORTED)
         : fact('clock', span(formatClockComparison(clock), isClockOff(clock) ? WARNING : PLAIN)),
+  ]
+}
+
+export function memoryCgroupFacts(
+  { isSelf }: ClusterNode,
+  { snapshot }: Cluster,
+  health: NodeHealth | undefined,
+): readonly Fact[] {
+  if (!(isSelf ? snapshot.lacksMemoryCgroup : health?.lacksMemoryCgroup)) return []
+  return [
+    fact('memory cgroups', span('off: no memory is measured, and limits are not enforced', WARNING)),
+    { id: 'memory cgroups remedy', label: '', parts: [span(ENABLE_MEMORY_CGROUP)] },
   ]
 }

@@ -32,7 +32,7 @@ import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { labelFacts } from '../panels/label-facts.ts'
 import { findShownNodeId } from '../shown-service.ts'
-import { healthFacts } from './health-facts.ts'
+import { healthFacts, memoryCgroupFacts } from './health-facts.ts'
 import { measureNodeStateAgeMs } from './node-state-age.ts'
 
 /** The page about a node: status, health, tasks, resources, labels and engine. */
@@ -76,6 +76,7 @@ export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluste
       ...line,
       parts: line.parts.slice(0, 3),
     })),
+    ...memoryCgroupFacts(entry, cluster, health),
     ...labelFacts('Labels', entry.node.labels),
     ...engineFacts(entry),
   ]
@@ -105,6 +106,7 @@ const factsOf = memoizeLast(
     ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
     ...resourceFacts(entry, usage),
+    ...memoryCgroupFacts(entry, cluster, health),
     ...labelFacts('Labels', entry.node.labels),
     ...engineFacts(entry),
     ...pluginFacts(resource),

@@ -1,9 +1,11 @@
 import { formatDockerDuration } from '../../../basics/durations.ts'
 import { memoize } from '../../../basics/memoize.ts'
+import { formatNames } from '../../../basics/name-lists.ts'
 import { wrapCommand } from '../../../basics/shell-command.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { findJoinAddress, formatJoinCommand } from '../../../operations/membership/membership-change.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { findUnrotatedNodes } from '../../../swarm/cluster/root-rotation.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import { type RootCertificate, readSwarmSettings, type SwarmSettings } from '../../../swarm/snapshot/swarm-settings.ts'
 import type { FactPart } from '../../components/facts/fact.ts'
@@ -28,7 +30,7 @@ export function swarmFacts(state: State): readonly Fact[] {
   return [
     ...identityFacts(settings, now),
     ...managerFacts(cluster),
-    ...certificateFacts(settings, now),
+    ...certificateFacts(settings, cluster, now),
     ...raftFacts(settings),
     ...networkFacts(settings),
     ...(state.past === null
@@ -99,7 +101,7 @@ const connectedNodeFact = ({ name, node }: ClusterNode): Fact => ({
   copies: name,
 })
 
-function certificateFacts({ certificates }: SwarmSettings, now: number): readonly Fact[] {
+function certificateFacts({ certificates }: SwarmSettings, cluster: Cluster, now: number): readonly Fact[] {
   const { roots, nodeValidityMs, external, isRotating } = certificates
   return [
     heading('Certificates'),
@@ -107,7 +109,7 @@ function certificateFacts({ certificates }: SwarmSettings, now: number): readonl
       fact(`root ${index}`, index === 0 ? 'root CA' : '', ...rootCertificateParts(root, now)),
     ),
     ...(roots.length === 0 ? [fact('root 0', 'root CA', span('unknown', QUIET))] : []),
-    ...(isRotating ? [fact('rotation', 'rotation', span('running: nodes are moving to a new root CA', WARNING))] : []),
+    ...(isRotating ? rotationFacts(cluster) : []),
     fact(
       'validity',
       'node certificates',
@@ -118,6 +120,18 @@ function certificateFacts({ certificates }: SwarmSettings, now: number): readonl
       ),
     ),
     ...external.map((url, index) => fact(`external ${index}`, index === 0 ? 'external CA' : '', span(url))),
+  ]
+}
+
+function rotationFacts(cluster: Cluster): readonly Fact[] {
+  const down = findUnrotatedNodes(cluster).filter(({ node }) => node.state === 'down')
+  const [first] = down
+  if (first === undefined)
+    return [fact('rotation', 'rotation', span('running: nodes are moving to a new root CA', WARNING))]
+  const [verb, them] = down.length === 1 ? ['is', 'it'] : ['are', 'them']
+  const text = `waits for ${formatNames(down.map(({ name }) => name))}, which ${verb} down: start or remove ${them}`
+  return [
+    { ...fact('rotation', 'rotation', span(text, WARNING)), opens: screenOf({ kind: 'node', id: first.node.id }) },
   ]
 }
 

@@ -24,7 +24,7 @@ import { findKnownUntil } from '../../state/last-known.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf, withObservedHistory } from '../../state/task-history.ts'
-import { describeTaskTrend } from '../usage/task-usage.ts'
+import { describeTaskTrend, explainMissingMemory } from '../usage/task-usage.ts'
 import { explainMissingUsage } from '../usage/usage-table.ts'
 import { groupRecentFailures } from './failure-groups.ts'
 import type { TaskRow } from './task-rows.ts'
@@ -54,6 +54,7 @@ export const describeTask = (state: State, row: TaskRow, width: number): readonl
 
 const describeUsage = (state: State, task: Task, width: number): readonly Passage[] => [
   ...describeTaskTrend(state, task, width),
+  ...explainMissingMemory(state, task),
   ...explainMissingUsage(state, task.nodeId),
 ]
 

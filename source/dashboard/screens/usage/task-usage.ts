@@ -1,5 +1,6 @@
 import { formatMemory } from '../../../basics/amounts.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
+import { ENABLE_MEMORY_CGROUP } from '../../../swarm/cluster/memory-cgroup.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { formatBars } from '../../components/chart/bars.ts'
@@ -7,7 +8,7 @@ import type { Passage } from '../../components/text/passage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { CPU_LOOK, MEMORY_LOOK, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
-import { findTaskUsage, readTaskUsage } from '../../state/node-reports.ts'
+import { findAllHealth, findTaskUsage, lacksMemoryCgroup, readTaskUsage } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
 /** As in `docker stats`, 100% is one core. */
@@ -27,6 +28,21 @@ export function drawTaskUsage(state: State, task: Task, name: keyof Usage): Span
   const [used, limit] = [findTaskUsage(state, task)[name], task.limit[name]]
   const text = `${used === null ? '?' : FORMATS[name](used)}${limit === 0 ? '' : `/${FORMATS[name](limit)}`}`
   return used !== null && limit > 0 && used >= 0.9 * limit ? span(`! ${text}`, WARNING) : span(text, PLAIN)
+}
+
+/** Says why a running task has no number for its memory. A node's cgroups are known only after its health was read. */
+export function explainMissingMemory(state: State, task: Task): readonly Passage[] {
+  const entry = state.swarm.reading?.cluster.nodeById.get(task.nodeId)
+  if (entry === undefined || task.state !== 'running') return []
+  if (lacksMemoryCgroup(state, task.nodeId)) {
+    const limit = task.limit.memoryBytes === 0 ? '' : ', and the limit is not enforced'
+    const text = `Memory cgroups are off on ${entry.name}: the use is unknown${limit}. There, ${ENABLE_MEMORY_CGROUP}.`
+    return [{ text, look: WARNING }]
+  }
+  const { nanoCpus, memoryBytes } = findTaskUsage(state, task)
+  return nanoCpus !== null && memoryBytes === null && !findAllHealth(state).has(task.nodeId)
+    ? [{ text: `${entry.name} reports no memory use. Its page shows whether memory cgroups are off.`, look: QUIET }]
+    : []
 }
 
 /** One row with the CPU and memory of the last minutes. The top of the bars is the limit, or else the peak. */
