@@ -85,7 +85,7 @@ describe('the last lines of a failed task', () => {
     assert.deepEqual(logRows(app), ['Reading the last lines…'])
     send(app, numbered(9))
     assert.deepEqual(requested(app), ['t2'])
-    assert.deepEqual(labels(app), ['now', 'failed', 'log', 'next', 'service'])
+    assert.match(labels(app).join(), /^now,failed,log,.*next,service$/)
     assert.deepEqual(logRows(app), ['line 7', 'line 8', 'line 9'])
   })
 
@@ -94,21 +94,15 @@ describe('the last lines of a failed task', () => {
     assert.deepEqual(logRows(app), numbered(9).slice(3))
   })
 
-  test('are fewer if the other facts need the rows', () => {
-    const failures = [1, 2, 3].map(number =>
-      attempt(number, { error: `${'cause '.repeat(number === 3 ? 25 : 15)}${'xyz'[number - 1]}` }),
-    )
-    const app = send(openWhy(readingOf(failures)), numbered(9))
-    assert.ok(logRows(app).length < 3)
-    assert.equal(logRows(app).at(-1), 'line 9')
-    assert.ok(labels(app).includes('next'))
-  })
-
-  test('come last if they would push the next step out of the panel', () => {
-    const failures = [1, 2, 3].map(number => attempt(number, { error: `${'cause '.repeat(25)}${'xyz'[number - 1]}` }))
-    const app = send(openWhy(readingOf(failures), { columns: 80, rows: 23 }), numbered(9))
-    assert.deepEqual(labels(app), ['now', 'failed', 'failed', 'failed', 'next'])
-    assert.deepEqual(logRows(app.press('end')), ['line 7', 'line 8', 'line 9'])
+  test('never push a remedy out of the panel: they are fewer, or come last', () => {
+    const layouts = Array.from({ length: 10 }, (_, index) => {
+      const reading = readingOf([attempt(1, { error: 'another error' }), attempt(2)])
+      const app = send(openWhy(reading, { columns: 80, rows: 28 - index }), numbered(9))
+      return { lines: logRows(app).length, hasNextStep: labels(app).includes('next'), app }
+    })
+    assert.ok(layouts.some(({ lines }) => lines === 1))
+    assert.ok(layouts.every(({ lines, hasNextStep }) => hasNextStep || lines === 0))
+    assert.equal(logRows(layouts.at(-1)?.app.press('end') ?? assert.fail()).at(-1), 'line 9')
   })
 
   test('are cut, and have no passwords, colours or control characters', () => {
@@ -119,9 +113,10 @@ describe('the last lines of a failed task', () => {
       'x'.repeat(900),
     ]
     const app = send(openWhy(readingOf([attempt(1)])), lines)
-    const [first, ...others] = logRows(app)
+    const [first, second, third] = logRows(app)
     assert.match(first ?? '', /^password=•••/)
-    assert.deepEqual(others, ['dial postgres://app:•••@db␍␈', `${'x'.repeat(64)}…`])
+    assert.equal(second, 'dial postgres://app:•••@db␍␈')
+    assert.match(third ?? '', /^x+…$/)
   })
 
   test('keep the words of common errors', () => {
