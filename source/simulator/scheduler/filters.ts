@@ -112,17 +112,16 @@ const viewOf = memoize(
   }),
 )
 
-const describeForPlacement = memoize(
-  ({ id, role, spec, status, description }: Node): PlacementNode => ({
-    id,
-    hostname: description.hostname,
-    ip: status.address,
-    role,
-    platform: { os: description.os, architecture: description.architecture },
-    labels: spec.labels,
-    engineLabels: description.engineLabels,
-  }),
-)
+/** Not cached: creating the object takes less time than looking it up. */
+const describeForPlacement = ({ id, role, spec, status, description }: Node): PlacementNode => ({
+  id,
+  hostname: description.hostname,
+  ip: status.address,
+  role,
+  platform: { os: description.os, architecture: description.architecture },
+  labels: spec.labels,
+  engineLabels: description.engineLabels,
+})
 
 function listClaimsOnNode(swarm: Swarm, node: Node): readonly TaskClaims[] {
   return tasksOfNode(swarm, node.id)

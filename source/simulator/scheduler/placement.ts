@@ -152,16 +152,24 @@ function placeOnNodes(
   return placed
 }
 
-/** Returns the best `count` nodes, best first. A single node is found without sorting. */
+/** Returns the best `count` nodes, best first. Equal nodes keep their order. A few are found without sorting all. */
 function selectBestNodes(
   candidates: readonly CandidateNode[],
   compare: (one: CandidateNode, other: CandidateNode) => number,
   count: number,
 ): readonly CandidateNode[] {
-  if (candidates.length === 0) return []
-  if (count > 1) return candidates.toSorted(compare).slice(0, count)
-  return [candidates.reduce((best, candidate) => (compare(candidate, best) < 0 ? candidate : best))]
+  if (count > MAX_SELECTED_NODES) return candidates.toSorted(compare).slice(0, count)
+  const best: CandidateNode[] = []
+  for (const candidate of candidates) {
+    const worst = best[count - 1]
+    if (worst !== undefined && compare(candidate, worst) >= 0) continue
+    best.splice(best.findLastIndex(other => compare(other, candidate) <= 0) + 1, 0, candidate)
+    if (best.length > count) best.pop()
+  }
+  return best
 }
+
+const MAX_SELECTED_NODES = 32
 
 function createNodeComparison(
   task: Task,

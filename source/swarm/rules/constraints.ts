@@ -1,4 +1,5 @@
 import { BlockList, isIP } from 'node:net'
+import { memoize } from '../../basics/memoize.ts'
 import { getField } from '../../basics/objects.ts'
 import type { Platform } from './platforms.ts'
 
@@ -50,62 +51,61 @@ const VALUE = /^[a-z0-9:\-_ \t\n\f\r.*()?+[\]\\^$|/]+$/i
  * Source: moby/swarmkit manager/constraint/constraint.go (NodeMatches).
  */
 export const meetsConstraints = (node: PlacementNode, constraints: readonly Constraint[]): boolean =>
-  constraints.every(constraint => meetsConstraint(node, constraint))
+  constraints.every(constraint => prepareConstraint(constraint)(node))
 
 /** Returns a function that finds the first constraint that a node does not meet. No node meets a malformed one. */
 export function prepareConstraints(texts: readonly string[]): (node: PlacementNode) => string | null {
-  const all = texts.map(text => ({ text, parsed: parseConstraints([text]) }))
+  const all = texts.map(text => {
+    const parsed = parseConstraints([text])
+    const [constraint] = parsed.ok ? parsed.constraints : []
+    return { text, isMet: constraint === undefined ? isNeverMet : prepareConstraint(constraint) }
+  })
   return node => {
-    for (const { text, parsed } of all) if (!parsed.ok || !meetsConstraints(node, parsed.constraints)) return text
+    for (const { text, isMet } of all) if (!isMet(node)) return text
     return null
   }
 }
 
-function meetsConstraint(node: PlacementNode, constraint: Constraint): boolean {
-  const key = constraint.key.toLowerCase()
-  if (key === 'node.ip') return meetsIpConstraint(node.ip, constraint)
-  const found = readNodeField(node, key, constraint.key)
-  if (found === null) return false
-  const isEqual = found.toLowerCase() === constraint.value.toLowerCase()
-  return isEqual === (constraint.operator === '==')
-}
+type NodeTest = (node: PlacementNode) => boolean
+
+const isNeverMet: NodeTest = () => false
+
+/** Examines the key and the value once, because the scheduler tests every node for every task. */
+const prepareConstraint = memoize((constraint: Constraint): NodeTest => {
+  const { key, operator, value } = constraint
+  if (key.toLowerCase() === 'node.ip') return prepareIpConstraint(constraint)
+  const readField = findFieldReader(key)
+  if (readField === null) return isNeverMet
+  const wanted = value.toLowerCase()
+  return node => (readField(node).toLowerCase() === wanted) === (operator === '==')
+})
+
+type FieldReader = (node: PlacementNode) => string
 
 /**
  * Returns `null` for an unknown key. Swarm accepts such a constraint, but no node ever meets it, not even with `!=`.
+ * Label names are the only case-sensitive part of a constraint.
  */
-function readNodeField(node: PlacementNode, key: string, originalKey: string): string | null {
-  if (key.startsWith(NODE_LABELS)) return readLabel(node.labels, originalKey.slice(NODE_LABELS.length))
-  if (key.startsWith(ENGINE_LABELS)) return readLabel(node.engineLabels, originalKey.slice(ENGINE_LABELS.length))
-  switch (key) {
-    case 'node.id':
-      return node.id
-    case 'node.hostname':
-      return node.hostname
-    case 'node.role':
-      return node.role
-    case 'node.platform.os':
-      return node.platform.os
-    case 'node.platform.arch':
-      return node.platform.architecture
-    default:
-      return null
-  }
+function findFieldReader(key: string): FieldReader | null {
+  const [, owner, label] = /^(node|engine)\.labels\.(.+)$/i.exec(key) ?? []
+  if (owner === undefined || label === undefined) return getField(FIELD_READERS, key.toLowerCase()) ?? null
+  const field = owner.toLowerCase() === 'node' ? 'labels' : 'engineLabels'
+  return node => getField(node[field], label) ?? ''
 }
 
-const NODE_LABELS = 'node.labels.'
-const ENGINE_LABELS = 'engine.labels.'
-
-/** Label names are the only case-sensitive part of a constraint. */
-function readLabel(labels: Readonly<Record<string, string>>, name: string): string | null {
-  return name === '' ? null : (getField(labels, name) ?? '')
+const FIELD_READERS: Readonly<Record<string, FieldReader>> = {
+  'node.id': node => node.id,
+  'node.hostname': node => node.hostname,
+  'node.role': node => node.role,
+  'node.platform.os': node => node.platform.os,
+  'node.platform.arch': node => node.platform.architecture,
 }
 
 /** The constraint's value is an address or a subnet. No node meets any other value. */
-function meetsIpConstraint(ip: string, { operator, value }: Constraint): boolean {
+function prepareIpConstraint({ operator, value }: Constraint): NodeTest {
   const subnet = parseIpOrSubnet(value)
-  if (subnet === null) return false
-  const isInside = isIP(ip) !== 0 && subnet.check(ip, ipFamilyOf(ip))
-  return isInside === (operator === '==')
+  if (subnet === null) return isNeverMet
+  return ({ ip }) => (isIP(ip) !== 0 && subnet.check(ip, ipFamilyOf(ip))) === (operator === '==')
 }
 
 function parseIpOrSubnet(value: string): BlockList | null {

@@ -116,10 +116,12 @@ export function preparePipeline<N>(needs: TaskNeeds, view: SchedulerView<N>): Pi
     },
     listObstacles: node => steps.flatMap(({ check }) => check(node) ?? []),
     explain: nodes => {
-      const counts = new Map(steps.map(({ explain }) => [explain, 0]))
-      for (const node of nodes) {
-        const failed = steps.find(({ check }) => check(node) !== null)
-        if (failed !== undefined) counts.set(failed.explain, (counts.get(failed.explain) ?? 0) + 1)
+      const counts = new Map<Explain, number>()
+      let remaining = nodes
+      for (const { check, explain } of steps) {
+        const passing = remaining.filter(node => check(node) === null)
+        counts.set(explain, (counts.get(explain) ?? 0) + remaining.length - passing.length)
+        remaining = passing
       }
       return [...counts]
         .filter(([, count]) => count > 0)
