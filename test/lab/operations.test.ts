@@ -54,7 +54,7 @@ test('tasks that cannot start get their true cause, and the proposed update star
     logger: [['--log-driver', 'fluentd'], /log driver on node\d can't reach its collector/],
     folder: [['--mount', 'type=bind,src=/no/such,dst=/data'], /\/no\/such does not exist on node\d/],
     command: [['--entrypoint', 'nosuch'], /The command nosuch is not in the container/],
-    cpu: [['--limit-cpu', '4096'], /The CPU limit is 4096/, '--limit-cpu'],
+    cpu: [['--limit-cpu', '4096'], /Its limit is 4096 CPUs/, '--limit-cpu'],
     sysctl: [['--sysctl', 'vm.max_map_count=1'], /belongs to the whole machine/, '--sysctl-rm'],
     capability: [['--cap-add', 'CAP_NEW'], /has no capability CAP_NEW/, '--cap-drop'],
     signal: [['--stop-signal', 'SIGNEW'], /SIGNEW does not exist/, '--stop-signal'],

@@ -1,5 +1,6 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
+import { discardsLog } from '../../swarm/cluster/log-driver.ts'
 import { findReferenceInError } from '../../swarm/cluster/removed-references.ts'
 import { isAlwaysServer, KEEPS_RUNNING_LABEL } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd, hasFailedToStart } from '../../swarm/cluster/task-end.ts'
@@ -14,14 +15,11 @@ import { checkData } from './remedies-for-service.ts'
 import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
 
 /** For a task that has ended, and that Swarm replaces. */
-export function remediesForFailure(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
-  const logs = formatServiceCommand(['logs', '--tail', '50'], service.id, cluster)
-  return [
-    ...listFixes(task, service, cluster),
-    ...(hasLog(task, service) ? [viewRemedy('logs', 'Read its logs', logs)] : []),
-    ...offerRollback(task, service, cluster),
-  ]
-}
+export const remediesForFailure = (task: Task, service: Service, cluster: Cluster): readonly Remedy[] => [
+  ...listFixes(task, service, cluster),
+  ...offerLogs(task, service, cluster),
+  ...offerRollback(task, service, cluster),
+]
 
 /** For a task that has ended, and that Swarm does not replace. */
 export function remediesForEndedTask(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
@@ -30,10 +28,10 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
   const restart = (words: string): Remedy =>
     operationRemedy(`${words}${effects}`, { kind: 'force-update', serviceId, name }, cluster)
   if (task.state === 'failed' || task.state === 'rejected') {
-    const remedies = remediesForFailure(task, service, cluster)
+    const remedies = [...listFixes(task, service, cluster), ...offerLogs(task, service, cluster)]
     // The swarm refuses a forced update of a service with a removed secret or config.
     if (findReferenceInError(task.error, service) !== null) return remedies
-    return [...remedies, restart('Fix the cause, then force an update')]
+    return [...remedies, restart('Fix the cause, then force an update'), ...offerRollback(task, service, cluster)]
   }
   if (task.state !== 'complete' || restartCondition === 'any') return [restart('To run it again, force an update')]
   // Any other restart condition leaves a server down after each exit with 0, as when its machine shuts down.
@@ -63,7 +61,8 @@ function listFixes(task: Task, service: Service, cluster: Cluster): readonly Rem
 function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
   const { id: serviceId, name, update, hasPreviousSpec } = service
   if (update?.state !== 'completed' || !hasPreviousSpec || task.createdAt < (update.startedAt ?? 0)) return []
-  if (task.stateAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
+  const isEvicted = task.state === 'rejected' && !hasFailedToStart(task)
+  if (isEvicted || cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
   const instruction = `Or roll back the last update${checkData(service, cluster).caution}`
   return [operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)]
 }
@@ -80,9 +79,11 @@ function toRemedy({ instruction, command, flags }: Fix, service: Service, cluste
 /** The end of an instruction that replaces the tasks of a service. */
 function formatUpdateEffects(service: Service, cluster: Cluster): string {
   const isRunning = (cluster.serviceById.get(service.id)?.running ?? 0) > 0
-  const effect = isJob(service) ? ': the job starts from the beginning' : isRunning ? ': replaces all tasks' : ''
+  const effect = isJob(service) ? '; the job starts from the beginning' : isRunning ? '; this replaces all tasks' : ''
   return `${effect}${checkData(service, cluster).caution}`
 }
 
-const hasLog = (task: Task, { settings }: Service): boolean =>
-  hasEndedByItself(task) && !hasFailedToStart(task) && task.state !== 'rejected' && settings.logDriver?.name !== 'none'
+function offerLogs(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
+  if (task.state === 'rejected' || !hasEndedByItself(task) || hasFailedToStart(task) || discardsLog(task)) return []
+  return [viewRemedy('logs', 'Read its logs', formatServiceCommand(['logs', '--tail', '50'], service.id, cluster))]
+}

@@ -1,5 +1,5 @@
 import { formatCores } from '../../basics/amounts.ts'
-import { advise, DISK_FULL, type Step, updateService } from './known-error.ts'
+import { advise, DISK_FULL, hasOtherLimit, LIMIT_CHANGED, type Step, updateService } from './known-error.ts'
 
 /**
  * The settings that managers accept, and that only the engine of the node checks.
@@ -19,8 +19,9 @@ export const CREATE: Step = {
       sentence: /^range of CPUs is from 0\.01 to \S+ as there are only (\d+) CPUs/i,
       isRuledOut: ({ task }, cpus) => task.limit.nanoCpus <= Number(cpus) * 1e9,
       cause: ({ task, node }, cpus) =>
-        `The CPU limit is ${formatCores(task.limit.nanoCpus)}, and ${node} has only ${cpus}. The scheduler ignores limits`,
-      fixes: (_, cpus) => [updateService('Lower the limit', '--limit-cpu', cpus)],
+        `Its limit is ${formatCores(task.limit.nanoCpus)} CPUs, and ${node} has only ${cpus}. The scheduler ignores limits`,
+      fixes: (failure, cpus) =>
+        hasOtherLimit(failure, 'nanoCpus') ? [LIMIT_CHANGED] : [updateService('Lower the limit', '--limit-cpu', cpus)],
     },
     {
       sentence: /^NanoCPUs can not be set/,

@@ -1,7 +1,15 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Task } from '../snapshot/task.ts'
-import { advise, type Failure, type Fix, type Step, updateService } from './known-error.ts'
+import {
+  advise,
+  type Failure,
+  type Fix,
+  hasOtherLimit,
+  LIMIT_CHANGED,
+  type Step,
+  updateService,
+} from './known-error.ts'
 
 /**
  * The ends of a container that ran. For most exit codes, only its log has the cause.
@@ -19,13 +27,14 @@ export const RUN: Step = {
     },
     {
       sentence: /^task: non-zero exit \(137\)/,
-      isRuledOut: ({ task }) => task.limit.memoryBytes === 0,
+      isRuledOut: failure => failure.task.limit.memoryBytes === 0 || ignoresMemoryLimits(failure),
       cause: ({ task }) => `It probably exceeded its memory limit of ${formatMemory(task.limit.memoryBytes)}`,
       fixes: failure => [...raiseMemoryLimit(failure), ...confirmOutOfMemory(failure)],
     },
     {
       sentence: /^task: non-zero exit \(137\)/,
-      cause: ({ node }) => `It has no memory limit, so ${node} ran out of memory, or a program killed it`,
+      cause: ({ task, node }) =>
+        `${task.limit.memoryBytes === 0 ? 'It has no memory limit' : 'Memory cgroups are off'}, so ${node} ran out of memory, or a program killed it`,
       fixes: confirmOutOfMemory,
     },
     {
@@ -47,7 +56,7 @@ export const PLACEMENT: Step = {
     {
       sentence: /^assigned node no longer meets constraints/,
       cause: explainEviction,
-      fixes: ({ node }) => [advise(`Nothing to do if another node fits. Otherwise, undo the change of ${node}`)],
+      fixes: ({ node }) => [advise(`If no other node fits, undo the change of ${node}`)],
     },
     {
       sentence: /^attached to volume which is being drained/,
@@ -57,13 +66,19 @@ export const PLACEMENT: Step = {
   ],
 }
 
+/** A reading has this setting only for the engine that answered. */
+function ignoresMemoryLimits({ task, cluster: { snapshot } }: Failure): boolean {
+  return snapshot.lacksMemoryCgroup && task.nodeId === snapshot.self.nodeId
+}
+
 /** The same sentence is used for a node that has lost CPUs or memory. */
 function explainEviction({ task, service, node }: Failure): string {
-  const hasConstraints = service === null || service.constraints.length > 0
-  const hasReservation = task.reservation.nanoCpus + task.reservation.memoryBytes > 0
+  const { reservation, genericReservations } = task
+  const hasReservation = reservation.nanoCpus + reservation.memoryBytes + genericReservations.length > 0
+  const hasConstraints = !hasReservation || service === null || service.constraints.length > 0
   const unmet = [
-    ...(hasConstraints ? ['no longer meets the constraints of the service'] : []),
-    ...(hasReservation || !hasConstraints ? ['no longer has the resources that the task reserves'] : []),
+    ...(hasConstraints ? ['no longer met the constraints of the service'] : []),
+    ...(hasReservation ? ['no longer had the resources that the task reserves'] : []),
   ]
   return `${node} ${unmet.join(', or ')}`
 }
@@ -84,11 +99,13 @@ function confirmOutOfMemory({ task, node }: Failure): readonly Fix[] {
 const formatInspect = ({ containerId }: Task, field: string): string =>
   formatShellCommand(['docker', 'inspect', '--format', `{{${field}}}`], [containerId.slice(0, 12)])
 
-/** Doubles the limit, if the node has that much. */
-export function raiseMemoryLimit({ task, node, cluster }: Failure): readonly Fix[] {
+/** Doubles the limit, if the node has more than that. */
+export function raiseMemoryLimit(failure: Failure): readonly Fix[] {
+  if (hasOtherLimit(failure, 'memoryBytes')) return [LIMIT_CHANGED]
+  const { task, node, cluster } = failure
   const mebibytes = Math.ceil((2 * task.limit.memoryBytes) / MEBIBYTE)
   const capacity = cluster.nodeById.get(task.nodeId)?.node.capacity.memoryBytes || Number.POSITIVE_INFINITY
-  return mebibytes * MEBIBYTE <= capacity
+  return mebibytes * MEBIBYTE < capacity
     ? [updateService('Raise the limit', '--limit-memory', `${mebibytes}M`)]
     : [advise(`Make the program use less memory, or give it a larger node: ${node} has ${formatMemory(capacity)}`)]
 }

@@ -1,6 +1,7 @@
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Network } from '../snapshot/network.ts'
+import type { Resources } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 
@@ -61,9 +62,16 @@ export const readEngineLog = (node: string): Fix =>
 
 export const restartEngine = (node: string): Fix => advise(`Drain ${node}, then restart its engine`)
 
-/** The kernel has the same words for a full table of cgroups or keys, so the path must be on a disk. */
+/** An old task keeps its limit until the update reaches its slot. A command for that limit would undo the change. */
+export const hasOtherLimit = ({ task, service }: Failure, resource: keyof Resources): boolean =>
+  service !== null && service.settings.limits[resource] !== task.limit[resource]
+
+export const LIMIT_CHANGED: Fix = advise('The service already has another limit: let its update reach this slot')
+
+/** The same words are used for a full tmpfs or share, and for the kernel's limits on mounts, cgroups and keys. */
 export const DISK_FULL: KnownError = {
-  sentence: / \/(?!sys\/|proc\/|dev\/)\S+: no space left on device/,
+  sentence:
+    /(?<!mount to) \/(?!(?:sys|proc|dev|run|var\/run)\/)(?![^:]*\/(?:mounts|_data)\b)[^:]+: no space left on device/,
   cause: ({ node }) => `A disk of ${node} is full, or has no inodes left`,
   fixes: ({ node }) => [
     advise(`Delete unused images with :prune ${node}`),

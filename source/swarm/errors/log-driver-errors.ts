@@ -1,4 +1,4 @@
-import { advise, DISK_FULL, type Failure, type Fix, PLUGIN_MISSING, type Step } from './known-error.ts'
+import { advise, DISK_FULL, type Failure, type Fix, PLUGIN_MISSING, readEngineLog, type Step } from './known-error.ts'
 
 /**
  * A log driver is part of the engine: it connects from the node, not from the networks of the container.
@@ -18,13 +18,19 @@ export const LOG_DRIVER: Step = {
     PLUGIN_MISSING,
     DISK_FULL,
     {
-      sentence: /lookup ([^\s:]+).*: (?:no such host|server misbehaving)/,
+      sentence: /\blookup ([^\s:]+)(?: on |: )/,
       cause: ({ node }, host) =>
-        `The log driver on ${node} can't resolve ${host}. It does not see the names of services`,
-      fixes: () => [advise('Give the log driver an address that the node can reach, such as a published port')],
+        `The log driver on ${node} can't resolve ${host}${host.includes('.') ? '' : '. It does not see the names of services'}`,
+      fixes: ({ node }) => [advise(`Give the log driver an address that ${node} itself can resolve and reach`)],
     },
     {
-      sentence: /dial \w+ (\S+): (?:connect: |i\/o timeout)/,
+      sentence: /dial unix \/run\/docker\/plugins\//,
+      cause: ({ node }) => `The log plugin on ${node} does not answer`,
+      fixes: ({ node }) => [advise(`On ${node}, disable the plugin and enable it again`), readEngineLog(node)],
+    },
+    {
+      // Only directly after the step: a cloud's driver also connects to the source of its credentials.
+      sentence: /logging driver: (?:gelf: [^:]*: \S+ )?dial \w+ (\S+): (?:connect: |i\/o timeout)/,
       cause: ({ node }, address) => `The log driver on ${node} can't reach its collector at ${address}`,
       fixes: reachCollector,
     },

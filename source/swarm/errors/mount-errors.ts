@@ -90,12 +90,18 @@ export const MOUNT: Step = {
     },
     {
       sentence:
-        /local volume: mount .*: (?:connection refused|connection timed out|no route to host|network is unreachable|host is down)$/,
+        /local volume: mount .*: (?:connection refused|connection timed out|no route to host|network is unreachable)$/,
       cause: failure => `${failure.node} can't reach ${nameFileServer(failure)}${formatWorkingNodes(failure)}`,
       fixes: ({ node }) => [
         advise(`Check that the server runs, and that ${node} can reach its port: 2049 for NFS, 445 for SMB`),
         changeVolumeOptions(node),
       ],
+    },
+    {
+      sentence: /local volume: mount \/\/.*: host is down$/,
+      cause: failure =>
+        `${failure.node} got no usable answer from ${nameFileServer(failure)}, usually because of the SMB version`,
+      fixes: ({ node }) => [advise('Set the option vers to a version that the server has'), changeVolumeOptions(node)],
     },
     {
       sentence: /local volume: mount (?:[^\s/]*:\/|\/\/).*: permission denied$/,
@@ -140,7 +146,7 @@ function explainMissingPath(failure: Failure, path: string): string {
 
 /** No `mkdir`: an empty folder would let the task start without its data. */
 function providePath({ node }: Failure): readonly Fix[] {
-  return [advise(`Put it on ${node}, correct the path, or limit the service to nodes that have it`)]
+  return [advise(`Create the path on ${node}, correct it, or limit the service to nodes that have it`)]
 }
 
 function nameFileServer({ task }: Failure): string {

@@ -26,6 +26,11 @@ export const NETWORK: Step = {
       fixes: () => [advise('Stop tasks that use its networks, or move the service to a larger network')],
     },
     {
+      sentence: /external connectivity network: .*Pool overlaps with other one/,
+      cause: ({ node }) => `The subnet of docker_gwbridge overlaps another network on ${node}`,
+      fixes: ({ node }) => [advise(`On ${node}, create one of the two networks again with another subnet`)],
+    },
+    {
       sentence: /Pool overlaps with other one on this address space/,
       cause: explainOverlap,
       fixes: ({ node }) => [
@@ -50,8 +55,8 @@ export const NETWORK: Step = {
       sentence: /error creating vxlan interface: file exists/,
       cause: ({ node }) => `${node} already has a VXLAN interface for this network, usually left by an earlier one`,
       fixes: ({ node }) => [
-        runOnNode(node, 'find the old interface, then delete it with ip link delete', 'ip -d link show type vxlan'),
-        advise(`Or drain ${node}, then reboot it`),
+        runOnNode(node, 'find the old interface', 'ip -d link show type vxlan'),
+        advise(`Delete that interface with ip link delete, or drain and reboot ${node}`),
       ],
     },
     {
@@ -64,11 +69,10 @@ export const NETWORK: Step = {
     },
     {
       sentence: /Bind for \S*:(\d+) failed: port is already allocated/,
-      isRuledOut: hasNoHostPort,
       cause: ({ node }, port) => `Another container on ${node} publishes port ${port}`,
       fixes: ({ node }, port) => [
         runOnNode(node, 'find the container', `docker ps --filter publish=${port}`),
-        advise('Stop it, or publish another port'),
+        advise('Stop that container, or publish another port'),
       ],
     },
     {
@@ -129,12 +133,11 @@ export const NETWORK: Step = {
   ],
   details: [
     {
-      sentence: /:(\d+)(?:\/\w+|: bind|:[\d.]+:\d+\/\w+): address already in use/,
-      isRuledOut: hasNoHostPort,
+      sentence: /:(\d+)(?:\/\w+|: bind|:[\d.]+:\d+\/\w+)(?:: failed to listen on \w+ socket)?: address already in use/,
       cause: ({ node }, port) => `A program on ${node} listens on port ${port}`,
       fixes: ({ node }, port) => [
-        runOnNode(node, 'find the program', `sudo ss -lntup sport = :${port}`),
-        advise('Stop it, or publish another port'),
+        runOnNode(node, 'find the program', `sudo ss -lntup src :${port}`),
+        advise('Stop that program, or publish another port'),
       ],
     },
     {
@@ -144,10 +147,6 @@ export const NETWORK: Step = {
       fixes: ({ node }) => [restartEngine(node)],
     },
   ],
-}
-
-function hasNoHostPort({ service }: Failure): boolean {
-  return service?.ports.every(({ mode }) => mode !== 'host') ?? false
 }
 
 /** An estimate does not count: it can't see addresses that the managers have leaked. */

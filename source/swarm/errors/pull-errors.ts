@@ -12,7 +12,7 @@ import { advise, DISK_FULL, type Failure, type Fix, runOnNode, type Step } from 
 export const PULL: Step = {
   name: 'pull',
   marker:
-    /failed to resolve reference|error from registry: |(?:Get|Head) "?https?:\/\/[^\s/]+\/v2\/|failed to (?:register|extract) layer|error pulling image|io\.containerd\.content\./,
+    /^unauthorized: |failed to resolve reference|error from registry: |(?:Get|Head) "?https?:\/\/[^\s/]+\/v2\/|failed to (?:register|extract) layer|error pulling image|io\.containerd\.content\./,
   // A task with a container has its image.
   isPossible: ({ state, containerId }) => containerId === '' && state !== 'failed',
   errors: [
@@ -40,13 +40,13 @@ export const PULL: Step = {
       fixes: sendLogin,
     },
     {
-      sentence: /pull access denied|requested access to the resource is denied/,
+      sentence: /pull access denied|^denied: |requested access to the resource is denied/,
       cause: explainRefusal,
       fixes: sendLogin,
     },
     {
-      sentence: /no matching manifest for (\S+)/,
-      cause: ({ node }, platform) => `The image has no version for ${platform}, the platform of ${node}`,
+      sentence: /no matching manifest for |was found but (?:its platform \S+ )?does not match the specified platform/,
+      cause: ({ node }) => `The image has no version for the platform of ${node}`,
       fixes: () => [advise('Build the image for this platform, or limit the service to nodes that fit')],
     },
     {
@@ -68,7 +68,7 @@ export const PULL: Step = {
   details: [
     DISK_FULL,
     {
-      sentence: /unauthorized: |401 Unauthorized|403 Forbidden/,
+      sentence: /\bunauthorized(?:: |$)|: denied(?:: |$)|401 Unauthorized|403 Forbidden/,
       cause: ({ node }) => `The registry or its proxy refused ${node}. Usually the login is missing or has expired`,
       fixes: sendLogin,
     },
@@ -83,18 +83,23 @@ export const PULL: Step = {
       fixes: ({ node }) => [advise(`On ${node}, put the registry's CA into /etc/docker/certs.d/HOST/ca.crt`)],
     },
     {
+      sentence: /x509: certificate is valid for .*, not (\S+)/,
+      cause: (_, host) => `The certificate of the registry is not for the name ${host}`,
+      fixes: () => [advise('Give the registry a certificate for this name, or correct the name of the image')],
+    },
+    {
       sentence: /server gave HTTP response to HTTPS client/,
       cause: ({ node }) => `The registry has no TLS, and ${node} requires it`,
       fixes: ({ node }) => [advise(`Give the registry a certificate, or list it in insecure-registries on ${node}`)],
     },
     {
-      sentence: /lookup ([^\s:]+).*: (?:no such host|server misbehaving)/,
+      sentence: /\blookup ([^\s:]+)(?: on |: )/,
       cause: ({ node }, host) => `${node} can't resolve ${host}`,
       fixes: ({ node }, host) => [runOnNode(node, 'check the name and the DNS', 'getent hosts', host)],
     },
     {
       sentence:
-        /connection refused|no route to host|network is unreachable|i\/o timeout|handshake timeout|Client\.Timeout/,
+        /connection refused|no route to host|network is unreachable|i\/o timeout|handshake timeout|Client\.Timeout|deadline exceeded/,
       cause: ({ node, workingNodes }) =>
         `${node} can't reach the registry or its proxy${workingNodes && `. The same version runs on ${workingNodes}`}`,
       fixes: failure => [advise(`Check the registry, and the firewall of ${failure.node}`), pullByHand(failure)],
@@ -102,16 +107,15 @@ export const PULL: Step = {
   ],
 }
 
-/** A running task or a digest shows that the image exists. */
+/** A digest or a running task shows that the name and the tag are right. */
 function guessPullFailure(failure: Failure): string {
   const { task, node, running, cluster } = failure
   const access = `${node} can't reach the registry or has no login`
-  const holders = running.flatMap(({ image, nodeId }) =>
-    image === task.image ? [formatNodeName(nodeId, cluster)] : [],
-  )
-  if (holders.length > 0)
-    return `It runs on ${formatNames([...new Set(holders)])}, so usually it was never pushed, or ${access}`
   if (task.image.includes('@')) return `It has a digest, so usually the registry has deleted it, or ${access}`
+  const holders = running.filter(({ image }) => image === task.image)
+  if (holders.some(({ nodeId }) => nodeId === task.nodeId)) return 'Another task runs it there'
+  const names = formatNames(holders.map(({ nodeId }) => formatNodeName(nodeId, cluster)))
+  if (names !== '') return `It runs on ${names}, so usually it was never pushed, or ${access}`
   return `Usually the ${isOnlyTagNew(failure) ? 'tag' : 'name or tag'} is wrong, or ${access}`
 }
 

@@ -28,7 +28,11 @@ export const START: Step = {
     {
       sentence: /docker-default profile could not be loaded|unable to apply apparmor profile/,
       cause: ({ node }) => `${node} can't load Docker's AppArmor profile`,
-      fixes: ({ node }) => [advise(`Install the package apparmor on ${node}, then restart its engine`)],
+      fixes: ({ node, task }) => [
+        task.error.includes('"apparmor_parser": executable file not found')
+          ? advise(`Install the package apparmor on ${node}, then restart its engine`)
+          : readEngineLog(node),
+      ],
     },
     {
       sentence: /dial unix \S*containerd\.sock: /,
@@ -57,14 +61,15 @@ export const START: Step = {
     },
     {
       sentence:
-        /exec: "([^"]*)": (?:executable file not found|stat .*: no such file)|executable file `([^`]*)` not found/,
+        /exec: \\*"([^"\\]*)\\*": (?:executable file not found|stat .*: no such file)|executable file `([^`]*)` not found/,
       cause: (failure, runc, crun) => blameImage(failure, `The command ${runc || crun} is not in the container`),
       fixes: failure => correctImage(failure, 'Correct the command or the image. A mount can hide the file'),
     },
     {
       sentence:
-        /exec: "([^"]*)": (?:permission denied|is a directory)|: open executable: (?:Operation not permitted|Permission denied)/,
-      cause: (failure, command) => blameImage(failure, `${command || 'The command'} is not an executable file`),
+        /exec: \\*"([^"\\]*)\\*": (?:(?:stat [^:]*: )?permission denied|is a directory)|: open executable: (?:Operation not permitted|Permission denied)/,
+      cause: (failure, command) =>
+        blameImage(failure, `${command || 'The command'} can't be executed by the user of the container`),
       fixes: failure =>
         correctImage(failure, 'Correct the command, or run chmod +x on the file in the image or the mount'),
     },
@@ -111,9 +116,9 @@ export const START: Step = {
       fixes: ({ node }) => [advise(`On ${node}, raise net.core.bpf_jit_limit, or update the kernel`)],
     },
     {
-      sentence: /error setting cgroup config .*\/(\w+)\.[\w.]+: no such file or directory/,
-      cause: ({ node }, controller) => `The ${controller} cgroup is not available on ${node}`,
-      fixes: ({ node }) => [advise(`Enable it on ${node}, or remove the limit from the service`)],
+      sentence: /error setting cgroup config .*\/((?:memory|cpu|pids)\.[\w.]+): no such file or directory/,
+      cause: ({ node }, setting) => `The cgroups of ${node} do not have the setting ${setting}`,
+      fixes: ({ node }) => [advise(`Enable its controller on ${node}, or remove the limit from the service`)],
     },
     {
       sentence: /mkdir \/sys\/fs\/cgroup\S*: (?:no space left on device|cannot allocate memory)/,

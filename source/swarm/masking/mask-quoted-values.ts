@@ -8,7 +8,7 @@ export const maskQuotedValues = (text: string): string =>
   QUOTING_WORDS.test(text) ? QUOTING_ERRORS.reduce((masked, error) => masked.replace(error, `$1${MASK}`), text) : text
 
 /** Fast path: each of the errors has one of these words. */
-export const QUOTING_WORDS = /invalid |variable|yaml|anchor|!!|expanding|unterminated|escape any|local volume/i
+export const QUOTING_WORDS = /invalid |variable|yaml|anchor|!!|expanding|unterminated|escape any|volume/i
 
 /** The first group of each pattern is kept. A value can contain any character, so most end only with their line. */
 const QUOTING_ERRORS: readonly RegExp[] = [
@@ -33,8 +33,8 @@ const QUOTING_ERRORS: readonly RegExp[] = [
   /(invalid argument \\*").{0,2000}?(?=\\*" for \\*"(?:-e, )?--env(?:-add)?\\*" flag)/g,
   /(invalid environment variable:? )(?!name cannot be empty|missing '=').+/g,
 
-  // On Engine 20.10, a failed mount quotes the password of an SMB share. A comma in it is doubled.
-  /(mount local volume: .{1,600}?[ ,]pass(?:word2?)?=)(?:,,|[^,\n])+?(?=,(?!,)|: [a-z /]+$|$)/gm,
+  // On Engine 20.10, a failed mount quotes the password of a share. A comma in it is doubled.
+  /((?:mount local volume|mounting volume with options): .{1,600}?[ ,'](?:pass(?:word2?)?|secret)=)(?:,,|[^,\n])+?(?=,(?!,)|: [a-z /]+$|$)/gm,
 
   // Templates. Go's error repeats a part of the value. Source: moby/swarmkit template/expand.go (expandEnv)
   /(expanding env \\*"[\w.-]{0,200}=?).*?(?=\\*": template: |$)/gm,

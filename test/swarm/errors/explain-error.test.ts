@@ -4,6 +4,7 @@ import { describe, test } from 'node:test'
 import { hasFailedToStart } from '../../../source/swarm/cluster/task-end.ts'
 import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
+import { apiInfo, HOUR, timeAgo } from '../../helpers/api-builders.ts'
 import { clusterOf } from '../../helpers/cluster-builders.ts'
 import { type FailureFields, readingWithFailure } from './failed-task.ts'
 
@@ -24,10 +25,9 @@ function explain(fields: FailureFields, networks: object[] | null = null) {
 
 const START = 'starting container failed: '
 const RUNC = `${START}failed to create shim task: OCI runtime create failed: runc create failed: `
-const HOST_PORT = { ports: [{ PublishedPort: 80, PublishMode: 'host' }] }
 
 describe('the sentences of engines', () => {
-  const service = { ...HOST_PORT, constraints: ['node.role==worker'] }
+  const service = { constraints: ['node.role==worker'] }
   for (const { versions, state, error, step, cause } of SENTENCES) {
     test(`${versions}: ${error.slice(-90)}`, () => {
       const found = explain({ error, state, service, limits: { NanoCPUs: 4e9, MemoryBytes: 2 ** 28 } })
@@ -59,8 +59,21 @@ describe('the step decides', () => {
     [`${RUNC}error mounting "/srv" to rootfs at "/srv": permission denied`, 'mount', /^$/],
     [`${START}failed to set up container networking: bind: too many open files`, 'network', /^$/],
     ['task: non-zero exit (1): Pool overlaps with other one on this address space', 'run', /^$/],
+    [
+      'Get "https://registry.example.com/v2/": lookup a.example on [::1]:53: read udp: connection refused',
+      'pull',
+      /resolve a.example/,
+    ],
+    ['Head "https://registry.example.com/v2/a/manifests/1": denied', 'pull', /refused w1/],
+    ['error from registry: unauthorized', 'pull', /refused w1/],
+    ['unauthorized: authentication required', 'pull', /refused w1/],
+    ['failed to register layer: write /a b/c.so: no space left on device', 'pull', /disk of w1/],
+    ['error creating overlay mount to /var/lib/docker/overlay2/a/merged: no space left on device', null, /^$/],
+    [`${START}mkdir /run/containerd/a: no space left on device`, null, /^$/],
+    ['failed to populate volume: write /var/lib/docker/volumes/nfs/_data/a: no space left on device', 'mount', /^$/],
+    [`${START}failed to initialize logging driver: Get "http://creds/": ${REFUSED}`, 'log driver', /^$/],
+    [`${RUNC}caused "exec: \\"serve\\": executable file not found in $PATH"`, 'start', /command serve is not/],
     [REFUSED, null, /^$/],
-    ['unauthorized: authentication required', null, /^$/],
     ['some text that no engine had before, about a network, a volume and a registry timeout', null, /^$/],
   ] as const
   for (const [error, step, cause] of CASES) {
@@ -104,13 +117,35 @@ describe('a fact wins over a word', () => {
     assert.match(cause, /runs on m1, so w1 has another build or other mounted files$/)
     assert.match(fixes, /^On w1, pull the image again/)
     for (const running of [[{ node: 'm1', image: 'shop/api:0' }], [{ node: 'w1' }, { node: 'm1' }]])
-      assert.equal(explain({ error, running }).cause, '/entry.sh is not an executable file')
+      assert.equal(explain({ error, running }).cause, "/entry.sh can't be executed by the user of the container")
   })
 
-  test('a service without a host port has no port that is taken', () => {
-    const error = `${START}driver failed programming external connectivity: listen tcp4 0.0.0.0:80: bind: address already in use`
-    assert.equal(explain({ error, service: HOST_PORT }).cause, 'A program on w1 listens on port 80')
-    assert.equal(explain({ error, service: { ports: [{ PublishedPort: 80 }] } }).cause, '')
+  test('tasks from before the last change say nothing about the present version', () => {
+    const failure = { error: `${RUNC}exec: "sevre": executable file not found`, running: [{ node: 'm1' }] }
+    const startedAgo = (State: string, ms: number) => ({ previous: {}, update: { State, StartedAt: timeAgo(ms) } })
+    assert.match(explain({ ...failure, service: startedAgo('paused', HOUR) }).cause, /The same version runs on m1/)
+    for (const service of [startedAgo('paused', HOUR - 1), startedAgo('rollback_started', HOUR)])
+      assert.equal(explain({ ...failure, service }).cause, 'The command sevre is not in the container')
+  })
+
+  test('a limit that the service has changed since is not set again', () => {
+    const limits = { MemoryBytes: 2 ** 28, NanoCPUs: 4e9 }
+    const serviceLimits = { MemoryBytes: 2 ** 31, NanoCPUs: 1e9 }
+    for (const error of ['task: non-zero exit (137)', 'Range of CPUs is from 0.01 to 2.00, as there are only 2 CPUs'])
+      assert.doesNotMatch(explain({ error, limits, serviceLimits }).fixes, /--limit/)
+  })
+
+  test('a node without memory cgroups does not kill a task at its limit', () => {
+    const causeOn = (node: string) => {
+      const reading = readingWithFailure({ error: 'task: non-zero exit (137)', node, limits: { MemoryBytes: 2 ** 28 } })
+      const cluster = clusterOf({ ...reading, info: apiInfo({ MemoryLimit: false }) })
+      return explainError(
+        cluster.snapshot.tasks.find(({ error }) => error !== ''),
+        cluster,
+      ).cause
+    }
+    assert.match(causeOn('m1'), /^Memory cgroups are off/)
+    assert.match(causeOn('w1'), /its memory limit/)
   })
 
   test('a CPU limit that fits is not too high', () => {
@@ -126,18 +161,16 @@ describe('a fact wins over a word', () => {
     assert.equal(explain({ error: `${RUNC}container init was OOM-killed` }).cause, '')
   })
 
-  test('a memory limit is doubled only if the node has that much', () => {
+  test('a memory limit is doubled only if the node has more than that', () => {
     const fixesAt = (MemoryBytes: number) =>
       explain({ error: 'task: non-zero exit (137)', limits: { MemoryBytes } }).fixes
-    assert.match(fixesAt(2 ** 31), /^Raise the limit: --limit-memory 4096M\n/)
-    assert.match(fixesAt(2 ** 31 + 2 ** 20), /^Make the program use less memory, .* w1 has 4 GiB/)
+    assert.match(fixesAt(2 ** 31 - 2 ** 20), /^Raise the limit: --limit-memory 4094M\n/)
+    assert.match(fixesAt(2 ** 31), /^Make the program use less memory, .* w1 has 4 GiB/)
   })
 
-  test('a service without constraints was not evicted by one', () => {
-    assert.match(
-      explain({ error: 'assigned node no longer meets constraints' }).cause,
-      /^w1 no longer has the resources/,
-    )
+  test('a task without a reservation was not evicted for lack of resources', () => {
+    const { cause } = explain({ error: 'assigned node no longer meets constraints' })
+    assert.equal(cause, 'w1 no longer met the constraints of the service')
   })
 
   const overlay = {

@@ -8,6 +8,8 @@ export type FailureFields = {
   readonly node?: string
   readonly image?: string
   readonly limits?: object
+  /** If they differ from those of the failed tasks. */
+  readonly serviceLimits?: object
   readonly service?: Partial<Parameters<typeof apiService>[0]>
   /** Further slots of the service, which run. */
   readonly running?: readonly { readonly node: string; readonly image?: string }[]
@@ -24,9 +26,11 @@ export function readingWithFailure(fields: FailureFields): Pick<ApiReading, 'nod
   const failed = [4, 14, 24].map(seconds =>
     apiTask({ ...base, state, error, createdAgoMs: seconds * SECOND, ...(state === 'failed' && { exitCode }) }),
   )
+  const service = apiService({ name: 'api', image, replicas: 1 + running.length, ...fields.service })
+  const TaskTemplate = { ...service.Spec.TaskTemplate, Resources: { Limits: fields.serviceLimits ?? limits } }
   return {
     nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })],
-    services: [apiService({ name: 'api', image, replicas: 1 + running.length, ...fields.service })],
+    services: [{ ...service, Spec: { ...service.Spec, TaskTemplate } }],
     tasks: [
       ...failed.map(withLimits),
       apiTask({ ...base, state: 'ready', desired: 'ready', createdAgoMs: 3 * SECOND }),

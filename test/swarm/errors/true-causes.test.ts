@@ -33,7 +33,7 @@ describe('a container that never ran', () => {
       { startError: `${RUNC}open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd 8: permission denied` },
       'Usually node1 is an LXC container',
     ],
-    [{ startError: `${RUNC}exec: "/entry.sh": permission denied: unknown` }, '/entry.sh is not an executable file'],
+    [{ startError: `${RUNC}exec: "/entry.sh": permission denied: unknown` }, "/entry.sh can't be executed"],
     [
       { prepareError: 'invalid pool request: Pool overlaps with other one on this address space' },
       'overlaps another network on node1',
@@ -86,7 +86,7 @@ describe('a container that never ran', () => {
       { RestartPolicy: { Condition: 'none' } },
     )
     for (const text of [readWhy(seen), seen.status().text]) {
-      assert.match(text, /\/a is not an executable file.*chmod \+x.*docker service update --force api/s)
+      assert.match(text, /\/a can't be executed.*chmod \+x.*docker service update --force api/s)
       assert.doesNotMatch(text, /its logs/)
     }
   })
@@ -113,4 +113,17 @@ test('an update that a failure has paused has the cause, then one list of remedi
   assert.equal(why.match(/what to do/g)?.length, 1)
   assert.equal(why.match(/roll back/gi)?.length, 1)
   assert.match(why, / cause .* what to do .*Correct the tag.*docker service rollback api/)
+})
+
+test('a start-first update that a failure has paused has a cause, although the old task runs', context => {
+  const swarm = simulatedSwarm({ managers: 1, workers: 0, images: { 'redis:9': { isMissing: true } } })
+  swarm.create(serviceSpec('api', { update: { Order: 'start-first' } }))
+  const seen = new Onlookers(context, swarm).pass(10, 10)
+  swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ContainerSpec: { Image: 'redis:9' } } }))
+  assert.match(readWhy(seen.pass(40, 4)), / cause node1 could not pull the image.* what to do .*rollback api/)
+})
+
+test('a pending task has its remedies on the page that names what the nodes lack', context => {
+  const why = readWhy(watch(context, {}, { LogDriver: { Name: 'loki' } }))
+  assert.match(why, /lacks the log plugin loki.* what to do .*--log-driver json-file api/)
 })

@@ -3,15 +3,17 @@ import {
   remediesForFailure,
   remediesForStuckTask,
 } from '../../../operations/remedies/remedies-for-failure.ts'
-import type { Advice } from '../../../operations/remedies/remedy.ts'
+import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
+import type { Advice, Remedy } from '../../../operations/remedies/remedy.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
+import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { isInCrashLoop } from '../../../swarm/doctor/check-failures.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Fact, fact, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { QUIET } from '../../components/theme/theme.ts'
+import { QUIET, WARNING } from '../../components/theme/theme.ts'
 import { listFinishSteps } from '../service/finish-update.ts'
 import { findHeldUpTask, hasExhaustedNetwork, isUpdateStopped } from './next-steps.ts'
 import type { SlotContext } from './slot-context.ts'
@@ -19,7 +21,12 @@ import type { SlotContext } from './slot-context.ts'
 /** The cause of the slot's problem if the data shows one, then one list of remedies. */
 export function adviceFacts(context: SlotContext): readonly Fact[] {
   const cause = findCause(context)
-  return [...(cause === '' ? [] : [fact('cause', span(cause))]), ...remedyFacts('what to do', listAdvice(context))]
+  const retriedError = findHeldUpTask(context)?.error ?? ''
+  return [
+    ...(retriedError === '' ? [] : [fact('error', span(retriedError, WARNING))]),
+    ...(cause === '' ? [] : [fact('cause', span(cause))]),
+    ...remedyFacts('what to do', listAdvice(context)),
+  ]
 }
 
 /** Each step with its command. A step can take several rows, so several steps have bullets. */
@@ -41,8 +48,8 @@ function findCause(context: SlotContext): string {
   const heldUp = findHeldUpTask(context)
   const task = heldUp ?? findEndedTask(context)
   if (task === null) return ''
-  if (task.error !== '') return explainError(task, cluster, networks).cause
-  if (heldUp === null || hasExhaustedNetwork(context)) return ''
+  const { cause } = explainError(task, cluster, networks)
+  if (cause !== '' || heldUp === null || hasExhaustedNetwork(context)) return cause
   const { causes } = explainTaskState(task, { service: service.service, node: formatNodeName(task.nodeId, cluster) })
   return causes && `Usually ${causes}`
 }
@@ -50,26 +57,30 @@ function findCause(context: SlotContext): string {
 /** The remedies for the slot, then the ways to finish the update of its service. */
 function listAdvice(context: SlotContext): readonly Advice[] {
   const { service: entry, cluster } = context
-  const remedies = listSlotRemedies(context)
+  // The page shows the last lines of the log itself.
+  const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
   // Without keys: they work only on the service's page.
   return isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, [], remedies) : remedies
 }
 
-function listSlotRemedies(context: SlotContext): readonly Advice[] {
+function listSlotRemedies(context: SlotContext): readonly Remedy[] {
   const { service } = context.service
   const { slot, cluster } = context
   const heldUp = findHeldUpTask(context)
   if (heldUp !== null) return remediesForStuckTask(heldUp, service, formatNodeName(heldUp.nodeId, cluster), cluster)
   const ended = findEndedTask(context)
-  if (ended === null) return []
+  if (ended === null) return remediesForPendingSlot(slot, context.service, cluster)
   return slot.downReason?.kind === 'ended'
     ? remediesForEndedTask(ended, service, cluster)
     : remediesForFailure(ended, service, cluster)
 }
 
-/** The task whose end keeps the slot down, or the last failure of its crash loop. */
-function findEndedTask({ service, slot, tasks, now }: SlotContext): Task | null {
+/** The task whose end keeps the slot down or the update paused, or the last failure of a crash loop. */
+function findEndedTask({ service: entry, slot, tasks, cluster, now }: SlotContext): Task | null {
   const kind = slot.downReason?.kind
-  if (kind !== 'failing' && kind !== 'ended' && !isInCrashLoop(service, slot, now)) return null
-  return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
+  if (kind === 'failing' || kind === 'ended' || isInCrashLoop(entry, slot, now))
+    return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
+  // With start-first, the old task keeps the slot running.
+  const stopping = slot.isRunning && isUpdateStopped(entry, cluster) ? findTaskThatStoppedUpdate(entry) : null
+  return stopping?.name === slot.name ? stopping.task : null
 }

@@ -51,7 +51,7 @@ function explainNextSteps(
 ): readonly string[] {
   switch (reason.kind) {
     case 'pending':
-      return ['Starts once a node fits: fix one of the reasons above']
+      return ['Starts once a node fits']
     case 'waiting-to-start':
       return explainDelayedStart(context)
     case 'on-down-node':

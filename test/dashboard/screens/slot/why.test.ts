@@ -96,7 +96,6 @@ describe('a slot whose tasks keep exiting without an error', () => {
     assert.deepEqual(explainSlot(slot), [
       'now: api.1 is not running. It keeps exiting',
       'exited: 2 × in 12 s on m1, w1: exit code 0; last 5 s ago, about every 12 s',
-      'what to do: Read its logs: docker service logs --tail 50 api',
       'next: New attempt: starting for 2 s',
       'service: 0 of 1 running',
     ])
@@ -130,7 +129,7 @@ describe('a slot without a suitable node', () => {
       'now: api.1 is not running. Pending 40 s: no suitable node (2 nodes not available for new tasks)',
       `may fit: ${all.m1}, ${all.w1}: passes all of the scheduler's filters now`,
       ...unavailable,
-      'next: Starts once a node fits: fix one of the reasons above',
+      'next: Starts once a node fits',
       'service: 0 of 1 running',
     ])
   })
@@ -215,8 +214,7 @@ describe('a slot that fails', () => {
       'now: api.1 is not running. It keeps crashing',
       'failed: 4 × in 36 s on m1, w1: task: non-zero exit (137), killed (SIGKILL), often out of memory; last 5 s ago, about every 12 s',
       'cause: It has no memory limit, so w1 ran out of memory, or a program killed it',
-      "what to do: · On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
-      ': · Read its logs: docker service logs --tail 50 api',
+      "what to do: On w1, check that it ran out of memory: docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
       'next: Next attempt in 3 s',
       'service: 0 of 1 running',
     ])
