@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { type Clock, withTimeout } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { memoize } from '../basics/memoize.ts'
@@ -24,7 +25,7 @@ export class ClusterVolumeReader {
 
   /** Returns `null` if the volumes are not needed or not known. */
   async read(services: readonly ApiService[], signal: AbortSignal): Promise<readonly ApiVolume[] | null> {
-    if (!hasClusterMounts(services)) return null
+    if (!needsVolumes(services)) return null
     if (this.#last === null || this.#clock.monotonicNow() >= this.#last.validUntil) {
       const volumes = await this.#request(signal)
       this.#last = { volumes, validUntil: this.#clock.monotonicNow() + (volumes === null ? RETRY_MS : MAX_AGE_MS) }
@@ -33,14 +34,12 @@ export class ClusterVolumeReader {
   }
 
   async #request(signal: AbortSignal): Promise<readonly ApiVolume[] | null> {
-    const answer = await withTimeout(this.#clock, LIMITS.callsMs.clusterVolumes, limit =>
-      requestObject<ApiVolumes>(this.#client, {
-        method: 'GET',
-        path: '/volumes',
-        signal: AbortSignal.any([signal, limit]),
-      }),
-    )
-    if (!answer.ok) return null
+    const answer = await withTimeout(this.#clock, LIMITS.callsMs.clusterVolumes, limit => {
+      const call = { method: 'GET', path: '/volumes', signal: AbortSignal.any([signal, limit]) } as const
+      // An aborted call that still waits for a connection ends only when it gets one.
+      return Promise.race([requestObject<ApiVolumes>(this.#client, call), once(limit, 'abort').then(() => null)])
+    })
+    if (answer === null || !answer.ok) return null
     const volumes = asList(answer.value.Volumes).filter(isClusterVolume)
     // The leader sends all cluster volumes or none, and the warning may be about that.
     return volumes.length === 0 && asList(answer.value.Warnings).length > 0 ? null : volumes
@@ -50,7 +49,7 @@ export class ClusterVolumeReader {
 const MAX_AGE_MS = 5_000
 const RETRY_MS = 30_000
 
-const hasClusterMounts = memoize((services: readonly ApiService[]): boolean =>
+const needsVolumes = memoize((services: readonly ApiService[]): boolean =>
   services.some(service => {
     const { ContainerSpec } = asObject(asObject(asObject(service).Spec).TaskTemplate)
     return asList(asObject(ContainerSpec).Mounts).some(mount => asObject(mount).Type === 'cluster')

@@ -42,7 +42,7 @@ function visibleStateOf(swarm: SimulatedSwarm) {
   return {
     quorum: cluster.quorum,
     nodes: cluster.nodes.map(({ node, name, tasks, reserved }) => {
-      const { engineLabels: _, version: __, createdAt: ___, updatedAt: ____, ...rest } = node
+      const { engineLabels: _, version: __, createdAt: ___, updatedAt: ____, issuerKey: _____, ...rest } = node
       return { ...rest, name, tasks: tasks.length, reserved }
     }),
     services: cluster.services.map(({ service, running, desired }) => {

@@ -6,6 +6,7 @@ import {
   acceptsNewTasks,
   countAllowedReplicas,
   countFittingTasks,
+  countVolumeRoom,
   type PlacementObstacle,
   preparePipeline,
   type SchedulerView,
@@ -69,7 +70,8 @@ export function findRoomElsewhere(
       countFittingTasks(needs, view, node),
       countAllowedReplicas(needs.maxReplicas, view.countActiveTasks(node, service.id)),
     )
-  return { nodes, room: sum(nodes.map(({ node, obstacle }) => (obstacle === null ? countRoom(node) : 0))) }
+  const open = nodes.flatMap(({ node, obstacle }) => (obstacle === null ? [node] : []))
+  return { nodes, room: Math.min(sum(open.map(countRoom)), countVolumeRoom(needs, view, open)) }
 }
 
 /** The swarm after the tasks on these nodes have released their cluster volumes. */

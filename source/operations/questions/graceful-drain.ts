@@ -4,6 +4,7 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
 import { type Consequence, info, warning } from '../consequences/consequence.ts'
 import { findRoomElsewhere } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -150,6 +151,8 @@ function findReasonToLeave(
   // A forced update would also move its tasks on other nodes away from their data.
   if (findNodeLocalMounts(service).length > 0)
     return { isObstacle: false, reason: 'the data stays on the node either way' }
+  // The tasks that an update has not reached yet can keep the volume from the new ones.
+  if (hasClusterMounts(service)) return { isObstacle: false, reason: 'an update could wait for its cluster volume' }
   const reason = findUpdateObstacle(entry) ?? findLackOfRoom(entry, tasks, node, cluster)
   return reason === null ? null : { isObstacle: true, reason }
 }

@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, formatMountName } from '../../swarm/cluster/local-data.ts'
-import type { Service, ServiceUpdate } from '../../swarm/snapshot/service.ts'
+import { hasClusterMounts, type Service, type ServiceUpdate } from '../../swarm/snapshot/service.ts'
 import { simulateForceUpdate } from './simulate-force-update.ts'
 import {
   compareUnevenness,
@@ -153,6 +153,7 @@ function explainUpdate(update: ServiceUpdate | null): string | null {
 }
 
 function explainUnlessChosen(service: Service): string | null {
+  if (hasClusterMounts(service)) return 'its cluster volumes may keep the tasks where they are'
   if (service.mode.kind !== 'replicated' || service.mode.replicas > 1) return null
   return service.settings.updateConfig.order === 'start-first' ? 'one task' : 'one task: short outage'
 }

@@ -50,7 +50,8 @@ export function remediesForStuckTask(task: Task, service: Service, node: string,
   return fixes.length > 0 ? fixes : [manualRemedy(next, command)]
 }
 
-function listFixes(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
+/** The remedies for the cause of the task's error. Empty if the cause is in the log of its program. */
+export function listFixes(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
   const fixes = describeTaskEnd(task, service).isProbablyUnhealthy
     ? [inspectHealthCheck(task, formatNodeName(task.nodeId, cluster))]
     : explainError(task, cluster).fixes

@@ -318,7 +318,10 @@ function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: Pe
   return refused.length > 0 ? remedies : [manualRemedy(`Create the cluster volume ${source}, or correct the mount`)]
 }
 
-function proposeForVolumeProblem({ volume, problem }: RefusedVolume, { entry }: PendingService): readonly Remedy[] {
+function proposeForVolumeProblem(
+  { volume, problem }: RefusedVolume,
+  { entry, cluster }: PendingService,
+): readonly Remedy[] {
   const { name, driver, topologies } = volume
   switch (problem.kind) {
     case 'not-created':
@@ -337,6 +340,10 @@ function proposeForVolumeProblem({ volume, problem }: RefusedVolume, { entry }: 
     case 'out-of-reach':
       return [manualRemedy(`Add a node in ${formatTopologies(topologies)}`)]
     case 'in-use':
+      if (cluster.nodeById.get(problem.user.nodeId)?.node.state === 'down')
+        return [
+          manualRemedy(`Bring ${problem.user.node} back, or remove it: it is down, and a task there holds ${name}`),
+        ]
       return [
         manualRemedy(
           problem.user.service === entry.service.name

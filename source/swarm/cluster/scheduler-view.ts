@@ -55,14 +55,24 @@ export const viewNodes = ({ serviceById }: JoinedParts): SchedulerView<ClusterNo
   pluginsOf: ({ node }) => node.plugins,
   placementNodeOf: ({ node }) => toPlacementNode(node),
   volumeNodeOf: ({ node }) => node,
-  listClaims: ({ tasks }) =>
-    tasks.filter(({ state }) => holdsResources(state)).map(task => readClaims(task, serviceById)),
-  countActiveTasks: ({ tasks }, id) =>
-    tasks.filter(({ serviceId, state, desired }) => serviceId === id && holdsResources(state) && isLive(desired))
-      .length,
+  // Cached: each pending service examines all nodes, and few tasks have claims.
+  listClaims: memoize(({ tasks }: ClusterNode) =>
+    tasks
+      .filter(({ state }) => holdsResources(state))
+      .map(task => readClaims(task, serviceById))
+      .filter(({ hostPorts, genericResources }) => hostPorts.length + genericResources.length > 0),
+  ),
+  countActiveTasks: (node, id) => groupActiveTasks(node).get(id)?.length ?? 0,
   listVolumes: () => null,
   listVolumeUsers: () => [],
 })
+
+const groupActiveTasks = memoize(({ tasks }: ClusterNode) =>
+  Map.groupBy(
+    tasks.filter(({ state, desired }) => holdsResources(state) && isLive(desired)),
+    ({ serviceId }) => serviceId,
+  ),
+)
 
 /** The fields of a node to which constraints can refer. */
 export const toPlacementNode = (node: Node): PlacementNode => ({

@@ -31,6 +31,12 @@ export const countUpdatedSlots = memoize(
       : null,
 )
 
+/** The newest failure of a paused update. Swarm soon deletes the task that paused it, if the next ones fail too. */
+export function findPausingFailure(entry: ClusterService): Task | null {
+  const state = entry.service.update?.state
+  return state === 'paused' || state === 'rollback_paused' ? (findUpdateFailures(entry)[0] ?? null) : null
+}
+
 /** The tasks that have failed since the update began, newest first. Tasks of slots that run again are included. */
 export function findUpdateFailures(entry: ClusterService): readonly Task[] {
   const { update } = entry.service

@@ -154,6 +154,17 @@ export function countFittingTasks<N>(needs: TaskNeeds, view: SchedulerView<N>, n
   )
 }
 
+/** Counts the tasks that get their cluster volumes on these nodes. Infinity if they can share the volumes. */
+export function countVolumeRoom<N>({ clusterMounts }: TaskNeeds, view: SchedulerView<N>, nodes: readonly N[]): number {
+  const counts = (view.listVolumes() === null ? [] : clusterMounts).map(mount => {
+    const checked = nodes.flatMap(node => checkVolumes(mount, view, node))
+    const usable = [...new Set(checked.flatMap(({ volume, problem }) => (problem === null ? [volume] : [])))]
+    const isShared = ({ sharing }: ClusterVolume) => sharing === 'all' || (sharing !== 'none' && mount.isReadOnly)
+    return usable.some(isShared) ? Number.POSITIVE_INFINITY : usable.length
+  })
+  return Math.min(...counts)
+}
+
 /** Counts the tasks that a limit per node allows in addition to the `active` ones. */
 export const countAllowedReplicas = (limit: number, active: number): number =>
   limit === 0 ? Number.POSITIVE_INFINITY : Math.max(0, limit - active)

@@ -201,3 +201,5 @@ export const STACK_LABEL = 'com.docker.stack.namespace'
 export const readStackLabel = (labels: Readonly<Record<string, string>>): string => getField(labels, STACK_LABEL) ?? ''
 
 export const stackOf = ({ labels }: Pick<Service, 'labels'>): string => readStackLabel(labels)
+
+export const hasClusterMounts = ({ mounts }: Service): boolean => mounts.some(({ type }) => type === 'cluster')

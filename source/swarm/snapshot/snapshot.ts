@@ -3,6 +3,7 @@ import { type ConvertedList, convertList, NOTHING_CONVERTED } from '../../basics
 import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
+import { holdsResources } from '../rules/task-states.ts'
 import { type Node, readNode } from './node.ts'
 import { asCount, asList, asObject, asText, asTexts } from './read-field.ts'
 import { readService, type Service } from './service.ts'
@@ -39,7 +40,7 @@ export type Snapshot = {
   readonly nodes: readonly Node[]
   readonly services: readonly Service[]
   readonly tasks: readonly Task[]
-  /** `null` if they were not read. */
+  /** `null` if they are not known. */
   readonly clusterVolumes: readonly ClusterVolume[] | null
 }
 
@@ -57,6 +58,7 @@ export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): 
   const version = asObject(reading.version)
   const swarm = asObject(info.Swarm)
   const cluster = asObject(swarm.Cluster)
+  const tasks = yield* readTasks(asList(reading.tasks), previous?.tasks)
   return {
     takenAt: parseTime(asText(info.SystemTime)),
     clusterId: asText(cluster.ID),
@@ -82,9 +84,18 @@ export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): 
       .filter(({ address }) => address !== ''),
     nodes: yield* readNodes(asList(reading.nodes), previous?.nodes),
     services: yield* readServices(asList(reading.services), previous?.services),
-    tasks: yield* readTasks(asList(reading.tasks), previous?.tasks),
-    clusterVolumes: reading.clusterVolumes?.map(readClusterVolume) ?? null,
+    tasks,
+    clusterVolumes: readClusterVolumes(reading.clusterVolumes, tasks),
   }
+}
+
+/** A list without the volume of a task is outdated, or from an API version that has no cluster volumes. */
+function readClusterVolumes(raw: ApiReading['clusterVolumes'], tasks: readonly Task[]): Snapshot['clusterVolumes'] {
+  if (raw === undefined) return null
+  const volumes = raw.map(readClusterVolume)
+  const ids = new Set(volumes.map(({ id }) => id))
+  const isComplete = tasks.every(task => !holdsResources(task.state) || task.volumes.every(({ id }) => ids.has(id)))
+  return isComplete ? volumes : null
 }
 
 const readNodes = createListReader(readNode)

@@ -12,6 +12,7 @@ import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiMount, ApiTaskSpec } from '../../../source/swarm/api/task.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, serviceIdOf } from '../../helpers/api-builders.ts'
 import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { withDescription, withTemplate } from '../../helpers/placement-builders.ts'
 
 type Words = Parameters<typeof apiService>[0]
 
@@ -300,6 +301,21 @@ function withContainer(service: ApiService, container: ApiTaskSpec['ContainerSpe
   return withTemplate(service, { ContainerSpec: container } as Partial<ApiTaskSpec>)
 }
 
-function withTemplate(service: ApiService, change: Partial<ApiTaskSpec>): ApiService {
-  return { ...service, Spec: { ...service.Spec, TaskTemplate: { ...service.Spec?.TaskTemplate, ...change } } }
-}
+test('tasks are spread only over the nodes that have their GPUs and plugins', () => {
+  const listGpus = (Value: number) => [{ DiscreteResourceSpec: { Kind: 'GPU', Value } }]
+  const listPlugins = (...names: string[]) => ({ Engine: { Plugins: names.map(Name => ({ Type: 'Log', Name })) } })
+  const equip = (w1: object, w2: object, w3: object) => [
+    NODES[0],
+    ...[w1, w2, w3].map((fields, index) => withDescription(NODES[index + 1], fields)),
+  ]
+  const rowsWith = (template: ApiTaskSpec, nodes: ApiReading['nodes']) =>
+    plan([[withTemplate(apiService({ name: 'api', replicas: 6 }), template), repeat('w1', 6)]], { nodes }).rows.map(
+      formatRow,
+    )
+
+  const gpus = (count: number) => ({ Resources: { GenericResources: listGpus(count) } })
+  const needsGpu = { Resources: { Reservations: { GenericResources: listGpus(1) } } }
+  assert.deepEqual(rowsWith(needsGpu, equip(gpus(6), gpus(2), {})), ['api 6 0 → 4 2'])
+  const nodes = equip(listPlugins('loki'), listPlugins('loki'), listPlugins('local'))
+  assert.deepEqual(rowsWith({ LogDriver: { Name: 'loki' } }, nodes), ['api 6 0 → 3 3'])
+})

@@ -120,7 +120,10 @@ test('a start-first update that a failure has paused has a cause, although the o
   swarm.create(serviceSpec('api', { update: { Order: 'start-first' } }))
   const seen = new Onlookers(context, swarm).pass(10, 10)
   swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ContainerSpec: { Image: 'redis:9' } } }))
-  assert.match(readWhy(seen.pass(40, 4)), / cause node1 could not pull the image.* what to do .*rollback api/)
+  assert.match(
+    seen.pass(40, 4).screen('w'),
+    /node1 could not pull the image.*what to do .*docker pull redis:9.*rollback api/s,
+  )
 })
 
 test('a pending task has its remedies on the page that names what the nodes lack', context => {

@@ -1,4 +1,5 @@
 import { formatDockerCommand } from '../../../operations/operation.ts'
+import { listFixes } from '../../../operations/remedies/remedies-for-failure.ts'
 import { listWaysAroundOldTask } from '../../../operations/remedies/remedies-for-service.ts'
 import type { Advice } from '../../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
@@ -9,6 +10,7 @@ import {
   RECREATE_SERVICE_ADVICE,
 } from '../../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
+import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
 import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
@@ -48,16 +50,20 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 
 /** How to finish an update that Swarm does not finish: the key and the command for each way. */
 export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
-  const lines = listFinishSteps(entry, cluster, keys).flatMap(({ instruction, command }): readonly FactLine[] => {
-    if (command === '') return [{ name: instruction, parts: [span(instruction)] }]
-    // The service's page does not wrap, so a long instruction would push its command out of sight.
-    return instruction.length <= MAX_INLINE_LENGTH
-      ? [{ name: command, ...commandLine(`${instruction}: `, command) }]
-      : [
-          { name: instruction, parts: [span(instruction)] },
-          { name: command, ...commandLine('', command) },
-        ]
-  })
+  const failed = findPausingFailure(entry)
+  const fixes = failed === null ? [] : listFixes(failed, entry.service, cluster)
+  const lines = listFinishSteps(entry, cluster, keys, fixes).flatMap(
+    ({ instruction, command }): readonly FactLine[] => {
+      if (command === '') return [{ name: instruction, parts: [span(instruction)] }]
+      // The service's page does not wrap, so a long instruction would push its command out of sight.
+      return instruction.length <= MAX_INLINE_LENGTH
+        ? [{ name: command, ...commandLine(`${instruction}: `, command) }]
+        : [
+            { name: instruction, parts: [span(instruction)] },
+            { name: command, ...commandLine('', command) },
+          ]
+    },
+  )
   return factList('what to do', lines)
 }
 

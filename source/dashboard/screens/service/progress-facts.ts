@@ -9,6 +9,7 @@ import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
 import { hasFailed } from '../../../swarm/cluster/task-life.ts'
 import {
   explainStoppedUpdate,
+  findPausingFailure,
   findTaskThatStoppedUpdate,
   findUpdateFailures,
   findUpdateSlots,
@@ -21,6 +22,7 @@ import {
   findStalledUpdate,
   type StalledUpdate,
 } from '../../../swarm/cluster/updates.ts'
+import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { stateRank } from '../../../swarm/rules/task-states.ts'
 import { isJob, type Service, type ServiceUpdate } from '../../../swarm/snapshot/service.ts'
 import type { UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'
@@ -144,7 +146,12 @@ function causeFacts(entry: ClusterService, cluster: Cluster): readonly Fact[] {
     failure === null
       ? explainStoppedUpdate(entry, cluster)
       : `${failure.name} ${formatTaskFailure(failure.task, cluster)}`
-  return text === '' ? [] : [fact('cause', span(text, DANGER))]
+  const newest = findPausingFailure(entry)
+  const cause = newest === null ? '' : explainError(newest, cluster).cause
+  return factList('cause', [
+    ...(text === '' ? [] : [{ name: 'failure', parts: [span(text, DANGER)] }]),
+    ...(cause === '' ? [] : [{ name: 'explanation', parts: [span(cause)] }]),
+  ])
 }
 
 const stalledFacts = ({ since, cause }: StalledUpdate, now: number): readonly Fact[] => [

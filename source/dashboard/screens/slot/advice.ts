@@ -6,7 +6,7 @@ import {
 import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
 import type { Advice, Remedy } from '../../../operations/remedies/remedy.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
-import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { isInCrashLoop } from '../../../swarm/doctor/check-failures.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -76,11 +76,11 @@ function listSlotRemedies(context: SlotContext): readonly Remedy[] {
 }
 
 /** The task whose end keeps the slot down or the update paused, or the last failure of a crash loop. */
-function findEndedTask({ service: entry, slot, tasks, cluster, now }: SlotContext): Task | null {
+function findEndedTask({ service: entry, slot, tasks, now }: SlotContext): Task | null {
   const kind = slot.downReason?.kind
   if (kind === 'failing' || kind === 'ended' || isInCrashLoop(entry, slot, now))
     return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
   // With start-first, the old task keeps the slot running.
-  const stopping = slot.isRunning && isUpdateStopped(entry, cluster) ? findTaskThatStoppedUpdate(entry) : null
-  return stopping?.name === slot.name ? stopping.task : null
+  const failed = slot.isRunning ? findPausingFailure(entry) : null
+  return failed !== null && slot.tasks.includes(failed) ? failed : null
 }

@@ -95,7 +95,7 @@ describe('the last lines of a failed task', () => {
   })
 
   test('never push a remedy out of the panel: they are fewer, or come last', () => {
-    const layouts = Array.from({ length: 10 }, (_, index) => {
+    const layouts = Array.from({ length: 12 }, (_, index) => {
       const reading = readingOf([attempt(1, { error: 'another error' }), attempt(2)])
       const app = send(openWhy(reading, { columns: 80, rows: 28 - index }), numbered(9))
       return { lines: logRows(app).length, hasNextStep: labels(app).includes('next'), app }
