@@ -27,6 +27,10 @@ before(async () => {
 const FIRST = { front: '1', level: 'info', config: 1, configFile: 1, hasMail: true }
 const SECOND = { front: '2', level: 'debug', config: 2, configFile: 2, hasMail: false }
 
+/**
+ * Services that one deploy updates share no node. Otherwise their places would depend on whether two updates reach the
+ * scheduler in the same tick, which a plan cannot know.
+ */
 function writeStack({ front, level, config, configFile, hasMail }: typeof FIRST): string {
   const pace = 'update_config: { parallelism: 2, monitor: 100ms }, rollback_config: { parallelism: 0, monitor: 100ms }'
   const health = 'healthcheck: { test: ["CMD", "true"], interval: 1s }'
@@ -35,7 +39,11 @@ function writeStack({ front, level, config, configFile, hasMail }: typeof FIRST)
     file,
     `version: "3.8"
 services:
-  front: { image: "swarmtop-lab:${front}", ports: ["8080:80"], networks: [inner], deploy: { replicas: 2, ${pace} } }
+  front:
+    image: "swarmtop-lab:${front}"
+    ports: ["8080:80"]
+    networks: [inner]
+    deploy: { replicas: 2, placement: { constraints: [node.role == manager, node.hostname != node3] }, ${pace} }
   api:
     image: swarmtop-lab:1
     configs: [{ source: settings, target: /api.conf }]
@@ -43,7 +51,10 @@ services:
     networks: [inner]
     ${health}
     deploy: { replicas: 2, placement: { constraints: [node.role == worker] }, ${pace} }
-  queue: { image: "swarmtop-lab:1", environment: { LEVEL: ${level}, REGION: eu }, deploy: { ${pace} } }
+  queue:
+    image: swarmtop-lab:1
+    environment: { LEVEL: ${level}, REGION: eu }
+    deploy: { placement: { constraints: [node.hostname == node3] }, ${pace} }
   db:
     image: swarmtop-lab:1
     secrets: [password]
