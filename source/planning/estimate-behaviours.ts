@@ -4,7 +4,7 @@ import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import { behaviourKey, findBehaviour, type ImageBehaviour, type Range } from '../simulator/state/images.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
 import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
-import { hasFailedToStart } from '../swarm/cluster/task-end.ts'
+import { isEvicted } from '../swarm/cluster/task-end.ts'
 import { hasEndedByItself } from '../swarm/cluster/task-life.ts'
 import { findMissingObjectId } from './copy-resources.ts'
 import { decideKind } from './service-kinds.ts'
@@ -132,7 +132,7 @@ const LIFETIME_TOLERANCE_MS = 2_000
 const isOneOff = ({ state, error }: Task['status']): boolean =>
   findMissingObjectId(error) !== null ||
   error.startsWith('node is missing network attachments') ||
-  (state === 'rejected' && !hasFailedToStart({ state, error }))
+  isEvicted({ state, error })
 
 const hasRunFor = ({ status }: Task, ms: number): boolean => status.state === 'running' && -status.at > ms
 

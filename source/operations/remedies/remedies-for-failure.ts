@@ -3,7 +3,7 @@ import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
 import { discardsLog } from '../../swarm/cluster/log-driver.ts'
 import { findReferenceInError } from '../../swarm/cluster/removed-references.ts'
 import { isAlwaysServer, KEEPS_RUNNING_LABEL } from '../../swarm/cluster/service-kind.ts'
-import { describeTaskEnd, hasFailedToStart } from '../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, hasFailedToStart, isEvicted } from '../../swarm/cluster/task-end.ts'
 import { hasEndedByItself } from '../../swarm/cluster/task-life.ts'
 import { inspectHealthCheck } from '../../swarm/errors/exit-errors.ts'
 import { explainError } from '../../swarm/errors/explain-error.ts'
@@ -62,8 +62,7 @@ export function listFixes(task: Task, service: Service, cluster: Cluster): reado
 function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
   const { id: serviceId, name, update, hasPreviousSpec } = service
   if (update?.state !== 'completed' || !hasPreviousSpec || task.createdAt < (update.startedAt ?? 0)) return []
-  const isEvicted = task.state === 'rejected' && !hasFailedToStart(task)
-  if (isEvicted || cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
+  if (isEvicted(task) || cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
   const instruction = `Or roll back the last update${checkData(service, cluster).caution}`
   return [operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)]
 }

@@ -10,7 +10,7 @@ import { hasFailedToStart } from './task-end.ts'
  * there is nothing to say. `command`: a shell command that belongs to `next`. Contains names from the cluster:
  * untrusted text.
  */
-export type StateExplanation = {
+type StateExplanation = {
   readonly meaning: string
   readonly causes: string
   readonly next: string

@@ -19,6 +19,10 @@ export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd =>
 export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
   state === 'rejected' ? !/^assigned node no longer meets|^attached to volume/.test(error) : isStartError(error)
 
+/** Whether the managers rejected the task because its node or its volume changed. */
+export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
+  task.state === 'rejected' && !hasFailedToStart(task)
+
 export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 
 /** Removes the names of the layers through which the error of a start has passed, for a line that has little room. */

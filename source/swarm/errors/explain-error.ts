@@ -15,7 +15,7 @@ import { PULL } from './pull-errors.ts'
 import { START } from './start-errors.ts'
 
 /** `step`: `null` if the error names none. `cause`: without a full stop; `''` if it is unknown. Untrusted text. */
-export type ErrorExplanation = {
+type ErrorExplanation = {
   readonly step: Step['name'] | null
   readonly cause: string
   readonly fixes: readonly Fix[]

@@ -107,3 +107,11 @@ const FINISH_LABELS: Readonly<Record<WayToFinish, string>> = {
   'resume-update': 'Or resume',
   'force-update': 'Start the update again',
 }
+
+/** Whether the update of the service is paused, stalled or blocked. */
+export function isUpdateStopped(entry: ClusterService, cluster: Cluster): boolean {
+  const state = entry.service.update?.state
+  if (state === undefined || state === 'completed' || state === 'rollback_completed') return false
+  const isPaused = state === 'paused' || state === 'rollback_paused'
+  return isPaused || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry, cluster).length > 0
+}

@@ -4,7 +4,6 @@ import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
-import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
 import { hasFailed } from '../../../swarm/cluster/task-life.ts'
 import {
@@ -39,7 +38,7 @@ import { findKnownUntil, isStale } from '../../state/last-known.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
-import { finishFacts } from './finish-update.ts'
+import { finishFacts, isUpdateStopped } from './finish-update.ts'
 
 /** The page about the progress of an update, a rollback or a job, slot by slot. */
 export function progressFacts(state: State, service = findShownService(state)): readonly Fact[] {
@@ -74,7 +73,7 @@ function updateFacts(
   const replacedCount = slots.filter(({ stage }) => stage === 'new').length
   const isPaused = update.state === 'paused' || update.state === 'rollback_paused'
   const stalled = findStalledUpdate(entry, cluster)
-  const isStopped = isPaused || stalled !== null || findBlockedSlots(entry, cluster).length > 0
+  const isStopped = isUpdateStopped(entry, cluster)
   const text = describeUpdate(entry, cluster)?.text ?? ''
   return [
     heading(capitalise(text), span(`  ${replacedCount} of ${formatCount(slots.length, 'task')} replaced`)),

@@ -14,8 +14,8 @@ import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Fact, fact, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET, WARNING } from '../../components/theme/theme.ts'
-import { listFinishSteps } from '../service/finish-update.ts'
-import { findHeldUpTask, hasExhaustedNetwork, isUpdateStopped } from './next-steps.ts'
+import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
+import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /** The cause of the slot's problem if the data shows one, then one list of remedies. */

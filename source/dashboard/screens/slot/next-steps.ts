@@ -2,7 +2,7 @@ import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
-import type { Cluster, ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
+import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
@@ -14,6 +14,7 @@ import { type Fact, type FactLine, factList } from '../../components/facts/fact.
 import { span } from '../../components/text/row.ts'
 import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
+import { isUpdateStopped } from '../service/finish-update.ts'
 import type { SlotContext } from './slot-context.ts'
 
 /**
@@ -226,14 +227,6 @@ export function updateFacts({ service: entry, cluster, now }: SlotContext): read
       opens: screenOf({ kind: 'service', id: serviceId }),
     },
   ]
-}
-
-/** Whether the update of the service is paused, stalled or blocked. */
-export function isUpdateStopped(entry: ClusterService, cluster: Cluster): boolean {
-  const state = entry.service.update?.state
-  if (state === undefined || state === 'completed' || state === 'rollback_completed') return false
-  const isPaused = state === 'paused' || state === 'rollback_paused'
-  return isPaused || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry, cluster).length > 0
 }
 
 function explainUpdateEffect({ service }: ClusterService, isStopped: boolean): string {
