@@ -63,7 +63,7 @@ function offerRollback(task: Task, service: Service, cluster: Cluster): readonly
   const { id: serviceId, name, update, hasPreviousSpec } = service
   if (update?.state !== 'completed' || !hasPreviousSpec || task.createdAt < (update.startedAt ?? 0)) return []
   if (isEvicted(task) || cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
-  const instruction = `Or roll back the last update${checkData(service, cluster).caution}`
+  const instruction = `If the last update is the cause, roll it back${checkData(service, cluster).caution}`
   return [operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)]
 }
 

@@ -88,3 +88,17 @@ test('a rollback that waits for a removed network gets no force update, which th
     'why: docker service ps --no-trunc api',
   ])
 })
+
+test('a rollback is offered for an hour after the update that the failures follow', () => {
+  const isOffered = (completedAgoMs: number, fields: object = { state: 'failed', exitCode: 1 }) => {
+    const update = { State: 'completed', StartedAt: timeAgo(7_200_000), CompletedAt: timeAgo(completedAgoMs) }
+    const tasks = [1, 2, 3].map(minutes =>
+      apiTask({ service: 'web', slot: 1, node: 'w1', error: 'x', createdAgoMs: minutes * 60_000, ...fields }),
+    )
+    const services = [apiService({ name: 'web', previous: {}, update })]
+    const [advice] = reportAdvice(clusterOf({ nodes: [...three, ...workers], services, tasks }))
+    return advice.commands.includes('docker service rollback web')
+  }
+  assert.deepEqual([isOffered(3_600_000), isOffered(3_601_000)], [true, false])
+  assert.equal(isOffered(600_000, { state: 'rejected', error: 'assigned node no longer meets constraints' }), false)
+})
