@@ -1,11 +1,13 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { brotliCompressSync } from 'node:zlib'
 import { defineConfig, type Plugin } from 'rolldown'
 import { minifySync, transformSync } from 'rolldown/utils'
 import packageJson from './package.json' with { type: 'json' }
 import { SHELLS } from './source/cli/commands.ts'
 import { fillTemplate } from './source/cli/completion-scripts.ts'
 import { formatManPage } from './source/cli/man-page.ts'
+import { readFont } from './source/demo/pixels/read-font.ts'
 import { readScenarioText } from './source/simulator/scenarios/built-in/read-text.ts'
 import { SCENARIO_NAMES } from './source/simulator/scenarios/names.ts'
 
@@ -36,6 +38,19 @@ function exportWidget(name: string): string {
   const file = name.toLowerCase()
   return `exports.${name} = exports.${file} = require('./widgets/${file}')`
 }
+
+/** The bundle gets the outlines of the characters, instead of the code that reads them from the font's files. */
+const packFont: Plugin = {
+  name: 'pack-font',
+  load(id) {
+    if (!id.endsWith('/source/demo/pixels/read-font.ts')) return null
+    const packed = brotliCompressSync(JSON.stringify(readFont())).toString('base64')
+    return `import { brotliDecompressSync } from 'node:zlib'
+      export const readFont = () => JSON.parse(brotliDecompressSync(Buffer.from('${packed}', 'base64')))`
+  },
+}
+
+const FONT_PACKAGE = join(import.meta.dirname, 'node_modules/dejavu-fonts-ttf')
 
 const rewriteChunks: Plugin = {
   name: 'rewrite-chunks',
@@ -69,7 +84,7 @@ const addFiles: Plugin = {
     }
     const modules = Object.values(bundle).flatMap(output => (output.type === 'chunk' ? output.moduleIds : []))
     const packages = new Set(modules.flatMap(id => /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(id)?.[0] ?? []))
-    add('licences.txt', [...packages].map(formatLicence).join('\n'))
+    add('licences.txt', [...packages, FONT_PACKAGE].map(formatLicence).join('\n'))
   },
 }
 
@@ -113,7 +128,7 @@ export default defineConfig([
       define: { 'process.env.NODE_ENV': '"production"' },
       inject: { 'Intl.Segmenter': [FAST_SEGMENTER, 'FastSegmenter'] },
     },
-    plugins: [bundleBlessed, rewriteChunks, addFiles],
+    plugins: [bundleBlessed, packFont, rewriteChunks, addFiles],
   },
   // The worker thread is a bundle of its own. Code shared with the dashboard would be a further file for the start.
   { input: { 'plan-worker': 'source/planning/worker.ts' }, platform: 'node', output: OUTPUT },

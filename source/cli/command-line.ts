@@ -61,7 +61,7 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
     case 'plan':
       return readPlan(flags, planned, environment)
     case 'render':
-      return { kind: 'render', tape: operands[0] ?? '', outputs: flags.output ?? [] }
+      return readRender(flags, operands)
     case 'machine':
       return readMachine(flags, operands)
     case null:
@@ -124,7 +124,7 @@ function suggestCommand(word: string): string {
 /** Options that are missing before a file or a URL. */
 const FOR_OPERANDS: readonly (readonly [operand: RegExp, options: string])[] = [
   [/\.(?:jsonl|gz)$/, 'replay'],
-  [/\.tape$/, 'render'],
+  [/\.(?:tape|cast)$/, 'render'],
   [/\.ya?ml$/, '--simulate'],
   [/^(?:unix|tcp|ssh|https?):\/\//, '--host'],
 ]
@@ -246,6 +246,24 @@ function readReport({ from, to }: Flags, [file = '']: readonly string[]): Parsed
   return { kind: 'report', file, from: from ?? null, to: to ?? null }
 }
 
+function readRender(flags: Flags, [file = '']: readonly string[]): ParsedCommand {
+  const limits = { defaultMs: null, minMs: 0, maxMs: 1000 * 3_600_000 }
+  const [fromMs, toMs] = [readDuration('--from', flags.from, limits), readDuration('--to', flags.to, limits)]
+  if (fromMs !== null && toMs !== null && toMs <= fromMs)
+    throw new UsageError(`--to must be later than --from ${flags.from}: both are counted from the start of the cast`)
+  return {
+    kind: 'render',
+    file,
+    outputs: flags.output ?? [],
+    showsKeys: flags.showKeys === true,
+    fontSize: readNumber('--font-size', flags.fontSize, { defaultValue: null, min: 1, max: 1000, unit: 'pixels' }),
+    fromMs,
+    toMs,
+    speed: readSpeed(flags, null),
+    maxPauseMs: readDuration('--max-pause', flags.maxPause, { defaultMs: null, minMs: 100, maxMs: 3_600_000 }),
+  }
+}
+
 function readExport(flags: Flags, [file]: readonly string[]): ParsedCommand {
   const [output, second] = flags.output ?? []
   if (output === undefined) throw new UsageError('export needs an output file: swarmtop export FILE --output COPY')
@@ -279,11 +297,8 @@ function readSimulation(flags: Flags, scenario: string): SimulationOptions {
     unit: '(a whole number)',
     isWhole: true,
   })
-  const speed = readNumber('--speed', flags.speed, {
-    defaultValue: 1,
-    min: MIN_SPEED,
-    max: MAX_SPEED,
-    unit: 'times real time',
-  })
-  return { scenario, seed, speed }
+  return { scenario, seed, speed: readSpeed(flags, 1) }
 }
+
+const readSpeed = <Default extends number | null>({ speed }: Flags, defaultValue: Default): number | Default =>
+  readNumber('--speed', speed, { defaultValue, min: MIN_SPEED, max: MAX_SPEED, unit: 'times real time' })

@@ -127,19 +127,22 @@ export const COMMANDS = {
     forms: [
       {
         usage: 'TAPE [--output FILE]...',
-        help: 'run a demo tape on the simulator; writes .cast, .svg and .txt files',
+        help: 'run a demo tape on the simulator; writes .gif, .png, .svg, .cast and .txt files',
       },
+      { usage: 'CAST --output FILE...', help: 'convert a cast to .gif, .png, .svg or .txt' },
     ],
-    summary: 'run a demo tape on the simulator',
-    operands: [{ suggestions: { endings: ['.tape'] }, valueHint: 'a tape: swarmtop render demo.tape' }],
+    summary: 'make a GIF or another picture from a tape or a cast',
+    operands: [
+      { suggestions: { endings: ['.tape', '.cast'] }, valueHint: 'a tape or a cast: swarmtop render demo.tape' },
+    ],
     exitCodes: {
       codes: [
         [0, 'written'],
         [1, 'the text that the tape waits for did not appear'],
-        [66, "can't read or write a file"],
+        [66, "can't read or write a file, or it is damaged or too large"],
       ],
     },
-    example: 'swarmtop render demo.tape --output demo.svg',
+    example: 'swarmtop render demo.tape --output demo.gif',
   },
   simulate: {
     forms: [

@@ -42,8 +42,7 @@ export type ParsedCommand =
       readonly waitMs: number
       readonly options: GivenOptions
     }
-  /** `outputs`: files to write instead of those that the tape names; empty: those of the tape. */
-  | { readonly kind: 'render'; readonly tape: string; readonly outputs: readonly string[] }
+  | ({ readonly kind: 'render' } & RenderOptions)
   /** `command`: null for the help about all commands. */
   | { readonly kind: 'help'; readonly command: CommandName | null }
   | { readonly kind: 'version' }
@@ -51,3 +50,18 @@ export type ParsedCommand =
   /** Prints the names of the docker contexts, for the completion scripts. */
   | { readonly kind: 'context-names' }
   | { readonly kind: 'usage'; readonly text: string }
+
+/** Null: the flag is not given. */
+export type RenderOptions = {
+  /** A tape or a cast. */
+  readonly file: string
+  /** Files to write instead of those that the tape names; empty: those of the tape. */
+  readonly outputs: readonly string[]
+  readonly showsKeys: boolean
+  readonly fontSize: number | null
+  /** These four are only for a cast. The times are counted from its start. */
+  readonly fromMs: number | null
+  readonly toMs: number | null
+  readonly speed: number | null
+  readonly maxPauseMs: number | null
+}

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { splitShellCommand } from '../basics/shell-command.ts'
 import type { SourceOptions } from '../dashboard/runtime/options.ts'
-import type { TypedCommand, TypingStep } from '../demo/play-tape.ts'
+import type { TypedCommand, TypingStep } from '../demo/cast-builder.ts'
 import type { Tape, TapeCommand, TapeMessage, TapePlace, TapeSettings } from '../demo/tape/tape.ts'
 import { readCommandLine } from './command-line.ts'
 import type { ParsedCommand } from './parsed-command.ts'
@@ -64,7 +64,7 @@ type ShellLine = {
   /** The index of the first command of the tape after this line. */
   readonly end: number
   readonly steps: readonly TypingStep[]
-  /** Earlier `Hide` and `Copy` commands that still apply after this line. */
+  /** Earlier `Hide`, `Copy` and `Caption` commands that still apply after this line. */
   readonly activeCommands: readonly TapeCommand[]
 }
 
@@ -73,9 +73,10 @@ function readShellLines(commands: readonly TapeCommand[]): readonly ShellLine[] 
   const lines: ShellLine[] = []
   let [text, copiedText, place]: [string, string, TapePlace | null] = ['', '', null]
   let [hide, copy]: [TapeCommand | null, TapeCommand | null] = [null, null]
+  let caption: TapeCommand | null = null
   let steps: TypingStep[] = []
   const endLine = (nextIndex: number, isEntered: boolean): void => {
-    const activeCommands = [hide, copy].filter(command => command !== null)
+    const activeCommands = [hide, copy, caption].filter(command => command !== null)
     if (place !== null) lines.push({ text: text.trim(), place, isEntered, end: nextIndex, steps, activeCommands })
     text = ''
     place = null
@@ -91,6 +92,9 @@ function readShellLines(commands: readonly TapeCommand[]): readonly ShellLine[] 
       case 'copy':
         copy = command
         copiedText = command.text
+        break
+      case 'caption':
+        caption = command
         break
       case 'paste':
         place ??= command.place

@@ -1,4 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises'
+import type { AppEvent } from '../dashboard/state/event.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { pinColumns } from '../dashboard/terminal/pin-columns.ts'
 import { explainFileError, explainWriteError } from '../files/file-error.ts'
@@ -6,12 +7,15 @@ import { type CastEvent, createLastEvent, formatCastEvent, formatCastHeader } fr
 import { createFrameEncoder } from './cast/frame-encoder.ts'
 import { createMarkerTracker } from './cast-markers.ts'
 import { drawFrame } from './draw-frame.tsx'
+import { isKeyStored } from './redact-prompt.ts'
 import { redactState } from './redact-state.ts'
 
 /** Records the frames of the terminal in a cast file. */
 export type CastRecorder = {
   /** Records the frame of this state. Call it for each state that the terminal shows. */
   readonly recordFrame: (state: State) => void
+  /** Records the pressed keys. Call it for each event, with the state after it. */
+  readonly recordEvent: (state: State, event: AppEvent) => void
   /** Resolves when all frames are in the file. */
   readonly close: () => Promise<void>
 }
@@ -36,6 +40,8 @@ export async function openCast(options: {
   const frameEncoder = createFrameEncoder(initialState.ui.size)
   let size = initialState.ui.size
   let pending: { readonly state: State; readonly at: number } | null = null
+  let lastState = initialState
+  const pendingKeys: CastEvent[] = []
   let timer: NodeJS.Timeout | null = null
   let hasStopped = false
   let lastFrame: Promise<void> = Promise.resolve()
@@ -53,7 +59,9 @@ export async function openCast(options: {
     pending = null
     if (recorded === null || hasStopped) return
     const { state } = recorded
-    const events: CastEvent[] = takeNewMarkers(state).map(label => ({ at: recorded.at, kind: 'marker', label }))
+    // Later keys wait for their own frame, so that the times in the file never decrease.
+    const events = pendingKeys.splice(0, pendingKeys.findLastIndex(({ at }) => at <= recorded.at) + 1)
+    for (const label of takeNewMarkers(state)) events.push({ at: recorded.at, kind: 'marker', label })
     if (state.ui.size.columns !== size.columns || state.ui.size.rows !== size.rows) {
       size = state.ui.size
       frameEncoder.resize(size)
@@ -71,6 +79,11 @@ export async function openCast(options: {
       timer ??= setTimeout(() => {
         lastFrame = lastFrame.then(recordPending).catch(stop)
       }, FRAME_DELAY_MS)
+    },
+    recordEvent: (state, event) => {
+      if (!hasStopped && event.kind === 'key-pressed' && isKeyStored(lastState, event.key, event.isBatched === true))
+        pendingKeys.push({ at: Math.round(performance.now() - startedAt), kind: 'key', key: event.key })
+      lastState = state
     },
     close: async () => {
       if (timer !== null) clearTimeout(timer)

@@ -1,5 +1,6 @@
 import { findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
-import type { Prompt } from '../dashboard/state/state.ts'
+import { isTyping } from '../dashboard/input/key-press.ts'
+import type { Prompt, State } from '../dashboard/state/state.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 
 /**
@@ -41,4 +42,13 @@ function keepStart(text: string, visible: RegExp): string {
 function withText(prompt: Prompt, text: string): Prompt {
   const { caret: _, selectionStart: __, completion: ___, ...rest } = prompt
   return text === prompt.text ? prompt : { ...rest, text }
+}
+
+/**
+ * Whether a cast stores this key. Text that is typed into a field is left out: the screen shows it, with its passwords
+ * masked. `state`: before the key. `mayBeText`: the key goes to a shell, or arrived with others, as pasted text does.
+ */
+export function isKeyStored(state: State, key: string, mayBeText: boolean): boolean {
+  const editsText = /^(?:(?:alt\+)?.|space|backspace)$/su.test(key)
+  return !editsText || !(mayBeText || isTyping(state))
 }

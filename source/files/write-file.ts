@@ -24,15 +24,19 @@ export function createFile(file: string, writeText: (append: AppendText) => Prom
 }
 
 /**
- * Replaces a file atomically: readers see the old text or the new text, even after a power cut. Only the owner can read
+ * Replaces a file atomically: readers see the old content or the new one, even after a power cut. Only the owner can read
  * a new file. An existing file keeps its mode, and its owner and group if the process may set them. `isPrivate`:
- * creates missing folders, and only the owner can read the file, whatever mode it had. Resolves with null, or with a
+ * implies `makesFolder`, and only the owner can read the file, whatever mode it had. Resolves with null, or with a
  * clause that says why the file can't be written.
  */
-export function replaceFile(file: string, text: string, { isPrivate = false } = {}): Promise<string | null> {
-  return writeDraft(file, { makesFolder: isPrivate }, async (draft, handle) => {
+export function replaceFile(
+  file: string,
+  content: string | AsyncIterable<string | Uint8Array>,
+  { isPrivate = false, makesFolder = false } = {},
+): Promise<string | null> {
+  return writeDraft(file, { makesFolder: isPrivate || makesFolder }, async (draft, handle) => {
     const existing = await lstat(file).catch(() => null)
-    await handle.writeFile(text)
+    for await (const part of typeof content === 'string' ? [content] : content) await handle.writeFile(part)
     // A symbolic link has no mode of its own. A regular file replaces it.
     if (!isPrivate && existing?.isFile()) await copyPermissions(existing, handle)
     await handle.sync()

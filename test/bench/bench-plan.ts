@@ -1,8 +1,9 @@
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { median, type Report, type World } from './figures.ts'
+import type { Report, World } from './figures.ts'
+import { measureCommand } from './measure-command.ts'
 import { pause } from './processes.ts'
 import { startSimulation } from './simulation.ts'
 
@@ -12,7 +13,6 @@ const SIZES: readonly { readonly world: World; readonly stackServices: number; r
   { world: { nodes: 1_000, services: 500, tasks: 10_000 }, stackServices: 50, limitMs: 5_000 },
 ]
 const MAX_MEMORY_MB = 600
-const RUNS = 3
 
 /** Times `swarmtop plan` from its start to its exit, with the docker CLI, against a simulator in another process. */
 export async function benchPlan(report: Report): Promise<void> {
@@ -25,7 +25,7 @@ export async function benchPlan(report: Report): Promise<void> {
     const deploy = (tag: string) => ['stack', 'deploy', '-c', writeStack(folder, stackServices, replicas, tag), 'shop']
     try {
       await deployAndWait(host, deploy('1'), replicas)
-      const status = measure(['status', '--host', host])
+      const status = measureCommand(['status', '--host', host])
       const commands = {
         'the same stack again': deploy('1'),
         [`new images for ${stackServices} services`]: deploy('2'),
@@ -33,7 +33,7 @@ export async function benchPlan(report: Report): Promise<void> {
         'an update that never settles': ['service', 'update', '--reserve-memory', '999G', 'svc0001'],
       }
       for (const [what, words] of Object.entries(commands)) {
-        const { ms, memoryMb } = measure(['plan', '--host', host, '--', 'docker', ...words])
+        const { ms, memoryMb } = measureCommand(['plan', '--host', host, '--', 'docker', ...words])
         const ratio = { times: ms / status.ms, of: 'swarmtop status' }
         report({ what: `the plan of ${what}`, world, value: ms, unit: 'ms', ratio, bar: { atMost: limitMs } })
         report({ what: `memory for ${what}`, world, value: memoryMb, unit: 'MB', bar: { atMost: MAX_MEMORY_MB } })
@@ -63,19 +63,4 @@ async function deployAndWait(host: string, words: readonly string[], replicas: n
   docker(...words)
   const listReplicas = () => docker('stack', 'services', '--format', '{{.Replicas}}', 'shop').trim().split('\n')
   while (listReplicas().some(text => text !== `${replicas}/${replicas}`)) await pause(500)
-}
-
-const PRINT_PEAK_MEMORY = 'data:text/javascript,process.on("exit",()=>console.error(process.resourceUsage().maxRSS))'
-
-/** The median time and the highest memory of several runs. */
-function measure(words: readonly string[]): { readonly ms: number; readonly memoryMb: number } {
-  const runs = Array.from({ length: RUNS }, () => {
-    const startedAt = performance.now()
-    const { status, stderr } = spawnSync(process.execPath, ['--import', PRINT_PEAK_MEMORY, 'dist/cli.js', ...words], {
-      encoding: 'utf8',
-    })
-    if (status === null || status > 2) throw new Error(`swarmtop ${words.join(' ')} failed: ${stderr}`)
-    return { ms: performance.now() - startedAt, memoryMb: Number(stderr.trim().split('\n').at(-1)) / 1024 }
-  })
-  return { ms: median(runs.map(({ ms }) => ms)), memoryMb: Math.max(...runs.map(({ memoryMb }) => memoryMb)) }
 }

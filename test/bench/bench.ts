@@ -8,6 +8,7 @@ import { benchOthers } from './bench-others.ts'
 import { benchPlan } from './bench-plan.ts'
 import { benchRecording } from './bench-recording.ts'
 import { benchRehearsal } from './bench-rehearsal.ts'
+import { benchRender } from './bench-render.ts'
 import { benchReplay } from './bench-replay.ts'
 import { benchScreens } from './bench-screens.ts'
 import { benchSimulator } from './bench-simulator.ts'
@@ -30,6 +31,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
     await benchReplay(report)
   },
   plan: benchPlan,
+  render: benchRender,
   screens: benchScreens,
   logs: benchLogs,
   nodes: benchNodes,

@@ -3,7 +3,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import headless from '@xterm/headless'
-import { withSwarm, withUi } from '../../source/dashboard/state/change-state.ts'
+import { withNavigation, withSwarm, withUi } from '../../source/dashboard/state/change-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { createHeadlessScreen } from '../../source/demo/cast/headless-screen.ts'
 import { openCast } from '../../source/demo/cast-recorder.ts'
@@ -132,4 +132,27 @@ test('a file that cannot be created is an error', async t => {
     onStop: () => {},
   })
   assert.equal(below.ok, false)
+})
+
+test('keys are recorded before their frame, but not text in a field or pasted text', async t => {
+  const plain = stateOf()
+  const typing = withNavigation(plain, { prompt: { kind: 'command', text: '' } })
+  const cast = await record(t, plain)
+  const presses = [
+    [':', typing],
+    ['p', typing],
+    ['space', typing],
+    ['backspace', typing],
+    ['enter', plain],
+    ['x', plain, true],
+    ['d', plain],
+  ]
+  for (const [key, after, isBatched] of presses) cast.recordEvent(after, { kind: 'key-pressed', key, isBatched })
+  cast.recordFrame(plain)
+  await cast.close()
+  const { events } = cast.read()
+  assert.deepEqual(
+    events.map(([, code, data]) => (code === 'k' ? data : code)),
+    [':', 'enter', 'd', 'o', 'o'],
+  )
 })

@@ -1,10 +1,10 @@
 import type { Cast, CastEvent } from '../../source/demo/cast/cast.ts'
 
-function castOf(events: readonly CastEvent[], size: Partial<Pick<Cast, 'columns' | 'rows'>> = {}): Cast {
+export function castOf(events: readonly CastEvent[], size: Partial<Pick<Cast, 'columns' | 'rows'>> = {}): Cast {
   return { columns: 40, rows: 4, title: 'a demo', ...size, events }
 }
 
-const output = (at: number, data: string): CastEvent => ({ at, kind: 'output', data })
+export const output = (at: number, data: string): CastEvent => ({ at, kind: 'output', data })
 
 /**
  * Everything that a recording of a terminal may contain: characters of all widths and directions, styles, box-drawing

@@ -6,15 +6,17 @@ import { openFlightRecorder } from '../../source/dashboard/features/history/reco
 import { loadScenario } from '../../source/dashboard/runtime/load-scenario.ts'
 import { startProgramOnSimulator } from '../../source/demo/program-on-simulator.ts'
 import { DEFAULT_TAPE_SETTINGS } from '../../source/demo/tape/tape.ts'
+import { DEFAULT_TAPE_SIZE } from '../../source/demo/tape/tape-size.ts'
+import { DEMOS } from './tapes.ts'
 
 /** What the demo of a replay replays. */
-export const INCIDENT = 'media/incident.jsonl'
+export const INCIDENT = 'incident.jsonl'
 
 const LASTS_MS = 290_000
 
 /** The first minutes of the shop of the demos as --record would have written them, the same each time. */
 export async function recordIncident(): Promise<string> {
-  const loaded = await loadScenario('media/shop.yaml')
+  const loaded = await loadScenario(join(DEMOS, 'shop.yaml'))
   if (!loaded.ok) throw new Error(loaded.text)
   const directory = await mkdtemp(join(tmpdir(), 'incident-'))
   try {
@@ -22,8 +24,8 @@ export async function recordIncident(): Promise<string> {
     const opened = await openFlightRecorder({ file, sizeBytes: 64 * 1024 * 1024, tool: packageJson.version })
     if (!opened.ok) throw new Error(opened.text)
     const { recorder } = opened
-    const { seed, speed, startAt, columns, rows } = DEFAULT_TAPE_SETTINGS
-    const watched = { scenario: loaded.scenario, seed, speed, startAt, columns, rows, preferences: {} }
+    const { seed, speed, startAt } = DEFAULT_TAPE_SETTINGS
+    const watched = { scenario: loaded.scenario, seed, speed, startAt, ...DEFAULT_TAPE_SIZE, preferences: {} }
     const program = await startProgramOnSimulator({
       ...watched,
       isRecorded: true,

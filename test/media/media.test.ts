@@ -4,35 +4,34 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { dockerClis } from '../helpers/docker-clis.ts'
 import { INCIDENT, recordIncident } from './incident.ts'
-import { renderMedia, TAPES } from './tapes.ts'
-
-process.chdir(join(import.meta.dirname, '../..'))
+import { DEMOS, renderMedia, TAPES } from './tapes.ts'
 
 /** What a reader of the readme may be asked to load for a demo. */
-const MOST_BYTES = 300 * 1024
+const findMaxBytes = (file: string) => (file.endsWith('.gif') ? 750 : 300) * 1024
 
-const lacksDocker = (tape: string) => readFileSync(tape, 'utf8').includes(':deploy') && dockerClis().length === 0
+const lacksDocker = (tape: string) =>
+  readFileSync(join(DEMOS, tape), 'utf8').includes(':deploy') && dockerClis().length === 0
 
 describe('media', () => {
   const written = new Set<string>()
 
   test(`${INCIDENT} is what is recorded`, async () => {
     const recorded = await recordIncident()
-    assert.ok(readFileSync(INCIDENT, 'utf8') === recorded, `${INCIDENT} is stale: npm run media renews it`)
+    assert.ok(readFileSync(join(DEMOS, INCIDENT), 'utf8') === recorded, `${INCIDENT} is stale: npm run media renews it`)
   })
 
   for (const tape of TAPES) {
     const skip = lacksDocker(tape) && 'there is no docker CLI here'
     test(`${tape} is rendered to what is there`, { skip }, async () => {
-      for (const { file, content } of await renderMedia(tape)) {
+      for (const { file, bytes } of await renderMedia(tape)) {
         written.add(file)
-        assert.ok(readFileSync(file, 'utf8') === content, `${file} is stale: npm run media renews it`)
-        assert.ok(Buffer.byteLength(content) <= MOST_BYTES, `${file} has ${Buffer.byteLength(content)} bytes`)
+        assert.ok(readFileSync(join(DEMOS, file)).equals(bytes), `${file} is stale: npm run media renews it`)
+        assert.ok(bytes.length <= findMaxBytes(file), `${file} has ${bytes.length} bytes`)
       }
     })
   }
 
   test('every picture is of a tape', { skip: TAPES.some(lacksDocker) }, () => {
-    assert.deepEqual(globSync('media/*.{svg,cast,txt}').toSorted(), [...written].toSorted())
+    assert.deepEqual(globSync('*.{gif,png,svg,cast,txt}', { cwd: DEMOS }).toSorted(), [...written].toSorted())
   })
 })

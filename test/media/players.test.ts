@@ -15,11 +15,9 @@ import { renderMedia } from './tapes.ts'
 
 const PLAYER = join(import.meta.dirname, '../../node_modules/asciinema-player/dist/bundle')
 
-process.chdir(join(import.meta.dirname, '../..'))
-
 for (const [what, textOf] of [
-  ['a recording of odd signs', async () => formatCast(oddCast())],
-  ['a demo', async () => (await renderMedia('media/failed-update.tape', ['demo.cast']))[0]?.content ?? ''],
+  ['a recording of odd signs', async () => (await Array.fromAsync(formatCast(oddCast()))).join('')],
+  ['a demo', async () => (await renderMedia('failed-update.tape', ['demo.cast']))[0]?.content ?? ''],
 ] as const) {
   describe(`${what}, as a file`, { skip: playersObstacle() ?? false }, () => {
     const directory = mkdtempSync(join(tmpdir(), 'players-'))

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
+import { playCast, type ScreenFrame } from '../../source/demo/cast/play-cast.ts'
 import { castToSvg } from '../../source/demo/svg/cast-to-svg.ts'
 import { drawCharacter } from '../../source/demo/svg/draw-character.ts'
-import { playCast, type ScreenFrame } from '../../source/demo/svg/play-cast.ts'
 import { oddCast } from '../helpers/cast-builders.ts'
 import { runInPage } from '../helpers/chromium.ts'
 import { playersObstacle } from './players-obstacle.ts'
@@ -14,7 +14,7 @@ const MOMENTS = [0, 1000, 2500, 3500]
 
 describe('a picture of a recording, in Chromium', { skip: playersObstacle() ?? false }, () => {
   const cast = oddCast()
-  const demos = globSync('media/*.svg', { cwd: ROOT }).toSorted()
+  const demos = globSync('media/demos/*.svg', { cwd: ROOT }).toSorted()
   let page: Picture
   let media: readonly Picture[]
 
@@ -31,7 +31,7 @@ describe('a picture of a recording, in Chromium', { skip: playersObstacle() ?? f
   })
 
   test('shows at each moment what the terminal showed, letter by letter and each in its column', async () => {
-    const frames = await playCast(cast)
+    const frames = await Array.fromAsync(playCast(cast))
     for (const [index, moment] of MOMENTS.entries()) {
       const frame = frames.findLast(({ at }) => at <= moment) ?? assert.fail('the recording has no frame')
       const seen = linesOf(lettersOfTexts(page.screens[index] ?? []))

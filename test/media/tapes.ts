@@ -1,13 +1,17 @@
 import { globSync } from 'node:fs'
-import { type OutputFile, renderTape } from '../../source/cli/run-render.ts'
+import { join } from 'node:path'
+import { type RenderedFile, renderOrFail } from '../helpers/render-in-memory.ts'
 
-/** The tapes of media/, from the root of the project, as the files are that are named in them. */
-export const TAPES: readonly string[] = globSync('media/*.tape', { cwd: process.cwd() }).toSorted()
+/** The tapes name their files relative to this folder. */
+export const DEMOS = join(import.meta.dirname, '../../media/demos')
 
-/** What a tape writes. Fails where it cannot be rendered, and where something in it is left out. */
-export async function renderMedia(tape: string, outputs: readonly string[] = []): Promise<readonly OutputFile[]> {
-  const rendered = await renderTape(tape, outputs)
-  if (!rendered.ok) throw new Error(rendered.text)
-  if (rendered.notices.length > 0) throw new Error(rendered.notices.join('\n'))
-  return rendered.files
+export const TAPES: readonly string[] = globSync('*.tape', { cwd: DEMOS }).toSorted()
+
+/** Returns the files of a tape. Fails if the tape has an error or gets a notice. */
+export async function renderMedia(tape: string, outputs: readonly string[] = []): Promise<readonly RenderedFile[]> {
+  const before = process.cwd()
+  process.chdir(DEMOS)
+  const { files, notices } = await renderOrFail(tape, outputs).finally(() => process.chdir(before))
+  if (notices.length > 0) throw new Error(notices.join('\n'))
+  return files
 }

@@ -8,7 +8,6 @@ import { formatConfig } from '../../source/cli/format-config.ts'
 import { loadConfiguration } from '../../source/cli/load-configuration.ts'
 import { resolveOptions } from '../../source/cli/resolve-options.ts'
 import { exportRecording } from '../../source/cli/run-export.ts'
-import { renderTape } from '../../source/cli/run-render.ts'
 import { runReport } from '../../source/cli/run-report.ts'
 import type { Timeline } from '../../source/dashboard/features/history/replay/timeline.ts'
 import { loadScenario, loadSimulationStart } from '../../source/dashboard/runtime/load-scenario.ts'
@@ -23,6 +22,7 @@ import { upgradeEntry } from '../../source/recording/upgrade-entry.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
+import { renderInMemory } from '../helpers/render-in-memory.ts'
 import { driveSwarm } from '../helpers/simulated-swarm.ts'
 
 /*
@@ -459,6 +459,8 @@ describe('a tape', () => {
     const expected = read('c10f333/demo.json')
       .replace('"stillPart"', '"stillFraction"')
       .replace(/"esc",\s*"x"/, '"alt+x"')
+      // All ignored settings share one notice.
+      .replace('"notices": 15', '"notices": 1')
     assertKept(JSON.parse(plain), JSON.parse(expected), 'tape')
   })
 
@@ -499,7 +501,7 @@ test('5b5a130e/shop.jsonl has its measurements, its shells and its deploy in a r
 })
 
 async function pagesOf(tape: string): Promise<ReadonlyMap<string, string>> {
-  const rendered = await renderTape(stored(tape))
+  const rendered = await renderInMemory(stored(tape))
   assert.ok(rendered.ok, rendered.ok ? '' : rendered.text)
   return new Map(rendered.files.map(({ file, content }) => [file, content]))
 }

@@ -61,7 +61,8 @@ describe('the package', () => {
   const paths = packed.files.map(({ path }) => path)
 
   test('contains only the program, its documentation and its licences', () => {
-    const expected = /^(dist\/[\w-]+\.js|dist\/scenarios\/[\w-]+\.yaml|media\/[\w-]+\.(md|svg))$/
+    const expected =
+      /^(dist\/[\w-]+\.js|dist\/scenarios\/[\w-]+\.yaml|media\/[\w-]+\.md|media\/demos\/[\w-]+\.(svg|gif|tape|ya?ml))$/
     assert.deepEqual(paths.filter(path => !expected.test(path)).toSorted(), [
       'dist/completion/swarmtop.bash',
       'dist/completion/swarmtop.fish',
@@ -70,10 +71,29 @@ describe('the package', () => {
       'dist/package.json',
       'dist/swarmtop.1',
       'license',
-      'media/shop.yaml',
       'package.json',
       'readme.md',
     ])
+  })
+
+  test('contains the tapes and scenarios that its pages name, and the files that its tapes read', () => {
+    const findIn = (ending: string, pattern: RegExp) =>
+      paths
+        .filter(path => path.endsWith(ending))
+        .flatMap(path => readFileSync(join(ROOT, path), 'utf8').match(pattern) ?? [])
+    const needed = [
+      ...findIn('.md', /media\/demos\/[\w-]+\.\w+/g),
+      ...findIn('.tape', /[\w-]+\.(?:ya?ml|jsonl)/g).map(name => `media/demos/${name}`),
+    ]
+    assert.ok(needed.includes('media/demos/drain-plan.tape') && needed.includes('media/demos/shop.yaml'))
+    assert.deepEqual(
+      needed.filter(path => !paths.includes(path)),
+      [],
+    )
+  })
+
+  test('has the licence of its font', () => {
+    assert.match(readFileSync(join(ROOT, 'dist/licences.txt'), 'utf8'), /# dejavu-fonts-ttf .*Bitstream/s)
   })
 
   test('is smaller than 6 MB when it is installed', () => {

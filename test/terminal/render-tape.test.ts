@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type OutputFile, renderTape } from '../../source/cli/run-render.ts'
+import { type RenderedFile, renderInMemory } from '../helpers/render-in-memory.ts'
 import { runProgram, runProgramIn } from '../helpers/whole-program.ts'
 
 /** A tape with many features: a plan, charts, a log, an inspected object and a killed machine. */
@@ -50,8 +50,8 @@ function write(name: string, text: string): string {
   return file
 }
 
-async function renderFiles(file: string, ...outputs: readonly string[]): Promise<readonly OutputFile[]> {
-  const rendered = await renderTape(file, outputs)
+async function renderFiles(file: string, ...outputs: readonly string[]): Promise<readonly RenderedFile[]> {
+  const rendered = await renderInMemory(file, outputs)
   assert.ok(rendered.ok, rendered.ok ? '' : rendered.text)
   return rendered.files
 }
@@ -78,7 +78,7 @@ const stripSequences = (output: string): string => output.replace(/\u001b\[[?\d;
 
 describe('a rendered tape', () => {
   let file = ''
-  let firstFiles: readonly OutputFile[] = []
+  let firstFiles: readonly RenderedFile[] = []
   before(async () => {
     file = write('walk.tape', createTape(folder))
     firstFiles = await renderFiles(file)
@@ -191,7 +191,7 @@ describe('a rendered tape', () => {
   })
 
   test('can show a recording, with the replay command as its title', async () => {
-    const recording = join(import.meta.dirname, '../../media/incident.jsonl')
+    const recording = join(import.meta.dirname, '../../media/demos/incident.jsonl')
     const demo = `Set Recording ${JSON.stringify(recording)}\nSleep 1s\nType "/leader" Enter Sleep 1s`
     const screen = await contentOf(demo, 'demo.txt')
     assert.match(screen, /REPLAY 2026-01-05 12:03:/)
@@ -201,7 +201,7 @@ describe('a rendered tape', () => {
   })
 
   test('reports a recording that does not exist', async () => {
-    const rendered = await renderTape(write('demo.tape', 'Set Recording missing.jsonl\nSleep 1s'), ['demo.txt'])
+    const rendered = await renderInMemory(write('demo.tape', 'Set Recording missing.jsonl\nSleep 1s'), ['demo.txt'])
     assert.deepEqual(rendered.ok ? null : rendered.errorKind, 'input')
     assert.match(rendered.ok ? '' : rendered.text, /demo\.tape:1:15: .*missing\.jsonl: no such file/)
   })
@@ -219,7 +219,7 @@ describe('a rendered tape', () => {
 
   test('reports a text that does not appear, with its place and the screen', async () => {
     const file = write('vain.tape', 'Output vain.cast\nSleep 1s\n  Wait+Screen@2s /unheard of/')
-    const rendered = await renderTape(file)
+    const rendered = await renderInMemory(file)
     assert.ok(!rendered.ok)
     assert.equal(rendered.errorKind, 'failed')
     const [first = '', ...screen] = rendered.text.split('\n')
@@ -230,14 +230,14 @@ describe('a rendered tape', () => {
   test('for VHS can start swarmtop from a shell, and ends when the dashboard quits', async () => {
     const file = write(
       'vhs.tape',
-      'Output vhs.gif\nOutput vhs.cast Output vhs.txt\nType "swarmtop --simulate lost-leader" Enter\nSleep 3s\nType "q"\nSleep 1s\nType "exit" Enter',
+      'Output frames/\nOutput vhs.cast Output vhs.txt\nType "swarmtop --simulate lost-leader" Enter\nSleep 3s\nType "q"\nSleep 1s\nType "exit" Enter',
     )
-    const rendered = await renderTape(file)
+    const rendered = await renderInMemory(file)
     assert.ok(rendered.ok, rendered.ok ? '' : rendered.text)
     assert.deepEqual(
       rendered.notices.map(notice => notice.replace(file, '')),
       [
-        ":1:8: Skipped vhs.gif, which can't be written: use Output vhs.svg",
+        ":1:8: Skipped frames/, which can't be written: use Output frames.gif",
         ':7:1: Skipped the rest: the dashboard has quit, and a demo has no shell',
       ],
     )
@@ -247,7 +247,7 @@ describe('a rendered tape', () => {
   })
 
   test('cannot press keys after the dashboard has quit', async () => {
-    const rendered = await renderTape(write('quit.tape', 'Output q.cast\nSleep 1s\nType "q"\nSleep 1s\nType "x"'))
+    const rendered = await renderInMemory(write('quit.tape', 'Output q.cast\nSleep 1s\nType "q"\nSleep 1s\nType "x"'))
     assert.ok(!rendered.ok)
     assert.match(rendered.text, /quit\.tape:5:1: The dashboard has quit, so it can't take more keys/)
   })
@@ -255,7 +255,7 @@ describe('a rendered tape', () => {
 
 describe('swarmtop render', () => {
   const ERRORS: readonly (readonly [string, string, RegExp, number])[] = [
-    ['has no output file', 'Sleep 1', /has no output file: add a line such as Output demo\.svg, or use --output/, 66],
+    ['has no output file', 'Sleep 1', /has no output file: add a line such as Output demo\.gif, or use --output/, 66],
     ['has syntax errors', 'Tpye "a"\nSleep', /:1:1: Unknown command "Tpye".*\n.*:2:6: Sleep needs a time/, 66],
     [
       'names an unknown scenario',
@@ -288,11 +288,22 @@ describe('swarmtop render', () => {
       [missing.code, missing.error.replace(folder, '')],
       [66, "swarmtop: Can't read /missing.tape: no such file\n"],
     )
-    const gif = await runProgram('render', write('some.tape', 'Sleep 1'), '--output', 'demo.gif')
+    const jpeg = await runProgram('render', write('some.tape', 'Sleep 1'), '--output', 'demo.jpg')
     assert.deepEqual(
-      [gif.code, gif.error],
-      [64, 'swarmtop: --output must end in .cast, .svg or .txt, as in --output demo.svg, not "demo.gif"\n'],
+      [jpeg.code, jpeg.error],
+      [64, 'swarmtop: --output must end in .gif, .png, .svg, .cast or .txt, as in --output demo.gif, not "demo.jpg"\n'],
     )
+  })
+
+  test('writes the same GIF and PNG as the source, privately and without other programs, and creates their folder', async () => {
+    const [gif, png] = ['a.gif', 'a.png'].map(name => join(folder, 'new', name))
+    const file = write('pixels.tape', `Set Columns 80\nSet Rows 24\nOutput "${gif}"\nSleep 2s\nScreenshot "${png}"`)
+    const ended = await runProgramIn({ PATH: '/nowhere' }, 'render', file)
+    assert.deepEqual([ended.code, ended.error], [0, ''])
+    for (const { file: name, bytes } of await renderFiles(file)) {
+      assert.ok(readFileSync(name).equals(bytes), name)
+      assert.equal(statSync(name).mode & 0o777, 0o600)
+    }
   })
 
   test('reports an output folder that does not exist', async () => {

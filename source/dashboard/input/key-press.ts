@@ -68,7 +68,8 @@ export function resolveAltKey(state: State, key: string): readonly string[] {
 /** These keys only open a screen or another field. Users press them right after Esc, and tmux joins the two. */
 const LEAVES_FIELD = /^[\d:/?]$/
 
-function isTyping({ ui, swarm: { operations } }: State): boolean {
+/** Whether a text field has the keys. */
+export function isTyping({ ui, swarm: { operations } }: State): boolean {
   if (ui.nodeCall !== null) return false
   const { question } = operations
   return question === null ? ui.navigation.prompt !== null : question.question.confirmation.kind === 'type'

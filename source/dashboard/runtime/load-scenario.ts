@@ -61,7 +61,7 @@ async function withDetectedKind<T>(
   name: string,
   use: (kind: Kind, pipe: BufferedPipe | null) => Promise<T>,
 ): Promise<T> {
-  if (!isPath(name)) return use('name', null)
+  if (!isScenarioFile(name)) return use('name', null)
   const pipe = await openBufferedPipe(name)
   try {
     return await use(await detectKind(name, pipe), pipe)
@@ -70,7 +70,8 @@ async function withDetectedKind<T>(
   }
 }
 
-function isPath(name: string): boolean {
+/** Any other name is that of a built-in scenario. */
+export function isScenarioFile(name: string): boolean {
   return name.includes('/') || /\.(?:ya?ml|jsonl|gz)$/.test(name)
 }
 

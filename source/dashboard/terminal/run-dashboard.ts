@@ -5,7 +5,7 @@ import { explainFailure } from '../features/connection/explain-failure.ts'
 import type { Connection } from '../runtime/connect.ts'
 import { watchMemory } from '../runtime/limit-memory.ts'
 import type { Options } from '../runtime/options.ts'
-import type { Program } from '../runtime/program.ts'
+import type { Listener, Program } from '../runtime/program.ts'
 import { liveStateOf } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
 import { detectTerminal } from './capabilities.ts'
@@ -38,7 +38,11 @@ type OpenCast = (options: {
 }) => Promise<
   | {
       readonly ok: true
-      readonly recorder: { readonly recordFrame: (state: State) => void; readonly close: () => Promise<void> }
+      readonly recorder: {
+        readonly recordFrame: (state: State) => void
+        readonly recordEvent: Listener
+        readonly close: () => Promise<void>
+      }
     }
   | { readonly ok: false; readonly text: string }
 >
@@ -71,6 +75,7 @@ export async function runDashboard(
     process.stderr.write(`swarmtop: ${visibleText(cast.text)}\n`)
     return EXIT_INPUT
   }
+  if (cast.recorder !== null) program.subscribe(cast.recorder.recordEvent)
   // Node would print warnings across the screen.
   process.removeAllListeners('warning')
   let crash: unknown = null

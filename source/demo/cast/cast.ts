@@ -1,12 +1,13 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 
 /** A recording of a terminal in the format asciicast v2. Source: asciinema/asciinema doc/asciicast-v2.md */
 export type Cast = {
   readonly columns: number
   readonly rows: number
   readonly title: string
-  /** Oldest first. */
-  readonly events: readonly CastEvent[]
+  /** Oldest first. They can be read more than once. Those of a long cast come from a file. */
+  readonly events: Iterable<CastEvent> | AsyncIterable<CastEvent>
 }
 
 /** `at`: milliseconds since the start of the recording. */
@@ -15,6 +16,11 @@ export type CastEvent =
   | { readonly at: number; readonly kind: 'resize'; readonly columns: number; readonly rows: number }
   /** A position that players can jump to. */
   | { readonly at: number; readonly kind: 'marker'; readonly label: string }
+  /** A pressed key, with its name from the key table. The code `k` is swarmtop's own: players ignore unknown codes. */
+  | { readonly at: number; readonly kind: 'key'; readonly key: string }
+
+/** Receives the events of a cast, oldest first. */
+export type AddCastEvent = (event: CastEvent) => Promise<void>
 
 /** `startedAt`: milliseconds since 1970; `null` keeps the time out of the file. */
 type CastHeader = Pick<Cast, 'columns' | 'rows' | 'title'> & { readonly startedAt: number | null }
@@ -48,12 +54,32 @@ export function createLastEvent(at: number, rows: number): CastEvent {
   return { at, kind: 'output', data: `\u001b[0m\u001b[${rows};1H\r\n\u001b[?25h` }
 }
 
-/** Formats a complete cast file. */
-export function formatCast(cast: Cast): string {
-  const { events } = cast
-  const { rows } = events.findLast(event => event.kind === 'resize') ?? cast
-  const allEvents = [...events, createLastEvent(events.at(-1)?.at ?? 0, rows)]
-  return [formatCastHeader({ ...cast, startedAt: null }), ...allEvents.map(formatCastEvent)].join('')
+/** Whether this is the output of `createLastEvent`. It scrolls the first row away, so pictures leave it out. */
+export const isLastOutput = (data: string): boolean => /^\u001b\[0m\u001b\[\d+;1H\r\n\u001b\[\?25h$/.test(data)
+
+/** Formats a complete cast file, line by line. */
+export async function* formatCast(cast: Cast): AsyncGenerator<string> {
+  let [at, rows] = [0, cast.rows]
+  yield formatCastHeader({ ...cast, startedAt: null })
+  for await (const event of cast.events) {
+    at = event.at
+    if (event.kind === 'resize') rows = event.rows
+    yield formatCastEvent(event)
+  }
+  yield formatCastEvent(createLastEvent(at, rows))
+}
+
+/** Returns the time of the last event, and the largest size in which the terminal is visible. */
+export async function measureCast(cast: Cast): Promise<TerminalSize & { readonly durationMs: number }> {
+  let { columns, rows } = cast
+  let durationMs = 0
+  for await (const event of cast.events) {
+    durationMs = event.at
+    if (event.kind !== 'resize') continue
+    columns = Math.max(event.columns, event.at === 0 ? 0 : columns)
+    rows = Math.max(event.rows, event.at === 0 ? 0 : rows)
+  }
+  return { columns, rows, durationMs }
 }
 
 function getEventCode({ kind }: CastEvent): string {
@@ -64,6 +90,8 @@ function getEventCode({ kind }: CastEvent): string {
       return 'r'
     case 'marker':
       return 'm'
+    case 'key':
+      return 'k'
     default:
       return assertNever(kind)
   }
@@ -77,6 +105,8 @@ function formatEventData(event: CastEvent): string {
       return `${event.columns}x${event.rows}`
     case 'marker':
       return event.label
+    case 'key':
+      return event.key
     default:
       return assertNever(event)
   }

@@ -1,5 +1,6 @@
-import headless, { type IBufferCell, type IUnicodeVersionProvider } from '@xterm/headless'
+import headless, { type IBufferCell, type IBufferLine, type IUnicodeVersionProvider } from '@xterm/headless'
 import stringWidth from 'string-width'
+import { isSameList } from '../../basics/objects.ts'
 
 /** A terminal emulator without a window. Its screen can be read as a user would see it. */
 export type HeadlessScreen = {
@@ -8,9 +9,11 @@ export type HeadlessScreen = {
   readonly resize: (columns: number, rows: number) => void
   /** Returns the lines without trailing spaces and without empty lines at the end. */
   readonly text: () => string
-  /** Returns the cells by row and column. */
-  readonly cells: () => readonly (readonly ScreenCell[])[]
+  /** Returns the cells by row and column. Unchanged rows and cells are the same objects as in the last call. */
+  readonly cells: () => readonly ScreenRow[]
 }
+
+export type ScreenRow = readonly ScreenCell[]
 
 /**
  * One cell of the screen. `text`: one character with its combining marks; `''` in the second cell of a wide character.
@@ -38,7 +41,11 @@ export function createHeadlessScreen(columns: number, rows: number): HeadlessScr
   })
   terminal.unicode.register(CELL_WIDTHS)
   terminal.unicode.activeVersion = CELL_WIDTHS.version
+  for (const final of REPEATED_SEQUENCES)
+    terminal.parser.registerCsiHandler({ final }, ([count]) => Number(count) > MAX_REPEATS)
 
+  const buffer = terminal.buffer.active.getNullCell()
+  let lastRows: readonly ScreenRow[] = []
   const getLine = (row: number) => terminal.buffer.active.getLine(terminal.buffer.active.baseY + row)
   const readLine = (row: number) => getLine(row)?.translateToString(true).trimEnd() ?? ''
   const rowIndexes = () => Array.from({ length: terminal.rows }, (_, row) => row)
@@ -46,19 +53,46 @@ export function createHeadlessScreen(columns: number, rows: number): HeadlessScr
     write: output => new Promise(resolve => terminal.write(output, resolve)),
     resize: (newColumns, newRows) => terminal.resize(newColumns, newRows),
     text: () => rowIndexes().map(readLine).join('\n').replace(/\n+$/, ''),
-    cells: () =>
-      rowIndexes().map(row => {
-        const line = getLine(row)
-        return Array.from({ length: terminal.cols }, (_, column) => readCell(line?.getCell(column)))
-      }),
+    cells: () => {
+      lastRows = rowIndexes().map(row => readRow(getLine(row), terminal.cols, buffer, lastRows[row] ?? []))
+      return lastRows
+    },
   }
 }
+
+/**
+ * xterm carries these out once for each count, which can be two billion in a damaged cast. They repeat a character,
+ * insert, delete or scroll lines, or move by tabs. A sequence with a larger count is ignored.
+ */
+const REPEATED_SEQUENCES = ['b', 'L', 'M', 'S', 'T', '^', 'I', 'Z']
+const MAX_REPEATS = 1000
+
+/** `buffer`: xterm copies each cell into it. */
+function readRow(line: IBufferLine | undefined, columns: number, buffer: IBufferCell, before: ScreenRow): ScreenRow {
+  const row: ScreenCell[] = []
+  for (let column = 0; column < columns; column += 1) {
+    const [cell, old] = [readCell(line?.getCell(column, buffer)), before[column]]
+    row.push(old !== undefined && isSameCell(cell, old) ? old : cell)
+  }
+  return isSameList(row, before) ? before : row
+}
+
+const isSameCell = (one: ScreenCell, other: ScreenCell): boolean =>
+  one.text === other.text &&
+  one.width === other.width &&
+  one.colour === other.colour &&
+  one.background === other.background &&
+  one.isBold === other.isBold &&
+  one.isDim === other.isDim &&
+  one.isItalic === other.isItalic &&
+  one.isUnderlined === other.isUnderlined &&
+  one.isInverse === other.isInverse
 
 function readCell(cell: IBufferCell | undefined): ScreenCell {
   if (cell === undefined) return EMPTY_CELL
   const width = cell.getWidth() as ScreenCell['width']
   return {
-    text: width === 0 ? '' : cell.getChars() || ' ',
+    text: width === 0 ? '' : (!cell.isInvisible() && cell.getChars()) || ' ',
     width,
     colour: cell.isFgDefault() ? null : toColour(cell.isFgRGB(), cell.getFgColor()),
     background: cell.isBgDefault() ? null : toColour(cell.isBgRGB(), cell.getBgColor()),
@@ -70,7 +104,7 @@ function readCell(cell: IBufferCell | undefined): ScreenCell {
   }
 }
 
-const EMPTY_CELL: ScreenCell = {
+export const EMPTY_CELL: ScreenCell = {
   text: ' ',
   width: 1,
   colour: null,

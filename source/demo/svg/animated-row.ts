@@ -1,5 +1,6 @@
+import type { ScreenRow } from '../cast/headless-screen.ts'
+import type { ScreenFrame } from '../cast/play-cast.ts'
 import { drawRow, type GetClassAttribute, type RowPiece } from './draw-row.ts'
-import type { ScreenFrame, ScreenRow } from './play-cast.ts'
 import { CELL_HEIGHT, ROW_TOP, ShortNames } from './svg-markup.ts'
 
 /**
@@ -13,9 +14,9 @@ type AnimatedRow = {
   readonly timeline: readonly { readonly at: number; readonly variant: number }[]
 }
 
-/** Returns the rows from top to bottom. */
+/** Returns the rows from top to bottom. Equal rows of the frames must be the same object. */
 export function animateRows(frames: readonly ScreenFrame[], getClass: GetClassAttribute): readonly AnimatedRow[] {
-  const height = Math.max(...frames.map(({ rows }) => rows.length))
+  const height = frames.reduce((most, { rows }) => Math.max(most, rows.length), 0)
   return Array.from({ length: height }, (_, row) =>
     animateRow(
       frames.map(({ at, rows }) => ({ at, row: rows[row] ?? [] })),

@@ -1,8 +1,11 @@
+import { memoize } from '../../basics/memoize.ts'
 import type { Cast } from '../cast/cast.ts'
+import type { ScreenRow } from '../cast/headless-screen.ts'
+import { playCast, type ScreenFrame } from '../cast/play-cast.ts'
+import { WINDOW_COLOURS } from '../picture/palette.ts'
+import { RenderFailed } from '../render-failed.ts'
 import { animateRows, drawAnimatedRow, nameRepeatedBlocks } from './animated-row.ts'
 import { DEFAULT_DECLARATIONS } from './draw-row.ts'
-import { WINDOW_COLOURS } from './palette.ts'
-import { playCast } from './play-cast.ts'
 import { CELL_HEIGHT, CELL_WIDTH, escapeXml, FONT_SIZE, ShortNames } from './svg-markup.ts'
 
 type SvgOptions = {
@@ -23,12 +26,12 @@ type SvgOptions = {
  */
 export async function castToSvg(cast: Cast, options: SvgOptions = {}): Promise<string> {
   const { stillAt = Number.POSITIVE_INFINITY, hasTitleBar = true } = options
-  const frames = await playCast(cast)
+  const frames = await collectFrames(cast)
   const classes = new ShortNames()
   const animatedRows = animateRows(frames, css =>
     css === DEFAULT_DECLARATIONS ? '' : ` class="${classes.assign(css)}"`,
   )
-  const columns = Math.max(...frames.map(({ rows }) => rows[0]?.length ?? 0))
+  const columns = frames.reduce((most, { rows }) => Math.max(most, rows[0]?.length ?? 0), 0)
   const screen = { width: columns * CELL_WIDTH, height: animatedRows.length * CELL_HEIGHT }
   const windowSize = measureWindow(screen, hasTitleBar)
 
@@ -59,6 +62,30 @@ export async function castToSvg(cast: Cast, options: SvgOptions = {}): Promise<s
     '',
   ].join('\n')
 }
+
+/** Returns all frames. Rows with the same content are the same object. */
+async function collectFrames(cast: Cast): Promise<readonly ScreenFrame[]> {
+  const frames: ScreenFrame[] = []
+  const rowsByContent = new Map<string, ScreenRow>()
+  let cellCount = 0
+  const shareRow = memoize((row: ScreenRow): ScreenRow => {
+    const content = JSON.stringify(row.map(cell => Object.values(cell)))
+    const earlier = rowsByContent.get(content)
+    if (earlier !== undefined) return earlier
+    rowsByContent.set(content, row)
+    cellCount += row.length
+    return row
+  })
+  for await (const { at, rows } of playCast(cast)) {
+    frames.push({ at, rows: rows.map(shareRow) })
+    if (cellCount > MAX_CELLS)
+      throw new RenderFailed('The demo has too many changes for an SVG: shorten it, or write a GIF')
+  }
+  return frames
+}
+
+/** In all different rows. They are in memory at the same time, and need about 1 GB. */
+const MAX_CELLS = 4_000_000
 
 /** The time that the last frame stays before the animation starts again. */
 const LAST_FRAME_MS = 3000

@@ -1,6 +1,7 @@
 import type { ScreenCell } from '../cast/headless-screen.ts'
-import { type Box, type CharacterDrawing, drawCharacter } from './draw-character.ts'
-import { getCellColours, mixColours, WINDOW_COLOURS } from './palette.ts'
+import type { Box } from '../picture/character-boxes.ts'
+import { getCellColours, mixColours, WINDOW_COLOURS } from '../picture/palette.ts'
+import { type CharacterDrawing, drawCharacter } from './draw-character.ts'
 import { CELL_HEIGHT, CELL_WIDTH, escapeXml, formatNumber, formatPoint, ROW_TOP } from './svg-markup.ts'
 
 /**

@@ -19,6 +19,7 @@ export type ReadTape = (
 export function parseTape(text: string, file: string, readTape: ReadTape): ParsedTape {
   const errors: TapeMessage[] = []
   const notices: TapeMessage[] = []
+  const ignored: TapeMessage[] = []
   let here = { file, line: 0 }
   const state: ParserState = {
     settings: DEFAULT_TAPE_SETTINGS,
@@ -30,12 +31,14 @@ export function parseTape(text: string, file: string, readTape: ReadTape): Parse
     commands: [],
     placeAt: column => ({ ...here, column }),
     addNotice: (column, message) => notices.push({ place: { ...here, column }, text: message }),
+    ignoreSetting: (column, name, hint) =>
+      ignored.push({ place: { ...here, column }, text: hint === undefined ? name : `${name} (${hint})` }),
     includeTape: include,
   }
   parseLines(text, file)
   if (errors.length > 0) return { ok: false, text: formatTapeMessages(errors) }
   const { settings, outputs, commands } = state
-  return { ok: true, tape: { file, settings, outputs, commands }, notices }
+  return { ok: true, tape: { file, settings, outputs, commands }, notices: [...joinIgnored(ignored), ...notices] }
 
   function parseLines(source: string, sourceFile: string): void {
     const lines = source.split('\n')
@@ -72,6 +75,12 @@ export function parseTape(text: string, file: string, readTape: ReadTape): Parse
     state.outputs.length = outputCount
     here = previous
   }
+}
+
+/** Returns one notice, at the place of the first setting. */
+function joinIgnored(ignored: readonly TapeMessage[]): readonly TapeMessage[] {
+  const names = [...new Set(ignored.map(({ text }) => text))].join(', ')
+  return ignored.slice(0, 1).map(({ place }) => ({ place, text: `Ignored settings that have no effect: ${names}` }))
 }
 
 const DEFAULT_TYPING_MS = 50

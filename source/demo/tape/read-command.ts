@@ -1,7 +1,8 @@
+import { findOutputKind, formatOutputKinds, OUTPUT_KINDS, type OutputKind } from '../output-files.ts'
 import { findEntry, findWord, formatWordSuggestion, type LineReader, TapeError } from './line-reader.ts'
 import { MODIFIERS, readKeyWithModifiers, TAPE_KEYS, UNUSED_KEY_NOTICES } from './read-keys.ts'
 import { readSetting, readTimeLimitMs, type SettingsState } from './read-setting.ts'
-import type { OutputKind, TapeCommand, TapeOutput, TapePlace } from './tape.ts'
+import type { TapeCommand, TapeOutput, TapePlace } from './tape.ts'
 
 type WithoutPlace<T> = T extends unknown ? Omit<T, 'place'> : never
 type NewCommand = WithoutPlace<TapeCommand>
@@ -67,6 +68,7 @@ const COMMANDS: Readonly<Record<string, ReadNewCommand>> = {
   Hide: () => ({ kind: 'hide' }),
   Show: () => ({ kind: 'show' }),
   Copy: line => ({ kind: 'copy', text: readTexts(line, 'Copy') }),
+  Caption: line => ({ kind: 'caption', text: readTexts(line, 'Caption') }),
   Paste: () => ({ kind: 'paste' }),
   Screenshot: (line, state) => {
     const output = readOutput(line, 'Screenshot', state, SCREENSHOT_KINDS)
@@ -83,14 +85,14 @@ const DIRECTIVES: Readonly<Record<string, (line: LineReader, state: ParserState,
   },
   Source: (line, { includeTape }, place) =>
     includeTape(line.readTextOrWord('Source needs a tape, as in Source opening.tape'), place),
-  Require: (line, { addNotice }, place) => {
+  Require: (line, { ignoreSetting }, place) => {
     const program = line.readTextOrWord('Require needs the name of a program')
-    if (program !== 'swarmtop') addNotice(place.column, `Ignored ${program}: a demo uses no other program`)
+    if (program !== 'swarmtop') ignoreSetting(place.column, `Require ${program}`)
   },
-  Env: (line, { addNotice }, place) => {
+  Env: (line, { ignoreSetting }, place) => {
     const name = line.readTextOrWord('Env needs a name and a value, as in Env NAME "value"')
     line.readTextOrWord(`Env needs a value for ${name}, as in Env ${name} "value"`)
-    addNotice(place.column, `Ignored ${name}: a demo doesn't use environment variables`)
+    ignoreSetting(place.column, `Env ${name}`)
   },
 }
 
@@ -147,8 +149,7 @@ function readWait(line: LineReader, state: ParserState, column: number): NewComm
   return { kind: 'wait', where, pattern, limitMs }
 }
 
-const OUTPUT_KINDS: readonly OutputKind[] = ['cast', 'svg', 'txt']
-const SCREENSHOT_KINDS: readonly OutputKind[] = ['svg', 'txt']
+const SCREENSHOT_KINDS: readonly OutputKind[] = ['png', 'gif', 'svg', 'txt']
 
 /** Returns null and adds a notice for a format that only VHS can write. */
 function readOutput(
@@ -159,11 +160,11 @@ function readOutput(
 ): TapeOutput | null {
   const column = line.column()
   const file = line.readTextOrWord(`${command} needs a file, as in ${command} demo.${kinds[0]}`)
-  const kind = outputKindOf(file)
+  const kind = findOutputKind(file)
   if (kind !== null && kinds.includes(kind)) return { place: placeAt(column), file, kind }
   if (!VHS_FORMATS.test(file))
-    throw new TapeError(column, `${command} can't write ${file}: use ${kinds.map(known => `.${known}`).join(', ')}`)
-  const supported = file.replace(VHS_FORMATS, /\.(?:ascii|test)$/i.test(file) ? '.txt' : '.svg')
+    throw new TapeError(column, `${command} can't write ${file}: use ${formatOutputKinds(kinds)}`)
+  const supported = file.replace(VHS_FORMATS, /\.(?:ascii|test)$/i.test(file) ? '.txt' : `.${kinds[0]}`)
   addNotice(
     column,
     `Skipped ${file}, which can't be written: use ${command} ${/\s/.test(supported) ? `"${supported}"` : supported}`,
@@ -172,9 +173,4 @@ function readOutput(
 }
 
 /** The trailing slash is for a folder of frames, such as `frames/`. */
-const VHS_FORMATS = /(?:\.(?:gif|mp4|webm|png|ascii|test)|\/)$/i
-
-/** Returns the kind for the file's extension. Null if it is not supported. */
-export function outputKindOf(file: string): OutputKind | null {
-  return OUTPUT_KINDS.find(kind => file.toLowerCase().endsWith(`.${kind}`) && file.length > kind.length + 1) ?? null
-}
+const VHS_FORMATS = /(?:\.(?:mp4|webm|ascii|test)|\/)$/i

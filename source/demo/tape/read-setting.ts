@@ -1,3 +1,4 @@
+import { parseBoolean } from '../../basics/amounts.ts'
 import { THEME_NAMES } from '../../dashboard/state/state.ts'
 import { MAX_SPEED, MIN_SPEED } from '../../swarm/api/simulation.ts'
 import {
@@ -9,6 +10,7 @@ import {
   TapeError,
 } from './line-reader.ts'
 import type { TapePlace, TapeSettings } from './tape.ts'
+import { MAX_TAPE_SIZE } from './tape-size.ts'
 
 /**
  * The part of the parser's state that settings change. `settings` applies to the whole demo, the others to the commands
@@ -22,8 +24,10 @@ export type SettingsState = {
   /** Whether a command was read. After that, settings of the whole demo cannot change. */
   hasCommands: boolean
   readonly placeAt: (column: number) => TapePlace
-  /** Reports that a command or a setting is ignored, and why. */
+  /** Reports that a command is skipped, and why. */
   readonly addNotice: (column: number, text: string) => void
+  /** Adds a setting to the one notice about all that are ignored. `hint`: what the user can do about it. */
+  readonly ignoreSetting: (column: number, name: string, hint?: string) => void
 }
 
 /** Reads the name and the value after `Set`. */
@@ -33,22 +37,33 @@ export function readSetting(line: LineReader, state: SettingsState): void {
   if (name === '') throw new TapeError(column, `Set needs a setting, but found ${line.describeNext()}`)
   const applySetting = findEntry(COMMAND_SETTINGS, name)
   const readChange = findEntry(DEMO_SETTINGS, name)
-  const ignoredReason = findEntry(IGNORED, name)
+  const ignored = findWord(name, IGNORED)
   if (applySetting !== undefined) applySetting(line, state)
-  else if (ignoredReason !== undefined) ignoreSetting(line, state, column, `Ignored ${name}: ${ignoredReason}`)
-  else if (readChange === undefined)
+  else if (ignored !== undefined) {
+    readAnyValue(line)
+    state.ignoreSetting(column, ignored)
+  } else if (readChange === undefined)
     throw new TapeError(column, `Unknown setting "${name}": ${formatWordSuggestion(name, SETTING_NAMES)}`)
   else if (!state.hasCommands) state.settings = { ...state.settings, ...readChange(line, state) }
   else if (findWord(name, IGNORED_AFTER_START) === undefined)
     throw new TapeError(column, `${name} applies to the whole demo: set it before the first key`)
   else {
     readChange(line, state)
-    state.addNotice(column, `Ignored ${name}, which applies to the whole demo: set it before the first key`)
+    state.ignoreSetting(column, name, 'set it before the first key')
   }
 }
 
 /** VHS ignores these settings after the first key. The other settings of the whole demo are an error there. */
-const IGNORED_AFTER_START = ['Theme', 'PlaybackSpeed', 'LoopOffset', 'WindowBar']
+const IGNORED_AFTER_START = [
+  'Theme',
+  'PlaybackSpeed',
+  'LoopOffset',
+  'WindowBar',
+  'Width',
+  'Height',
+  'FontSize',
+  'Padding',
+]
 
 type SettingsChange = Partial<TapeSettings>
 
@@ -68,8 +83,19 @@ const DEMO_SETTINGS: Readonly<Record<string, (line: LineReader, state: SettingsS
   },
   Seed: line => ({ seed: readNumber(line, 'Seed', { min: 0, max: 2 ** 32 - 1, isWhole: true }) }),
   Speed: line => ({ speed: readNumber(line, 'Speed', { min: MIN_SPEED, max: MAX_SPEED }) }),
-  Columns: line => ({ columns: readNumber(line, 'Columns', { min: 20, max: 400, isWhole: true }) }),
-  Rows: line => ({ rows: readNumber(line, 'Rows', { min: 5, max: 150, isWhole: true }) }),
+  Columns: line => ({ columns: readNumber(line, 'Columns', { min: 20, max: MAX_TAPE_SIZE.columns, isWhole: true }) }),
+  Rows: line => ({ rows: readNumber(line, 'Rows', { min: 5, max: MAX_TAPE_SIZE.rows, isWhole: true }) }),
+  Width: (line, state) => ({ width: readPixels(line, state, 'Width', { min: 1, max: 8000 }) }),
+  Height: (line, state) => ({ height: readPixels(line, state, 'Height', { min: 1, max: 8000 }) }),
+  FontSize: (line, state) => ({ fontSize: readPixels(line, state, 'FontSize', { min: 1, max: 1000 }) }),
+  Padding: (line, state) => ({ padding: readPixels(line, state, 'Padding', { min: 0, max: 1000 }) }),
+  ShowKeys: line => {
+    const column = line.column()
+    const expected = 'ShowKeys needs true or false, as in Set ShowKeys true'
+    const showsKeys = parseBoolean(line.readTextOrWord(expected))
+    if (showsKeys === null) throw new TapeError(column, expected)
+    return { showsKeys }
+  },
   StartTime: line => ({ startAt: readStartTime(line) }),
   Theme: readTheme,
   PlaybackSpeed: line => ({ playbackSpeed: readNumber(line, 'PlaybackSpeed', { min: 0.01, max: 100 }) }),
@@ -123,30 +149,32 @@ export function readTimeLimitMs(line: LineReader, missing: string): number {
   return ms
 }
 
-/** Settings for the pixels and the shell of VHS, each with the reason why it is ignored. */
-const IGNORED: Readonly<Record<string, string>> = {
-  Shell: 'there is no shell, typed text goes to the dashboard',
-  Width: 'set the size in characters, with Set Columns',
-  Height: 'set the size in characters, with Set Rows',
-  FontFamily: "pictures use the viewer's font",
-  FontSize: 'pictures scale to any size',
-  LetterSpacing: 'the spacing is fixed',
-  LineHeight: 'the spacing is fixed',
-  Framerate: 'a frame is drawn whenever something changes',
-  Padding: 'the window of pictures is fixed',
-  Margin: 'the window of pictures is fixed',
-  MarginFill: 'the window of pictures is fixed',
-  BorderRadius: 'the window of pictures is fixed',
-  WindowBarSize: 'the window of pictures is fixed',
-  CursorBlink: 'the dashboard hides the cursor',
-}
+/** Settings of VHS for its shell, its font, its window and its video. */
+const IGNORED = [
+  'Shell',
+  'FontFamily',
+  'LetterSpacing',
+  'LineHeight',
+  'Framerate',
+  'Margin',
+  'MarginFill',
+  'BorderRadius',
+  'WindowBarSize',
+  'CursorBlink',
+]
 
-const SETTING_NAMES = [...Object.keys(DEMO_SETTINGS), ...Object.keys(COMMAND_SETTINGS), ...Object.keys(IGNORED)]
+const SETTING_NAMES = [...Object.keys(DEMO_SETTINGS), ...Object.keys(COMMAND_SETTINGS), ...IGNORED]
 
-function ignoreSetting(line: LineReader, state: SettingsState, column: number, text: string): void {
-  // A colour without quotes, such as `#674EFF`, is a comment.
-  if (!line.isAtEnd()) line.readTextOrWord('')
-  state.addNotice(column, text)
+/** Returns `''` for a colour without quotes, such as `#674EFF`, which is a comment. */
+const readAnyValue = (line: LineReader): string => (line.isAtEnd() ? '' : line.readTextOrWord(''))
+
+/** Another value is ignored instead of refused, because the formats without pixels do not need it. */
+function readPixels(line: LineReader, state: SettingsState, name: string, { min, max }: Range): number | null {
+  const column = line.column()
+  const pixels = Math.round(Number(/^(\d+(?:\.\d*)?)(?:px)?$/i.exec(readAnyValue(line))?.[1]))
+  if (pixels >= min && pixels <= max) return pixels
+  state.ignoreSetting(column, name, `use ${min} to ${max} pixels`)
+  return null
 }
 
 type Range = { readonly min: number; readonly max: number; readonly isWhole?: boolean }
@@ -175,8 +203,8 @@ function readStartTime(line: LineReader): number {
 
 const UTC_TIME = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(:\d{2})?Z$/
 
-/** Themes of VHS are ignored with a notice. They are names from its own list, or colours as JSON. */
-function readTheme(line: LineReader, { addNotice }: SettingsState): SettingsChange {
+/** Themes of VHS are ignored. They are names from its own list, or colours as JSON. */
+function readTheme(line: LineReader, { ignoreSetting }: SettingsState): SettingsChange {
   const column = line.column()
   const missing = `Theme needs a name: use one of ${THEME_NAMES.join(', ')}`
   const json = line.readBraces()
@@ -186,6 +214,6 @@ function readTheme(line: LineReader, { addNotice }: SettingsState): SettingsChan
   if (json === '' && name === '') throw new TapeError(column, missing)
   if (json !== '' && !json.endsWith('}'))
     throw new TapeError(column, 'The theme that starts here has no end: close it with }')
-  addNotice(column, `Ignored an unknown theme: ${formatWordSuggestion(name, THEME_NAMES)}`)
+  ignoreSetting(column, 'Theme', formatWordSuggestion(name, THEME_NAMES))
   return {}
 }

@@ -1,4 +1,6 @@
 import type { ThemeName } from '../../dashboard/state/state.ts'
+import type { OutputKind } from '../output-files.ts'
+import { DEFAULT_PIXEL_SETTINGS, type PixelSettings } from '../pixels/picture-layout.ts'
 
 /**
  * A parsed tape: the script of a demo. The commands are those of VHS tapes, but there is no shell. The dashboard
@@ -15,12 +17,10 @@ export type Tape = {
 
 export type TapeOutput = { readonly place: TapePlace; readonly file: string; readonly kind: OutputKind }
 
-export type OutputKind = 'cast' | 'svg' | 'txt'
-
 /** Lines and columns are counted from 1. `file`: can be a tape that the main tape includes with `Source`. */
 export type TapePlace = { readonly file: string; readonly line: number; readonly column: number }
 
-export type TapeSettings = {
+export type TapeSettings = PixelSettings & {
   /** The name of a built-in scenario, or a file. */
   readonly scenario: string
   /** The place in the tape that chooses the scenario. Null for the default scenario. */
@@ -33,17 +33,18 @@ export type TapeSettings = {
   readonly speed: number
   /** The time on the dashboard's clock when the demo begins, milliseconds since 1970. */
   readonly startAt: number
-  readonly columns: number
-  readonly rows: number
+  /** Null: not set. `findTerminalSize` then chooses it. */
+  readonly columns: number | null
+  readonly rows: number | null
   readonly theme: ThemeName
   /** Seconds of the demo per second of the cast. */
   readonly playbackSpeed: number
   /**
-   * The moment that an SVG picture shows where animations are off, from 0 (the start of the demo) to 1 (the end). Null:
-   * the end.
+   * The moment that a picture shows where animations are off, from 0 (the start of the demo) to 1 (the end). Null: the
+   * end, and for a GIF the start.
    */
   readonly stillFraction: number | null
-  readonly hasTitleBar: boolean
+  readonly showsKeys: boolean
 }
 
 /** `press`: keys with the names from the key table. `delayMs`: the time after each key. */
@@ -52,7 +53,7 @@ export type TapeCommand = { readonly place: TapePlace } & (
   | { readonly kind: 'sleep'; readonly ms: number }
   | { readonly kind: 'wait'; readonly where: 'screen' | 'line'; readonly pattern: RegExp; readonly limitMs: number }
   | { readonly kind: 'hide' | 'show' | 'paste' }
-  | { readonly kind: 'copy'; readonly text: string }
+  | { readonly kind: 'copy' | 'caption'; readonly text: string }
   | { readonly kind: 'screenshot'; readonly output: TapeOutput }
 )
 
@@ -65,12 +66,13 @@ export const DEFAULT_TAPE_SETTINGS: TapeSettings = {
   seed: 1,
   speed: 1,
   startAt: Date.UTC(2026, 0, 5, 12),
-  columns: 120,
-  rows: 36,
+  columns: null,
+  rows: null,
   theme: 'safe',
   playbackSpeed: 1,
   stillFraction: null,
-  hasTitleBar: true,
+  showsKeys: false,
+  ...DEFAULT_PIXEL_SETTINGS,
 }
 
 /** An error or a notice about a place in a tape. An error also says how to correct it. */

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Box, drawCharacter } from '../../../source/demo/svg/draw-character.ts'
+import type { Box } from '../../../source/demo/picture/character-boxes.ts'
+import { drawCharacter } from '../../../source/demo/svg/draw-character.ts'
 import { CELL_WIDTH, ROW_BOTTOM, ROW_TOP } from '../../../source/demo/svg/svg-markup.ts'
 
 test('lines reach exactly the edges where they continue in the next cell', () => {

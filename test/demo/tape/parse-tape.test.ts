@@ -74,6 +74,8 @@ describe('the commands of a tape', () => {
     ['Hide', { kind: 'hide' }],
     ['Show', { kind: 'show' }],
     ['Copy "node1"', { kind: 'copy', text: 'node1' }],
+    ['Caption "A drain"', { kind: 'caption', text: 'A drain' }],
+    ['Caption ""', { kind: 'caption', text: '' }],
     ['Paste', { kind: 'paste' }],
     [
       'Sleep 1 Enter Sleep 2',
@@ -126,6 +128,11 @@ describe('the settings of a tape', () => {
         'Set PlaybackSpeed 2',
         'Set LoopOffset 50%',
         'Set WindowBar None',
+        'Set ShowKeys true',
+        'Set Width 1200',
+        'Set Height "600"',
+        'Set FontSize 14.2',
+        'Set Padding 0px',
       ].join('\n'),
     ).tape
     assert.deepEqual(settings, {
@@ -142,6 +149,11 @@ describe('the settings of a tape', () => {
       playbackSpeed: 2,
       stillFraction: 0.5,
       hasTitleBar: false,
+      showsKeys: true,
+      width: 1200,
+      height: 600,
+      fontSize: 14,
+      padding: 0,
     } satisfies TapeSettings)
   })
 
@@ -168,13 +180,13 @@ describe('the settings of a tape', () => {
   })
 
   test('can be followed by a comment or a command', () => {
-    const { tape, notices } = tapeOf('Set Theme light # for the readme\nSet FontSize 22 Type "a" # and no more')
+    const { tape, notices } = tapeOf('Set Theme light # for the readme\nSet Framerate 22 Type "a" # and no more')
     assert.equal(tape.settings.theme, 'light')
     assert.deepEqual(tape.commands.map(simplify), [{ kind: 'press', keys: ['a'], delayMs: 50 }])
     assert.equal(notices.length, 1)
   })
 
-  test('of VHS that have no effect are ignored with a notice', () => {
+  test('of VHS that have no effect share one notice', () => {
     const { notices } = tapeOf(
       [
         'Set FontSize 22',
@@ -188,35 +200,33 @@ describe('the settings of a tape', () => {
       ].join('\n'),
     )
     assert.deepEqual(notices.map(formatTapeMessage), [
-      'demo.tape:1:5: Ignored FontSize: pictures scale to any size',
-      "demo.tape:2:5: Ignored FontFamily: pictures use the viewer's font",
-      'demo.tape:3:5: Ignored Width: set the size in characters, with Set Columns',
-      'demo.tape:4:11: Ignored an unknown theme: use one of safe, dark, light, high-contrast',
-      'demo.tape:5:5: Ignored Shell: there is no shell, typed text goes to the dashboard',
-      'demo.tape:6:1: Ignored git: a demo uses no other program',
-      "demo.tape:8:1: Ignored HOME: a demo doesn't use environment variables",
+      'demo.tape:2:5: Ignored settings that have no effect: FontFamily, Theme (use one of safe, dark, light, high-contrast), Shell, Require git, Env HOME',
     ])
   })
 })
 
 describe('commands that only VHS supports', () => {
   const SKIPPED: readonly (readonly [string, string])[] = [
-    ['Output demo.gif', "1:8: Skipped demo.gif, which can't be written: use Output demo.svg"],
-    ['Output "my demo.MP4"', '1:8: Skipped my demo.MP4, which can\'t be written: use Output "my demo.svg"'],
-    ['Output frames/', "1:8: Skipped frames/, which can't be written: use Output frames.svg"],
+    ['Screenshot "my demo.MP4"', '1:12: Skipped my demo.MP4, which can\'t be written: use Screenshot "my demo.png"'],
+    ['Output frames/', "1:8: Skipped frames/, which can't be written: use Output frames.gif"],
     ['Output golden.ascii', "1:8: Skipped golden.ascii, which can't be written: use Output golden.txt"],
-    ['Screenshot demo.png', "1:12: Skipped demo.png, which can't be written: use Screenshot demo.svg"],
     ['Wait', '1:1: Skipped Wait, which waits for a shell: write what to wait for, as in Wait+Screen /live/'],
     ['Insert@1 3', '1:1: Skipped Insert: the dashboard does not use it'],
     ['ScrollUp 10', '1:1: Skipped ScrollUp: use Up or PageUp'],
     ['ScrollDown@100ms 12', '1:1: Skipped ScrollDown: use Down or PageDown'],
     ['Ctrl+Up', '1:1: Skipped a key with Ctrl: the dashboard does not use it'],
-    ['Set MarginFill #674EFF', '1:5: Ignored MarginFill: the window of pictures is fixed'],
-    ['Set Theme "Catppuccin Frappe"', '1:11: Ignored an unknown theme: use one of safe, dark, light, high-contrast'],
-    ['Set Theme lihgt', '1:11: Ignored an unknown theme: did you mean light?'],
+    ['Set MarginFill #674EFF', '1:5: Ignored settings that have no effect: MarginFill'],
+    ['Set Width wide', '1:11: Ignored settings that have no effect: Width (use 1 to 8000 pixels)'],
+    ['Set Height 8001', '1:12: Ignored settings that have no effect: Height (use 1 to 8000 pixels)'],
+    ['Set Padding 2em', '1:13: Ignored settings that have no effect: Padding (use 0 to 1000 pixels)'],
+    [
+      'Set Theme "Catppuccin Frappe"',
+      '1:11: Ignored settings that have no effect: Theme (use one of safe, dark, light, high-contrast)',
+    ],
+    ['Set Theme lihgt', '1:11: Ignored settings that have no effect: Theme (did you mean light?)'],
     [
       'Set Theme {\n  "name": "Whimsy",\n  "black": "#535178"\n}',
-      '1:11: Ignored an unknown theme: use one of safe, dark, light, high-contrast',
+      '1:11: Ignored settings that have no effect: Theme (use one of safe, dark, light, high-contrast)',
     ],
   ]
   for (const [text, notice] of SKIPPED) {
@@ -232,7 +242,7 @@ describe('commands that only VHS supports', () => {
     const { tape, notices } = tapeOf('Enter\nSet Theme light')
     assert.equal(tape.settings.theme, 'safe')
     assert.deepEqual(notices.map(formatTapeMessage), [
-      'demo.tape:2:5: Ignored Theme, which applies to the whole demo: set it before the first key',
+      'demo.tape:2:5: Ignored settings that have no effect: Theme (set it before the first key)',
     ])
   })
 })
@@ -243,7 +253,7 @@ describe('the errors of a tape', () => {
     ['  "a"', '1:3: Expected a command, but found "\\"a\\""'],
     [
       'constructor',
-      '1:1: Unknown command "constructor": use one of Type, Sleep, Wait, Hide, Show, Copy, Paste, Screenshot, Set, Output, Source, Require, Env, Enter, Tab, Space, Backspace, Delete, Escape, Up, Down, Left, Right, PageUp, PageDown, Home, End, Ctrl, Alt, Shift',
+      '1:1: Unknown command "constructor": use one of Type, Sleep, Wait, Hide, Show, Copy, Caption, Paste, Screenshot, Set, Output, Source, Require, Env, Enter, Tab, Space, Backspace, Delete, Escape, Up, Down, Left, Right, PageUp, PageDown, Home, End, Ctrl, Alt, Shift',
     ],
     ['Type', '1:5: Type needs a text in quotes, as in Type "web", but found nothing'],
     ['Type "a', '1:6: The text that starts here has no end: close it with "'],
@@ -270,6 +280,7 @@ describe('the errors of a tape', () => {
       '1:15: StartTime needs a time in UTC, as in Set StartTime 2026-01-05T12:00:00Z, not "2026-02-31T12:00Z"',
     ],
     ['Set StartTime noon', '1:15: StartTime needs a time in UTC, as in Set StartTime 2026-01-05T12:00:00Z, not "noon"'],
+    ['Set ShowKeys maybe', '1:14: ShowKeys needs true or false, as in Set ShowKeys true'],
     ['Set Recording', '1:14: Recording needs a file, as in Set Recording incident.jsonl'],
     [
       'Set Recording a.jsonl\nSet Scenario quiet-day',
@@ -280,7 +291,7 @@ describe('the errors of a tape', () => {
       '2:15: A demo shows a scenario or a recording, not both: remove one of them',
     ],
     ['Enter\nSet Seed 2', '2:5: Seed applies to the whole demo: set it before the first key'],
-    ['Output demo.svgz', "1:8: Output can't write demo.svgz: use .cast, .svg, .txt"],
+    ['Output demo.svgz', "1:8: Output can't write demo.svgz: use .gif, .png, .svg, .cast or .txt"],
     ['Set Theme { "name":\nEnter', '1:11: The theme that starts here has no end: close it with }'],
     ['Source missing.tape', '1:1: missing.tape cannot be read'],
   ]
@@ -293,7 +304,7 @@ describe('the errors of a tape', () => {
       'demo.tape:1:1: Unknown command "Slep": did you mean Sleep?',
       'broken.tape:2:1: Unknown command "Tpye": did you mean Type?',
       "deep.tape:1:1: A tape that is included with Source can't include another one",
-      'demo.tape:4:7: Unknown command "x": use one of Type, Sleep, Wait, Hide, Show, Copy, Paste, Screenshot, Set, Output, Source, Require, Env, Enter, Tab, Space, Backspace, Delete, Escape, Up, Down, Left, Right, PageUp, PageDown, Home, End, Ctrl, Alt, Shift',
+      'demo.tape:4:7: Unknown command "x": use one of Type, Sleep, Wait, Hide, Show, Copy, Caption, Paste, Screenshot, Set, Output, Source, Require, Env, Enter, Tab, Space, Backspace, Delete, Escape, Up, Down, Left, Right, PageUp, PageDown, Home, End, Ctrl, Alt, Shift',
     ])
   })
 

@@ -11,6 +11,10 @@ export function cutEnd(text: string, width: number, sign: string): string {
   return width <= 0 ? '' : takeCells(text, width - 1) + sign
 }
 
+/** A visible text in at most `width` cells: whole if it fits, otherwise its start and `…`. */
+export const cutToWidth = (text: string, width: number): string =>
+  textWidth(text) <= width ? text : cutEnd(text, width, '…')
+
 /**
  * The end of a visible text with a cut sign, in at most `width` cells. For texts whose end matters most, such as images
  * with tags.

@@ -1,0 +1,133 @@
+import { listNames } from '../basics/name-lists.ts'
+import { formatShellCommand } from '../basics/shell-command.ts'
+import { CastSpool } from '../demo/cast/cast-spool.ts'
+import { findOutputKind, formatOutput, formatOutputKinds, isVideo, OUTPUT_KINDS } from '../demo/output-files.ts'
+import { isOwnGif } from '../demo/pixels/gif-format.ts'
+import { RenderFailed } from '../demo/render-failed.ts'
+import { detectEncoding } from '../files/decode-text.ts'
+import { explainFileError } from '../files/file-error.ts'
+import { type FileStream, openFile } from '../files/open-file.ts'
+import { isNameTaken } from '../files/write-file.ts'
+import type { RenderOptions } from './parsed-command.ts'
+import { renderCast } from './render-cast.ts'
+import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
+import { renderTape } from './render-tape.ts'
+
+/** `saveFile` resolves with null, or with a clause that says why the file can't be written. */
+type RenderTarget = {
+  readonly saveFile: (output: OutputName, content: AsyncIterable<string | Uint8Array>) => Promise<string | null>
+  readonly showNotice: (text: string) => void
+}
+
+/** Renders a tape or a cast. Resolves with null if all files are saved. The same input results in the same bytes. */
+export async function renderFiles(options: RenderOptions, target: RenderTarget): Promise<RenderError | null> {
+  const outputs: OutputName[] = []
+  for (const file of options.outputs) {
+    const kind = findOutputKind(file)
+    if (kind === null)
+      return refuseFlags(
+        `--output must end in ${formatOutputKinds(OUTPUT_KINDS)}, as in --output demo.gif, not "${file}"`,
+      )
+    outputs.push({ file, kind, isFromTape: false })
+  }
+  const spools: CastSpool[] = []
+  const createSpool = () => {
+    const spool = new CastSpool()
+    spools.push(spool)
+    return spool
+  }
+  try {
+    const plan = await planFiles(options, { outputs, createSpool })
+    if (!plan.ok) return plan
+    plan.notices.forEach(target.showNotice)
+    await saveFiles(plan.files, target)
+    return null
+  } catch (error) {
+    if (error instanceof RenderFailed) return { ok: false, errorKind: 'input', text: error.message }
+    throw error
+  } finally {
+    await Promise.all(spools.map(spool => spool.close()))
+  }
+}
+
+const refuseFlags = (text: string): RenderError => ({ ok: false, errorKind: 'usage', text })
+
+async function planFiles(options: RenderOptions, input: Omit<RenderInput, 'bytes'>): Promise<RenderPlan> {
+  const { file, fromMs, toMs, speed, maxPauseMs } = options
+  const { start, bytes, close } = await openInput(file)
+  try {
+    // A pipe has no name that tells its kind, and no tape begins like JSON.
+    if (/\.cast$/i.test(file) || start.startsWith('{')) return await renderCast(options, { ...input, bytes })
+    if ((fromMs ?? toMs ?? speed ?? maxPauseMs) === null) return await renderTape(options, { ...input, bytes })
+    return refuseFlags(
+      '--from, --to, --speed and --max-pause only work with a cast: a tape has Hide, Show and Set PlaybackSpeed',
+    )
+  } finally {
+    close()
+  }
+}
+
+/** Opens a file or a pipe, and reads the start of its text. `bytes` has all of it, and throws `RenderFailed`. */
+async function openInput(file: string) {
+  let stream: FileStream | undefined
+  async function* readChunks(): AsyncGenerator<Buffer> {
+    try {
+      stream = await openFile(file)
+      yield* stream
+    } catch (error) {
+      throw new RenderFailed(`Can't read ${file}: ${explainFileError(error)}`)
+    }
+  }
+  const chunks = readChunks()
+  const first: Buffer = (await chunks.next()).value ?? Buffer.alloc(0)
+  async function* readAll(): AsyncGenerator<Buffer> {
+    yield first
+    yield* chunks
+  }
+  const start = new TextDecoder(detectEncoding(first)).decode(first).trimStart()
+  return { start, bytes: readAll(), close: () => stream?.destroy() }
+}
+
+async function saveFiles(files: readonly PlannedFile[], { saveFile, showNotice }: RenderTarget): Promise<void> {
+  const missing = new Set<string>()
+  const onMissingCharacter = (character: string) => void (missing.size < MAX_MISSING && missing.add(character))
+  const save = async (output: PlannedFile): Promise<PlannedFile> => {
+    const reason = await saveFile(output, formatOutput(output.kind, output.demo, onMissingCharacter))
+    if (reason !== null) throw new RenderFailed(`Can't write ${output.file}: ${reason}`)
+    return output
+  }
+  const videos = files.filter(({ kind }) => isVideo(kind))
+  for (const output of files.filter(({ kind }) => !isVideo(kind))) await save(output)
+  let gif = files.find(({ kind, demo }) => kind === 'gif' && demo === videos[0]?.demo)
+  for (const video of videos) {
+    gif ??= await save({ ...video, file: await nameGifFor(video.file) })
+    showNotice(`Skipped ${video.file}, which needs ffmpeg: ${formatConversion(gif.file, video.file)}`)
+  }
+  if (missing.size > 0) {
+    const characters = listNames([...missing], MAX_LISTED_MISSING)
+    showNotice(`Drew a box for characters that the font lacks: ${characters}. An SVG uses the viewer's fonts`)
+  }
+}
+
+const MAX_LISTED_MISSING = 8
+/** More than any script has. A damaged cast can have endless combinations of marks. */
+const MAX_MISSING = 100_000
+
+/** The user has not named this GIF, so it replaces only a GIF that swarmtop wrote. */
+async function nameGifFor(video: string): Promise<string> {
+  const gif = video.replace(/\.\w+$/, '.gif')
+  return !(await isNameTaken(gif)) || isOwnGif(await readFileStart(gif)) ? gif : `${video}.gif`
+}
+
+/** Returns no bytes if the file can't be read. */
+async function readFileStart(file: string): Promise<Buffer> {
+  const stream = await openFile(file).catch(() => null)
+  try {
+    for await (const chunk of stream ?? []) return chunk
+  } catch {}
+  return Buffer.alloc(0)
+}
+
+/** Players need this pixel format, and it needs an even width and height. */
+const formatConversion = (gif: string, video: string): string =>
+  formatShellCommand(['ffmpeg', '-i', gif, '-vf', 'fps=30,pad=ceil(iw/2)*2:ceil(ih/2)*2', '-pix_fmt', 'yuv420p', video])

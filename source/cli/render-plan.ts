@@ -1,0 +1,26 @@
+import type { CastSpool } from '../demo/cast/cast-spool.ts'
+import type { Demo, OutputKind } from '../demo/output-files.ts'
+
+/** `bytes`: of the tape or the cast. `outputs`: those of the command line. Spools are closed after the last file. */
+export type RenderInput = {
+  readonly bytes: AsyncIterable<Buffer>
+  readonly outputs: readonly OutputName[]
+  readonly createSpool: () => CastSpool
+}
+
+/** The result of playing a tape or reading a cast. No file is written yet. */
+export type RenderPlan =
+  /** `notices`: a sentence for each part of the input that has no effect. */
+  { readonly ok: true; readonly files: readonly PlannedFile[]; readonly notices: readonly string[] } | RenderError
+
+/** `usage`: invalid options. `input`: an error in a file. `failed`: a command of the tape failed. */
+export type RenderError = {
+  readonly ok: false
+  readonly errorKind: 'usage' | 'input' | 'failed'
+  readonly text: string
+}
+
+export type PlannedFile = OutputName & { readonly demo: Demo }
+
+/** `isFromTape`: the tape names the file. Its folder is then created, as in VHS. */
+export type OutputName = { readonly file: string; readonly kind: OutputKind; readonly isFromTape: boolean }

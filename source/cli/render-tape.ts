@@ -1,0 +1,166 @@
+import { dirname, isAbsolute, join } from 'node:path'
+import { isScenarioFile, loadScenario } from '../dashboard/runtime/load-scenario.ts'
+import type { TerminalSize } from '../dashboard/state/terminal-size.ts'
+import type { CastSpool } from '../demo/cast/cast-spool.ts'
+import type { TypedCommand } from '../demo/cast-builder.ts'
+import { type Demo, hasPixels, type OutputKind } from '../demo/output-files.ts'
+import { type PlayedTape, playTape } from '../demo/play-tape.ts'
+import { startProgramOnSimulator } from '../demo/program-on-simulator.ts'
+import { type ParsedTape, parseTape, type ReadTape } from '../demo/tape/parse-tape.ts'
+import { formatTapeMessage, type Tape, type TapePlace } from '../demo/tape/tape.ts'
+import { findPixelSize, findTerminalSize } from '../demo/tape/tape-size.ts'
+import type { VirtualTimeProgram } from '../demo/virtual-time-program.ts'
+import { readTextFile } from '../files/read-text-file.ts'
+import { isNameTaken } from '../files/write-file.ts'
+import type { RenderOptions } from './parsed-command.ts'
+import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
+import { readTapeStart } from './typed-command.ts'
+
+/** Runs a tape. The outputs of the command line replace its `Output` commands, but not its screenshots. */
+export async function renderTape(
+  options: RenderOptions,
+  { bytes, outputs, createSpool }: RenderInput,
+): Promise<RenderPlan> {
+  const { file } = options
+  const read = await readTape(file, bytes)
+  if (!read.ok) return refuse(read.text)
+  const parsed = await parseWithIncludedTapes(read.text, file)
+  if (!parsed.ok) return refuse(parsed.text)
+  const start = readTapeStart(parsed.tape)
+  if (!start.ok) return refuse(formatTapeMessage(start.error))
+  const tape = applyFlags(start.tape, options)
+  const names = outputs.length > 0 ? outputs : tape.outputs.map(output => ({ ...output, isFromTape: true }))
+  const kinds = [
+    ...names,
+    ...tape.commands.flatMap(command => (command.kind === 'screenshot' ? [command.output] : [])),
+  ].map(({ kind }) => kind)
+  const notices = [...parsed.notices, ...start.notices].map(formatTapeMessage)
+  if (kinds.length === 0)
+    return refuse(
+      [...notices, `${file} has no output file: add a line such as Output demo.gif, or use --output demo.gif`].join(
+        '\n',
+      ),
+    )
+
+  // `Width` and `Height` change the terminal only for GIF and PNG. The tape runs once for each size.
+  const pixels = findPixelSize(tape)
+  const sizeFor = (kind: OutputKind) => (hasPixels(kind) ? pixels.size : findTerminalSize(tape))
+  const runs = new Map<string, TapeRun>()
+  for (const size of kinds.map(sizeFor)) {
+    const run = runs.get(formatSize(size)) ?? (await runTape(tape, start.typedCommand, size, createSpool()))
+    if (!run.ok) return run
+    runs.set(formatSize(size), run)
+  }
+  const files = [...runs].flatMap(([size, run]) =>
+    listFiles(run, names, { settings: pixels.settings, stillFraction: tape.settings.stillFraction }).filter(
+      ({ kind }) => formatSize(sizeFor(kind)) === size,
+    ),
+  )
+  notices.push(...[...runs.values()].flatMap(run => run.notices))
+  if (pixels.notice !== null && kinds.some(hasPixels)) notices.push(`${file}: ${pixels.notice}`)
+  return { ok: true, files, notices: [...new Set(notices)] }
+}
+
+const refuse = (text: string): RenderError => ({ ok: false, errorKind: 'input', text })
+
+const formatSize = ({ columns, rows }: TerminalSize): string => `${columns}x${rows}`
+
+const applyFlags = ({ settings, ...tape }: Tape, { showsKeys, fontSize }: RenderOptions): Tape => ({
+  ...tape,
+  settings: { ...settings, showsKeys: showsKeys || settings.showsKeys, fontSize: fontSize ?? settings.fontSize },
+})
+
+type TapeRun = Omit<PlayedTape & { ok: true }, 'notices'> & { readonly notices: readonly string[] }
+
+async function runTape(
+  tape: Tape,
+  typedCommand: TypedCommand | null,
+  size: TerminalSize,
+  spool: CastSpool,
+): Promise<TapeRun | RenderError> {
+  const started = await startProgramFor(tape, typedCommand, size)
+  if (!started.ok) return refuse(started.text)
+  const played = await playTape(tape, started.program, typedCommand, spool)
+  if (!played.ok) return { ok: false, errorKind: 'failed', text: played.text }
+  return { ...played, notices: [...started.notices, ...played.notices.map(formatTapeMessage)] }
+}
+
+function listFiles(
+  { cast, lastScreen, screenshots }: TapeRun,
+  names: readonly OutputName[],
+  look: Pick<Demo, 'settings' | 'stillFraction'>,
+): readonly PlannedFile[] {
+  const demo = { ...look, cast, readLastScreen: async () => lastScreen }
+  return [
+    ...names.map(name => ({ ...name, demo })),
+    ...screenshots.map(({ output, text, cast }) => ({
+      ...output,
+      isFromTape: true,
+      demo: { ...look, cast, readLastScreen: async () => text },
+    })),
+  ]
+}
+
+type StartedProgram =
+  | { readonly ok: true; readonly program: VirtualTimeProgram; readonly notices: readonly string[] }
+  | { readonly ok: false; readonly text: string }
+
+/** Starts the dashboard on the recording or on the scenario that the tape has chosen. */
+async function startProgramFor(
+  { file, settings }: Tape,
+  typedCommand: TypedCommand | null,
+  size: TerminalSize,
+): Promise<StartedProgram> {
+  const { scenario, scenarioPlace, recording, recordingPlace, theme } = settings
+  const { isReadOnly = false, intervalMs = null } = typedCommand?.options ?? {}
+  const options = { ...settings, ...size, isReadOnly, intervalMs, preferences: { theme } }
+  if (recording !== null) {
+    const { openReplay } = await import('../dashboard/runtime/open-replay.ts')
+    const opened = await openReplay(await findFile(recording, file))
+    if (!opened.ok) return { ok: false, text: atPlace(recordingPlace, opened.text) }
+    const { startProgramOnRecording } = await import('../demo/program-on-recording.ts')
+    const { replay } = opened
+    const notices = replay.notices.filter(notice => !replay.printedNotices.has(notice))
+    return { ok: true, program: startProgramOnRecording({ ...options, replay }), notices }
+  }
+  const loaded = await loadScenario(isScenarioFile(scenario) ? await findFile(scenario, file) : scenario)
+  if (loaded.ok)
+    return { ok: true, program: await startProgramOnSimulator({ ...options, scenario: loaded.scenario }), notices: [] }
+  // An error in the scenario's file already contains its place in that file.
+  return { ok: false, text: loaded.isUsage ? atPlace(scenarioPlace, loaded.text) : loaded.text }
+}
+
+const atPlace = (place: TapePlace | null, text: string): string =>
+  place === null ? text : formatTapeMessage({ place, text })
+
+async function readTape(file: string, source?: AsyncIterable<Buffer>): Promise<ReturnType<ReadTape>> {
+  const read = await readTextFile(file, { maxBytes: MAX_TAPE_BYTES, source })
+  return read.ok ? read : { ok: false, text: `Can't read ${file}: ${read.reason}` }
+}
+
+/** No tape is this long. The limit is for pipes that never end. */
+const MAX_TAPE_BYTES = 1024 * 1024
+
+/**
+ * Parses the tape to find the tapes that it includes with `Source`, reads these, and parses it again with their text.
+ */
+async function parseWithIncludedTapes(text: string, file: string): Promise<ParsedTape> {
+  const included = new Map<string, ReturnType<ReadTape>>()
+  for (;;) {
+    const missing = new Set<string>()
+    const parsed = parseTape(text, file, name => {
+      const found = included.get(name)
+      if (found === undefined) missing.add(name)
+      return found ?? { ok: true, text: '' }
+    })
+    if (missing.size === 0) return parsed
+    for (const name of missing) included.set(name, await readTape(await findFile(name, file)))
+  }
+}
+
+/** A file that a tape reads is in the current folder, or else next to the tape, as in the installed package. */
+async function findFile(name: string, tapeFile: string): Promise<string> {
+  if (isAbsolute(name) || (await isNameTaken(name))) return name
+  const nextToTape = join(dirname(tapeFile), name)
+  return (await isNameTaken(nextToTape)) ? nextToTape : name
+}

@@ -1,0 +1,149 @@
+import { formatMemory } from '../../basics/amounts.ts'
+import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
+import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
+import { Utf8Converter } from '../../files/utf8-converter.ts'
+import { RenderFailed } from '../render-failed.ts'
+import { type CastEvent, isLastOutput } from './cast.ts'
+
+/** A cast whose events can be read once. `maxPauseMs`: the limit for pauses in its header; null if there is none. */
+type CastFile = TerminalSize & {
+  readonly title: string
+  readonly maxPauseMs: number | null
+  readonly events: AsyncIterable<CastEvent>
+}
+
+/**
+ * Reads the header of a file in the format asciicast v2 or v3. The events are read on demand. Both throw `RenderFailed`
+ * for a damaged or huge file. A last line that is cut off is skipped with a notice: the recorder was killed.
+ * Source: https://docs.asciinema.org/manual/asciicast/v2 and /v3
+ */
+export async function readCast(
+  file: string,
+  bytes: AsyncIterable<Buffer>,
+  addNotice: (text: string) => void,
+): Promise<CastFile> {
+  const lines = readLines(file, bytes)
+  const first = await lines.next()
+  if (first.done) throw new RenderFailed(`${file} is empty: ${HOW_TO_RECORD}`)
+  const header = parseHeader(file, first.value.text)
+  const term = isJsonObject(header.term) ? header.term : {}
+  const [columns, rows] = header.version === 3 ? [term.cols, term.rows] : [header.width, header.height]
+  const { title, idle_time_limit: maxPause } = header
+  return {
+    ...checkSize(`${file}:${first.value.number}`, columns, rows),
+    title: typeof title === 'string' ? title.slice(0, MAX_TITLE_LENGTH) : '',
+    maxPauseMs: typeof maxPause === 'number' && maxPause > 0 ? maxPause * 1000 : null,
+    events: readEvents(file, lines, { hasIntervals: header.version === 3, addNotice }),
+  }
+}
+
+const HOW_TO_RECORD = 'record a cast with swarmtop --cast demo.cast'
+const MAX_TITLE_LENGTH = 500
+
+function parseHeader(file: string, text: string): JsonObject {
+  const parsed = parseJsonOrNull(text)
+  const header = isJsonObject(parsed) ? parsed : {}
+  if (header.version === 2 || header.version === 3) return header
+  if (header.kind === 'header')
+    throw new RenderFailed(
+      `${file} is a recording of a swarm: swarmtop replay ${file} --cast demo.cast records a cast of it`,
+    )
+  if (typeof header.version === 'number')
+    throw new RenderFailed(`${file} has the format asciicast v${header.version}: convert it to v2 or v3 with asciinema`)
+  throw new RenderFailed(`${file} does not begin with the header of asciicast v2 or v3: ${HOW_TO_RECORD}`)
+}
+
+function checkSize(place: string, columns: unknown, rows: unknown): TerminalSize {
+  if (!isCount(columns) || !isCount(rows))
+    throw new RenderFailed(`${place}: The size of the terminal is missing or damaged: correct this line`)
+  if (columns <= MAX_SIZE.columns && rows <= MAX_SIZE.rows) return { columns, rows }
+  const limit = `${MAX_SIZE.columns}x${MAX_SIZE.rows}`
+  throw new RenderFailed(`${place}: A terminal of ${columns}x${rows} is too large: record one of at most ${limit}`)
+}
+
+const isCount = (value: unknown): value is number => Number.isInteger(value) && (value as number) > 0
+
+const MAX_SIZE: TerminalSize = { columns: 500, rows: 200 }
+
+/** `hasIntervals`: each time is counted from the event before, not from the start. */
+async function* readEvents(
+  file: string,
+  lines: AsyncIterable<Line>,
+  { hasIntervals, addNotice }: { readonly hasIntervals: boolean; readonly addNotice: (text: string) => void },
+): AsyncGenerator<CastEvent> {
+  let seconds = 0
+  let hasOutput = false
+  for await (const { text, number, hasLineEnd } of lines) {
+    if (text.startsWith('#')) continue
+    const place = `${file}:${number}`
+    const fields = parseJsonOrNull(text)
+    if (!isEvent(fields)) {
+      if (hasLineEnd) throw new RenderFailed(`${place}: This line is not an event like [1.5, "o", "text"]: remove it`)
+      addNotice(`${place}: Skipped the last line, which is cut off`)
+      break
+    }
+    const [time, code, data] = fields
+    // Threads of a recorder can write their events slightly out of order.
+    seconds = hasIntervals ? seconds + time : Math.max(seconds, time)
+    const event = toEvent(place, Math.round(seconds * 1000), code, data)
+    hasOutput ||= event?.kind === 'output' && event.data !== ''
+    if (event !== null) yield event
+  }
+  if (!hasOutput) throw new RenderFailed(`${file} has no output of a terminal: ${HOW_TO_RECORD}`)
+}
+
+function isEvent(fields: unknown): fields is readonly [time: number, code: string, data: unknown] {
+  if (!Array.isArray(fields) || fields.length < 3) return false
+  const [time, code, data] = fields
+  return Number.isFinite(time) && time >= 0 && typeof code === 'string' && (code !== 'o' || typeof data === 'string')
+}
+
+/** Returns null for events that no picture shows. Raw input is one of them: it can contain passwords. */
+function toEvent(place: string, at: number, code: string, data: unknown): CastEvent | null {
+  const text = typeof data === 'string' ? data : ''
+  switch (code) {
+    case 'o':
+      return { at, kind: 'output', data: isLastOutput(text) ? '' : text }
+    case 'r': {
+      const [columns, rows] = text.split('x').map(Number)
+      return { at, kind: 'resize', ...checkSize(place, columns, rows) }
+    }
+    case 'k':
+      return text.length <= MAX_KEY_LENGTH ? { at, kind: 'key', key: text } : null
+    default:
+      return null
+  }
+}
+
+const MAX_KEY_LENGTH = 20
+
+type Line = { readonly text: string; readonly number: number; readonly hasLineEnd: boolean }
+
+/** Yields the lines that are not blank, without a byte-order mark. */
+async function* readLines(file: string, bytes: AsyncIterable<Buffer>): AsyncGenerator<Line> {
+  const converter = new Utf8Converter()
+  const decoder = new TextDecoder()
+  let [rest, number, byteCount] = ['', 0, 0]
+  for await (const chunk of bytes) {
+    byteCount += chunk.length
+    if (byteCount > MAX_FILE_BYTES)
+      throw new RenderFailed(`${file} is larger than ${formatMemory(MAX_FILE_BYTES)}: choose its first part with --to`)
+    const [first = '', ...others] = decoder.decode(converter.add(chunk), { stream: true }).split('\n')
+    const texts = [rest + first, ...others]
+    rest = texts.pop() ?? ''
+    for (const text of texts) {
+      number += 1
+      if (text.trim() !== '') yield { text, number, hasLineEnd: true }
+    }
+    if (rest.length > MAX_LINE_LENGTH)
+      throw new RenderFailed(
+        `${file}:${number + 1}: This line is longer than ${formatMemory(MAX_LINE_LENGTH)}: remove it`,
+      )
+  }
+  const text = rest + decoder.decode(converter.end())
+  if (text.trim() !== '') yield { text, number: number + 1, hasLineEnd: false }
+}
+
+const MAX_FILE_BYTES = 256 * 2 ** 20
+/** A frame of the largest terminal, with two colours for each cell, has about half of this. */
+const MAX_LINE_LENGTH = 8 * 2 ** 20

@@ -1,0 +1,93 @@
+import type { ScreenCell } from '../cast/headless-screen.ts'
+
+/**
+ * The colours of the terminal window. `paper`: the background. `ink`: the text. The window is dark, and its border is
+ * visible on white and on black pages.
+ */
+export const WINDOW_COLOURS = { paper: '#151a22', ink: '#d5dae3', border: '#56606f', bar: '#222935', title: '#9aa4b5' }
+
+/** `paper`: `null` for the background of the window. */
+export type CellColours = { readonly ink: string; readonly paper: string | null }
+
+/** Returns the colours of a cell as `#rrggbb`. The ink is changed if its contrast to the paper is too low. */
+export function getCellColours({ colour, background, isInverse, isDim }: ScreenCell): CellColours {
+  const ownInk = colour === null ? WINDOW_COLOURS.ink : toHex(colour)
+  const ownPaper = background === null ? null : toHex(background)
+  const [ink, paper] = isInverse ? [ownPaper ?? WINDOW_COLOURS.paper, ownInk] : [ownInk, ownPaper]
+  const visiblePaper = paper ?? WINDOW_COLOURS.paper
+  return { ink: ensureContrast(isDim ? mixColours(ink, visiblePaper, 0.4) : ink, visiblePaper), paper }
+}
+
+/** `share`: the part of the second colour, from 0 to 1. */
+export function mixColours(first: string, second: string, share: number): string {
+  const [to, from] = [parseHex(second), parseHex(first)]
+  return formatHex(from.map((part, index) => part + ((to[index] ?? 0) - part) * share))
+}
+
+/** The first 16 colours of the palette. Terminals let users choose them. These are easy to read on the window. */
+const BASIC_COLOURS: readonly string[] = [
+  '#3b4454',
+  '#f0716f',
+  '#7fcf83',
+  '#e2c06c',
+  '#79a8f5',
+  '#d48be0',
+  '#5fc9c9',
+  '#c3c9d4',
+  '#7b8698',
+  '#ff8d87',
+  '#9be39b',
+  '#f5d98b',
+  '#9cc0ff',
+  '#e7a9f0',
+  '#86e0e0',
+  '#f4f6fa',
+]
+
+/** Converts a palette colour like xterm: a cube with six steps per side starts at 16, and greys start at 232. */
+function toHex(colour: number | string): string {
+  if (typeof colour === 'string') return colour
+  const basicColour = BASIC_COLOURS[colour]
+  if (basicColour !== undefined) return basicColour
+  if (colour >= 232) return formatHex(Array.from({ length: 3 }, () => 8 + (colour - 232) * 10))
+  const toIntensity = (step: number) => (step === 0 ? 0 : 55 + step * 40)
+  const cubeIndex = colour - 16
+  return formatHex([
+    toIntensity(Math.floor(cubeIndex / 36)),
+    toIntensity(Math.floor(cubeIndex / 6) % 6),
+    toIntensity(cubeIndex % 6),
+  ])
+}
+
+/** The minimum for small text. Source: https://www.w3.org/TR/WCAG21/#contrast-minimum */
+const MIN_CONTRAST = 4.5
+
+/** Makes the ink lighter or darker, but only as much as necessary. */
+function ensureContrast(ink: string, paper: string): string {
+  const target = measureLuminance(paper) < 0.18 ? '#ffffff' : '#000000'
+  for (let share = 0; share < 1; share += 0.1) {
+    const candidate = mixColours(ink, target, share)
+    if (measureContrast(candidate, paper) >= MIN_CONTRAST) return candidate
+  }
+  return target
+}
+
+function measureContrast(one: string, other: string): number {
+  const [dark = 0, light = 0] = [measureLuminance(one), measureLuminance(other)].toSorted((a, b) => a - b)
+  return (light + 0.05) / (dark + 0.05)
+}
+
+/** Source: https://www.w3.org/TR/WCAG21/#dfn-relative-luminance */
+function measureLuminance(hex: string): number {
+  const [red = 0, green = 0, blue = 0] = parseHex(hex).map(part => {
+    const share = part / 255
+    return share <= 0.04045 ? share / 12.92 : ((share + 0.055) / 1.055) ** 2.4
+  })
+  return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+}
+
+export const parseHex = (hex: string): readonly number[] =>
+  [1, 3, 5].map(at => Number.parseInt(hex.slice(at, at + 2), 16))
+
+const formatHex = (parts: readonly number[]): string =>
+  `#${parts.map(part => Math.round(part).toString(16).padStart(2, '0')).join('')}`

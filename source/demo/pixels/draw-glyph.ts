@@ -1,0 +1,96 @@
+import { lazy } from '../../basics/memoize.ts'
+import type { ScreenCell } from '../cast/headless-screen.ts'
+import { type Box, type CellSize, findCharacterBoxes } from '../picture/character-boxes.ts'
+import { ADVANCE, fillPolygons, type Point, toPolygons, X_HEIGHT } from './font.ts'
+import { readFont } from './read-font.ts'
+
+/**
+ * The pixels of a character in its one or two cells. `mask`: the share of ink in each pixel, row by row, from 0 to
+ * `findFullInk`. `opacity`: of the ink, from 0 to 1. `isMissing`: the mask is a placeholder.
+ */
+export type Glyph = { readonly mask: Uint8Array; readonly opacity: number; readonly isMissing: boolean }
+
+/** The shades at the edges of letters make a GIF larger. Large letters need few, because their pixels are small. */
+export const findFullInk = ({ width }: CellSize): number => (width < 13 ? 7 : 3)
+
+/** Draws the character of a cell. A character that the font lacks becomes an empty box. */
+export function drawGlyph(cell: ScreenCell, size: CellSize): Glyph {
+  const width = Math.max(1, cell.width) * size.width
+  const mask = new Uint8Array(width * size.height)
+  const fullInk = findFullInk(size)
+  const shape = findCharacterBoxes(cell.text, size)
+  const polygons = shape === null ? findPolygons(cell) : []
+  if (polygons !== null) {
+    const placed = placePolygons(polygons, cell, size)
+    mask.set(fillPolygons(placed, width, size.height).map(share => Math.round(share * fullInk)))
+  }
+  const boxes = polygons === null ? createPlaceholder(width, size) : (shape?.boxes ?? [])
+  const underline = { x: 0, y: findBaseline(size) + size.stroke, width, height: size.stroke }
+  for (const box of cell.isUnderlined ? [...boxes, underline] : boxes) fillBox(mask, width, box, fullInk)
+  return { mask, opacity: shape?.opacity ?? 1, isMissing: polygons === null }
+}
+
+type Polygons = readonly (readonly Point[])[]
+
+const loadFont = lazy(readFont)
+
+/** Returns the outlines of a character and its combining marks; null if the font lacks one of them. */
+function findPolygons({ text, isBold }: ScreenCell): Polygons | null {
+  const { regular, bold } = loadFont()
+  const parts = Array.from(text.normalize('NFC').replace(INVISIBLE, ''))
+  const outlines = parts.map(part => (isBold ? bold[part] : undefined) ?? regular[part])
+  return outlines.every(outline => outline !== undefined) ? outlines.flatMap(toPolygons) : null
+}
+
+/** Spaces, joiners, and the selectors for the style of an emoji. */
+const INVISIBLE = /[\s\p{Default_Ignorable_Code_Point}]/gu
+
+/** Converts the units of the font to pixels of the cell. */
+function placePolygons(polygons: Polygons, { text, width, isItalic }: ScreenCell, size: CellSize): Polygons {
+  const scale = size.width / ADVANCE
+  const left = width === 2 ? size.width / 2 : 0
+  const mapPoints = (place: (point: Point) => Point) => polygons.map(points => points.map(place))
+  if (SYMBOLS.test(text)) {
+    const heights = polygons.flat().map(([, y]) => y)
+    const middle = (Math.min(...heights) + Math.max(...heights)) / 2
+    return mapPoints(([x, y]) => [
+      left + size.width / 2 + (x - ADVANCE / 2) * scale * SYMBOL_SCALE,
+      size.height / 2 + (y - middle) * scale * SYMBOL_SCALE,
+    ])
+  }
+  // Letters are sharp if the baseline and the top of the small letters are on the edges of pixels.
+  const verticalScale = Math.round(X_HEIGHT * scale) / X_HEIGHT
+  const slant = isItalic ? ITALIC_SLANT : 0
+  return mapPoints(([x, y]) => [
+    left + (x - (y + X_HEIGHT / 2) * slant) * scale,
+    findBaseline(size) + y * verticalScale,
+  ])
+}
+
+/** Dots, squares and the like stand on the lines of the slots, so they have the same middle. */
+const SYMBOLS = /^[■-◯★✗]$/
+/** The font's symbols are as wide as the cell. Slightly smaller ones do not touch each other in a meter. */
+const SYMBOL_SCALE = 0.86
+const ITALIC_SLANT = 0.18
+
+const findBaseline = ({ height }: CellSize): number => Math.round(height * 0.76)
+
+function createPlaceholder(cellsWidth: number, size: CellSize): readonly Box[] {
+  const { stroke } = size
+  const [x, y] = [stroke, Math.round(size.height * 0.15)]
+  const [width, height] = [cellsWidth - 2 * x, size.height - 2 * y]
+  return [
+    { x, y, width, height: stroke },
+    { x, y: y + height - stroke, width, height: stroke },
+    { x, y, width: stroke, height },
+    { x: x + width - stroke, y, width: stroke, height },
+  ]
+}
+
+/** Rounds the edges to whole pixels, so that boxes of adjacent cells meet. */
+function fillBox(mask: Uint8Array, maskWidth: number, { x, y, width, height }: Box, ink: number): void {
+  const right = Math.round(x + width)
+  const left = Math.min(Math.round(x), right - 1)
+  for (let row = Math.round(y); row < Math.round(y + height); row += 1)
+    mask.fill(ink, row * maskWidth + left, row * maskWidth + right)
+}

@@ -1,0 +1,118 @@
+import { cutToWidth, splitGraphemes, takeCells, textWidth } from '../../dashboard/components/text/cells.ts'
+import { visibleText } from '../../dashboard/components/text/visible-text.ts'
+import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-screen.ts'
+import type { Box } from '../picture/character-boxes.ts'
+import { type CellColours, getCellColours, mixColours, WINDOW_COLOURS } from '../picture/palette.ts'
+import { drawGlyph, findFullInk, type Glyph } from './draw-glyph.ts'
+import { type Bitmap, paintTiles, type Tile } from './paint-tiles.ts'
+import type { PictureLayout } from './picture-layout.ts'
+
+/** Paints a terminal window: completely for the first screen, and then only the cells that change. */
+export class WindowPainter {
+  readonly #layout: PictureLayout
+  readonly #title: string
+  readonly #onMissingCharacter: (character: string) => void
+  readonly #glyphs = new Map<string, Glyph>()
+  readonly #colours = new Map<string, CellColours>()
+  #painted: readonly ScreenRow[] | null = null
+
+  constructor(layout: PictureLayout, title: string, onMissingCharacter: (character: string) => void) {
+    this.#layout = layout
+    this.#title = title
+    this.#onMissingCharacter = onMissingCharacter
+  }
+
+  paint(rows: readonly ScreenRow[]): Bitmap {
+    const { screen, cell: size } = this.#layout
+    const tiles = this.#painted === null ? this.#drawWindow() : []
+    const columns = screen.width / size.width
+    for (let row = 0; row < screen.height / size.height; row += 1) {
+      const [cells, before] = [rows[row], this.#painted?.[row]]
+      let isPainted = false
+      for (let column = 0; cells !== before && column < columns; column += 1) {
+        const cell = findVisibleCell(cells, column, columns)
+        if (cell === null) continue
+        // Blanks after a changed cell are painted too: long runs of one colour compress better.
+        isPainted = cell !== findVisibleCell(before, column, columns) || (isPainted && cell.text === ' ')
+        if (isPainted) tiles.push(this.#drawCell(cell, screen.x + column * size.width, screen.y + row * size.height))
+      }
+    }
+    this.#painted = rows
+    return paintTiles(tiles, findFullInk(size))
+  }
+
+  #drawCell(cell: ScreenCell, x: number, y: number, colours = this.#findColours(cell)): Tile {
+    const { width, height } = this.#layout.cell
+    const paper = colours.paper ?? WINDOW_COLOURS.paper
+    const glyph = cell.text === ' ' && !cell.isUnderlined ? null : this.#findGlyph(cell)
+    const ink = glyph === null || glyph.opacity === 1 ? colours.ink : mixColours(paper, colours.ink, glyph.opacity)
+    return { x, y, width: cell.width * width, height, mask: glyph?.mask ?? null, ink, paper }
+  }
+
+  #findGlyph(cell: ScreenCell): Glyph {
+    const key = [cell.width, cell.isBold, cell.isItalic, cell.isUnderlined, cell.text].join()
+    const glyph = findCached(this.#glyphs, key, () => drawGlyph(cell, this.#layout.cell))
+    if (glyph.isMissing) this.#onMissingCharacter(cell.text)
+    return glyph
+  }
+
+  #findColours(cell: ScreenCell): CellColours {
+    const key = [cell.colour, cell.background, cell.isInverse, cell.isDim].join()
+    return findCached(this.#colours, key, () => getCellColours(cell))
+  }
+
+  /** The corners are square: a GIF has no partly transparent pixels for round ones. */
+  #drawWindow(): Tile[] {
+    const { width, height, titleBarHeight, cell, screen } = this.#layout
+    const border = Math.min(cell.stroke, screen.x, screen.y - titleBarHeight)
+    const inside = { x: border, y: border, width: width - 2 * border, height: height - 2 * border }
+    const frame = [
+      fillTile({ x: 0, y: 0, width, height }, WINDOW_COLOURS.border),
+      fillTile(inside, WINDOW_COLOURS.paper),
+    ]
+    if (titleBarHeight === 0) return frame
+    const columns = Math.floor(width / cell.width)
+    const dots = takeCells(TITLE_DOTS, columns - 1)
+    const title = cutToWidth(visibleText(this.#title), columns - 2 * (TITLE_DOTS.length + 1))
+    return [
+      ...frame,
+      fillTile({ ...inside, height: titleBarHeight - border }, WINDOW_COLOURS.bar),
+      ...this.#drawInTitleBar(dots, Math.round(cell.width / 2), WINDOW_COLOURS.border),
+      ...this.#drawInTitleBar(title, Math.floor((width - textWidth(title) * cell.width) / 2), WINDOW_COLOURS.title),
+    ]
+  }
+
+  #drawInTitleBar(text: string, left: number, ink: string): readonly Tile[] {
+    const { titleBarHeight, cell } = this.#layout
+    const y = Math.round((titleBarHeight - cell.height) / 2)
+    return Array.from(splitGraphemes(text), ({ segment, index }) => {
+      const character: ScreenCell = { ...EMPTY_CELL, text: segment, width: textWidth(segment) > 1 ? 2 : 1 }
+      const x = left + textWidth(text.slice(0, index)) * cell.width
+      return this.#drawCell(character, x, y, { ink, paper: WINDOW_COLOURS.bar })
+    })
+  }
+}
+
+const TITLE_DOTS = ' ● ● ●'
+
+const fillTile = (box: Box, paper: string): Tile => ({ ...box, mask: null, ink: paper, paper })
+
+/** Returns null for the second cell of a wide character. Half of a wide character alone is empty, as after a resize. */
+function findVisibleCell(cells: ScreenRow | undefined, column: number, columns: number): ScreenCell | null {
+  if (cells?.[column - 1]?.width === 2) return null
+  const cell = cells?.[column] ?? EMPTY_CELL
+  const isWhole = cell.width === 1 || (cell.width === 2 && column + 1 < columns)
+  return isWhole ? cell : EMPTY_CELL
+}
+
+/** A cast can have millions of colours and of combined characters, so a full cache starts again. */
+function findCached<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
+  const cached = cache.get(key)
+  if (cached !== undefined) return cached
+  if (cache.size >= MAX_CACHED) cache.clear()
+  const value = compute()
+  cache.set(key, value)
+  return value
+}
+
+const MAX_CACHED = 10_000

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict'
+import { readCommandLine } from '../../source/cli/command-line.ts'
+import { renderFiles } from '../../source/cli/render-files.ts'
+
+/** `content`: the bytes as text. */
+export type RenderedFile = { readonly file: string; readonly bytes: Buffer; readonly content: string }
+
+/** Does what `swarmtop render FILE --output OUTPUT… FLAG…` does, but keeps the files in memory. */
+export async function renderInMemory(file: string, outputs: readonly string[] = [], flags: readonly string[] = []) {
+  const command = readCommandLine(['render', file, ...outputs.flatMap(output => ['--output', output]), ...flags], {})
+  if (command.kind === 'usage') return { ok: false, errorKind: 'usage', text: command.text } as const
+  assert.ok(command.kind === 'render')
+  const files: RenderedFile[] = []
+  const notices: string[] = []
+  const error = await renderFiles(command, {
+    saveFile: async ({ file }, content) => {
+      const bytes = Buffer.concat(await Array.fromAsync(content, part => Buffer.from(part)))
+      files.push({ file, bytes, content: bytes.toString() })
+      return null
+    },
+    showNotice: notice => notices.push(notice),
+  })
+  return error ?? ({ ok: true, files, notices } as const)
+}
+
+/** Like `renderInMemory`, but an error fails the test. */
+export async function renderOrFail(...arguments_: Parameters<typeof renderInMemory>) {
+  const rendered = await renderInMemory(...arguments_)
+  return rendered.ok ? rendered : assert.fail(rendered.text)
+}
