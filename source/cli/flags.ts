@@ -144,7 +144,7 @@ export const FLAGS = {
     value: 'SECONDS',
     commands: ['render'],
     example: 'swarmtop render demo.cast --max-pause 2s --output demo.gif',
-    help: 'shorten longer times of a cast in which no key is pressed and no word changes',
+    help: 'shorten the pauses of a cast to this length; clocks and numbers may change in a pause',
     summary: 'shorten the pauses of a cast',
   },
   showKeys: {
@@ -156,7 +156,7 @@ export const FLAGS = {
     value: 'PIXELS',
     commands: ['render'],
     example: 'swarmtop render demo.cast --font-size 16 --output demo.gif',
-    help: 'size of the letters in a GIF or PNG, 12 to 32 (default 26)',
+    help: 'size of the letters in a GIF or PNG: the nearest of a few from 12 to 32',
     summary: 'size of the letters in a GIF or PNG',
   },
   scrub: {
@@ -193,7 +193,7 @@ export const FLAGS = {
   speed: {
     value: 'X',
     commands: [...LIVE, 'plan', 'export', 'simulate', 'render'],
-    needs: 'a simulation or a cast',
+    needs: 'a simulation, or with render CAST',
     example: 'swarmtop --simulate --speed 10',
     help: 'speed of simulated time or of a cast, 0.01 to 1000 (default 1)',
   },

@@ -70,7 +70,7 @@ async function runCommand(command: ParsedCommand, start: Start): Promise<void> {
       return printReport(command)
     case 'render': {
       const { runRender } = await import('./run-render.ts')
-      process.exitCode = await runRender(command)
+      process.exitCode = await runRender(command, start.saveCompileCache)
       return
     }
     case 'export':

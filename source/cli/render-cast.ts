@@ -16,8 +16,8 @@ export async function renderCast(
   options: RenderOptions,
   { bytes, outputs, createSpool }: RenderInput,
 ): Promise<RenderPlan> {
-  const { file, showsKeys, fontSize } = options
-  // A shortened copy would still contain all output before `--from`.
+  const { file, showsKeys, fontSize, maxPauseMs } = options
+  // A cast is no output here: a shortened copy would still contain all output before `--from`.
   if (outputs.length === 0 || outputs.some(({ kind }) => kind === 'cast')) {
     const kinds = formatOutputKinds(OUTPUT_KINDS.filter(kind => kind !== 'cast'))
     return {
@@ -27,10 +27,9 @@ export async function renderCast(
     }
   }
   const notices: string[] = []
-  const { columns, rows, title, ...read } = await readCast(file, bytes, notice => notices.push(notice))
+  const { columns, rows, title, events } = await readCast(file, bytes, notice => notices.push(notice))
   const size = { columns, rows }
-  const maxPauseMs = options.maxPauseMs ?? read.maxPauseMs
-  const chosen = cutEvents(refuseLateStart(read.events, options), {
+  const chosen = cutEvents(refuseLateStart(events, options), {
     fromMs: options.fromMs ?? 0,
     toMs: options.toMs ?? Number.POSITIVE_INFINITY,
     speed: options.speed ?? 1,

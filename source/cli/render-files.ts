@@ -2,7 +2,7 @@ import { listNames } from '../basics/name-lists.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { CastSpool } from '../demo/cast/cast-spool.ts'
 import { findOutputKind, formatOutput, formatOutputKinds, isVideo, OUTPUT_KINDS } from '../demo/output-files.ts'
-import { isOwnGif } from '../demo/pixels/gif-format.ts'
+import { isGifForVideo } from '../demo/pixels/gif-format.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import { detectEncoding } from '../files/decode-text.ts'
 import { explainFileError } from '../files/file-error.ts'
@@ -50,14 +50,16 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
   }
 }
 
+export const isCastName = (file: string): boolean => /\.cast$/i.test(file)
+
 const refuseFlags = (text: string): RenderError => ({ ok: false, errorKind: 'usage', text })
 
 async function planFiles(options: RenderOptions, input: Omit<RenderInput, 'bytes'>): Promise<RenderPlan> {
   const { file, fromMs, toMs, speed, maxPauseMs } = options
   const { start, bytes, close } = await openInput(file)
   try {
-    // A pipe has no name that tells its kind, and no tape begins like JSON.
-    if (/\.cast$/i.test(file) || start.startsWith('{')) return await renderCast(options, { ...input, bytes })
+    // A pipe has no extension, so the content decides too: a tape can't begin with a brace.
+    if (isCastName(file) || start.startsWith('{')) return await renderCast(options, { ...input, bytes })
     if ((fromMs ?? toMs ?? speed ?? maxPauseMs) === null) return await renderTape(options, { ...input, bytes })
     return refuseFlags(
       '--from, --to, --speed and --max-pause only work with a cast: a tape has Hide, Show and Set PlaybackSpeed',
@@ -110,22 +112,20 @@ async function saveFiles(files: readonly PlannedFile[], { saveFile, showNotice }
 }
 
 const MAX_LISTED_MISSING = 8
-/** More than any script has. A damaged cast can have endless combinations of marks. */
+/** Limits the memory: a damaged cast can have endless combinations of letters and accents. */
 const MAX_MISSING = 100_000
 
-/** The user has not named this GIF, so it replaces only a GIF that swarmtop wrote. */
+/** The user has not named this GIF, so it replaces only an earlier GIF for a video. */
 async function nameGifFor(video: string): Promise<string> {
-  const gif = video.replace(/\.\w+$/, '.gif')
-  return !(await isNameTaken(gif)) || isOwnGif(await readFileStart(gif)) ? gif : `${video}.gif`
+  for (let number = 1; ; number += 1) {
+    const gif = video.replace(/\.\w+$/, number === 1 ? '.gif' : `-${number}.gif`)
+    if (!(await isNameTaken(gif)) || (await isWrittenForVideo(gif).catch(() => false))) return gif
+  }
 }
 
-/** Returns no bytes if the file can't be read. */
-async function readFileStart(file: string): Promise<Buffer> {
-  const stream = await openFile(file).catch(() => null)
-  try {
-    for await (const chunk of stream ?? []) return chunk
-  } catch {}
-  return Buffer.alloc(0)
+async function isWrittenForVideo(file: string): Promise<boolean> {
+  for await (const start of await openFile(file)) return isGifForVideo(start)
+  return false
 }
 
 /** Players need this pixel format, and it needs an even width and height. */

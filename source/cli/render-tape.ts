@@ -1,4 +1,5 @@
 import { dirname, isAbsolute, join } from 'node:path'
+import { isSameData } from '../basics/objects.ts'
 import { isScenarioFile, loadScenario } from '../dashboard/runtime/load-scenario.ts'
 import type { TerminalSize } from '../dashboard/state/terminal-size.ts'
 import type { CastSpool } from '../demo/cast/cast-spool.ts'
@@ -42,21 +43,41 @@ export async function renderTape(
       ),
     )
 
-  // `Width` and `Height` change the terminal only for GIF and PNG. The tape runs once for each size.
-  const pixels = findPixelSize(tape)
-  const sizeFor = (kind: OutputKind) => (hasPixels(kind) ? pixels.size : findTerminalSize(tape))
-  const runs = new Map<string, TapeRun>()
-  for (const size of kinds.map(sizeFor)) {
-    const run = runs.get(formatSize(size)) ?? (await runTape(tape, start.typedCommand, size, createSpool()))
-    if (!run.ok) return run
-    runs.set(formatSize(size), run)
+  const play = (size: TerminalSize) => runTape(tape, start.typedCommand, size, createSpool())
+  const plan = await runInEachSize(tape, { names, kinds }, play)
+  return plan.ok ? { ...plan, notices: [...notices, ...plan.notices] } : plan
+}
+
+/** `kinds`: of all files, with the screenshots. */
+async function runInEachSize(
+  tape: Tape,
+  { names, kinds }: { readonly names: readonly OutputName[]; readonly kinds: readonly OutputKind[] },
+  play: (size: TerminalSize) => Promise<TapeRun | RenderError>,
+): Promise<RenderPlan> {
+  const { file } = tape
+  const notices: string[] = []
+  // `Width` and `Height` change the terminal only for GIF and PNG, so these can need a run of their own.
+  const size = findTerminalSize(tape)
+  let pixels = findPixelSize(tape)
+  let pixelRun = kinds.some(hasPixels) && !isSameData(pixels.size, size) ? await play(pixels.size) : null
+  if (pixelRun?.ok === false && pixelRun.errorKind === 'failed') {
+    // A text that the tape waits for may have no room in the other terminal.
+    notices.push(
+      `${file}: Used ${formatSize(size)} characters for GIF and PNG: the tape fails at ${formatSize(pixels.size)}, the size from Width and Height`,
+    )
+    pixels = findPixelSize({ ...tape, settings: { ...tape.settings, ...size } })
+    pixelRun = null
   }
-  const files = [...runs].flatMap(([size, run]) =>
-    listFiles(run, names, { settings: pixels.settings, stillFraction: tape.settings.stillFraction }).filter(
-      ({ kind }) => formatSize(sizeFor(kind)) === size,
-    ),
-  )
-  notices.push(...[...runs.values()].flatMap(run => run.notices))
+  if (pixelRun?.ok === false) return pixelRun
+  const run = pixelRun !== null && kinds.every(hasPixels) ? pixelRun : await play(size)
+  if (!run.ok) return run
+
+  const look = { settings: pixels.settings, stillFraction: tape.settings.stillFraction }
+  const files = [
+    ...listFiles(pixelRun ?? run, names, look).filter(({ kind }) => hasPixels(kind)),
+    ...listFiles(run, names, look).filter(({ kind }) => !hasPixels(kind)),
+  ]
+  notices.push(...run.notices, ...(pixelRun?.notices ?? []))
   if (pixels.notice !== null && kinds.some(hasPixels)) notices.push(`${file}: ${pixels.notice}`)
   return { ok: true, files, notices: [...new Set(notices)] }
 }

@@ -1,15 +1,26 @@
 import { stat } from 'node:fs/promises'
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { limitHeapGrowth } from '../dashboard/runtime/limit-memory.ts'
 import { replaceFile } from '../files/write-file.ts'
+import type { SaveCompileCache } from './compile-cache.ts'
 import { exitOnSignals } from './exit-process.ts'
 import type { RenderOptions } from './parsed-command.ts'
-import { renderFiles } from './render-files.ts'
+import { isCastName, renderFiles } from './render-files.ts'
 import type { OutputName, RenderError } from './render-plan.ts'
 
 const EXIT_CODES = { failed: 1, usage: 64, input: 66 } as const satisfies Record<RenderError['errorKind'], number>
 
+/** A tape runs the dashboard, which needs the compile cache. That must be saved before the heap is limited. */
+const WARM_UP_MS = 2000
+
 /** Renders a tape or a cast, writes its files and prints their names and sizes. Resolves with the exit code. */
-export async function runRender(options: RenderOptions): Promise<number> {
+export async function runRender(options: RenderOptions, saveCompileCache: SaveCompileCache): Promise<number> {
+  const endWarmUp = () => {
+    saveCompileCache(false)
+    limitHeapGrowth()
+  }
+  if (isCastName(options.file)) limitHeapGrowth()
+  else setTimeout(endWarmUp, WARM_UP_MS).unref()
   const error = await renderFiles(options, { saveFile, showNotice: printError })
   if (error === null) return 0
   printError(error.text)

@@ -41,7 +41,7 @@ export async function* formatOutput(
     case 'gif':
     case 'mp4':
     case 'webm':
-      return yield* castToGif(cast, { ...settings, stillAt, onMissingCharacter })
+      return yield* castToGif(cast, { ...settings, stillAt, onMissingCharacter, isForVideo: isVideo(kind) })
     case 'png':
       return yield await castToPng(cast, { ...settings, stillAt, onMissingCharacter })
     case 'svg':

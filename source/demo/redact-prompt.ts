@@ -46,9 +46,9 @@ function withText(prompt: Prompt, text: string): Prompt {
 
 /**
  * Whether a cast stores this key. Text that is typed into a field is left out: the screen shows it, with its passwords
- * masked. `state`: before the key. `mayBeText`: the key goes to a shell, or arrived with others, as pasted text does.
+ * masked. So is text that is typed ahead while a shell opens. `state`: before the key. `mayBeText`: the key goes to a shell, or arrived with others, as pasted text does.
  */
 export function isKeyStored(state: State, key: string, mayBeText: boolean): boolean {
   const editsText = /^(?:(?:alt\+)?.|space|backspace)$/su.test(key)
-  return !editsText || !(mayBeText || isTyping(state))
+  return !editsText || !(mayBeText || state.ui.nodeCall !== null || isTyping(state))
 }

@@ -76,9 +76,9 @@ describe('a pause', () => {
     assert.equal(await measure(t, [HEADER, ...ticks.with(10, show(10, 'Failed'))]), 6000)
   })
 
-  test('has the limit of the header, unless the flag is given', async t => {
-    const lines = [{ ...HEADER, idle_time_limit: 4 }, ...ticks]
-    assert.deepEqual([await measure(t, lines, ''), await measure(t, lines)], [5000, 3000])
+  test('is only a time without events for the limit in the header, as in players', async t => {
+    const lines = [{ ...HEADER, idle_time_limit: 1.5 }, ...ticks, show(100, 'Failed')]
+    assert.equal(await measure(t, lines, ''), 19_000 + 1500 + 1000)
   })
 })
 
@@ -176,7 +176,7 @@ describe('one sentence refuses', () => {
     ],
     ['a damaged line', textOf(HEADER, '[1, "o", "a', show(2, 'b')), NO_EVENT],
     ['a negative time', textOf(HEADER, show(-1, 'a')), NO_EVENT],
-    ['an endless time', textOf(HEADER, '[1e999, "o", "a"]'), NO_EVENT],
+    ['an endless time', textOf(HEADER, '[1e300, "o", "a"]'), NO_EVENT],
     ['output that is no text', textOf(HEADER, [1, 'o', 5]), NO_EVENT],
     [
       'an endless line',

@@ -97,11 +97,26 @@ test('a video gets a GIF, and the command that converts it', async context => {
   )
 })
 
-test('the GIF for a video replaces only a GIF of swarmtop', async context => {
-  const { files } = await renderText(context, SMALL, ['a.gif'])
-  const path = folderWith(context, { 'own.gif': files['a.gif'].bytes, 'other.gif': 'GIF89a' })
-  assert.deepEqual(Object.keys((await renderText(context, SMALL, [path('own.mp4')])).files), [path('own.gif')])
-  assert.deepEqual(Object.keys((await renderText(context, SMALL, [path('other.mp4')])).files), [path('other.mp4.gif')])
+test('the GIF for a video replaces only an earlier GIF for a video', async context => {
+  const { files } = await renderText(context, SMALL, ['named.gif'])
+  const forVideo = (await renderText(context, SMALL, ['a.mp4'])).files['a.gif'].bytes
+  const path = folderWith(context, { 'a.gif': 'mine', 'a-2.gif': files['named.gif'].bytes, 'a-3.gif': forVideo })
+  assert.deepEqual(Object.keys((await renderText(context, SMALL, [path('a.mp4')])).files), [path('a-3.gif')])
+})
+
+test('a tape that waits in vain in the terminal from Width gets the default one', async context => {
+  const tape = 'Set Width 900\nSet FontSize 14\nType "2"\nWait+Screen@1s /PLATFORM/'
+  const { files, notices } = await renderText(context, tape, ['a.png', 'a.txt'])
+  assert.equal(
+    notices[0],
+    'demo.tape: Used 120x36 characters for GIF and PNG: the tape fails at 109x36, the size from Width and Height',
+  )
+  assert.deepEqual([decodePng(files['a.png'].bytes).width, /PLATFORM/.test(files['a.txt'].content)], [984, true])
+})
+
+test('text for a shell is not stored as keys', async context => {
+  const { files } = await renderText(context, `${SMALL}Sleep 1s Type "4x" Sleep 1s Type "ps" Enter`, ['a.cast'])
+  assert.deepEqual(files['a.cast'].content.match(/(?<="k",")\w+/g), ['4', 'x', 'enter'])
 })
 
 test('missing characters get one notice for all files', async context => {

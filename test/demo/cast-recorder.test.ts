@@ -134,7 +134,7 @@ test('a file that cannot be created is an error', async t => {
   assert.equal(below.ok, false)
 })
 
-test('keys are recorded before their frame, but not text in a field or pasted text', async t => {
+test('keys are recorded before their frame, but not text in a field, pasted text or text for a shell that opens', async t => {
   const plain = stateOf()
   const typing = withNavigation(plain, { prompt: { kind: 'command', text: '' } })
   const cast = await record(t, plain)
@@ -145,7 +145,8 @@ test('keys are recorded before their frame, but not text in a field or pasted te
     ['backspace', typing],
     ['enter', plain],
     ['x', plain, true],
-    ['d', plain],
+    ['d', withUi(plain, { nodeCall: {} })],
+    ['s', plain],
   ]
   for (const [key, after, isBatched] of presses) cast.recordEvent(after, { kind: 'key-pressed', key, isBatched })
   cast.recordFrame(plain)

@@ -7,7 +7,7 @@ import { INCIDENT, recordIncident } from './incident.ts'
 import { DEMOS, renderMedia, TAPES } from './tapes.ts'
 
 /** What a reader of the readme may be asked to load for a demo. */
-const findMaxBytes = (file: string) => (file.endsWith('.gif') ? 750 : 300) * 1024
+const findMaxBytes = (file: string) => (file.endsWith('.gif') ? 600 : 300) * 1024
 
 const lacksDocker = (tape: string) =>
   readFileSync(join(DEMOS, tape), 'utf8').includes(':deploy') && dockerClis().length === 0

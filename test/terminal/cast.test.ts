@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { createHeadlessScreen } from '../../source/demo/cast/headless-screen.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { openTerminal } from '../helpers/terminal.ts'
-import { onSockets, openProgram, simulate, temporaryFolder } from '../helpers/whole-program.ts'
+import { onSockets, openProgram, runProgram, simulate, temporaryFolder } from '../helpers/whole-program.ts'
 import { waitFor } from '../lab/wait-for.ts'
 
 const PROGRAM = fileURLToPath(new URL('../../dist/cli.js', import.meta.url))
@@ -126,6 +126,22 @@ describe('a cast of the dashboard', () => {
     const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1)
     for (const line of lines) JSON.parse(line)
     assert.ok(lines.length >= 4)
+  })
+
+  test('can be converted to a picture with its keys, and ends with the whole screen', async t => {
+    const home = temporaryFolder(t)
+    const [file, svg, text] = ['a.cast', 'a.svg', 'a.txt'].map(name => join(home, name))
+    const terminal = openProgram(t, ['--simulate', '--cast', file])
+    await terminal.waitForScreen('● live')
+    terminal.press('pagedown')
+    terminal.press('2')
+    await terminal.waitForScreen(/Nodes 5 ━/)
+    terminal.press('ctrl+c')
+    await terminal.exited
+    const { code, error } = await runProgram('render', file, '--show-keys', '--output', svg, '--output', text)
+    assert.deepEqual([code, error], [0, ''])
+    assert.match(readFileSync(svg, 'utf8'), />PgDn</)
+    assert.match(readFileSync(text, 'utf8'), /^ swarmtop .*\n.*Nodes 5/)
   })
 
   test('does not overwrite an existing file', async t => {

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type RenderedFile, renderInMemory } from '../helpers/render-in-memory.ts'
-import { runProgram, runProgramIn } from '../helpers/whole-program.ts'
+import { runProgram, runProgramIn, spawnProgram, temporaryFolder } from '../helpers/whole-program.ts'
+import { waitFor } from '../lab/wait-for.ts'
 
 /** A tape with many features: a plan, charts, a log, an inspected object and a killed machine. */
 const createTape = (folder: string): string => `
@@ -304,6 +306,17 @@ describe('swarmtop render', () => {
       assert.ok(readFileSync(name).equals(bytes), name)
       assert.equal(statSync(name).mode & 0o777, 0o600)
     }
+  })
+
+  test('removes the draft of a GIF when it is interrupted', async t => {
+    const home = temporaryFolder(t)
+    const frames = Array.from({ length: 3000 }, (_, second) => `[${second},"o","\\u001b[4${second % 2}m\\u001b[2J"]`)
+    const cast = write('long.cast', ['{"version":2,"width":200,"height":50}', ...frames].join('\n'))
+    const child = spawnProgram('render', cast, '--output', join(home, 'a.gif'))
+    await waitFor('the draft', async () => readdirSync(home).length > 0)
+    child.kill('SIGINT')
+    await once(child, 'exit')
+    assert.deepEqual(readdirSync(home), [])
   })
 
   test('reports an output folder that does not exist', async () => {

@@ -21,9 +21,7 @@ const HEAP_GROWING_PERCENT = 100
  * stops this.
  */
 export function watchMemory(onShort?: () => void): () => void {
-  // The objects of a frame or a reading are garbage by the next one, but V8 would let them fill a hundred megabytes.
-  v8.setFlagsFromString('--semi-space-growth-factor=1')
-  v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`)
+  limitHeapGrowth()
   const hasBecomeShort = createShortageDetector()
   let keptBytes = 0
   let timer = setTimeout(check, FIRST_CHECK_MS)
@@ -35,6 +33,12 @@ export function watchMemory(onShort?: () => void): () => void {
     if (hasBecomeShort(isDue ? keptBytes : used, limit)) onShort?.()
   }
   return () => clearTimeout(timer)
+}
+
+/** The objects of a frame or a reading are garbage by the next one, but V8 would let them fill a hundred megabytes. */
+export function limitHeapGrowth(): void {
+  v8.setFlagsFromString('--semi-space-growth-factor=1')
+  v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`)
 }
 
 /**

@@ -34,7 +34,7 @@ export async function* shortenPauses(events: Events, size: TerminalSize, maxPaus
   let frame = pause
   for await (const event of events) {
     if (event.at - frame.oldAt >= FRAME_MS || event.kind === 'key') {
-      const newWords = (await player.readScreen()).text().replace(NO_WORDS, '')
+      const newWords = (await player.readScreen()).text().replace(CLOCKS_AND_LINES, '')
       if (newWords !== words) pause = frame
       words = newWords
       frame = { oldAt: event.at, newAt: pause.newAt + Math.min(event.at - pause.oldAt, maxPauseMs) }
@@ -46,4 +46,4 @@ export async function* shortenPauses(events: Events, size: TerminalSize, maxPaus
 }
 
 /** Numbers with a unit of time, blanks, and the lines, blocks and dots of time lines and charts. */
-const NO_WORDS = /\d+(?: ?(?:s|min|h|d)\b)?|[ .·\u2500-\u28ff]/g
+const CLOCKS_AND_LINES = /\d+(?: ?(?:s|min|h|d)\b)?|[ .·\u2500-\u28ff]/g

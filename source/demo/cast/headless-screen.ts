@@ -61,8 +61,8 @@ export function createHeadlessScreen(columns: number, rows: number): HeadlessScr
 }
 
 /**
- * xterm carries these out once for each count, which can be two billion in a damaged cast. They repeat a character,
- * insert, delete or scroll lines, or move by tabs. A sequence with a larger count is ignored.
+ * The last letters of the sequences that repeat a character, insert, delete or scroll lines, or move by tabs. xterm
+ * loops over their count, which can be two billion in a damaged cast. A count above the limit is ignored.
  */
 const REPEATED_SEQUENCES = ['b', 'L', 'M', 'S', 'T', '^', 'I', 'Z']
 const MAX_REPEATS = 1000

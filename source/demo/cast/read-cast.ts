@@ -5,10 +5,9 @@ import { Utf8Converter } from '../../files/utf8-converter.ts'
 import { RenderFailed } from '../render-failed.ts'
 import { type CastEvent, isLastOutput } from './cast.ts'
 
-/** A cast whose events can be read once. `maxPauseMs`: the limit for pauses in its header; null if there is none. */
+/** A cast whose events can be read once. */
 type CastFile = TerminalSize & {
   readonly title: string
-  readonly maxPauseMs: number | null
   readonly events: AsyncIterable<CastEvent>
 }
 
@@ -28,12 +27,12 @@ export async function readCast(
   const header = parseHeader(file, first.value.text)
   const term = isJsonObject(header.term) ? header.term : {}
   const [columns, rows] = header.version === 3 ? [term.cols, term.rows] : [header.width, header.height]
-  const { title, idle_time_limit: maxPause } = header
+  const { title, idle_time_limit: limit } = header
+  const maxGap = typeof limit === 'number' && limit > 0 ? limit : Number.POSITIVE_INFINITY
   return {
     ...checkSize(`${file}:${first.value.number}`, columns, rows),
     title: typeof title === 'string' ? title.slice(0, MAX_TITLE_LENGTH) : '',
-    maxPauseMs: typeof maxPause === 'number' && maxPause > 0 ? maxPause * 1000 : null,
-    events: readEvents(file, lines, { hasIntervals: header.version === 3, addNotice }),
+    events: readEvents(file, lines, { hasIntervals: header.version === 3, maxGap, addNotice }),
   }
 }
 
@@ -65,13 +64,20 @@ const isCount = (value: unknown): value is number => Number.isInteger(value) && 
 
 const MAX_SIZE: TerminalSize = { columns: 500, rows: 200 }
 
-/** `hasIntervals`: each time is counted from the event before, not from the start. */
+type EventOptions = {
+  /** Each time is counted from the event before, not from the start. */
+  readonly hasIntervals: boolean
+  /** The longest time between two events, in seconds. Players shorten longer ones. */
+  readonly maxGap: number
+  readonly addNotice: (text: string) => void
+}
+
 async function* readEvents(
   file: string,
   lines: AsyncIterable<Line>,
-  { hasIntervals, addNotice }: { readonly hasIntervals: boolean; readonly addNotice: (text: string) => void },
+  { hasIntervals, maxGap, addNotice }: EventOptions,
 ): AsyncGenerator<CastEvent> {
-  let seconds = 0
+  let [seconds, latest] = [0, 0]
   let hasOutput = false
   for await (const { text, number, hasLineEnd } of lines) {
     if (text.startsWith('#')) continue
@@ -84,7 +90,8 @@ async function* readEvents(
     }
     const [time, code, data] = fields
     // Threads of a recorder can write their events slightly out of order.
-    seconds = hasIntervals ? seconds + time : Math.max(seconds, time)
+    seconds += Math.min(hasIntervals ? time : Math.max(0, time - latest), maxGap)
+    latest = Math.max(latest, time)
     const event = toEvent(place, Math.round(seconds * 1000), code, data)
     hasOutput ||= event?.kind === 'output' && event.data !== ''
     if (event !== null) yield event
@@ -95,8 +102,16 @@ async function* readEvents(
 function isEvent(fields: unknown): fields is readonly [time: number, code: string, data: unknown] {
   if (!Array.isArray(fields) || fields.length < 3) return false
   const [time, code, data] = fields
-  return Number.isFinite(time) && time >= 0 && typeof code === 'string' && (code !== 'o' || typeof data === 'string')
+  return (
+    typeof time === 'number' &&
+    time >= 0 &&
+    time <= MAX_SECONDS &&
+    typeof code === 'string' &&
+    (code !== 'o' || typeof data === 'string')
+  )
 }
+
+const MAX_SECONDS = 366 * 86_400
 
 /** Returns null for events that no picture shows. Raw input is one of them: it can contain passwords. */
 function toEvent(place: string, at: number, code: string, data: unknown): CastEvent | null {

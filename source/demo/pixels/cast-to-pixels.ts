@@ -32,11 +32,14 @@ export async function castToPng(cast: Cast, options: PixelOptions): Promise<Uint
  * Draws a GIF that repeats forever, frame by frame. It begins at `stillAt`, because viewers that do not play it show
  * its first frame.
  */
-export async function* castToGif(cast: Cast, options: PixelOptions): AsyncGenerator<Uint8Array> {
+export async function* castToGif(
+  cast: Cast,
+  options: PixelOptions & { readonly isForVideo?: boolean },
+): AsyncGenerator<Uint8Array> {
   const { durationMs, ...size } = await measureCast(cast)
   const layout = layOutPicture(size, options)
   const painter = new WindowPainter(layout, cast.title, options.onMissingCharacter)
-  yield encodeGifStart(layout.width, layout.height)
+  yield encodeGifStart(layout.width, layout.height, options.isForVideo)
   let byteCount = 0
   for await (const { rows, delay } of listScreens(cast, durationMs, options.stillAt ?? 0)) {
     if (delay < MIN_GIF_DELAY) continue
@@ -83,5 +86,5 @@ async function* listScreensBetween(
   yield { rows: shown.rows, delay: toDelay(shown.at, Math.max(durationMs, shown.at + MIN_LAST_SCREEN_MS)) }
 }
 
-/** Without it, the result of the last key would be gone before anyone can read it. */
+/** A cast can end with its last change. The GIF must not start again before a viewer has seen that screen. */
 const MIN_LAST_SCREEN_MS = 1000

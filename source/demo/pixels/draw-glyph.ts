@@ -6,18 +6,18 @@ import { readFont } from './read-font.ts'
 
 /**
  * The pixels of a character in its one or two cells. `mask`: the share of ink in each pixel, row by row, from 0 to
- * `findFullInk`. `opacity`: of the ink, from 0 to 1. `isMissing`: the mask is a placeholder.
+ * `countInkShades`. `opacity`: of the ink, from 0 to 1. `isMissing`: the mask is a placeholder.
  */
 export type Glyph = { readonly mask: Uint8Array; readonly opacity: number; readonly isMissing: boolean }
 
-/** The shades at the edges of letters make a GIF larger. Large letters need few, because their pixels are small. */
-export const findFullInk = ({ width }: CellSize): number => (width < 13 ? 7 : 3)
+/** The number of shades of ink, up to the full one. Each makes a GIF larger, and large letters need few. */
+export const countInkShades = ({ width }: CellSize): number => (width < 13 ? 5 : 2)
 
 /** Draws the character of a cell. A character that the font lacks becomes an empty box. */
 export function drawGlyph(cell: ScreenCell, size: CellSize): Glyph {
   const width = Math.max(1, cell.width) * size.width
   const mask = new Uint8Array(width * size.height)
-  const fullInk = findFullInk(size)
+  const fullInk = countInkShades(size)
   const shape = findCharacterBoxes(cell.text, size)
   const polygons = shape === null ? findPolygons(cell) : []
   if (polygons !== null) {

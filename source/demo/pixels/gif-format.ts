@@ -5,20 +5,20 @@ import { type Bitmap, UNPAINTED } from './paint-tiles.ts'
  * Source: https://www.w3.org/Graphics/GIF/spec-gif89a.txt
  */
 
-/** The start of a GIF that repeats forever. It has no palette: each frame has its own. */
-export function encodeGifStart(width: number, height: number): Buffer {
+/** The start of a GIF that repeats forever. It has no palette: each frame has its own. `isForVideo` marks it with a comment. */
+export function encodeGifStart(width: number, height: number, isForVideo = false): Buffer {
   return Buffer.concat([
     Buffer.from('GIF89a'),
     Buffer.of(...toBytes(width), ...toBytes(height), COLOURS_OF_8_BITS, 0, 0),
     Buffer.of(EXTENSION, APPLICATION, 11, ...Buffer.from('NETSCAPE2.0'), 3, 1, ...toBytes(0), 0),
-    SIGNATURE,
+    ...(isForVideo ? [VIDEO_MARK] : []),
   ])
 }
 
 export const GIF_END = Buffer.of(0x3b)
 
-/** Whether the first bytes of a file are those of `encodeGifStart`. */
-export const isOwnGif = (start: Buffer): boolean => start.includes(SIGNATURE)
+/** Whether the first bytes of a file have the mark of a GIF that stands in for a video. */
+export const isGifForVideo = (start: Buffer): boolean => start.includes(VIDEO_MARK)
 
 const EXTENSION = 0x21
 const APPLICATION = 0xff
@@ -31,7 +31,8 @@ const HAS_PALETTE = 0x80
 const STAYS_UNDER_NEXT_FRAME = 0x04
 const HAS_TRANSPARENCY = 0x01
 
-const SIGNATURE = Buffer.of(EXTENSION, COMMENT, 8, ...Buffer.from('swarmtop'), 0)
+const VIDEO_COMMENT = Buffer.from('swarmtop: input for ffmpeg')
+const VIDEO_MARK = Buffer.of(EXTENSION, COMMENT, VIDEO_COMMENT.length, ...VIDEO_COMMENT, 0)
 
 /** Delays are in hundredths of a second. Browsers show a frame with less than the minimum for a tenth of a second. */
 export const MIN_GIF_DELAY = 2

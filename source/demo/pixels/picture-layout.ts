@@ -29,7 +29,10 @@ export type PictureLayout = {
 
 /** Puts the terminal in the middle of the picture. The picture grows if the terminal does not fit. */
 export function layOutPicture({ columns, rows }: TerminalSize, settings: PixelSettings): PictureLayout {
-  const { cell, padding, titleBarHeight } = measureParts(settings)
+  const { cell, padding, titleBarHeight } = measureParts({
+    ...settings,
+    fontSize: settings.fontSize ?? findDefaultFontSize({ columns, rows }),
+  })
   const [screenWidth, screenHeight] = [columns * cell.width, rows * cell.height]
   const width = Math.max(settings.width ?? 0, screenWidth + 2 * padding)
   const height = Math.max(settings.height ?? 0, titleBarHeight + screenHeight + 2 * padding)
@@ -38,8 +41,10 @@ export function layOutPicture({ columns, rows }: TerminalSize, settings: PixelSe
   return { width, height, cell, titleBarHeight, screen: { x, y, width: screenWidth, height: screenHeight } }
 }
 
+type WithFontSize = PixelSettings & { readonly fontSize: number }
+
 /** Returns how many cells fit in the picture. Null for a direction in which the size of the picture is not set. */
-export function countCells(settings: PixelSettings): { readonly columns: number | null; readonly rows: number | null } {
+export function countCells(settings: WithFontSize): { readonly columns: number | null; readonly rows: number | null } {
   const { width, height } = settings
   const { cell, padding, titleBarHeight } = measureParts(settings)
   return {
@@ -54,20 +59,27 @@ export function chooseFontSize(settings: PixelSettings, terminal: TerminalSize):
     const { columns, rows } = countCells({ ...settings, fontSize })
     return (columns ?? terminal.columns) >= terminal.columns && (rows ?? terminal.rows) >= terminal.rows
   }
-  return settings.fontSize ?? FONT_SIZES.findLast(size => size <= DEFAULT_FONT_SIZE && fits(size)) ?? FONT_SIZES[0]
+  return (
+    settings.fontSize ??
+    FONT_SIZES.findLast(size => size <= findDefaultFontSize(terminal) && fits(size)) ??
+    FONT_SIZES[0]
+  )
 }
 
 /** Each gives a cell with a width of whole pixels, without stretched letters. */
 const FONT_SIZES = [12, 14, 16, 18, 20, 22, 26, 32] as const
 
-/** Twice the size of an SVG, which is sharp on a dense display. */
-const DEFAULT_FONT_SIZE = 26
+/**
+ * A page shows a picture at most about 850 points wide, and a dense display has two pixels for each. More pixels would
+ * only make the file larger.
+ */
+const findDefaultFontSize = ({ columns }: TerminalSize): number => (columns <= 100 ? 26 : 22)
 
-function measureParts({ fontSize, padding, hasTitleBar }: PixelSettings) {
-  const distanceTo = (size: number) => Math.abs(size - (fontSize ?? DEFAULT_FONT_SIZE))
+function measureParts({ fontSize, padding, hasTitleBar }: WithFontSize) {
+  const distanceTo = (size: number) => Math.abs(size - fontSize)
   const nearest = FONT_SIZES.reduce((best, size) => (distanceTo(size) < distanceTo(best) ? size : best))
   const width = Math.round(nearest * 0.6)
-  const cell: CellSize = { width, height: Math.round((width * 17) / 8), stroke: Math.round(width / 9) }
+  const cell: CellSize = { width, height: Math.round((width * 17) / 8), stroke: Math.round(width / 8) }
   return {
     cell,
     padding: padding ?? Math.round(width * 1.5),

@@ -3,7 +3,7 @@ import { visibleText } from '../../dashboard/components/text/visible-text.ts'
 import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-screen.ts'
 import type { Box } from '../picture/character-boxes.ts'
 import { type CellColours, getCellColours, mixColours, WINDOW_COLOURS } from '../picture/palette.ts'
-import { drawGlyph, findFullInk, type Glyph } from './draw-glyph.ts'
+import { countInkShades, drawGlyph, type Glyph } from './draw-glyph.ts'
 import { type Bitmap, paintTiles, type Tile } from './paint-tiles.ts'
 import type { PictureLayout } from './picture-layout.ts'
 
@@ -38,7 +38,7 @@ export class WindowPainter {
       }
     }
     this.#painted = rows
-    return paintTiles(tiles, findFullInk(size))
+    return paintTiles(tiles, countInkShades(size))
   }
 
   #drawCell(cell: ScreenCell, x: number, y: number, colours = this.#findColours(cell)): Tile {

@@ -84,8 +84,8 @@ async function collectFrames(cast: Cast): Promise<readonly ScreenFrame[]> {
   return frames
 }
 
-/** In all different rows. They are in memory at the same time, and need about 1 GB. */
-const MAX_CELLS = 4_000_000
+/** In all different rows. They are in memory at the same time, and need about 2 GB. */
+const MAX_CELLS = 8_000_000
 
 /** The time that the last frame stays before the animation starts again. */
 const LAST_FRAME_MS = 3000

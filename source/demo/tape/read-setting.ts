@@ -168,7 +168,7 @@ const SETTING_NAMES = [...Object.keys(DEMO_SETTINGS), ...Object.keys(COMMAND_SET
 /** Returns `''` for a colour without quotes, such as `#674EFF`, which is a comment. */
 const readAnyValue = (line: LineReader): string => (line.isAtEnd() ? '' : line.readTextOrWord(''))
 
-/** Another value is ignored instead of refused, because the formats without pixels do not need it. */
+/** An invalid value gets a notice instead of an error, because only GIF and PNG need these settings. */
 function readPixels(line: LineReader, state: SettingsState, name: string, { min, max }: Range): number | null {
   const column = line.column()
   const pixels = Math.round(Number(/^(\d+(?:\.\d*)?)(?:px)?$/i.exec(readAnyValue(line))?.[1]))

@@ -18,7 +18,10 @@ type PixelSize = { readonly size: TerminalSize; readonly settings: PixelSettings
 export function findPixelSize(tape: Tape): PixelSize {
   const { columns, rows, width, height } = tape.settings
   const footerRows = hasFooter(tape) ? FOOTER_ROWS : 0
-  const smallest = { columns: columns ?? MIN_SIZE.columns, rows: (rows ?? MIN_SIZE.rows) + footerRows }
+  const smallest = {
+    columns: columns ?? (width === null ? DEFAULT_TAPE_SIZE : MIN_SIZE).columns,
+    rows: (rows ?? MIN_SIZE.rows) + footerRows,
+  }
   const settings = { ...tape.settings, fontSize: chooseFontSize(tape.settings, smallest) }
   const room = countCells(settings)
   const fill = (cells: number | null, direction: keyof TerminalSize) =>

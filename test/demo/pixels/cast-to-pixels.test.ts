@@ -107,8 +107,14 @@ describe('a picture', () => {
     assert.equal(colourAt(picture, 4 + 2 * 8, 4 + 16), WINDOW_COLOURS.paper)
   })
 
-  test('is twice as large as an SVG by default', async () => {
+  test('has twice the pixels of an SVG by default, and fewer for a wide terminal', async () => {
     assert.equal(readGifSize(await gifOf(castOf([]), { ...BARE, fontSize: null })), `${40 * 16 + 8}x${4 * 34 + 8}`)
+    const wide = castOf([], { columns: 120 })
+    assert.equal(readGifSize(await gifOf(wide, { ...BARE, fontSize: null })), `${120 * 13 + 8}x${4 * 28 + 8}`)
+  })
+
+  test('does not show concealed text', async () => {
+    assert.ok(isSamePicture(await pngOf(castOf([output(0, '\u001b[8msecret')])), await pngOf(castOf([]))))
   })
 
   test('has a colour near each of more than 256', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { GLYPHS } from '../../../source/dashboard/components/theme/glyphs.ts'
 import { EMPTY_CELL } from '../../../source/demo/cast/headless-screen.ts'
-import { drawGlyph, findFullInk } from '../../../source/demo/pixels/draw-glyph.ts'
+import { countInkShades, drawGlyph } from '../../../source/demo/pixels/draw-glyph.ts'
 import { DEFAULT_PIXEL_SETTINGS, layOutPicture } from '../../../source/demo/pixels/picture-layout.ts'
 
 const cellOf = fontSize => layOutPicture({ columns: 1, rows: 1 }, { ...DEFAULT_PIXEL_SETTINGS, fontSize }).cell
@@ -14,7 +14,7 @@ const glyphOf = (text, more = {}, fontSize = 26) => drawGlyph({ ...EMPTY_CELL, t
 function rowsOf(text, more = {}, fontSize = 26) {
   const cell = cellOf(fontSize)
   const signs = Array.from(glyphOf(text, more, fontSize).mask, ink =>
-    ink === findFullInk(cell) ? '#' : ink > 0 ? '+' : ' ',
+    ink === countInkShades(cell) ? '#' : ink > 0 ? '+' : ' ',
   )
   return signs.join('').match(new RegExp(`.{${signs.length / cell.height}}`, 'g'))
 }
@@ -44,7 +44,7 @@ for (const fontSize of [12, 14, 16, 18, 20, 22, 26, 32]) {
   test(`letters have sharp tops and bottoms at size ${fontSize}`, () => {
     const cell = cellOf(fontSize)
     const middle = glyphOf('z', {}, fontSize).mask.filter((ink, at) => ink > 0 && at % cell.width === cell.width >> 1)
-    for (const ink of [middle[0], middle.at(-1)]) assert.ok(ink > 0.8 * findFullInk(cell), `${middle}`)
+    for (const ink of [middle[0], middle.at(-1)]) assert.ok(ink > 0.7 * countInkShades(cell), `${middle}`)
   })
 }
 

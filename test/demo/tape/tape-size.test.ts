@@ -8,7 +8,9 @@ const tapeOf = settings =>
   parseTape(settings.replace(/(?:^|, )(?=.)/g, '\nSet '), 'demo.tape', () => assert.fail()).tape
 
 const SIZES = [
-  ['', '120x36', '16x34', '1968x1332'],
+  ['', '120x36', '13x28', '1600x1097'],
+  ['Columns 100', '100x36', '16x34', '1648x1332'],
+  ['Columns 101', '101x36', '13x28', '1353x1097'],
   ['FontSize 14', '120x36', '8x17', '984x666'],
   ['FontSize 1', '120x36', '7x15', '862x588'],
   ['FontSize 23', '120x36', '13x28', '1600x1097'],
@@ -19,7 +21,7 @@ const SIZES = [
   ['Width 1200, Height 600, FontSize 14, Padding 0', '150x33', '8x17', '1200x600'],
   ['Width 1200, Height 600', '117x25', '10x21', '1200x600'],
   ['Width 1200, Columns 120', '120x36', '8x17', '1200x666'],
-  ['Height 1000', '120x26', '16x34', '1968x1000'],
+  ['Height 1000', '120x32', '13x28', '1600x1000'],
   ['Width 1200, Height 600, FontSize 14, Columns 70, Rows 20', '70x20', '8x17', '1200x600'],
   ['Width 8000, Height 8000, FontSize 12', '400x150', '7x15', '8000x8000'],
   ['Width 664, Height 462, FontSize 14', '80x24', '8x17', '664x462'],
