@@ -3,11 +3,12 @@ Output first-screen.gif
 Set Scenario first-screen.yaml
 Set Columns 120
 Set Rows 30
+Set PlaybackSpeed 2
 Set ShowKeys true
 
 Hide
 Down 4
-Sleep 25s
+Sleep 15s
 Show
 
 Caption "A rolling update goes through the slots, one by one"
@@ -18,11 +19,11 @@ Hide
 Wait+Screen@60s /mailer.\d failed/
 Show
 Caption "A task fails: w shows the cause"
-Up@300ms 2
-Sleep 1200ms
+Up@600ms 2
+Sleep 2s
 Type "w"
 Wait+Screen /can't be executed/
-Sleep 4500ms
+Sleep 8s
 
 Hide
 Escape
@@ -34,11 +35,11 @@ Sleep 1s
 Show
 Caption "d drains a node, and shows its plan first"
 Shift+Tab
-Down@250ms 3
+Down@500ms 3
 Type "d"
-Sleep 1s
+Sleep 2s
 Type "?"
-Sleep 3500ms
+Sleep 7s
 Type "y"
 Wait+Screen@60s /tasks moved, now on/
-Sleep 1500ms
+Sleep 4s

@@ -154,6 +154,18 @@ test('a caption before the typed command stays, and a long one gets a notice', a
   assert.deepEqual(notices, ['demo.tape:4:1: Cut the caption, which needs more than two rows: shorten it'])
 })
 
+test('LoopOffset chooses the first frame of a GIF, and the screen of a PNG', async context => {
+  const keys = 'Sleep 1s\nType "2"\nSleep 2s\nScreenshot nodes.png\nType "3"\nSleep 1s'
+  const { files } = await renderText(context, `${SMALL}Set LoopOffset 74%\n${keys}`, ['a.gif', 'a.png'])
+  const [first] = decodeGif(files['a.gif'].bytes)
+  for (const name of ['a.png', 'nodes.png']) assert.ok(isSamePicture(first, decodePng(files[name].bytes)), name)
+})
+
+test('a file in the current folder wins over one next to the tape', async context => {
+  const path = folderWith(context, { 'demo.tape': 'Source license', license: 'Sleep 1s' })
+  assert.match((await renderInMemory(path('demo.tape'), ['a.txt'])).text, /^license:1:1: Unknown command/)
+})
+
 test('a tape finds its files next to itself', async context => {
   const path = folderWith(context, {
     'demo.tape': 'Set Scenario own.yaml\nSource keys.tape',

@@ -134,6 +134,20 @@ test('a file that cannot be created is an error', async t => {
   assert.equal(below.ok, false)
 })
 
+test('a key after the last frame is not written before that frame', async t => {
+  const state = stateOf()
+  const cast = await record(t, state)
+  const recordedAt = performance.now()
+  t.mock.method(performance, 'now', () => recordedAt + 10_000)
+  cast.recordEvent(state, { kind: 'key-pressed', key: 'd' })
+  await cast.close()
+  const times = cast.read().events.map(([seconds]) => seconds)
+  assert.deepEqual(
+    times,
+    times.toSorted((one, other) => one - other),
+  )
+})
+
 test('keys are recorded before their frame, but not text in a field, pasted text or text for a shell that opens', async t => {
   const plain = stateOf()
   const typing = withNavigation(plain, { prompt: { kind: 'command', text: '' } })

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
+import { EMPTY_CELL } from '../../../source/demo/cast/headless-screen.ts'
 import { WINDOW_COLOURS } from '../../../source/demo/picture/palette.ts'
 import { castToGif, castToPng } from '../../../source/demo/pixels/cast-to-pixels.ts'
-import { DEFAULT_PIXEL_SETTINGS } from '../../../source/demo/pixels/picture-layout.ts'
+import { DEFAULT_PIXEL_SETTINGS, layOutPicture } from '../../../source/demo/pixels/picture-layout.ts'
+import { WindowPainter } from '../../../source/demo/pixels/window-painter.ts'
 import { castOf, oddCast, output } from '../../helpers/cast-builders.ts'
 import { colourAt, decodeGif, decodePng, isSamePicture, readGifDelays, readGifSize } from '../../helpers/pictures.ts'
 
@@ -50,6 +52,23 @@ describe('the frames of a GIF', () => {
       fc.asyncProperty(outputs, async all => (await assertFramesShowCast(toCast(all))) > 0),
       { seed: 1, numRuns: 40 },
     )
+  })
+
+  test('change with each style of a cell, and show it', async () => {
+    const styles = ['0', '1', '0', '2', '0', '3', '0', '4', '0', '7', '0', '31', '0', '41']
+    const gif = await gifOf(castOf(styles.map((style, index) => output(index * 100, `\r\u001b[${style}ma`))))
+    const pictures = Array.from(decodeGif(gif), ({ pixels }) => pixels.join())
+    assert.deepEqual([pictures.length, new Set(pictures).size], [14, 8])
+  })
+
+  test('leave out half of a wide character at the right edge', async () => {
+    const screen = [{ ...EMPTY_CELL, text: '服', width: 2 }]
+    const painter = new WindowPainter(
+      layOutPicture({ columns: 1, rows: 1 }, { ...OPTIONS, padding: 0 }),
+      '',
+      assert.fail,
+    )
+    assert.equal(painter.paint([screen]).width, 8)
   })
 
   test('have the largest size of the terminal, and are empty outside of a smaller one', async () => {
@@ -121,6 +140,10 @@ describe('a picture', () => {
     const colourOf = index => [(index * 37) % 256, (index * 11) % 256, Math.floor(index / 2)]
     const cells = Array.from({ length: 400 }, (_, index) => `\u001b[48;2;${colourOf(index).join(';')}m `)
     const [frame] = decodeGif(await gifOf(castOf([output(0, cells.join(''))], { rows: 10 }), BARE))
+    assert.ok(
+      frame.pixels.every(pixel => pixel >>> 24 === 255),
+      'no pixel is transparent',
+    )
     for (let index = 0; index < 400; index += 1) {
       const found = Buffer.from(colourAt(frame, 4 + (index % 40) * 8, 4 + Math.floor(index / 40) * 17).slice(1), 'hex')
       const errors = colourOf(index).map((part, at) => Math.abs(part - found[at]))

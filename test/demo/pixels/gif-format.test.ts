@@ -27,3 +27,11 @@ for (const colourCount of [1, 3, 4, 16, 127, 128, 255]) {
 test('a GIF repeats forever', () => {
   assert.equal(new omggif.GifReader(Buffer.concat([encodeGifStart(1, 1), GIF_END])).loopCount(), 0)
 })
+
+test('the end code has the length that a decoder expects after the last code', () => {
+  // No pair repeats. The clear code and three pixels take 3 bits each, eight pixels 4 bits, and the end code 5 bits.
+  const pixels = Uint8Array.of(0, 0, 1, 0, 2, 0, 3, 1, 1, 2, 1)
+  const frame = encodeGifFrame({ x: 0, y: 0, width: 11, height: 1, pixels, palette: Array(4).fill([0, 0, 0]) }, 2)
+  const [bits, byteCount] = frame.subarray(8 + 10 + 4 * 3)
+  assert.deepEqual([bits, byteCount], [2, Math.ceil(49 / 8)])
+})
