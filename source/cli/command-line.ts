@@ -131,6 +131,8 @@ const FOR_OPERANDS: readonly (readonly [operand: RegExp, options: string])[] = [
 
 function checkOperands(command: CommandName, given: readonly string[]): void {
   const { operands }: CommandRow = COMMANDS[command]
+  if (command === 'render' && given.length === 2)
+    throw new UsageError(`render reads one file: did you mean --output ${given[1]}?`)
   refuseSurplus(command, given[operands.length])
   const absent = operands.find(({ valueHint }, index) => valueHint !== undefined && (given[index] ?? '') === '')
   if (absent !== undefined) throw new UsageError(`${command} needs ${absent.valueHint}`)

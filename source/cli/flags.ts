@@ -129,7 +129,7 @@ export const FLAGS = {
     commands: ['report', 'render'],
     example: 'swarmtop report FILE --from 12:00',
     valueHint: 'a time, as in --from 12:30, or for a cast --from 10s',
-    help: 'start time: 12:30, a date with a time, or -15m (before the end); in a cast, a duration from its start: 10s',
+    help: 'start time. In a cast: a duration from its start, like 10s. In a recording: 12:30, a date with a time, or -15m (before the end)',
     summary: 'start time',
   },
   to: {
@@ -195,7 +195,7 @@ export const FLAGS = {
     commands: [...LIVE, 'plan', 'export', 'simulate', 'render'],
     needs: 'a simulation, or with render CAST',
     example: 'swarmtop --simulate --speed 10',
-    help: 'speed of simulated time or of a cast, 0.01 to 1000 (default 1)',
+    help: 'speed of a simulation (--simulate) or of a cast, 0.01 to 1000 (default 1)',
   },
   ascii: {
     commands: [...LIVE, 'plan', 'replay'],

@@ -6,6 +6,7 @@ import { FOOTER_ROWS, Footer } from '../demo/cast/footer.ts'
 import { findScreenAt } from '../demo/cast/play-cast.ts'
 import { readCast } from '../demo/cast/read-cast.ts'
 import { formatOutputKinds, OUTPUT_KINDS } from '../demo/output-files.ts'
+import { DARK_WINDOW } from '../demo/picture/palette.ts'
 import { DEFAULT_PIXEL_SETTINGS } from '../demo/pixels/picture-layout.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import type { RenderOptions } from './parsed-command.ts'
@@ -47,6 +48,7 @@ export async function renderCast(
     cast: showsKeys && hasKeys ? await addKeys(plain, createSpool()) : plain,
     readLastScreen: () => readLastScreen(plain),
     settings: { ...DEFAULT_PIXEL_SETTINGS, fontSize },
+    window: DARK_WINDOW,
     stillFraction: null,
   }
   return { ok: true, files: outputs.map(output => ({ ...output, demo })), notices }

@@ -1,7 +1,14 @@
 import { listNames } from '../basics/name-lists.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { CastSpool } from '../demo/cast/cast-spool.ts'
-import { findOutputKind, formatOutput, formatOutputKinds, isVideo, OUTPUT_KINDS } from '../demo/output-files.ts'
+import {
+  findOutputKind,
+  formatOutput,
+  formatOutputKinds,
+  hasPixels,
+  isVideo,
+  OUTPUT_KINDS,
+} from '../demo/output-files.ts'
 import { isGifForVideo } from '../demo/pixels/gif-format.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import { detectEncoding } from '../files/decode-text.ts'
@@ -56,6 +63,9 @@ const refuseFlags = (text: string): RenderError => ({ ok: false, errorKind: 'usa
 
 async function planFiles(options: RenderOptions, input: Omit<RenderInput, 'bytes'>): Promise<RenderPlan> {
   const { file, fromMs, toMs, speed, maxPauseMs } = options
+  const kind = findOutputKind(file)
+  if (kind !== null && hasPixels(kind))
+    return refuseFlags(`${file} is neither a tape nor a cast: to write it, use --output ${file}`)
   const { start, bytes, close } = await openInput(file)
   try {
     // A pipe has no extension, so the content decides too: a tape can't begin with a brace.
@@ -103,7 +113,7 @@ async function saveFiles(files: readonly PlannedFile[], { saveFile, showNotice }
   let gif = files.find(({ kind, demo }) => kind === 'gif' && demo === videos[0]?.demo)
   for (const video of videos) {
     gif ??= await save({ ...video, file: await nameGifFor(video.file) })
-    showNotice(`Skipped ${video.file}, which needs ffmpeg: ${formatConversion(gif.file, video.file)}`)
+    showNotice(`To make ${video.file}, run: ${formatConversion(gif.file, video.file)}`)
   }
   if (missing.size > 0) {
     const characters = listNames([...missing], MAX_LISTED_MISSING)

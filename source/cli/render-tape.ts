@@ -1,10 +1,11 @@
 import { dirname, isAbsolute, join } from 'node:path'
 import { isSameData } from '../basics/objects.ts'
 import { isScenarioFile, loadScenario } from '../dashboard/runtime/load-scenario.ts'
-import type { TerminalSize } from '../dashboard/state/terminal-size.ts'
+import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from '../dashboard/state/terminal-size.ts'
 import type { CastSpool } from '../demo/cast/cast-spool.ts'
 import type { TypedCommand } from '../demo/cast-builder.ts'
 import { type Demo, hasPixels, type OutputKind } from '../demo/output-files.ts'
+import { DARK_WINDOW, LIGHT_WINDOW } from '../demo/picture/palette.ts'
 import { type PlayedTape, playTape } from '../demo/play-tape.ts'
 import { startProgramOnSimulator } from '../demo/program-on-simulator.ts'
 import { type ParsedTape, parseTape, type ReadTape } from '../demo/tape/parse-tape.ts'
@@ -31,18 +32,11 @@ export async function renderTape(
   if (!start.ok) return refuse(formatTapeMessage(start.error))
   const tape = applyFlags(start.tape, options)
   const names = outputs.length > 0 ? outputs : tape.outputs.map(output => ({ ...output, isFromTape: true }))
-  const kinds = [
-    ...names,
-    ...tape.commands.flatMap(command => (command.kind === 'screenshot' ? [command.output] : [])),
-  ].map(({ kind }) => kind)
+  const screenshots = tape.commands.filter(command => command.kind === 'screenshot').map(({ output }) => output)
+  const kinds = [...names, ...screenshots].map(({ kind }) => kind)
   const notices = [...parsed.notices, ...start.notices].map(formatTapeMessage)
-  if (kinds.length === 0)
-    return refuse(
-      [...notices, `${file} has no output file: add a line such as Output demo.gif, or use --output demo.gif`].join(
-        '\n',
-      ),
-    )
-
+  const noOutput = `${file} has no output file: add a line such as Output demo.gif, or use --output demo.gif`
+  if (kinds.length === 0) return refuse([...notices, noOutput].join('\n'))
   const play = (size: TerminalSize) => runTape(tape, start.typedCommand, size, createSpool())
   const plan = await runInEachSize(tape, { names, kinds }, play)
   return plan.ok ? { ...plan, notices: [...notices, ...plan.notices] } : plan
@@ -58,6 +52,10 @@ async function runInEachSize(
   const notices: string[] = []
   // `Width` and `Height` change the terminal only for GIF and PNG, so these can need a run of their own.
   const size = findTerminalSize(tape)
+  if (isTerminalTooSmall(size))
+    notices.push(
+      `${file}: The dashboard has no room: set Columns and Rows to at least ${formatSize(MIN_TERMINAL_SIZE)}`,
+    )
   let pixels = findPixelSize(tape)
   let pixelRun = kinds.some(hasPixels) && !isSameData(pixels.size, size) ? await play(pixels.size) : null
   if (pixelRun?.ok === false && pixelRun.errorKind === 'failed') {
@@ -72,7 +70,8 @@ async function runInEachSize(
   const run = pixelRun !== null && kinds.every(hasPixels) ? pixelRun : await play(size)
   if (!run.ok) return run
 
-  const look = { settings: pixels.settings, stillFraction: tape.settings.stillFraction }
+  const { stillFraction, theme } = tape.settings
+  const look = { settings: pixels.settings, stillFraction, window: theme === 'light' ? LIGHT_WINDOW : DARK_WINDOW }
   const files = [
     ...listFiles(pixelRun ?? run, names, look).filter(({ kind }) => hasPixels(kind)),
     ...listFiles(run, names, look).filter(({ kind }) => !hasPixels(kind)),
@@ -109,7 +108,7 @@ async function runTape(
 function listFiles(
   { cast, lastScreen, screenshots }: TapeRun,
   names: readonly OutputName[],
-  look: Pick<Demo, 'settings' | 'stillFraction'>,
+  look: Pick<Demo, 'settings' | 'window' | 'stillFraction'>,
 ): readonly PlannedFile[] {
   const demo = { ...look, cast, readLastScreen: async () => lastScreen }
   return [

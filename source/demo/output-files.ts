@@ -1,6 +1,7 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatAlternatives } from '../basics/name-lists.ts'
 import { type Cast, formatCast, measureCast } from './cast/cast.ts'
+import type { WindowColours } from './picture/palette.ts'
 import { castToGif, castToPng } from './pixels/cast-to-pixels.ts'
 import type { PixelSettings } from './pixels/picture-layout.ts'
 import { castToSvg } from './svg/cast-to-svg.ts'
@@ -27,25 +28,31 @@ export type Demo = {
   readonly cast: Cast
   readonly readLastScreen: () => Promise<string>
   readonly settings: PixelSettings
+  readonly window: WindowColours
   readonly stillFraction: number | null
 }
 
 /** Yields the content of a file in parts. Throws `RenderFailed` if it exceeds a limit. */
 export async function* formatOutput(
   kind: OutputKind,
-  { cast, readLastScreen, settings, stillFraction }: Demo,
+  { cast, readLastScreen, settings, window, stillFraction }: Demo,
   onMissingCharacter: (character: string) => void,
 ): AsyncGenerator<string | Uint8Array> {
   const stillAt = stillFraction === null ? null : Math.round((await measureCast(cast)).durationMs * stillFraction)
+  const options = { ...settings, window, stillAt, onMissingCharacter }
   switch (kind) {
     case 'gif':
     case 'mp4':
     case 'webm':
-      return yield* castToGif(cast, { ...settings, stillAt, onMissingCharacter, isForVideo: isVideo(kind) })
+      return yield* castToGif(cast, { ...options, isForVideo: isVideo(kind) })
     case 'png':
-      return yield await castToPng(cast, { ...settings, stillAt, onMissingCharacter })
+      return yield await castToPng(cast, options)
     case 'svg':
-      return yield await castToSvg(cast, { hasTitleBar: settings.hasTitleBar, ...(stillAt !== null && { stillAt }) })
+      return yield await castToSvg(cast, {
+        hasTitleBar: settings.hasTitleBar,
+        window,
+        ...(stillAt !== null && { stillAt }),
+      })
     case 'cast':
       return yield* formatCast(cast)
     case 'txt':

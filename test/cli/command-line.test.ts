@@ -238,6 +238,7 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['report a --to', '--to needs a time, as in --to 12:30, or for a cast --to 40s'],
     ['report a --from --to 12:30', '--from needs a time, as in --from 12:30, or for a cast --from 10s'],
     ['--from 12:00', '--from only works with report and render: swarmtop report FILE --from 12:00'],
+    ['render a.cast a.gif', 'render reads one file: did you mean --output a.gif?'],
     ['render a.cast --from 12:30', '--from must be a duration from 0s to 1000h, like 30s or 1m30s, not "12:30"'],
     ['render a.cast --from 5 --to 5', '--to must be later than --from 5: both are counted from the start of the cast'],
     ['export a', 'export needs an output file: swarmtop export FILE --output COPY'],

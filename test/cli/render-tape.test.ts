@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { EMPTY_RECORDED_STATE } from '../../source/recording/record-state.ts'
-import { decodeGif, decodePng, isSamePicture, readGifSize } from '../helpers/pictures.ts'
+import { colourAt, decodeGif, decodePng, isSamePicture, readGifSize } from '../helpers/pictures.ts'
 import { folderWith, fullLine, headerLine, textOf } from '../helpers/recording-builders.ts'
 import { renderInMemory, renderOrFail } from '../helpers/render-in-memory.ts'
 
@@ -66,7 +66,7 @@ test('a usual VHS tape renders as it is, and its pixels change only GIF and PNG'
     'Require swarmtop\nSet Shell "bash"\nSet FontSize 14\nSet Width 900\nSet Height 500\nSet Padding 10\nSet Framerate 30'
   const keys = 'Type "swarmtop --simulate" Enter\nSleep 1s\nScreenshot a.png\nScreenshot a.txt'
   const { files, notices } = await renderText(context, `Output demo.gif\nOutput demo.cast\n${settings}\n${keys}`)
-  assert.deepEqual(notices, ['demo.tape:4:5: Ignored settings that have no effect: Shell, Framerate'])
+  assert.deepEqual(notices, ['demo.tape:4:5: Ignored these settings: Shell, Framerate'])
   assert.equal(readGifSize(files['demo.gif'].bytes), '900x500')
   assert.equal(decodePng(files['a.png'].bytes).width, 900)
   assert.match(files['demo.cast'].content, /"width":120,"height":36/)
@@ -77,9 +77,11 @@ test('a picture that must grow gets a notice, and other formats do not', async c
   const tape = 'Set Width 300\nSet FontSize 12'
   assert.match(
     (await renderText(context, tape, ['a.png'])).notices.join(),
-    /^demo.tape: Enlarged the picture to 582x588 pixels, so that 80x36 /,
+    /^demo.tape: Enlarged the picture to 582x588 pixels, .*: set a larger Width and Height$/,
   )
   assert.deepEqual((await renderText(context, tape, ['a.txt'])).notices, [])
+  const large = await renderText(context, 'Set Width 1200\nSet Height 600\nSet FontSize 18', ['a.png'])
+  assert.match(large.notices.join(), /1200x626 pixels, .*: Set FontSize 16 avoids this$/)
 })
 
 test('a video gets a GIF, and the command that converts it', async context => {
@@ -87,13 +89,13 @@ test('a video gets a GIF, and the command that converts it', async context => {
   const alone = await renderText(context, `${SMALL}Output "my demo.mp4"\nOutput b.webm\nScreenshot still.gif`)
   assert.deepEqual(Object.keys(alone.files), ['still.gif', 'my demo.gif'])
   assert.deepEqual(alone.notices, [
-    `Skipped my demo.mp4, which needs ffmpeg: ffmpeg -i 'my demo.gif' ${command} 'my demo.mp4'`,
-    `Skipped b.webm, which needs ffmpeg: ffmpeg -i 'my demo.gif' ${command} b.webm`,
+    `To make my demo.mp4, run: ffmpeg -i 'my demo.gif' ${command} 'my demo.mp4'`,
+    `To make b.webm, run: ffmpeg -i 'my demo.gif' ${command} b.webm`,
   ])
   const both = await renderText(context, SMALL, ['a.mp4', 'b.gif'])
   assert.deepEqual(
     [Object.keys(both.files), both.notices],
-    [['b.gif'], [`Skipped a.mp4, which needs ffmpeg: ffmpeg -i b.gif ${command} a.mp4`]],
+    [['b.gif'], [`To make a.mp4, run: ffmpeg -i b.gif ${command} a.mp4`]],
   )
 })
 
@@ -185,3 +187,21 @@ for (const flag of ['--from', '--to', '--speed', '--max-pause']) {
     assert.deepEqual([errorKind, /only work with a cast/.test(text)], ['usage', true])
   })
 }
+
+test('the light theme has a white window', async context => {
+  const { files } = await renderText(context, `${SMALL}Set Theme light`, ['a.png', 'a.svg'])
+  assert.equal(colourAt(decodePng(files['a.png'].bytes), 5, 100), '#ffffff')
+  assert.match(files['a.svg'].content, /<rect [^>]*fill:#ffffff/)
+})
+
+test('a terminal without room for the dashboard gets a notice', async context => {
+  const { notices } = await renderText(context, 'Set Columns 59', ['a.txt'])
+  assert.deepEqual(notices, ['demo.tape: The dashboard has no room: set Columns and Rows to at least 60x16'])
+})
+
+test('a picture is refused as input', async () => {
+  assert.equal(
+    (await renderInMemory('a.gif')).text,
+    'a.gif is neither a tape nor a cast: to write it, use --output a.gif',
+  )
+})

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { DARK_WINDOW } from '../../source/demo/picture/palette.ts'
 import { castToGif, castToPng } from '../../source/demo/pixels/cast-to-pixels.ts'
 import { DEFAULT_PIXEL_SETTINGS } from '../../source/demo/pixels/picture-layout.ts'
 import { oddCast } from '../helpers/cast-builders.ts'
@@ -13,7 +14,7 @@ import { DEMOS } from './tapes.ts'
 test('Chromium shows each frame of a GIF for its time, and the last one as a PNG', {
   skip: playersObstacle() ?? false,
 }, async () => {
-  const options = { ...DEFAULT_PIXEL_SETTINGS, stillAt: null, onMissingCharacter: () => {} }
+  const options = { ...DEFAULT_PIXEL_SETTINGS, window: DARK_WINDOW, stillAt: null, onMissingCharacter: () => {} }
   const gif = Buffer.concat(await Array.fromAsync(castToGif(oddCast(), options)))
   const png = Buffer.from(await castToPng(oddCast(), options))
   const given = Object.entries({ gif, png }).map(([kind, bytes]) => ({

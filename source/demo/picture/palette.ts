@@ -1,20 +1,36 @@
 import type { ScreenCell } from '../cast/headless-screen.ts'
 
-/**
- * The colours of the terminal window. `paper`: the background. `ink`: the text. The window is dark, and its border is
- * visible on white and on black pages.
- */
-export const WINDOW_COLOURS = { paper: '#151a22', ink: '#d5dae3', border: '#56606f', bar: '#222935', title: '#9aa4b5' }
+/** The colours of the terminal window, as `#rrggbb`. `paper`: the background. `ink`: the text. */
+export type WindowColours = Readonly<Record<'paper' | 'ink' | 'border' | 'bar' | 'title', string>>
+
+/** The borders are visible on white and on black pages. */
+export const DARK_WINDOW: WindowColours = {
+  paper: '#151a22',
+  ink: '#d5dae3',
+  border: '#56606f',
+  bar: '#222935',
+  title: '#9aa4b5',
+}
+export const LIGHT_WINDOW: WindowColours = {
+  paper: '#ffffff',
+  ink: '#1f242d',
+  border: '#9aa4b5',
+  bar: '#e9ecf1',
+  title: '#56606f',
+}
 
 /** `paper`: `null` for the background of the window. */
 export type CellColours = { readonly ink: string; readonly paper: string | null }
 
 /** Returns the colours of a cell as `#rrggbb`. The ink is changed if its contrast to the paper is too low. */
-export function getCellColours({ colour, background, isInverse, isDim }: ScreenCell): CellColours {
-  const ownInk = colour === null ? WINDOW_COLOURS.ink : toHex(colour)
+export function getCellColours(
+  { colour, background, isInverse, isDim }: ScreenCell,
+  window: WindowColours,
+): CellColours {
+  const ownInk = colour === null ? window.ink : toHex(colour)
   const ownPaper = background === null ? null : toHex(background)
-  const [ink, paper] = isInverse ? [ownPaper ?? WINDOW_COLOURS.paper, ownInk] : [ownInk, ownPaper]
-  const visiblePaper = paper ?? WINDOW_COLOURS.paper
+  const [ink, paper] = isInverse ? [ownPaper ?? window.paper, ownInk] : [ownInk, ownPaper]
+  const visiblePaper = paper ?? window.paper
   return { ink: ensureContrast(isDim ? mixColours(ink, visiblePaper, 0.4) : ink, visiblePaper), paper }
 }
 

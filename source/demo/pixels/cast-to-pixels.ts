@@ -7,13 +7,10 @@ import { findScreenAt, playCast } from '../cast/play-cast.ts'
 import { RenderFailed } from '../render-failed.ts'
 import { encodeGifFrame, encodeGifStart, GIF_END, MAX_GIF_DELAY, MIN_GIF_DELAY } from './gif-format.ts'
 import { layOutPicture, type PixelSettings } from './picture-layout.ts'
-import { WindowPainter } from './window-painter.ts'
+import { type PaintOptions, WindowPainter } from './window-painter.ts'
 
 /** `stillAt`: the moment that stands for the demo, in milliseconds since its start; null if none is chosen. */
-export type PixelOptions = PixelSettings & {
-  readonly stillAt: number | null
-  readonly onMissingCharacter: (character: string) => void
-}
+type PixelOptions = PixelSettings & PaintOptions & { readonly stillAt: number | null }
 
 /**
  * Draws the screen at `stillAt`, or the last one. The library compresses in JavaScript: the bytes of Node's zlib depend
@@ -22,7 +19,7 @@ export type PixelOptions = PixelSettings & {
 export async function castToPng(cast: Cast, options: PixelOptions): Promise<Uint8Array> {
   const rows = (await findScreenAt(cast, options.stillAt ?? Number.POSITIVE_INFINITY)).cells()
   const layout = layOutPicture({ columns: rows[0]?.length ?? 0, rows: rows.length }, options)
-  const painter = new WindowPainter(layout, cast.title, options.onMissingCharacter)
+  const painter = new WindowPainter(layout, cast.title, options)
   const { width, height, pixels, palette } = painter.paint(rows)
   const image = { width, height, data: pixels, channels: 1, palette: palette.map(colour => [...colour]) }
   return encodePng(image, { zlib: { level: 9 } })
@@ -38,7 +35,7 @@ export async function* castToGif(
 ): AsyncGenerator<Uint8Array> {
   const { durationMs, ...size } = await measureCast(cast)
   const layout = layOutPicture(size, options)
-  const painter = new WindowPainter(layout, cast.title, options.onMissingCharacter)
+  const painter = new WindowPainter(layout, cast.title, options)
   yield encodeGifStart(layout.width, layout.height, options.isForVideo)
   let byteCount = 0
   for await (const { rows, delay } of listScreens(cast, durationMs, options.stillAt ?? 0)) {

@@ -51,11 +51,12 @@ function placePolygons(polygons: Polygons, { text, width, isItalic }: ScreenCell
   const left = width === 2 ? size.width / 2 : 0
   const mapPoints = (place: (point: Point) => Point) => polygons.map(points => points.map(place))
   if (SYMBOLS.test(text)) {
+    const symbolScale = scale * (text === '★' ? STAR_SCALE : SYMBOL_SCALE)
     const heights = polygons.flat().map(([, y]) => y)
     const middle = (Math.min(...heights) + Math.max(...heights)) / 2
     return mapPoints(([x, y]) => [
-      left + size.width / 2 + (x - ADVANCE / 2) * scale * SYMBOL_SCALE,
-      size.height / 2 + (y - middle) * scale * SYMBOL_SCALE,
+      left + size.width / 2 + (x - ADVANCE / 2) * symbolScale,
+      size.height / 2 + (y - middle) * symbolScale,
     ])
   }
   // Letters are sharp if the baseline and the top of the small letters are on the edges of pixels.
@@ -71,6 +72,8 @@ function placePolygons(polygons: Polygons, { text, width, isItalic }: ScreenCell
 const SYMBOLS = /^[■-◯★✗]$/
 /** The font's symbols are as wide as the cell. Slightly smaller ones do not touch each other in a meter. */
 const SYMBOL_SCALE = 0.86
+/** The font's star, which marks the leader, is too small. */
+const STAR_SCALE = 1.15
 const ITALIC_SLANT = 0.18
 
 const findBaseline = ({ height }: CellSize): number => Math.round(height * 0.76)

@@ -52,7 +52,7 @@ type Palette = {
 
 /**
  * The pure colours of the tiles come first, and the shades between them fill the rest. After that, a colour gets the
- * nearest one. With too many pure colours, as in a gradient, an even grid of colours replaces them.
+ * nearest one. With too many pure colours, as in a gradient, an even grid of colours replaces all but the most used.
  */
 function createPalette(tiles: readonly Tile[], fullInk: number): Palette {
   const colours: (readonly number[])[] = [...EMPTY_BITMAP.palette]
@@ -65,8 +65,8 @@ function createPalette(tiles: readonly Tile[], fullInk: number): Palette {
     indexByColour.set(colour, index)
     return index
   }
-  const pure = new Set(tiles.flatMap(({ mask, ink, paper }) => (mask === null ? paper : [paper, ink])))
-  if (pure.size >= MAX_COLOURS) colours.push(...COLOUR_GRID)
+  const pure = listPureColours(tiles)
+  if (pure.length >= MAX_COLOURS) colours.push(...COLOUR_GRID)
   for (const colour of pure) findIndex(colour)
   return {
     colours,
@@ -78,6 +78,16 @@ function createPalette(tiles: readonly Tile[], fullInk: number): Palette {
       return shades
     },
   }
+}
+
+/** The colours of the largest areas come first. */
+function listPureColours(tiles: readonly Tile[]): readonly string[] {
+  const areas = new Map<string, number>()
+  for (const { mask, ink, paper, width, height } of tiles) {
+    for (const colour of mask === null ? [paper] : [paper, ink])
+      areas.set(colour, (areas.get(colour) ?? 0) + width * height)
+  }
+  return [...areas].sort(([, one], [, other]) => other - one).map(([colour]) => colour)
 }
 
 const MAX_COLOURS = 256

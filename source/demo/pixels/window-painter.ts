@@ -2,21 +2,26 @@ import { cutToWidth, splitGraphemes, takeCells, textWidth } from '../../dashboar
 import { visibleText } from '../../dashboard/components/text/visible-text.ts'
 import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-screen.ts'
 import type { Box } from '../picture/character-boxes.ts'
-import { type CellColours, getCellColours, mixColours, WINDOW_COLOURS } from '../picture/palette.ts'
+import { type CellColours, getCellColours, mixColours, type WindowColours } from '../picture/palette.ts'
 import { countInkShades, drawGlyph, type Glyph } from './draw-glyph.ts'
 import { type Bitmap, paintTiles, type Tile } from './paint-tiles.ts'
 import type { PictureLayout } from './picture-layout.ts'
+
+/** `onMissingCharacter` is called each time that a placeholder is painted. */
+export type PaintOptions = { readonly window: WindowColours; readonly onMissingCharacter: (character: string) => void }
 
 /** Paints a terminal window: completely for the first screen, and then only the cells that change. */
 export class WindowPainter {
   readonly #layout: PictureLayout
   readonly #title: string
+  readonly #window: WindowColours
   readonly #onMissingCharacter: (character: string) => void
   readonly #glyphs = new Map<string, Glyph>()
   readonly #colours = new Map<string, CellColours>()
   #painted: readonly ScreenRow[] | null = null
 
-  constructor(layout: PictureLayout, title: string, onMissingCharacter: (character: string) => void) {
+  constructor(layout: PictureLayout, title: string, { window, onMissingCharacter }: PaintOptions) {
+    this.#window = window
     this.#layout = layout
     this.#title = title
     this.#onMissingCharacter = onMissingCharacter
@@ -43,7 +48,7 @@ export class WindowPainter {
 
   #drawCell(cell: ScreenCell, x: number, y: number, colours = this.#findColours(cell)): Tile {
     const { width, height } = this.#layout.cell
-    const paper = colours.paper ?? WINDOW_COLOURS.paper
+    const paper = colours.paper ?? this.#window.paper
     const glyph = cell.text === ' ' && !cell.isUnderlined ? null : this.#findGlyph(cell)
     const ink = glyph === null || glyph.opacity === 1 ? colours.ink : mixColours(paper, colours.ink, glyph.opacity)
     return { x, y, width: cell.width * width, height, mask: glyph?.mask ?? null, ink, paper }
@@ -58,7 +63,7 @@ export class WindowPainter {
 
   #findColours(cell: ScreenCell): CellColours {
     const key = [cell.colour, cell.background, cell.isInverse, cell.isDim].join()
-    return findCached(this.#colours, key, () => getCellColours(cell))
+    return findCached(this.#colours, key, () => getCellColours(cell, this.#window))
   }
 
   /** The corners are square: a GIF has no partly transparent pixels for round ones. */
@@ -66,19 +71,16 @@ export class WindowPainter {
     const { width, height, titleBarHeight, cell, screen } = this.#layout
     const border = Math.min(cell.stroke, screen.x, screen.y - titleBarHeight)
     const inside = { x: border, y: border, width: width - 2 * border, height: height - 2 * border }
-    const frame = [
-      fillTile({ x: 0, y: 0, width, height }, WINDOW_COLOURS.border),
-      fillTile(inside, WINDOW_COLOURS.paper),
-    ]
+    const frame = [fillTile({ x: 0, y: 0, width, height }, this.#window.border), fillTile(inside, this.#window.paper)]
     if (titleBarHeight === 0) return frame
     const columns = Math.floor(width / cell.width)
     const dots = takeCells(TITLE_DOTS, columns - 1)
     const title = cutToWidth(visibleText(this.#title), columns - 2 * (TITLE_DOTS.length + 1))
     return [
       ...frame,
-      fillTile({ ...inside, height: titleBarHeight - border }, WINDOW_COLOURS.bar),
-      ...this.#drawInTitleBar(dots, Math.round(cell.width / 2), WINDOW_COLOURS.border),
-      ...this.#drawInTitleBar(title, Math.floor((width - textWidth(title) * cell.width) / 2), WINDOW_COLOURS.title),
+      fillTile({ ...inside, height: titleBarHeight - border }, this.#window.bar),
+      ...this.#drawInTitleBar(dots, Math.round(cell.width / 2), this.#window.border),
+      ...this.#drawInTitleBar(title, Math.floor((width - textWidth(title) * cell.width) / 2), this.#window.title),
     ]
   }
 
@@ -88,7 +90,7 @@ export class WindowPainter {
     return Array.from(splitGraphemes(text), ({ segment, index }) => {
       const character: ScreenCell = { ...EMPTY_CELL, text: segment, width: textWidth(segment) > 1 ? 2 : 1 }
       const x = left + textWidth(text.slice(0, index)) * cell.width
-      return this.#drawCell(character, x, y, { ink, paper: WINDOW_COLOURS.bar })
+      return this.#drawCell(character, x, y, { ink, paper: this.#window.bar })
     })
   }
 }

@@ -1,6 +1,6 @@
 import type { ScreenRow } from '../cast/headless-screen.ts'
 import type { ScreenFrame } from '../cast/play-cast.ts'
-import { drawRow, type GetClassAttribute, type RowPiece } from './draw-row.ts'
+import type { RowPiece } from './draw-row.ts'
 import { CELL_HEIGHT, ROW_TOP, ShortNames } from './svg-markup.ts'
 
 /**
@@ -15,19 +15,21 @@ type AnimatedRow = {
 }
 
 /** Returns the rows from top to bottom. Equal rows of the frames must be the same object. */
-export function animateRows(frames: readonly ScreenFrame[], getClass: GetClassAttribute): readonly AnimatedRow[] {
+export function animateRows(frames: readonly ScreenFrame[], drawRow: DrawRow): readonly AnimatedRow[] {
   const height = frames.reduce((most, { rows }) => Math.max(most, rows.length), 0)
   return Array.from({ length: height }, (_, row) =>
     animateRow(
       frames.map(({ at, rows }) => ({ at, row: rows[row] ?? [] })),
-      getClass,
+      drawRow,
     ),
   )
 }
 
+type DrawRow = (row: ScreenRow) => readonly RowPiece[]
+
 type RowInFrame = { readonly at: number; readonly row: ScreenRow }
 
-function animateRow(rowInFrames: readonly RowInFrame[], getClass: GetClassAttribute): AnimatedRow {
+function animateRow(rowInFrames: readonly RowInFrame[], drawRow: DrawRow): AnimatedRow {
   const variantByRow = new Map<ScreenRow, number>()
   const timeline: { at: number; variant: number }[] = []
   for (const { at, row } of rowInFrames) {
@@ -35,7 +37,7 @@ function animateRow(rowInFrames: readonly RowInFrame[], getClass: GetClassAttrib
     variantByRow.set(row, variant)
     if (timeline.at(-1)?.variant !== variant) timeline.push({ at, variant })
   }
-  const groups = groupPieces([...variantByRow.keys()].map(row => drawRow(row, getClass)))
+  const groups = groupPieces([...variantByRow.keys()].map(row => drawRow(row)))
   const isStatic = ({ variants }: Group) => variants.length === variantByRow.size
   const inLayer = (layer: RowPiece['layer']) => groups.filter(group => group.layer === layer)
   const toBlock = ({ pieces }: Group) => pieces.join('')

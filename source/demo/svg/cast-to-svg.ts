@@ -2,10 +2,10 @@ import { memoize } from '../../basics/memoize.ts'
 import type { Cast } from '../cast/cast.ts'
 import type { ScreenRow } from '../cast/headless-screen.ts'
 import { playCast, type ScreenFrame } from '../cast/play-cast.ts'
-import { WINDOW_COLOURS } from '../picture/palette.ts'
+import { DARK_WINDOW, type WindowColours } from '../picture/palette.ts'
 import { RenderFailed } from '../render-failed.ts'
 import { animateRows, drawAnimatedRow, nameRepeatedBlocks } from './animated-row.ts'
-import { DEFAULT_DECLARATIONS } from './draw-row.ts'
+import { drawRow } from './draw-row.ts'
 import { CELL_HEIGHT, CELL_WIDTH, escapeXml, FONT_SIZE, ShortNames } from './svg-markup.ts'
 
 type SvgOptions = {
@@ -15,6 +15,7 @@ type SvgOptions = {
    */
   readonly stillAt?: number
   readonly hasTitleBar?: boolean
+  readonly window?: WindowColours
 }
 
 /**
@@ -25,12 +26,12 @@ type SvgOptions = {
  * current one is visible. Rows that never change have no animation. Repeated parts are in the file only once.
  */
 export async function castToSvg(cast: Cast, options: SvgOptions = {}): Promise<string> {
-  const { stillAt = Number.POSITIVE_INFINITY, hasTitleBar = true } = options
+  const { stillAt = Number.POSITIVE_INFINITY, hasTitleBar = true, window = DARK_WINDOW } = options
   const frames = await collectFrames(cast)
   const classes = new ShortNames()
-  const animatedRows = animateRows(frames, css =>
-    css === DEFAULT_DECLARATIONS ? '' : ` class="${classes.assign(css)}"`,
-  )
+  const defaultDeclarations = `fill:${window.ink}`
+  const getClass = (css: string) => (css === defaultDeclarations ? '' : ` class="${classes.assign(css)}"`)
+  const animatedRows = animateRows(frames, row => drawRow(row, getClass, window))
   const columns = frames.reduce((most, { rows }) => Math.max(most, rows[0]?.length ?? 0), 0)
   const screen = { width: columns * CELL_WIDTH, height: animatedRows.length * CELL_HEIGHT }
   const windowSize = measureWindow(screen, hasTitleBar)
@@ -44,7 +45,7 @@ export async function castToSvg(cast: Cast, options: SvgOptions = {}): Promise<s
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${windowSize.width} ${windowSize.height}" width="${windowSize.width}" height="${windowSize.height}" role="img">`,
     `<title>${escapeXml(cast.title)}</title>`,
-    `<style>\n${DEFAULT_STYLE}`,
+    `<style>\n${TEXT_STYLE}\nsvg{${defaultDeclarations}}`,
     // If the user prefers reduced motion, this rule does not apply: the animations have no duration, and nothing moves.
     `@media not (prefers-reduced-motion:reduce){.strip{animation:${durationMs}ms step-end infinite}}`,
     ...classes.entries().map(([css, name]) => `.${name}{${css}}`),
@@ -53,7 +54,7 @@ export async function castToSvg(cast: Cast, options: SvgOptions = {}): Promise<s
     '<defs>',
     ...sharedBlocks.entries().map(([block, name]) => `<g id="${name}">${block}</g>`),
     '</defs>',
-    drawWindow(windowSize, hasTitleBar ? cast.title : null),
+    drawWindow(windowSize, hasTitleBar ? cast.title : null, window),
     // The inner SVG hides everything outside of its area, such as the other parts of the strips.
     `<svg x="${windowSize.left}" y="${windowSize.top}" width="${screen.width}" height="${screen.height}" xml:space="preserve">`,
     ...rows,
@@ -90,8 +91,7 @@ const MAX_CELLS = 8_000_000
 /** The time that the last frame stays before the animation starts again. */
 const LAST_FRAME_MS = 3000
 
-const DEFAULT_STYLE = `text{font:${FONT_SIZE}px ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono","Liberation Mono",monospace}
-svg{${DEFAULT_DECLARATIONS}}`
+const TEXT_STYLE = `text{font:${FONT_SIZE}px ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono","Liberation Mono",monospace}`
 
 type Size = { readonly width: number; readonly height: number }
 
@@ -107,16 +107,16 @@ function measureWindow(screen: Size, hasTitleBar: boolean): WindowSize {
 }
 
 /** Draws an empty window. `title`: `null` for a window without a title bar. */
-function drawWindow({ width, height }: WindowSize, title: string | null): string {
-  const frame = `<rect x=".5" y=".5" width="${width - 1}" height="${height - 1}" rx="8" style="fill:${WINDOW_COLOURS.paper};stroke:${WINDOW_COLOURS.border}"/>`
-  return title === null ? frame : frame + drawTitleBar(width, title)
+function drawWindow({ width, height }: WindowSize, title: string | null, window: WindowColours): string {
+  const frame = `<rect x=".5" y=".5" width="${width - 1}" height="${height - 1}" rx="8" style="fill:${window.paper};stroke:${window.border}"/>`
+  return title === null ? frame : frame + drawTitleBar(width, title, window)
 }
 
-function drawTitleBar(width: number, title: string): string {
+function drawTitleBar(width: number, title: string, window: WindowColours): string {
   const centreY = TITLE_BAR_HEIGHT / 2
   return [
-    `<path d="M1 ${TITLE_BAR_HEIGHT}V8.5A7.5 7.5 0 0 1 8.5 1H${width - 8.5}A7.5 7.5 0 0 1 ${width - 1} 8.5V${TITLE_BAR_HEIGHT}z" style="fill:${WINDOW_COLOURS.bar}"/>`,
-    ...[18, 36, 54].map(x => `<circle cx="${x}" cy="${centreY}" r="5" style="fill:${WINDOW_COLOURS.border}"/>`),
-    `<text x="${width / 2}" y="${centreY + 4.5}" text-anchor="middle" style="fill:${WINDOW_COLOURS.title}">${escapeXml(title)}</text>`,
+    `<path d="M1 ${TITLE_BAR_HEIGHT}V8.5A7.5 7.5 0 0 1 8.5 1H${width - 8.5}A7.5 7.5 0 0 1 ${width - 1} 8.5V${TITLE_BAR_HEIGHT}z" style="fill:${window.bar}"/>`,
+    ...[18, 36, 54].map(x => `<circle cx="${x}" cy="${centreY}" r="5" style="fill:${window.border}"/>`),
+    `<text x="${width / 2}" y="${centreY + 4.5}" text-anchor="middle" style="fill:${window.title}">${escapeXml(title)}</text>`,
   ].join('')
 }

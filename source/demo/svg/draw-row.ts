@@ -1,6 +1,6 @@
 import type { ScreenCell } from '../cast/headless-screen.ts'
 import type { Box } from '../picture/character-boxes.ts'
-import { getCellColours, mixColours, WINDOW_COLOURS } from '../picture/palette.ts'
+import { getCellColours, mixColours, type WindowColours } from '../picture/palette.ts'
 import { type CharacterDrawing, drawCharacter } from './draw-character.ts'
 import { CELL_HEIGHT, CELL_WIDTH, escapeXml, formatNumber, formatPoint, ROW_TOP } from './svg-markup.ts'
 
@@ -13,12 +13,15 @@ export type RowPiece = { readonly layer: 'paper' | 'ink'; readonly markup: strin
 /** Returns a class attribute for these CSS declarations, or `''` for the default ones. */
 export type GetClassAttribute = (declarations: string) => string
 
-/** The style of elements without a class. */
-export const DEFAULT_DECLARATIONS = `fill:${WINDOW_COLOURS.ink}`
-
 /** Draws one row. The baseline of the text has the y coordinate 0. */
-export function drawRow(cells: readonly ScreenCell[], getClass: GetClassAttribute): readonly RowPiece[] {
-  const placedCells = cells.flatMap((cell, column) => (cell.width === 0 ? [] : [placeCell(cell, column, getClass)]))
+export function drawRow(
+  cells: readonly ScreenCell[],
+  getClass: GetClassAttribute,
+  window: WindowColours,
+): readonly RowPiece[] {
+  const placedCells = cells.flatMap((cell, column) =>
+    cell.width === 0 ? [] : [placeCell(cell, column, getClass, window)],
+  )
   return [
     ...drawBackgrounds(placedCells).map(markup => ({ layer: 'paper', markup }) as const),
     ...[drawShapes, drawUnderlines, drawTexts].flatMap(draw =>
@@ -39,8 +42,8 @@ type PlacedCell = {
   readonly shape: string
 }
 
-function placeCell(cell: ScreenCell, column: number, getClass: GetClassAttribute): PlacedCell {
-  const { ink, paper } = getCellColours(cell)
+function placeCell(cell: ScreenCell, column: number, getClass: GetClassAttribute, window: WindowColours): PlacedCell {
+  const { ink, paper } = getCellColours(cell, window)
   const drawing = drawCharacter(cell.text)
   const isShade = drawing !== null && drawing.opacity < 1
   const weight = `${cell.isBold ? ';font-weight:700' : ''}${cell.isItalic ? ';font-style:italic' : ''}`
@@ -52,7 +55,7 @@ function placeCell(cell: ScreenCell, column: number, getClass: GetClassAttribute
     isUnderlined: cell.isUnderlined,
     paper: paper === null ? null : getClass(`fill:${paper}`),
     letter: cell.text === ' ' || drawing !== null ? '' : getClass(`fill:${ink}${weight}`),
-    shape: getClass(`fill:${isShade ? mixColours(paper ?? WINDOW_COLOURS.paper, ink, drawing.opacity) : ink}`),
+    shape: getClass(`fill:${isShade ? mixColours(paper ?? window.paper, ink, drawing.opacity) : ink}`),
   }
 }
 

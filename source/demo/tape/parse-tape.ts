@@ -80,7 +80,7 @@ export function parseTape(text: string, file: string, readTape: ReadTape): Parse
 /** Returns one notice, at the place of the first setting. */
 function joinIgnored(ignored: readonly TapeMessage[]): readonly TapeMessage[] {
   const names = [...new Set(ignored.map(({ text }) => text))].join(', ')
-  return ignored.slice(0, 1).map(({ place }) => ({ place, text: `Ignored settings that have no effect: ${names}` }))
+  return ignored.slice(0, 1).map(({ place }) => ({ place, text: `Ignored these settings: ${names}` }))
 }
 
 const DEFAULT_TYPING_MS = 50

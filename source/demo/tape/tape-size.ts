@@ -1,6 +1,12 @@
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { FOOTER_ROWS } from '../cast/footer.ts'
-import { chooseFontSize, countCells, layOutPicture, type PixelSettings } from '../pixels/picture-layout.ts'
+import {
+  chooseFontSize,
+  countCells,
+  layOutPicture,
+  type PictureLayout,
+  type PixelSettings,
+} from '../pixels/picture-layout.ts'
 import type { Tape } from './tape.ts'
 
 /** The size of the terminal for all formats except GIF and PNG. */
@@ -31,9 +37,17 @@ export function findPixelSize(tape: Tape): PixelSize {
     rows: rows ?? fill(room.rows === null ? null : room.rows - footerRows, 'rows'),
   }
   const picture = layOutPicture({ ...size, rows: size.rows + footerRows }, settings)
-  const hasGrown = picture.width > (width ?? picture.width) || picture.height > (height ?? picture.height)
-  const notice = `Enlarged the picture to ${picture.width}x${picture.height} pixels, so that ${size.columns}x${size.rows} characters fit: a smaller FontSize or Padding needs less room`
-  return { size, settings, notice: hasGrown ? notice : null }
+  const hasGrown = (used: PictureLayout) => used.width > (width ?? used.width) || used.height > (height ?? used.height)
+  if (!hasGrown(picture)) return { size, settings, notice: null }
+  const fontSize = chooseFontSize({ ...settings, fontSize: null }, smallest)
+  const advice = hasGrown(layOutPicture(smallest, { ...settings, fontSize }))
+    ? 'set a larger Width and Height'
+    : `Set FontSize ${fontSize} avoids this`
+  return {
+    size,
+    settings,
+    notice: `Enlarged the picture to ${picture.width}x${picture.height} pixels, so that the terminal fits: ${advice}`,
+  }
 }
 
 const MIN_SIZE: TerminalSize = { columns: 80, rows: 24 }

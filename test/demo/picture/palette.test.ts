@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
-import { type CellColours, getCellColours, WINDOW_COLOURS } from '../../../source/demo/picture/palette.ts'
+import { type CellColours, DARK_WINDOW, getCellColours } from '../../../source/demo/picture/palette.ts'
 import { contrast, type Rgb } from '../../helpers/colours.ts'
 
 test('all text colours are readable on all backgrounds, also dim and inverse', async () => {
@@ -11,7 +11,7 @@ test('all text colours are readable on all backgrounds, also dim and inverse', a
       const behind = paper === null ? '' : `;48;5;${paper}`
       const colours = await coloursOfEach(inks.map(ink => `\u001b[0;${attribute}38;5;${ink}${behind}mx`))
       for (const [index, { ink, paper: behindInk }] of colours.entries()) {
-        const found = contrast(rgbOf(ink), rgbOf(behindInk ?? WINDOW_COLOURS.paper))
+        const found = contrast(rgbOf(ink), rgbOf(behindInk ?? DARK_WINDOW.paper))
         assert.ok(found >= 4.5, `${attribute}${inks[index]} on ${paper}: ${found}`)
       }
     }
@@ -20,7 +20,7 @@ test('all text colours are readable on all backgrounds, also dim and inverse', a
 
 test('a readable colour is not changed', async () => {
   assert.deepEqual(await coloursFor('\u001b[38;2;255;135;0mx'), { ink: '#ff8700', paper: null })
-  assert.deepEqual(await coloursFor('x'), { ink: WINDOW_COLOURS.ink, paper: null })
+  assert.deepEqual(await coloursFor('x'), { ink: DARK_WINDOW.ink, paper: null })
 })
 
 async function coloursFor(written: string): Promise<CellColours> {
@@ -32,7 +32,7 @@ async function coloursFor(written: string): Promise<CellColours> {
 async function coloursOfEach(written: readonly string[]): Promise<readonly CellColours[]> {
   const screen = createHeadlessScreen(written.length + 1, 1)
   await screen.write(written.join(''))
-  return written.map((_, column) => getCellColours(screen.cells()[0]?.[column] ?? assert.fail()))
+  return written.map((_, column) => getCellColours(screen.cells()[0]?.[column] ?? assert.fail(), DARK_WINDOW))
 }
 
 function rgbOf(hex: string): Rgb {

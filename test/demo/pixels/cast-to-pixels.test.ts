@@ -2,14 +2,20 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import { EMPTY_CELL } from '../../../source/demo/cast/headless-screen.ts'
-import { WINDOW_COLOURS } from '../../../source/demo/picture/palette.ts'
+import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { castToGif, castToPng } from '../../../source/demo/pixels/cast-to-pixels.ts'
 import { DEFAULT_PIXEL_SETTINGS, layOutPicture } from '../../../source/demo/pixels/picture-layout.ts'
 import { WindowPainter } from '../../../source/demo/pixels/window-painter.ts'
 import { castOf, oddCast, output } from '../../helpers/cast-builders.ts'
 import { colourAt, decodeGif, decodePng, isSamePicture, readGifDelays, readGifSize } from '../../helpers/pictures.ts'
 
-const OPTIONS = { ...DEFAULT_PIXEL_SETTINGS, fontSize: 14, stillAt: null, onMissingCharacter: () => {} }
+const OPTIONS = {
+  ...DEFAULT_PIXEL_SETTINGS,
+  window: DARK_WINDOW,
+  fontSize: 14,
+  stillAt: null,
+  onMissingCharacter: () => {},
+}
 
 const gifOf = async (cast, options = {}) =>
   Buffer.concat(await Array.fromAsync(castToGif(cast, { ...OPTIONS, ...options })))
@@ -63,11 +69,7 @@ describe('the frames of a GIF', () => {
 
   test('leave out half of a wide character at the right edge', async () => {
     const screen = [{ ...EMPTY_CELL, text: '服', width: 2 }]
-    const painter = new WindowPainter(
-      layOutPicture({ columns: 1, rows: 1 }, { ...OPTIONS, padding: 0 }),
-      '',
-      assert.fail,
-    )
+    const painter = new WindowPainter(layOutPicture({ columns: 1, rows: 1 }, { ...OPTIONS, padding: 0 }), '', OPTIONS)
     assert.equal(painter.paint([screen]).width, 8)
   })
 
@@ -122,8 +124,8 @@ describe('a picture', () => {
     const cast = castOf([output(0, '\u001b[2;3H\u001b[38;5;226m█\u001b[48;2;1;2;3m \u001b[0;7m ')])
     const picture = await pngOf(cast, BARE)
     const colours = [1, 2, 3, 4].map(column => colourAt(picture, 4 + column * 8, 4 + 17))
-    assert.deepEqual(colours, [WINDOW_COLOURS.paper, '#ffff00', '#010203', WINDOW_COLOURS.ink])
-    assert.equal(colourAt(picture, 4 + 2 * 8, 4 + 16), WINDOW_COLOURS.paper)
+    assert.deepEqual(colours, [DARK_WINDOW.paper, '#ffff00', '#010203', DARK_WINDOW.ink])
+    assert.equal(colourAt(picture, 4 + 2 * 8, 4 + 16), DARK_WINDOW.paper)
   })
 
   test('has twice the pixels of an SVG by default, and fewer for a wide terminal', async () => {
@@ -137,7 +139,8 @@ describe('a picture', () => {
   })
 
   test('has a colour near each of more than 256', async () => {
-    const colourOf = index => [(index * 37) % 256, (index * 11) % 256, Math.floor(index / 2)]
+    const colourOf = index =>
+      index === 399 ? [0, 0, 1] : [(index * 37) % 256, (index * 11) % 256, Math.floor(index / 2)]
     const cells = Array.from({ length: 400 }, (_, index) => `\u001b[48;2;${colourOf(index).join(';')}m `)
     const [frame] = decodeGif(await gifOf(castOf([output(0, cells.join(''))], { rows: 10 }), BARE))
     assert.ok(
@@ -149,6 +152,14 @@ describe('a picture', () => {
       const errors = colourOf(index).map((part, at) => Math.abs(part - found[at]))
       assert.ok(Math.hypot(...errors) < 45, `cell ${index} is ${errors} off`)
     }
+  })
+
+  test('keeps its background exact next to more than 256 colours', async () => {
+    const colours = Array.from({ length: 256 }, (_, index) => `\u001b[48;5;${255 - index}m `).join('')
+    const last = [
+      ...decodeGif(await gifOf(castOf([output(0, ''), output(100, `${colours}\u001b[0m`)], { rows: 7 }), BARE)),
+    ].at(-1)
+    assert.equal(colourAt(last, 4 + 30 * 8, 4 + 6 * 17), DARK_WINDOW.paper)
   })
 
   test('has its title, cut to its width, and reports the characters that it lacks', async () => {
@@ -164,6 +175,6 @@ describe('a picture', () => {
     const cast = castOf([output(0, ' ')], { columns: 2, rows: 1 })
     const [frame] = decodeGif(await gifOf(cast, { padding: 0 }))
     assert.ok(isSamePicture(frame, await pngOf(cast, { padding: 0 })))
-    assert.equal(colourAt(frame, 0, frame.height - 1), WINDOW_COLOURS.paper)
+    assert.equal(colourAt(frame, 0, frame.height - 1), DARK_WINDOW.paper)
   })
 })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
+import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { drawRow, type RowPiece } from '../../../source/demo/svg/draw-row.ts'
 import { hostileText } from '../../helpers/hostile-text.ts'
 
@@ -67,7 +68,7 @@ async function drawPieces(written: string): Promise<readonly RowPiece[]> {
     css
       .replace('fill:', '')
       .replace(/;font-(weight:700|style:italic)/, (_, style) => (style === 'weight:700' ? ' bold' : ' italic'))
-  return drawRow(screen.cells()[0] ?? [], shorten)
+  return drawRow(screen.cells()[0] ?? [], shorten, DARK_WINDOW)
 }
 
 const draw = async (written: string): Promise<readonly string[]> =>

@@ -200,7 +200,7 @@ describe('the settings of a tape', () => {
       ].join('\n'),
     )
     assert.deepEqual(notices.map(formatTapeMessage), [
-      'demo.tape:2:5: Ignored settings that have no effect: FontFamily, Theme (use one of safe, dark, light, high-contrast), Shell, Require git, Env HOME',
+      'demo.tape:2:5: Ignored these settings: FontFamily, Theme (use one of safe, dark, light, high-contrast), Shell, Require git, Env HOME',
     ])
   })
 })
@@ -215,18 +215,18 @@ describe('commands that only VHS supports', () => {
     ['ScrollUp 10', '1:1: Skipped ScrollUp: use Up or PageUp'],
     ['ScrollDown@100ms 12', '1:1: Skipped ScrollDown: use Down or PageDown'],
     ['Ctrl+Up', '1:1: Skipped a key with Ctrl: the dashboard does not use it'],
-    ['Set MarginFill #674EFF', '1:5: Ignored settings that have no effect: MarginFill'],
-    ['Set Width wide', '1:11: Ignored settings that have no effect: Width (use 1 to 8000 pixels)'],
-    ['Set Height 8001', '1:12: Ignored settings that have no effect: Height (use 1 to 8000 pixels)'],
-    ['Set Padding 2em', '1:13: Ignored settings that have no effect: Padding (use 0 to 1000 pixels)'],
+    ['Set MarginFill #674EFF', '1:5: Ignored these settings: MarginFill'],
+    ['Set Width wide', '1:11: Ignored these settings: Width (use 1 to 8000 pixels)'],
+    ['Set Height 8001', '1:12: Ignored these settings: Height (use 1 to 8000 pixels)'],
+    ['Set Padding 2em', '1:13: Ignored these settings: Padding (use 0 to 1000 pixels)'],
     [
       'Set Theme "Catppuccin Frappe"',
-      '1:11: Ignored settings that have no effect: Theme (use one of safe, dark, light, high-contrast)',
+      '1:11: Ignored these settings: Theme (use one of safe, dark, light, high-contrast)',
     ],
-    ['Set Theme lihgt', '1:11: Ignored settings that have no effect: Theme (did you mean light?)'],
+    ['Set Theme lihgt', '1:11: Ignored these settings: Theme (did you mean light?)'],
     [
       'Set Theme {\n  "name": "Whimsy",\n  "black": "#535178"\n}',
-      '1:11: Ignored settings that have no effect: Theme (use one of safe, dark, light, high-contrast)',
+      '1:11: Ignored these settings: Theme (use one of safe, dark, light, high-contrast)',
     ],
   ]
   for (const [text, notice] of SKIPPED) {
@@ -242,7 +242,7 @@ describe('commands that only VHS supports', () => {
     const { tape, notices } = tapeOf('Enter\nSet Theme light')
     assert.equal(tape.settings.theme, 'safe')
     assert.deepEqual(notices.map(formatTapeMessage), [
-      'demo.tape:2:5: Ignored settings that have no effect: Theme (set it before the first key)',
+      'demo.tape:2:5: Ignored these settings: Theme (set it before the first key)',
     ])
   })
 })
