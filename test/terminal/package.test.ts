@@ -85,7 +85,7 @@ describe('the package', () => {
       ...findIn('.md', /media\/demos\/[\w-]+\.\w+/g),
       ...findIn('.tape', /[\w-]+\.(?:ya?ml|jsonl)/g).map(name => `media/demos/${name}`),
     ]
-    assert.ok(needed.includes('media/demos/drain-plan.tape') && needed.includes('media/demos/shop.yaml'))
+    assert.ok(needed.includes('media/demos/first-screen.tape') && needed.includes('media/demos/shop.yaml'))
     assert.deepEqual(
       needed.filter(path => !paths.includes(path)),
       [],
