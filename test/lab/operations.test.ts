@@ -62,7 +62,9 @@ test('tasks that cannot start get their true cause, and the proposed update star
   const once = [...CREATE, ...NOT_ON_NODE4, '--restart-condition', 'none', '--label', 'swarmtop.keeps-running=true']
   const checks = Object.entries(FAULTS).map(async ([name, [flags, cause, fix]]) => {
     await docker(...once, '--name', name, ...flags, 'swarmtop-lab:1')
-    const advice = await waitFor(`${name} to fail`, async () =>
+    // A service whose task is slow to start is short too, and has no cause yet.
+    await waitFor(`${name} to fail`, () => docker('service', 'ps', '--format', '{{.Error}}', name))
+    const advice = await waitFor(`the finding about ${name}`, async () =>
       reportAdvice(await readCluster()).find(({ kind, subjects }) => kind === 'short' && subjects[0].name === name),
     )
     assert.match(advice.why, cause)
