@@ -18,7 +18,7 @@ export async function renderCast(
   { bytes, outputs, createSpool }: RenderInput,
 ): Promise<RenderPlan> {
   const { file, showsKeys, fontSize, maxPauseMs } = options
-  // A cast is no output here: a shortened copy would still contain all output before `--from`.
+  // A .cast output is refused, because a shortened copy would still contain all output before `--from`.
   if (outputs.length === 0 || outputs.some(({ kind }) => kind === 'cast')) {
     const kinds = formatOutputKinds(OUTPUT_KINDS.filter(kind => kind !== 'cast'))
     return {

@@ -10,7 +10,7 @@ import type { OutputName, RenderError } from './render-plan.ts'
 
 const EXIT_CODES = { failed: 1, usage: 64, input: 66 } as const satisfies Record<RenderError['errorKind'], number>
 
-/** A tape runs the dashboard, which needs the compile cache. That must be saved before the heap is limited. */
+/** A tape runs this long before the heap is limited. V8 refuses a compile cache that is saved after that. */
 const WARM_UP_MS = 2000
 
 /** Renders a tape or a cast, writes its files and prints their names and sizes. Resolves with the exit code. */

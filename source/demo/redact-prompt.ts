@@ -45,8 +45,8 @@ function withText(prompt: Prompt, text: string): Prompt {
 }
 
 /**
- * Whether a cast stores this key. Text that is typed into a field is left out: the screen shows it, with its passwords
- * masked. So is text that is typed ahead while a shell opens. `state`: before the key. `mayBeText`: the key goes to a shell, or arrived with others, as pasted text does.
+ * Whether a cast stores this key. Text for a field or for a shell is left out, because it can be a password.
+ * `state`: before the key. `mayBeText`: the key goes to a shell, or arrived with others, as pasted text does.
  */
 export function isKeyStored(state: State, key: string, mayBeText: boolean): boolean {
   const editsText = /^(?:(?:alt\+)?.|space|backspace)$/su.test(key)

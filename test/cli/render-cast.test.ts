@@ -156,7 +156,7 @@ describe('one sentence refuses', () => {
     [
       'a recording',
       textOf({ kind: 'header' }),
-      'a.cast is a recording of a swarm: swarmtop replay a.cast --cast demo.cast records a cast of it',
+      'a.cast is a recording of a swarm: to record a cast of it, run swarmtop replay --cast demo.cast a.cast',
     ],
     ['a header alone', textOf(HEADER), `a.cast has no output of a terminal: ${RECORD}`],
     [

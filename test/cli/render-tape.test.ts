@@ -81,7 +81,7 @@ test('a picture that must grow gets a notice, and other formats do not', async c
   )
   assert.deepEqual((await renderText(context, tape, ['a.txt'])).notices, [])
   const large = await renderText(context, 'Set Width 1200\nSet Height 600\nSet FontSize 18', ['a.png'])
-  assert.match(large.notices.join(), /1200x626 pixels, .*: Set FontSize 16 avoids this$/)
+  assert.match(large.notices.join(), /1200x626 pixels, .*: set FontSize to 16 to avoid this$/)
 })
 
 test('a video gets a GIF, and the command that converts it', async context => {

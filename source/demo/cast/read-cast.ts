@@ -1,5 +1,6 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { Utf8Converter } from '../../files/utf8-converter.ts'
 import { RenderFailed } from '../render-failed.ts'
@@ -45,7 +46,7 @@ function parseHeader(file: string, text: string): JsonObject {
   if (header.version === 2 || header.version === 3) return header
   if (header.kind === 'header')
     throw new RenderFailed(
-      `${file} is a recording of a swarm: swarmtop replay ${file} --cast demo.cast records a cast of it`,
+      `${file} is a recording of a swarm: to record a cast of it, run ${formatShellCommand(['swarmtop', 'replay', '--cast', 'demo.cast'], [file])}`,
     )
   if (typeof header.version === 'number')
     throw new RenderFailed(`${file} has the format asciicast v${header.version}: convert it to v2 or v3 with asciinema`)

@@ -42,7 +42,7 @@ export function findPixelSize(tape: Tape): PixelSize {
   const fontSize = chooseFontSize({ ...settings, fontSize: null }, smallest)
   const advice = hasGrown(layOutPicture(smallest, { ...settings, fontSize }))
     ? 'set a larger Width and Height'
-    : `Set FontSize ${fontSize} avoids this`
+    : `set FontSize to ${fontSize} to avoid this`
   return {
     size,
     settings,
