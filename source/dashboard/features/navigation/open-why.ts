@@ -8,6 +8,7 @@ import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot, hasFailedOrWasLost, rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
 import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import { isInCrashLoop } from '../../../swarm/doctor/check-failures.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { isLastingProblem } from '../../../swarm/doctor/finding.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -190,14 +191,15 @@ function isAbsent({ liveTask, tasks }: Slot, { swarm: { reading } }: State): boo
 /** All tasks of a service can be running although its update is paused or has stalled. */
 function openStoppedUpdate(state: State, services: readonly ClusterService[]): State | null {
   const cluster = state.swarm.reading?.cluster
+  if (cluster === undefined) return null
   // The page of a blocked slot says what each node lacks.
   const stopped = services.find(
-    entry =>
-      cluster !== undefined &&
-      findWaysToFinish(entry, cluster).length > 0 &&
-      findBlockedSlots(entry, cluster).length === 0,
+    entry => findWaysToFinish(entry, cluster).length > 0 && findBlockedSlots(entry, cluster).length === 0,
   )
-  return stopped === undefined ? null : openProgress(state, stopped)
+  if (stopped === undefined) return null
+  // Otherwise the page would depend on whether `w` is pressed between two failures.
+  const crashing = stopped.slots.find(slot => isInCrashLoop(stopped, slot, cluster.snapshot.takenAt))
+  return crashing === undefined ? openProgress(state, stopped) : openSlot(state, stopped.service.id, crashing.key)
 }
 
 const openProgress = (state: State, { service }: ClusterService): State =>

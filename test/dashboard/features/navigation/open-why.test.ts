@@ -44,6 +44,22 @@ describe('w on a service whose replicas all run', () => {
     ])
   })
 
+  test('explains a crash loop of the paused update also between two failures', () => {
+    const crash = (agoMs: number) =>
+      apiTask({
+        service: 'web',
+        slot: 1,
+        node: 'w1',
+        state: 'failed',
+        exitCode: 1,
+        createdAgoMs: agoMs + 2_000,
+        stateAgoMs: agoMs,
+      })
+    const running = [1, 2].map(slot => apiTask({ service: 'web', slot, node: 'w1', createdAgoMs: 1_000 }))
+    const tasks = [...running, ...[6_000, 13_000, 20_000].map(crash)]
+    assert.equal(appWith({ ...paused, tasks }, {}, { screen: 'services' }).press('w').view.screen.kind, 'slot')
+  })
+
   test('does not mention the update if a node is selected instead', () => {
     assert.match(appWith(paused, {}, { screen: 'nodes' }).press('w').notice, /^Everything on m1 is running/)
   })
