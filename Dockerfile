@@ -1,4 +1,4 @@
-# swarmtop for machines without Node; media/install.md says how to use it.
+# swarmtop for machines without Node; media/docs/install.md says how to use it.
 # BASE may be any image with Node 22.3 or later and npm. One without apk must contain ssh and docker.
 ARG BASE=node:24-alpine
 
@@ -14,6 +14,7 @@ FROM $BASE
 RUN command -v ssh && command -v docker || apk add --no-cache openssh-client docker-cli
 WORKDIR /usr/local/lib/swarmtop
 COPY license package.json ./
+COPY media/docs media/docs
 COPY --from=build /build/dist dist
 RUN ln -s "$PWD/dist/cli.js" /usr/local/bin/swarmtop
 # Without a UTF-8 locale swarmtop draws ASCII only.

@@ -6,7 +6,7 @@ const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000]
 
 /**
  * The limits on everything that engines and child processes send. They only stop faults, and are far above what real
- * swarms need. media/security.md names those that a user can meet.
+ * swarms need. media/docs/security.md names those that a user can meet.
  */
 export const LIMITS = {
   /** The body of one answer. Its time starts with the headers. `findAnswerLimit` has the paths of each kind. */

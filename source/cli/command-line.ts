@@ -5,7 +5,17 @@ import type { GivenOptions, RecordOptions, SimulationOptions, SourceOptions } fr
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
 import { isMachineAction, MAX_SPEED, MIN_SPEED } from '../swarm/api/simulation.ts'
-import { ACTIONS, COMMAND_NAMES, COMMANDS, type CommandName, type CommandRow, SHELLS } from './commands.ts'
+import {
+  ACTIONS,
+  COMMAND_NAMES,
+  COMMANDS,
+  type CommandName,
+  type CommandRow,
+  isCommand,
+  MANUAL_PAGE_NAMES,
+  type ManualPage,
+  SHELLS,
+} from './commands.ts'
 import { spellFlag } from './flags.ts'
 import {
   explainUse,
@@ -43,10 +53,11 @@ function parseArguments(arguments_: readonly string[], environment: NodeJS.Proce
   if (flags.help) return { kind: 'help', command }
   if (flags.version || command === 'version') return { kind: 'version' }
   if (command === 'help') return readHelp(operands[0])
-  if (command === null && word !== undefined) throw new UsageError(explainUnknown(word))
+  if (command === null && word !== undefined) throw new UsageError(explainUnknown(word, COMMAND_NAMES))
   if (command === 'plan' && (operands.length > 0 || !planned[0])) throw new UsageError(PLAN_USAGE)
   if (command !== null) checkOperands(command, operands)
   if (command === 'completion') return readCompletion(operands)
+  if (command === 'manual') return readManualPage(operands[0])
   refuseMisplaced(flags, command ?? 'dashboard')
   refuseEmpty(parsed)
   switch (command) {
@@ -102,23 +113,47 @@ function separateScenario(arguments_: readonly string[]): readonly string[] {
   )
 }
 
-const isCommand = (word: string | undefined): word is CommandName => COMMAND_NAMES.some(command => command === word)
-
 function readHelp(command: string | undefined): ParsedCommand {
-  if (command === undefined || isCommand(command)) return { kind: 'help', command: command ?? null }
-  throw new UsageError(explainUnknown(command))
+  if (command === undefined) return { kind: 'help', command: null }
+  if (command === 'dashboard' || isCommand(command)) return { kind: 'help', command }
+  const page = findManualPage(command)
+  if (page !== undefined) return { kind: 'manual', page }
+  throw new UsageError(explainUnknown(command, ['dashboard', ...COMMAND_NAMES, ...MANUAL_PAGE_NAMES]))
 }
 
-function explainUnknown(word: string): string {
-  return `There is no command "${word}": ${suggestCommand(word)}`
+function readManualPage(name: string | undefined): ParsedCommand {
+  if (name === undefined) return { kind: 'manual', page: null }
+  const command: CommandRow | null = isCommand(name) ? COMMANDS[name] : null
+  const page = command?.page ?? findManualPage(name)
+  if (page !== undefined) return { kind: 'manual', page }
+  const hint = suggestWord(name, MANUAL_PAGE_NAMES, 'swarmtop manual lists the pages')
+  throw new UsageError(`The manual has no page "${name}": ${hint}`)
 }
 
-function suggestCommand(word: string): string {
+/** Pages link to each other by their file names, so `plan.md` counts too. */
+function findManualPage(name: string): ManualPage | undefined {
+  const word = name.toLowerCase().replace(/\.md(?:#.*)?$/, '')
+  return MANUAL_PAGE_NAMES.find(page => page === word) ?? PAGE_BY_TITLE_WORD.get(word)
+}
+
+const PAGE_BY_TITLE_WORD: ReadonlyMap<string, ManualPage> = new Map([
+  ['connect', 'install'],
+  ['configuration', 'keys'],
+  ['maintenance', 'operations'],
+  ['recordings', 'recording'],
+  ['demos', 'recording'],
+])
+
+function explainUnknown(word: string, candidates: readonly string[]): string {
+  return `There is no command "${word}": ${suggestCommand(word, candidates)}`
+}
+
+function suggestCommand(word: string, candidates: readonly string[]): string {
   const options = FOR_OPERANDS.find(([pattern]) => pattern.test(word))?.[1]
   if (options !== undefined) return `did you mean swarmtop ${options} ${word}?`
   const names: readonly string[] = SCENARIO_NAMES
   if (names.includes(word)) return `did you mean swarmtop --simulate ${word}?`
-  return suggestWord(word, COMMAND_NAMES, `use ${COMMAND_NAMES.join(', ')}, or no command for the dashboard`)
+  return suggestWord(word, candidates, `use ${COMMAND_NAMES.join(', ')}, or no command for the dashboard`)
 }
 
 /** Options that are missing before a file or a URL. */

@@ -5,11 +5,12 @@ import { RECORDING, type Suggestions } from './suggestions.ts'
 export type CommandRow = {
   /** Each way to write the command, with its help. */
   readonly forms: readonly { readonly usage: string; readonly help: string }[]
-  /** For the menus of shells and the example, in place of the first `help`. */
+  /** For `--help`, the menus of shells and the example, in place of the first `help`. */
   readonly summary?: string
   readonly operands: readonly Operand[]
   readonly exitCodes?: ExitCodes
   readonly example?: string
+  readonly page?: ManualPage
 }
 
 type Operand = {
@@ -39,6 +40,25 @@ export const ACTION_LINES: Readonly<Record<(typeof ACTIONS)[number], string>> = 
 export const SHELLS = ['bash', 'zsh', 'fish'] as const
 export type Shell = (typeof SHELLS)[number]
 
+/** The files of media/docs/, in the order of reading. */
+export const MANUAL_PAGES = {
+  install: 'install, connect to a swarm, reach its nodes',
+  tutorial: 'ten minutes on the simulator',
+  screens: 'slots, quorum, problems, logs, CPU and memory',
+  keys: 'keys, filters and the configuration',
+  operations: 'drain, scale, update, open a shell; maintenance',
+  troubleshooting: 'lost quorum, locked managers, expired certificates',
+  recording: 'record, replay and report; make a GIF',
+  plan: 'preview a deploy, detect drift',
+  scripts: 'status, its JSON, and alerts',
+  simulator: 'scenarios, and the docker CLI on a simulated swarm',
+  security: 'read-only access, masking, files and limits',
+  figures: 'speed, memory and file sizes',
+  development: 'tests, packages and publishing',
+} as const
+export type ManualPage = keyof typeof MANUAL_PAGES
+export const MANUAL_PAGE_NAMES = Object.keys(MANUAL_PAGES) as readonly ManualPage[]
+
 export const COMMANDS = {
   status: {
     forms: [{ usage: '[--json]', help: 'print the state of the swarm and exit' }],
@@ -52,6 +72,7 @@ export const COMMANDS = {
       ],
     },
     example: 'swarmtop status --json',
+    page: 'scripts',
   },
   watch: {
     forms: [
@@ -63,6 +84,7 @@ export const COMMANDS = {
     summary: 'report problems, for example by mail',
     operands: [],
     example: "swarmtop watch --for 5m --on-trouble 'mail -s swarm ops@example.com'",
+    page: 'scripts',
   },
   plan: {
     forms: [
@@ -83,6 +105,7 @@ export const COMMANDS = {
       ],
     },
     example: 'swarmtop plan -- docker stack deploy --prune -c stack.yml shop',
+    page: 'plan',
   },
   replay: {
     forms: [{ usage: 'FILE', help: 'dashboard of a recording' }],
@@ -92,9 +115,11 @@ export const COMMANDS = {
       codes: [[66, "can't read the recording"]],
     },
     example: 'swarmtop replay night.jsonl',
+    page: 'recording',
   },
   report: {
     forms: [{ usage: 'FILE [--from TIME] [--to TIME]', help: 'print what happened, as Markdown' }],
+    summary: 'print what happened in a recording, as Markdown',
     operands: [{ suggestions: RECORDING, valueHint: 'a recording: swarmtop report FILE' }],
     exitCodes: {
       codes: [
@@ -104,6 +129,7 @@ export const COMMANDS = {
       ],
     },
     example: 'swarmtop report night.jsonl --from 02:00 --to 03:30',
+    page: 'recording',
   },
   export: {
     forms: [
@@ -122,6 +148,7 @@ export const COMMANDS = {
       ],
     },
     example: 'swarmtop export night.jsonl --scrub --output shared.jsonl',
+    page: 'recording',
   },
   render: {
     forms: [
@@ -143,6 +170,7 @@ export const COMMANDS = {
       ],
     },
     example: 'swarmtop render demo.tape --output demo.gif',
+    page: 'recording',
   },
   simulate: {
     forms: [
@@ -154,6 +182,7 @@ export const COMMANDS = {
     summary: 'run only the simulator',
     operands: [{ suggestions: 'scenario' }],
     example: 'swarmtop simulate lost-leader --listen ./swarm',
+    page: 'simulator',
   },
   machine: {
     forms: [
@@ -179,15 +208,23 @@ export const COMMANDS = {
       ],
     },
     example: 'swarmtop machine kill node1 --listen ./swarm',
+    page: 'simulator',
   },
   completion: {
     forms: [{ usage: SHELLS.join('|'), help: 'print the completions for your shell' }],
     operands: [{ suggestions: { words: SHELLS }, valueHint: `the name of your shell: ${SHELLS.join(', ')}` }],
     example: 'swarmtop completion fish > ~/.config/fish/completions/swarmtop.fish',
+    page: 'install',
+  },
+  manual: {
+    forms: [{ usage: '[PAGE]', help: 'print a page of the manual, or list the pages' }],
+    operands: [{ suggestions: { words: MANUAL_PAGE_NAMES } }],
+    example: 'swarmtop manual troubleshooting',
   },
   help: {
-    forms: [{ usage: '[COMMAND]', help: 'print help for swarmtop or for a command' }],
-    operands: [{ suggestions: 'command' }],
+    forms: [{ usage: '[COMMAND]', help: 'print the options and exit codes of a command, or of the dashboard' }],
+    summary: 'print the options and exit codes of a command',
+    operands: [{ suggestions: 'topic' }],
   },
   version: {
     forms: [{ usage: '', help: 'print the version' }],
@@ -197,3 +234,6 @@ export const COMMANDS = {
 
 export type CommandName = keyof typeof COMMANDS
 export const COMMAND_NAMES = Object.keys(COMMANDS) as readonly CommandName[]
+
+export const isCommand = (word: string | undefined): word is CommandName =>
+  COMMAND_NAMES.some(command => command === word)

@@ -24,6 +24,8 @@ const PARTS: Readonly<Record<Shell, () => Parts>> = { bash: fillBash, zsh: fillZ
 type Lines = Readonly<Record<string, string>>
 
 const COMMAND_LINES: Lines = Object.fromEntries(listCommands().map(([name, row]) => [name, summarizeCommand(row)]))
+/** The operands of `help`. */
+const TOPIC_LINES: Lines = { dashboard: 'swarmtop without a command', ...COMMAND_LINES }
 
 const FLAGS = listFlags().map(([name, row]) => ({
   ...row,
@@ -80,6 +82,7 @@ function fillZsh(): Parts {
         `_swarmtop_uses ${flag.commands.join(' ')} && specs+=(${specifyForZsh(flag).map(quoteForShell).join(' ')})`,
     ),
     COMMAND_LINES: describeInZsh(COMMAND_LINES),
+    TOPIC_LINES: describeInZsh(TOPIC_LINES),
     ACTION_LINES: describeInZsh(ACTION_LINES),
     SCENARIO_LINES: describeInZsh(SCENARIO_SUMMARIES),
     SCENARIO_FILES: suggestInZsh(SCENARIO_FILES),
@@ -124,6 +127,7 @@ function fillFish(): Parts {
     VALUE_FLAGS: VALUE_SPELLINGS.join(' '),
     COMPLETIONS: [commands, ...operands, ...flags],
     COMMAND_LINES: describeInFish(COMMAND_LINES),
+    TOPIC_LINES: describeInFish(TOPIC_LINES),
     ACTION_LINES: describeInFish(ACTION_LINES),
     SCENARIO_LINES: describeInFish(SCENARIO_SUMMARIES),
     SCENARIO_FILES: listFilesInFish(SCENARIO_FILES),

@@ -22,7 +22,7 @@ export type FlagRow = {
   /** `--host ''` and `--host "$UNSET"` mean the default engine, as in the docker CLI. */
   readonly canBeEmpty?: boolean
   readonly help: string
-  /** For the menus of shells, in place of `help`. */
+  /** For `--help` and the menus of shells, in place of `help`. */
   readonly summary?: string
 }
 
@@ -42,7 +42,7 @@ export const FLAGS = {
     valueHint: 'a URL, as in --host unix:///var/run/docker.sock',
     canBeEmpty: true,
     help: 'engine of a manager: unix://, tcp:// or ssh://; repeat it for more managers: if one fails, the next is used',
-    summary: 'engine of a manager',
+    summary: 'engine of a manager, such as ssh://ops@m1',
   },
   context: {
     letter: 'c',
@@ -57,7 +57,7 @@ export const FLAGS = {
     suggestions: 'scenario',
     commands: [...LIVE, 'plan', 'export'],
     help: 'scenario of the simulator: a name, a YAML file or a recording',
-    summary: 'scenario of the simulator',
+    summary: 'scenario of the simulator, such as tutorial',
   },
   readOnly: {
     commands: ON_SCREEN,
@@ -100,6 +100,7 @@ export const FLAGS = {
     commands: ON_SCREEN,
     example: 'swarmtop --max-bytes-per-second 2000',
     help: 'limit output on a slow connection; keys still answer at once',
+    summary: 'limit output on a slow connection',
   },
   json: { commands: ['status', 'plan'], example: 'swarmtop status --json', help: 'output for scripts' },
   markdown: { commands: ['plan'], example: 'swarmtop plan --markdown -- COMMAND', help: 'output for a merge request' },
@@ -137,7 +138,7 @@ export const FLAGS = {
     commands: ['report', 'render'],
     example: 'swarmtop report FILE --to 12:30',
     valueHint: 'a time, as in --to 12:30, or for a cast --to 40s',
-    help: 'end time, in the same forms',
+    help: 'end time, in the same forms as --from',
     summary: 'end time',
   },
   maxPause: {
@@ -196,6 +197,7 @@ export const FLAGS = {
     needs: 'a simulation, or with render CAST',
     example: 'swarmtop --simulate --speed 10',
     help: 'speed of a simulation (--simulate) or of a cast, 0.01 to 1000 (default 1)',
+    summary: 'speed of a simulation or a cast',
   },
   ascii: {
     commands: [...LIVE, 'plan', 'replay'],

@@ -1,42 +1,53 @@
 import { span, textOfRow } from '../dashboard/components/text/row.ts'
 import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
-import { ACTION_LINES, COMMANDS, type CommandName, type CommandRow, type ExitCodes } from './commands.ts'
+import { ACTION_LINES, COMMANDS, type CommandName, type CommandRow, type ExitCodes, MANUAL_PAGES } from './commands.ts'
 import { FLAGS, type FlagCommand, type FlagName, type FlagRow, formatCommands, spellFlag } from './flags.ts'
 
 const COLUMNS = 80
-/** Where the texts of commands and options begin. */
+/** Where the texts of options begin. */
 const TEXT_COLUMN = 24
 
-/** The help for all commands or for one. */
-export function formatHelp(command: CommandName | null): string {
-  return command === null ? formatOverview() : formatCommandHelp(command, COMMANDS[command])
+/** The short help for all commands, or the complete one for a command or the dashboard. */
+export function formatHelp(command: FlagCommand | null): string {
+  if (command === null) return formatOverview()
+  return formatCommandHelp(command, command === 'dashboard' ? DASHBOARD : COMMANDS[command])
 }
 
 function formatOverview(): string {
-  const commands = listCommands().flatMap(([name, { forms }]) =>
-    forms.map(({ usage, help }) => formatRow(`${name} ${usage}`.trim(), help)),
-  )
-  const flags = listFlags().map(([name, row]) => formatRow(formatFlag(name, row), explainFlag(row)))
-  const codes = listCommands().flatMap(([name, { exitCodes }]) =>
-    exitCodes === undefined ? [] : [formatExitCodes(name, exitCodes)],
-  )
+  const commands = listCommands().map(([name, row]) => [name, summarizeCommand(row)])
+  const flags = listFlags('dashboard').map(([name, row]) => [formatFlag(name, row), row.summary ?? row.help])
   return [
-    section('Usage', [USAGE]),
-    section('Commands', commands),
-    section('Options', flags),
-    ...NOTES.map(note => wrap(note, COLUMNS).join('\n')),
-    formatScenarios(),
-    section('Exit codes', [...codes, formatExitCodes('all', COMMON_EXIT_CODES)]),
+    section('Usage', formatLines(USAGE)),
+    section('Commands', formatLines(Object.fromEntries(commands))),
+    section('Options of the dashboard', formatLines(Object.fromEntries(flags))),
+    'Without --host and --context, swarmtop uses the same engine as the docker CLI.',
+    section('More', formatLines(MORE)),
   ].join('\n\n')
 }
 
-const USAGE = `  swarmtop [OPTIONS]                    dashboard of your swarm
-  swarmtop --simulate [SCENARIO]        dashboard of a simulated swarm
-  swarmtop COMMAND [OPTIONS]
-  swarmtop help COMMAND                 options and exit codes of a command`
+const USAGE = {
+  'swarmtop [OPTIONS]': 'dashboard of your swarm; ? shows its keys',
+  'swarmtop --simulate [SCENARIO]': 'dashboard of a simulated swarm',
+  'swarmtop COMMAND [OPTIONS]': 'see swarmtop help COMMAND',
+}
 
-/** Paragraphs of the help and of the manual page. */
+const MORE = {
+  'swarmtop help dashboard': 'defaults and ranges of these options; the scenarios',
+  'swarmtop manual tutorial': MANUAL_PAGES.tutorial,
+}
+
+const DASHBOARD: CommandRow = {
+  forms: [
+    { usage: '[OPTIONS]', help: 'dashboard of your swarm; without a terminal, the same as swarmtop status' },
+    { usage: '--simulate [SCENARIO]', help: 'dashboard of a simulated swarm' },
+  ],
+  operands: [{ suggestions: 'scenario' }],
+  example: 'swarmtop --host ssh://ops@m1',
+  page: 'screens',
+}
+
+/** Paragraphs of the dashboard's help and of the man page. */
 export const NOTES = [
   'Without --host and --context, swarmtop finds the swarm the way the docker CLI does: DOCKER_HOST, DOCKER_CONTEXT, the current context. For tcp:// it uses DOCKER_TLS_VERIFY, DOCKER_CERT_PATH, HTTP_PROXY, HTTPS_PROXY and NO_PROXY.',
   'In the dashboard, ? shows all keys and Ctrl+C quits.',
@@ -57,19 +68,22 @@ export const COMMON_EXIT_CODES: ExitCodes = {
   ],
 }
 
-function formatCommandHelp(name: CommandName, { forms, operands, exitCodes, example }: CommandRow): string {
+function formatCommandHelp(name: FlagCommand, { forms, operands, exitCodes, example, page }: CommandRow): string {
+  const isDashboard = name === 'dashboard'
   const flags = listFlags(name).map(([flag, row]) => formatRow(formatFlag(flag, row), row.help))
   const usage = forms.flatMap(({ usage, help }) => [
-    `  ${['swarmtop', name, usage].filter(Boolean).join(' ')}`,
+    `  ${['swarmtop', isDashboard ? '' : name, usage].filter(Boolean).join(' ')}`,
     ...wrap(help, COLUMNS - 6).map(line => `      ${line}`),
   ])
   return [
     section('Usage', usage),
     flags.length === 0 ? '' : section('Options', flags),
+    ...(isDashboard ? NOTES.map(note => wrap(note, COLUMNS).join('\n')) : []),
     operands.some(({ suggestions }) => suggestions === 'scenario') ? formatScenarios() : '',
     operands.some(({ suggestions }) => suggestions === 'action') ? section('Actions', formatLines(ACTION_LINES)) : '',
-    exitCodes === undefined ? '' : section('Exit codes', [formatExitCodes('', exitCodes)]),
+    flags.length === 0 ? '' : section('Exit codes', formatExitCodes(exitCodes)),
     example === undefined ? '' : section('Example', [`  ${example}`]),
+    page === undefined ? '' : `More: swarmtop manual ${page}`,
   ]
     .filter(Boolean)
     .join('\n\n')
@@ -119,26 +133,14 @@ function formatScenarios(): string {
   return section('Scenarios', [...note, '', ...formatLines(SCENARIO_SUMMARIES)])
 }
 
-function formatLines(lines: Readonly<Record<string, string>>): readonly string[] {
+export function formatLines(lines: Readonly<Record<string, string>>): readonly string[] {
   const column = Math.max(...Object.keys(lines).map(name => name.length)) + 3
   return Object.entries(lines).map(([name, line]) => `  ${name.padEnd(column)}${line}`)
 }
 
-const CODES_COLUMN = 12
-
-/** Puts as many codes on a line as fit. */
-function formatExitCodes(name: string, { about, codes }: ExitCodes): string {
-  const column = name === '' ? 2 : CODES_COLUMN
-  const lines: string[] = about === undefined ? [] : [about]
-  let isFirst = true
-  for (const [code, meaning] of codes) {
-    const text = `${code} ${meaning}`
-    const joined = `${lines.at(-1)}   ${text}`
-    if (isFirst || name === '' || column + joined.length > COLUMNS) lines.push(text)
-    else lines.splice(-1, 1, joined)
-    isFirst = false
-  }
-  return lines.map((line, index) => `  ${index === 0 ? name : ''}`.padEnd(column) + line).join('\n')
+function formatExitCodes({ about, codes }: ExitCodes = { codes: [] }): readonly string[] {
+  const all = [...codes, ...COMMON_EXIT_CODES.codes].toSorted(([one], [other]) => one - other)
+  return [...(about === undefined ? [] : [about]), ...all.map(code => code.join(' '))].map(line => `  ${line}`)
 }
 
 /** The lines of a text that is printed. */

@@ -47,6 +47,13 @@ async function runCommand(command: ParsedCommand, start: Start): Promise<void> {
       process.stdout.write(`${formatHelp(command.command)}\n`)
       return
     }
+    case 'manual': {
+      const { readManual } = await import('./manual.ts')
+      const { ok, text } = await readManual(command.page)
+      if (!ok) return fail(text, EXIT_INPUT)
+      process.stdout.write(text)
+      return
+    }
     case 'version':
       process.stdout.write(`${packageJson.version}\n`)
       return

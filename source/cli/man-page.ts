@@ -1,5 +1,5 @@
 import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
-import { ACTION_LINES, type ExitCodes } from './commands.ts'
+import { ACTION_LINES, type ExitCodes, MANUAL_PAGES } from './commands.ts'
 import {
   COMMON_EXIT_CODES,
   explainFlag,
@@ -48,6 +48,9 @@ export function formatManPage({ version, description }: Package, date: Date): st
     ...commands.flatMap(([, row]) =>
       row.example === undefined ? [] : [item(bold(row.example), summarizeCommand(row))],
     ),
+    '.SH "SEE ALSO"',
+    formatText('swarmtop manual PAGE prints one of these pages:'),
+    ...Object.entries(MANUAL_PAGES).map(([name, line]) => item(bold(name), line)),
     '',
   ].join('\n')
 }

@@ -1,5 +1,6 @@
 import meow from 'meow'
 import { findClosestWord } from '../basics/text.ts'
+import { isCommand } from './commands.ts'
 import { FLAGS, type FlagCommand, type FlagName, type FlagRow, formatCommands, spellFlag } from './flags.ts'
 
 /** An error in the arguments: one sentence that names it and says what to write instead. */
@@ -35,7 +36,8 @@ export function parseFlags(given: readonly string[]): ParsedArguments {
     autoVersion: false,
   })
   const unknown = Object.keys(flags).find(name => !Object.hasOwn(ROWS, name))
-  if (unknown !== undefined) throw new UsageError(`There is no option ${spellFlag(unknown)}: ${suggestFlag(unknown)}`)
+  if (unknown !== undefined)
+    throw new UsageError(`There is no option ${spellFlag(unknown)}: ${suggestFlag(unknown, input[0])}`)
   return { flags, input, lackingValue: NAMES.filter(name => lacksValue(name, flags, arguments_)) }
 }
 
@@ -61,9 +63,10 @@ export function refuseEmpty({ flags, lackingValue }: ParsedArguments): void {
   if (empty !== undefined) throw new UsageError(`${spellFlag(empty)} needs ${ROWS[empty].valueHint}`)
 }
 
-function suggestFlag(unknown: string): string {
+function suggestFlag(unknown: string, command: string | undefined): string {
   const meant = unknown.length > 2 ? findClosestWord(unknown, NAMES) : null
-  return meant === null ? 'see swarmtop --help' : `did you mean ${spellFlag(meant)}?`
+  if (meant !== null) return `did you mean ${spellFlag(meant)}?`
+  return isCommand(command) ? `see swarmtop help ${command}` : 'see swarmtop --help'
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { GivenOptions, SimulationOptions, SourceOptions } from '../dashboard/runtime/options.ts'
 import type { MachineAction } from '../swarm/api/simulation.ts'
-import type { CommandName, Shell } from './commands.ts'
+import type { ManualPage, Shell } from './commands.ts'
+import type { FlagCommand } from './flags.ts'
 
 /** The result of reading a command line. `usage`: one sentence about an error in it (exit code 64). */
 export type ParsedCommand =
@@ -44,7 +45,9 @@ export type ParsedCommand =
     }
   | ({ readonly kind: 'render' } & RenderOptions)
   /** `command`: null for the help about all commands. */
-  | { readonly kind: 'help'; readonly command: CommandName | null }
+  | { readonly kind: 'help'; readonly command: FlagCommand | null }
+  /** `page`: null for the list of pages. */
+  | { readonly kind: 'manual'; readonly page: ManualPage | null }
   | { readonly kind: 'version' }
   | { readonly kind: 'completion'; readonly shell: Shell }
   /** Prints the names of the docker contexts, for the completion scripts. */

@@ -1,11 +1,11 @@
 /** Suggestions of the shell for a value. The completion scripts have a function for each kind of name. */
 export type Suggestions =
   | 'action'
-  | 'command'
   | 'context'
   | 'engine'
   | 'machine'
   | 'scenario'
+  | 'topic'
   | { readonly words: readonly string[] }
   | Files
 

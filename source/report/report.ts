@@ -38,7 +38,7 @@ export async function createReport(readLines: ReadLines, given: RequestedSpan, z
   const { swarms, hasState } = swarmTracker.result()
   const recorded = uniteSpans(Array.from(swarms.values(), ({ history }) => history.recorded))
   if (!hasState && recorded.from === recorded.to) {
-    const text = 'Nothing to report: the recording ends before the first reading of the swarm'
+    const text = 'Nothing to report: the recording ends before any data of the swarm'
     return { ok: false, isUsageError: false, text }
   }
   const hasSimulatedTimes = [...swarms.values()].some(({ clock, recorderClock }) => clock !== recorderClock)

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { readCommandLine } from '../../source/cli/command-line.ts'
-import { ACTIONS, COMMANDS, type CommandName } from '../../source/cli/commands.ts'
+import { ACTIONS, COMMAND_NAMES, type CommandName } from '../../source/cli/commands.ts'
 import { addDefaultSimulation } from '../../source/cli/default-simulation.ts'
 import { documentedFlag, formatHelp, listFlags } from '../../source/cli/help.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
@@ -178,12 +178,16 @@ test('a usage error names the problem and its solution in one sentence', () => {
     ['--nope', 'There is no option --nope: see swarmtop --help'],
     ['--hots unix:///a', 'There is no option --hots: did you mean --host?'],
     ['--readonly', 'There is no option --readonly: did you mean --read-only?'],
+    ['status --nope', 'There is no option --nope: see swarmtop help status'],
     ['-z', 'There is no option -z: see swarmtop --help'],
     ['staus', 'There is no command "staus": did you mean status?'],
     ['help staus', 'There is no command "staus": did you mean status?'],
+    ['help dashbord', 'There is no command "dashbord": did you mean dashboard?'],
+    ['help tutorail', 'There is no command "tutorail": did you mean tutorial?'],
+    ['help lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     [
       'ps',
-      'There is no command "ps": use status, watch, plan, replay, report, export, render, simulate, machine, completion, help, version, or no command for the dashboard',
+      'There is no command "ps": use status, watch, plan, replay, report, export, render, simulate, machine, completion, manual, help, version, or no command for the dashboard',
     ],
     ['lost-leader', 'There is no command "lost-leader": did you mean swarmtop --simulate lost-leader?'],
     ['night.jsonl', 'There is no command "night.jsonl": did you mean swarmtop replay night.jsonl?'],
@@ -272,19 +276,42 @@ test('a usage error names the problem and its solution in one sentence', () => {
   for (const [line, text] of table) assert.equal(usageErrorOf(line), text, line)
 })
 
-test('help names every scenario, command and option, within 80 columns', () => {
+test('--help names every command and every option of the dashboard, in 45 lines', () => {
   const lines = formatHelp(null).split('\n')
-  for (const name of [...SCENARIO_NAMES, ...Object.keys(COMMANDS)])
+  assert.ok(lines.length <= 45, `${lines.length} lines`)
+  for (const name of COMMAND_NAMES)
     assert.ok(
       lines.some(line => line.startsWith(`  ${name} `)),
       name,
     )
-  const terms = lines.flatMap(line => /^ {2}(?:-\w, )?(--[\w-]+)/.exec(line)?.[1] ?? [])
   assert.deepEqual(
-    terms,
-    listFlags().map(([name, row]) => documentedFlag(name, row)),
+    findOptions(lines),
+    listFlags('dashboard').map(([name, row]) => documentedFlag(name, row)),
   )
+})
+
+test('the helps of the commands have all options and scenarios, within 80 columns', () => {
+  const lines = ([null, 'dashboard', ...COMMAND_NAMES] as const).flatMap(topic => formatHelp(topic).split('\n'))
+  assert.deepEqual(new Set(findOptions(lines)), new Set(listFlags().map(([name, row]) => documentedFlag(name, row))))
+  for (const name of SCENARIO_NAMES) assert.ok(formatHelp('dashboard').includes(`\n  ${name} `), name)
   for (const line of lines) assert.ok(line.length <= 80, line)
+})
+
+const findOptions = (lines: readonly string[]) =>
+  lines.flatMap(line => /^ {2}(?:-\w, )?(--[\w-]+)/.exec(line)?.[1] ?? [])
+
+test('a page of the manual is found by its name, its title, its file or its command', () => {
+  const table = [
+    ['manual', null],
+    ['manual troubleshooting', 'troubleshooting'],
+    ['manual maintenance', 'operations'],
+    ['manual Plan.md#limits', 'plan'],
+    ['manual watch', 'scripts'],
+    ['help security', 'security'],
+  ] as const
+  for (const [line, page] of table) assert.deepEqual(read(line), { kind: 'manual', page }, line)
+  assert.equal(usageErrorOf('manual plans'), 'The manual has no page "plans": did you mean plan?')
+  assert.equal(usageErrorOf('manual version'), 'The manual has no page "version": swarmtop manual lists the pages')
 })
 
 test('the help of a command has only its options and exit codes', () => {
@@ -292,6 +319,7 @@ test('the help of a command has only its options and exit codes', () => {
   assert.match(help, /swarmtop status \[--json\]/)
   assert.match(help, /\n {2}--wait SECONDS {8}how long/)
   assert.match(help, /\n {2}1 degraded\n/)
+  assert.match(help, /swarmtop manual scripts$/)
   assert.doesNotMatch(help, /--on-trouble|--listen|replay|Scenarios/)
 })
 
@@ -309,8 +337,10 @@ test('--read-only is accepted by all commands that change nothing, as part of an
 })
 
 test('help lists the exit codes that every command can have', () => {
-  const [, codes = ''] = formatHelp(null).split('\n  all ')
-  assert.deepEqual(codes.match(/\b\d{2,}(?= )/g), ['64', '66', '69', '70', '74', '130'])
+  const listCodes = (topic: 'dashboard' | 'status') => formatHelp(topic).match(/(?<=^ {2})\d+/gm)
+  const common = ['64', '66', '69', '70', '74', '130']
+  assert.deepEqual(listCodes('dashboard'), common)
+  assert.deepEqual(listCodes('status'), ['0', '1', '2', '3', ...common])
 })
 
 test('help and version can be requested in several ways', () => {
@@ -320,6 +350,8 @@ test('help and version can be requested in several ways', () => {
     ['-h', help(null)],
     ['help', help(null)],
     ['help status', help('status')],
+    ['help dashboard', help('dashboard')],
+    ['help plan', help('plan')],
     ['status --help', help('status')],
     ['--host unix:///a status -h', help('status')],
     ['--simulate help', help(null)],

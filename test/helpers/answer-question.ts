@@ -6,8 +6,6 @@ const HINT = /Esc cancel {3}(?:g \w+ {3})?\? (?:details|summary)/
 const PLANNING = /Still working out the effects…|Working out the effects takes long/
 const OPEN = new RegExp(`${HINT.source}|read first|Esc takes it back`)
 
-export const showsQuestion = (screen: string): boolean => OPEN.test(screen) || PLANNING.test(screen)
-
 /** An open question that accepts keys and shows its plan. */
 export const QUESTION_WITH_PLAN: readonly Shown[] = [HINT, screen => !PLANNING.test(screen)]
 

@@ -58,3 +58,19 @@ function passOn(socketPath: string, request: IncomingMessage, response: ServerRe
   response.on('close', () => passed.destroy())
   request.pipe(passed)
 }
+
+/** A proxy has to allow these for the dashboard to start. Tests compare both lists with the requests and the manual. */
+export const REQUIRED_ENDPOINTS = ['/info', '/version', '/_ping', '/nodes', '/services', '/tasks']
+export const OPTIONAL_ENDPOINTS = [
+  '/events',
+  '/services/{id}/logs',
+  '/tasks/{id}/logs',
+  '/networks',
+  '/volumes',
+  '/secrets',
+  '/configs',
+  '/swarm',
+  '/containers/{id}/stats',
+  '/containers/json',
+  '/images/json',
+]

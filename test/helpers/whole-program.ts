@@ -119,7 +119,7 @@ export function temporaryFolder(t: TestScope): string {
   return folder
 }
 
-function program(...args: readonly string[]): readonly string[] {
+export function program(...args: readonly string[]): readonly string[] {
   if (!existsSync(PROGRAM)) throw new Error('dist/cli.js is not there; build it with npm run build')
   return [process.execPath, PROGRAM, ...args]
 }

@@ -11,7 +11,7 @@ import { packLayer } from './images.ts'
 import type { Lab } from './lab.ts'
 import { newSwarm } from './process-lab.ts'
 
-/** The image of the repository's Dockerfile, built and run by a real engine as media/install.md says. */
+/** The image of the repository's Dockerfile, built and run by a real engine as media/docs/install.md says. */
 let lab: Lab
 
 const REPOSITORY = join(import.meta.dirname, '../..')
@@ -30,6 +30,10 @@ test('status shows the swarm, also to a user without an account', async () => {
     assert.match(status, /healthy, 2 nodes/)
     assert.match(status, row('node1', 'Ready', 'Active', 'Leader'))
   }
+})
+
+test('the manual is in the image, because messages point to it', async () => {
+  assert.match(await lab.docker('node1', 'run', '--rm', 'swarmtop', 'manual', 'troubleshooting'), /^# \w/)
 })
 
 test('the dashboard has colours and lines, and Ctrl+C removes the container', async t => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { dockerClis } from '../helpers/docker-clis.ts'
 import { INCIDENT, recordIncident } from './incident.ts'
+import { PLAN_PICTURE, renderPlanPicture } from './plan-picture.ts'
 import { DEMOS, renderMedia, TAPES } from './tapes.ts'
 
 /** What a reader of the readme may be asked to load for a demo. */
@@ -13,7 +14,7 @@ const lacksDocker = (tape: string) =>
   readFileSync(join(DEMOS, tape), 'utf8').includes(':deploy') && dockerClis().length === 0
 
 describe('media', () => {
-  const written = new Set<string>()
+  const written = new Set([PLAN_PICTURE])
 
   test(`${INCIDENT} is what is recorded`, async () => {
     const recorded = await recordIncident()
@@ -31,7 +32,12 @@ describe('media', () => {
     })
   }
 
-  test('every picture is of a tape', { skip: TAPES.some(lacksDocker) }, () => {
+  test(`${PLAN_PICTURE} shows the output of its command`, { skip: dockerClis().length === 0 }, async () => {
+    const isCurrent = readFileSync(join(DEMOS, PLAN_PICTURE)).equals(await renderPlanPicture())
+    assert.ok(isCurrent, `${PLAN_PICTURE} is stale: npm run media renews it`)
+  })
+
+  test('npm run media writes every picture', { skip: TAPES.some(lacksDocker) }, () => {
     assert.deepEqual(globSync('*.{gif,png,svg,cast,txt}', { cwd: DEMOS }).toSorted(), [...written].toSorted())
   })
 })

@@ -339,7 +339,7 @@ suite('a report', () => {
     assert.deepEqual(reported, {
       ok: false,
       isUsageError: false,
-      text: 'Nothing to report: the recording ends before the first reading of the swarm',
+      text: 'Nothing to report: the recording ends before any data of the swarm',
     })
   })
 

@@ -35,8 +35,8 @@ test('.ci/run has one file on real engines', () => {
 })
 
 test('a batch has the limits of its slowest kind', () => {
-  assert.deepEqual(limitsOf(['test/readme.test.ts', LAB]), limitsOf([LAB]))
-  assert.ok(limitsOf([LAB]).hangMs > limitsOf(['test/readme.test.ts']).hangMs)
+  assert.deepEqual(limitsOf(['test/house.test.ts', LAB]), limitsOf([LAB]))
+  assert.ok(limitsOf([LAB]).hangMs > limitsOf(['test/house.test.ts']).hangMs)
 })
 
 for (const processors of [1, 2, 16]) {

@@ -27,7 +27,7 @@ function planFast(files: readonly string[], processors: number): readonly Batch[
 }
 
 /** These take longest, mostly waiting, and begin first. Those in `test/long` also count what their process has open. */
-const ALONE = /^test\/(walkthroughs\/tutorial|terminal\/(maintenance|installation)|long\/)/
+const ALONE = /^test\/(terminal\/(maintenance|installation)|long\/)/
 
 function planPrograms(files: readonly string[]): readonly Batch[] {
   const { alone = [], others = [] } = Object.groupBy(files, file => (ALONE.test(file) ? 'alone' : 'others'))

@@ -24,6 +24,7 @@ const TABLE: readonly (readonly [typed: string, completed: string])[] = [
   ['swarmtop --no', 'swarmtop --no-color '],
   ['swarmtop help rep', 'swarmtop help rep'],
   ['swarmtop help repo', 'swarmtop help report '],
+  ['swarmtop help dash', 'swarmtop help dashboard '],
   ['swarmtop completion f', 'swarmtop completion fish '],
 
   ['swarmtop --context prod', 'swarmtop --context production '],
@@ -126,7 +127,7 @@ const BASH_COMPLETION = ['/usr/share', '/usr/local/share', '/opt/homebrew/share'
   .map(folder => `${folder}/bash-completion/bash_completion`)
   .find(existsSync)
 
-/** The files in media/install.md. The shell reads them at the first Tab. */
+/** The files in media/docs/install.md. The shell reads them at the first Tab. */
 const LOADED_FILES = {
   bash: { file: '.local/share/bash-completion/completions/swarmtop', startup: `. ${BASH_COMPLETION}` },
   zsh: { file: '.zfunc/_swarmtop', startup: 'fpath=(~/.zfunc $fpath)\nautoload -Uz compinit && compinit' },

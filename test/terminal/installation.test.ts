@@ -49,6 +49,7 @@ describe('a user starts swarmtop', { skip }, () => {
     assert.doesNotMatch(stderr, /install-scripts/)
     assert.ok(existsSync(join(user.env.npm_config_prefix ?? '', 'share/man/man1/swarmtop.1')))
     await startDashboard(t, user, 'swarmtop')
+    assert.match((await run('swarmtop', ['manual', 'troubleshooting'], user)).stdout, /^# \w/)
     await run('npm', ['uninstall', '-g', 'swarmtop'], user)
     // The npm cache of the user who runs the tests has the dependencies of this project.
     await run('npm', ['install', '-g', '--cache', CACHE, `git+${pathToFileURL(clone)}`], user)

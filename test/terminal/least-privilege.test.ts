@@ -1,23 +1,20 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { READ_ONLY } from '../../source/operations/guard-operation.ts'
 import { focusOn } from '../helpers/dashboard-screen.ts'
 import { EVERY_KEY } from '../helpers/every-screen.ts'
-import { type ProxiedRequest, startSocketProxy } from '../helpers/socket-proxy.ts'
+import {
+  OPTIONAL_ENDPOINTS,
+  type ProxiedRequest,
+  REQUIRED_ENDPOINTS,
+  startSocketProxy,
+} from '../helpers/socket-proxy.ts'
 import type { Terminal } from '../helpers/terminal.ts'
 import { onSockets, openProgram, runProgram, simulate, temporaryFolder } from '../helpers/whole-program.ts'
 import { withoutVersion } from '../helpers/without-version.ts'
 
-const PAGE = readFileSync(join(import.meta.dirname, '..', '..', 'media', 'security.md'), 'utf8')
-const [, TABLE = ''] = /<!-- endpoints: [^>]*-->\n([\s\S]*?)<!-- \/endpoints -->/.exec(PAGE) ?? []
-const endpointsIn = (text: string): readonly string[] =>
-  Array.from(text.matchAll(/`(\/[^`]*)`/g), ([, path = '']) => path)
-const LISTED = endpointsIn(TABLE)
-const NEEDED = endpointsIn(TABLE.split('\n').find(line => line.includes('nothing is shown')) ?? '')
-
-/** The endpoint as the page writes it. A single object belongs to the endpoint of its list. */
+/** The endpoint as the manual writes it. A single object belongs to the endpoint of its list. */
 const endpointOf = ({ path }: ProxiedRequest): string =>
   withoutVersion(path).replace(/^(\/\w+)\/(?!json$)[^/]+(\/logs|\/stats)?$/, (_, list: string, part = '') =>
     part === '' ? list : `${list}/{id}${part}`,
@@ -49,7 +46,7 @@ async function openScreen(terminal: Terminal, name: string, shown: string | RegE
 }
 
 describe('access to the Docker API', () => {
-  test('is limited by --read-only to GET requests for the endpoints in media/security.md', async t => {
+  test('is limited by --read-only to GET requests for the documented endpoints', async t => {
     const { asked, hosts, simulation } = await startBehindProxy(t)
     const terminal = openProgram(t, ['--read-only', ...hosts])
     await terminal.waitForScreen(/● live/)
@@ -74,7 +71,7 @@ describe('access to the Docker API', () => {
       [],
     )
     const endpoints = new Set(asked.map(endpointOf).filter(endpoint => endpoint !== '/simulation'))
-    assert.deepEqual([...endpoints].toSorted(), LISTED.toSorted())
+    assert.deepEqual([...endpoints].toSorted(), [...REQUIRED_ENDPOINTS, ...OPTIONAL_ENDPOINTS].toSorted())
   })
 
   test('is limited to GET requests in status and export', async t => {
@@ -95,7 +92,7 @@ describe('access to the Docker API', () => {
   test('can be limited by a proxy, and each screen names the blocked endpoint', async t => {
     const { hosts } = await startBehindProxy(
       t,
-      request => request.method === 'GET' && NEEDED.includes(endpointOf(request)),
+      request => request.method === 'GET' && REQUIRED_ENDPOINTS.includes(endpointOf(request)),
     )
     const terminal = openProgram(t, hosts)
     await terminal.waitForScreen(/● live/)

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { fileURLToPath } from 'node:url'
-import { ACTIONS, COMMANDS } from '../../source/cli/commands.ts'
+import { ACTIONS, COMMANDS, MANUAL_PAGE_NAMES } from '../../source/cli/commands.ts'
 import { documentedFlag, listFlags } from '../../source/cli/help.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 import { findCommand } from '../lab/commands.ts'
@@ -13,12 +13,13 @@ const PAGE = fileURLToPath(new URL('../../dist/swarmtop.1', import.meta.url))
 
 const skip = findCommand('man') === null && process.env.SWARMTOP_LAB !== 'required' && 'there is no man here'
 
-test('man shows every command, action, option and scenario, without a warning', { skip }, () => {
+test('man shows every command, action, option, scenario and page, without a warning', { skip }, () => {
   const lines = readPage()
   const terms = [
     ...Object.keys(COMMANDS),
     ...ACTIONS,
     ...SCENARIO_NAMES,
+    ...MANUAL_PAGE_NAMES,
     ...listFlags().map(([name, row]) => documentedFlag(name, row)),
   ]
   for (const term of terms)

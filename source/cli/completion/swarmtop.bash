@@ -104,6 +104,10 @@ _swarmtop_commands() {
   _swarmtop_words @COMMANDS@
 }
 
+_swarmtop_topics() {
+  _swarmtop_words dashboard @COMMANDS@
+}
+
 _swarmtop_actions() {
   _swarmtop_words @ACTIONS@
 }

@@ -64,6 +64,10 @@ function __swarmtop_commands
     @COMMAND_LINES@
 end
 
+function __swarmtop_topics
+    @TOPIC_LINES@
+end
+
 function __swarmtop_actions
     @ACTION_LINES@
 end

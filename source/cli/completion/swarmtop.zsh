@@ -44,6 +44,13 @@ _swarmtop_commands() {
   _describe -t commands command commands
 }
 
+_swarmtop_topics() {
+  local -a topics=(
+    @TOPIC_LINES@
+  )
+  _describe -t topics command topics
+}
+
 _swarmtop_actions() {
   local -a actions=(
     @ACTION_LINES@

@@ -25,6 +25,7 @@ export type NodeLinks = {
   readonly close: () => void
 }
 
+/** A link closes after this time without use. It outlasts the 2 minutes between two checks of a node's health. */
 const IDLE_MS = 3 * 60_000
 const MAX_LINKS = 64
 

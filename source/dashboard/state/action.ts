@@ -5,7 +5,7 @@ import type { KeyBinding } from './key-bindings.ts'
 import type { State } from './state.ts'
 
 /**
- * An action of the user, with its keys and its command. Key presses, the key bar, the help, the prompt and media/keys.md
+ * An action of the user, with its keys and its command. Key presses, the key bar, the help, the prompt and the manual
  * all use this object, so they cannot differ.
  */
 export type Action = KeyBinding & {

@@ -17,7 +17,8 @@ export type ScreenRow = readonly ScreenCell[]
 
 /**
  * One cell of the screen. `text`: one character with its combining marks; `''` in the second cell of a wide character.
- * Colours: `null` for the terminal's default, a number from the 256-colour palette, or `#rrggbb`.
+ * Colours: `null` for the terminal's default, a number from the 256-colour palette, or `#rrggbb`. Cells have no cursor, so
+ * pictures show none.
  */
 export type ScreenCell = {
   readonly text: string

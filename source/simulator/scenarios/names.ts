@@ -1,6 +1,7 @@
 /** Names of the built-in scenarios, the default first. Kept apart from the texts, so `--help` does not load them. */
 export const SCENARIO_NAMES = [
   'quiet-day',
+  'tutorial',
   'lost-leader',
   'lost-quorum',
   'crash-loop',
@@ -21,6 +22,7 @@ export type ScenarioName = (typeof SCENARIO_NAMES)[number]
 /** Short descriptions for lists. The `about` of each scenario is longer. */
 export const SCENARIO_SUMMARIES: Readonly<Record<ScenarioName, string>> = {
   'quiet-day': 'a small shop: updates, busy hours, a failure now and then',
+  tutorial: 'for the tutorial: nothing happens until you act',
   'lost-leader': 'the leader fails, another takes over, the first returns',
   'lost-quorum': 'two of three managers fail and come back',
   'crash-loop': 'a new version that keeps crashing',

@@ -235,7 +235,7 @@ function explainSwarmFailure({ node, detail }: ProblemOf<'swarm-failed'>): strin
  */
 function explainExpiry({ node }: ProblemOf<'certificate-expired'>): string {
   const here = formatEngineInSentence({ node })
-  return `The swarm certificate of ${here} has expired and is not renewed automatically; if another manager answers, run docker swarm leave on ${here} and join again; if none does, don't leave: see media/no-reading.md`
+  return `The swarm certificate of ${here} has expired and is not renewed automatically; if another manager answers, run docker swarm leave on ${here} and join again; if none does, don't leave: see swarmtop manual troubleshooting`
 }
 
 function explainJoining({ node, isMember, managers }: ProblemOf<'joining'>): string {

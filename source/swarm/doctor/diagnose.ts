@@ -43,7 +43,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
 
 /**
  * Like `diagnose`, but without the checks that give only tips and need all services. `cluster` may therefore lack the
- * services that are not troubled.
+ * services that are not troubled. Without a context it finds no full networks and no low disks, so reports have none.
  */
 export function diagnoseTroubles(cluster: Cluster): readonly Finding[] {
   return toFindings([...TROUBLE_CHECKS.flatMap(check => check(cluster)), ...checkNodes(cluster, EMPTY_CONTEXT)])

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { placeAlone } from '../../../source/dashboard/screens/panels/layout.ts'
 import { Panes } from '../../../source/dashboard/screens/panels/panes.tsx'
@@ -8,13 +7,6 @@ import { wellReading } from '../../helpers/cluster-builders.ts'
 import { renderLines } from '../../helpers/render-component.tsx'
 import { stateOf } from '../../helpers/state-builders.ts'
 import { PORTS } from './readme-example.tsx'
-
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8')
-
-test('source/readme.md shows the whole example, without its imports', () => {
-  const [, shown] = /```tsx\n([\s\S]*?)```/.exec(read('../../../source/readme.md')) ?? []
-  assert.equal(shown, read('readme-example.tsx').replace(/^import .*\n+/gm, ''))
-})
 
 test('the example lists the services with ports', () => {
   const ports = [{ Protocol: 'tcp', TargetPort: 80, PublishedPort: 8080, PublishMode: 'ingress' }]

@@ -109,7 +109,7 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
   ],
   [
     { kind: 'certificate-expired', node: 'nas', detail: 'x509: certificate has expired or is not yet valid' },
-    "The swarm certificate of nas has expired and is not renewed automatically; if another manager answers, run docker swarm leave on nas and join again; if none does, don't leave: see media/no-reading.md",
+    "The swarm certificate of nas has expired and is not renewed automatically; if another manager answers, run docker swarm leave on nas and join again; if none does, don't leave: see swarmtop manual troubleshooting",
   ],
   [
     { kind: 'joining', node: 'srv5', isMember: false, managers: ['10.0.0.1:2377'] },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { basename } from 'node:path'
 import { type TestContext, test } from 'node:test'
+import type { TerminalSize } from '../../../source/dashboard/state/terminal-size.ts'
 import type { ClusterService } from '../../../source/swarm/cluster/cluster.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 import type { Section } from '../walkthrough.ts'
@@ -39,7 +40,7 @@ type Shown = string | RegExp
 /** The longest wait for a condition, by the dashboard's clock. */
 const MAX_WAIT_MS = 300_000
 
-async function openKeyboard(t: TestContext, scenario: string, size: (typeof SIZES)[number]) {
+export async function openKeyboard(t: TestContext, scenario: string, size: TerminalSize) {
   const { press, enter, pass, screen, state, clipboard, dispatch, now } = await startSimulatedProgram(t, scenario, size)
   const cluster = () => state().swarm.reading?.cluster ?? assert.fail(`no reading:\n${screen()}`)
   const findService = (name: string) => cluster().services.find(({ service }) => service.name === name)

@@ -1,0 +1,33 @@
+import { splitShellCommand } from '../../source/basics/shell-command.ts'
+import { addDefaultSimulation } from '../../source/cli/default-simulation.ts'
+import { readBlocks, readInlineCode } from './markdown.ts'
+
+/** The ways to start swarmtop, after any variables. `ExecStart` is that of a systemd unit. */
+const PROGRAM =
+  /^(?:[A-Z_]+=\S* )*(?:(?:\$ |sudo |ExecStart=\S*\/)?swarmtop|npx \S*swarmtop\S*|npm (?:start|run (?:-s )?swarmtop)(?: --)?)(?: |$)/
+
+/** The arguments of each swarmtop command in the blocks, sentences and tables of a page. */
+export function readCommands(page: string): readonly (readonly string[])[] {
+  const lines = readBlocks(page)
+    .filter(({ language }) => ['sh', 'bash', 'ini'].includes(language))
+    .flatMap(({ text }) => text.replace(/\\\n */g, '').split('\n'))
+  return [...lines, ...readInlineCode(page)]
+    .flatMap(splitCommands)
+    .filter(command => PROGRAM.test(command))
+    .map(command => {
+      const rest = command.replace(PROGRAM, '')
+      const words = rest === '' ? [] : splitShellCommand(rest).map(({ value }) => value)
+      return command.startsWith('npm start') ? addDefaultSimulation(words) : words
+    })
+}
+
+/** Splits a line at its operators, and drops its comment. The file of a redirection counts as another command. */
+function splitCommands(line: string): readonly string[] {
+  const commands: string[][] = [[]]
+  for (const { source } of splitShellCommand(line.trim().replace(/<\(.*\)/, '/dev/fd/63'))) {
+    if (source === '#') break
+    if (/^(?:&&?|\|\|?|\d?>>?|<)$/.test(source)) commands.push([])
+    else commands.at(-1)?.push(source)
+  }
+  return commands.map(words => words.join(' '))
+}

@@ -1,0 +1,89 @@
+import assert from 'node:assert/strict'
+import { readdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import packageJson from '../../package.json' with { type: 'json' }
+import { formatMemory } from '../../source/basics/amounts.ts'
+import { formatShortDuration } from '../../source/basics/durations.ts'
+import { LIMITS } from '../../source/basics/limits.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
+import { CONFIGURABLE_TABLES } from '../../source/dashboard/screens/registry.ts'
+import { formatKey, KEY_GROUP_TITLES } from '../../source/dashboard/state/key-groups.ts'
+import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
+import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/socket-proxy.ts'
+import { findAll, readBlocks, readInlineCode } from './markdown.ts'
+import { MANUAL, ROOT, readText } from './pages.ts'
+
+/** The rows below the header of the table between `<!-- NAME: … -->` and `<!-- /NAME -->`, on any page. */
+function findTable(name: string) {
+  const pattern = new RegExp(`(?<=<!-- ${name}: .*\\n.*\\n.*\\n)[\\s\\S]*?(?=\\n<!-- /${name} -->)`)
+  const page = MANUAL.find(page => pattern.test(readText(page))) ?? assert.fail(`No page has the table "${name}"`)
+  const [body = ''] = pattern.exec(readText(page)) ?? []
+  return { page, pattern, rows: body.split('\n').map(row => row.slice(2, -2).split(' | ')) }
+}
+
+const readFirstColumn = (name: string) => findTable(name).rows.map(([cell = '']) => readInlineCode(cell))
+
+/** `UPDATE=1` writes the rows into the page. */
+function assertGenerated(name: string, rows: readonly (readonly string[])[]): void {
+  if (process.env.UPDATE === '1') {
+    const { page, pattern } = findTable(name)
+    const body = rows.map(cells => `| ${cells.join(' | ')} |`).join('\n')
+    writeFileSync(
+      join(ROOT, page),
+      readText(page).replace(pattern, () => body),
+    )
+  }
+  assert.deepEqual(findTable(name).rows, rows)
+}
+
+const asCode = (text: string) => `\`${text}\``
+
+test('the names of keys are those of the code', () => {
+  const groups = Map.groupBy(KEY_ACTIONS, ({ group }) => group)
+  const rows = Array.from(groups, ([group, actions]) => [
+    KEY_GROUP_TITLES[group],
+    actions.map(({ name, keys }) => `${name} ${asCode(formatKey(keys[0] ?? ''))}`).join(', '),
+  ])
+  assertGenerated('keys', rows)
+})
+
+test('the names of columns are those of the code', () => {
+  const rows = Array.from(CONFIGURABLE_TABLES, ([table, names]) => [asCode(table), names.map(asCode).join(' ')])
+  assertGenerated('columns', rows)
+})
+
+test('the limits are those of the code', () => {
+  const { largeList, list, nodeList, object } = LIMITS.answers
+  const { planned, confirmed, alert } = LIMITS.programs
+  const limits = [largeList, list, nodeList, object, planned, confirmed, alert]
+  assert.deepEqual(
+    findTable('limits').rows.map(cells => cells.slice(1)),
+    limits.map(({ bytes, ms }) => [formatMemory(bytes), formatShortDuration(ms)]),
+  )
+})
+
+test('the endpoints are those that the dashboard requests, with the required ones in the first row', () => {
+  const [required = [], ...optional] = readFirstColumn('endpoints')
+  assert.deepEqual(required.toSorted(), REQUIRED_ENDPOINTS.toSorted())
+  assert.deepEqual(optional.flat().toSorted(), OPTIONAL_ENDPOINTS.toSorted())
+})
+
+for (const [table, names] of [
+  ['packages', Object.keys(packageJson.devDependencies)],
+  ['scripts', Object.keys(packageJson.allowScripts)],
+  ['scenarios', SCENARIO_NAMES],
+] as const) {
+  test(`the table of ${table} is complete`, () => {
+    assert.deepEqual(readFirstColumn(table).flat().toSorted(), names.toSorted())
+  })
+}
+
+test('source/readme.md draws every folder of the source', () => {
+  const drawing = readBlocks(readText('source/readme.md')).find(({ text }) => text.startsWith('source/\n'))
+  const folders = readdirSync(join(ROOT, 'source'), { withFileTypes: true }).filter(entry => entry.isDirectory())
+  assert.deepEqual(
+    findAll(drawing?.text ?? '', /^ {2}(\w+)\/ /gm).toSorted(),
+    folders.map(({ name }) => name).toSorted(),
+  )
+})

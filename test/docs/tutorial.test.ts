@@ -1,0 +1,55 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { readCommandLine } from '../../source/cli/command-line.ts'
+import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
+import { formatKey } from '../../source/dashboard/state/key-groups.ts'
+import { openKeyboard } from '../walkthroughs/by-keys/keyboard.ts'
+import { readBlocks } from './markdown.ts'
+import { readText, requireSome } from './pages.ts'
+import { readCommands } from './read-commands.ts'
+
+const PAGE = readText('media/docs/tutorial.md')
+const STEPS = readBlocks(PAGE).filter(({ language }) => language === 'keys' || language === 'screen')
+
+/** `pauseMs`: the time for reading before each block of keys. */
+const READERS = [
+  { size: { columns: 80, rows: 24 }, pauseMs: 0 },
+  { size: { columns: 120, rows: 36 }, pauseMs: 40_000 },
+]
+
+for (const { size, pauseMs } of READERS) {
+  test(`the tutorial works at ${size.columns}x${size.rows}, with pauses of ${pauseMs / 1000} s`, async t => {
+    const { press, pass, until, screen } = await openKeyboard(t, readScenario(), size)
+    for (const [index, { language, text }] of requireSome('steps', STEPS).entries()) {
+      if (language === 'screen') {
+        await until(() => showsLines(screen(), text), 2000, text)
+        continue
+      }
+      await pass(pauseMs)
+      const result = STEPS[index + 1]?.text ?? ''
+      assert.ok(!showsLines(screen(), result), `The screen shows the result before the keys ${text}${screen()}`)
+      for (const key of readKeys(text)) await press(key)
+    }
+  })
+}
+
+function readScenario(): string {
+  const command = readCommandLine(readCommands(PAGE)[0] ?? [], {})
+  assert.ok(command.kind === 'dashboard' && command.options.source.kind === 'simulator')
+  return command.options.source.scenario
+}
+
+const KEY_BY_NAME = new Map(KEY_ACTIONS.flatMap(({ keys }) => keys).map(key => [formatKey(key), key]))
+
+/** A word that is not the name of a key is typed. */
+const readKeys = (text: string) =>
+  text
+    .trim()
+    .split(/\s+/)
+    .flatMap(word => KEY_BY_NAME.get(word) ?? [...word])
+
+/** The space between two words can have any width. */
+function showsLines(screen: string, lines: string): boolean {
+  const squeeze = (text: string) => text.replace(/ +/g, ' ')
+  return lines.split('\n').every(line => squeeze(screen).includes(squeeze(line)))
+}
