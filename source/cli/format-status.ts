@@ -27,35 +27,43 @@ import type { AdviceReport } from '../swarm/status-report.ts'
 
 /**
  * Formats one reading as plain text: the verdict and the problems, the managers, the nodes and services in the same
- * format as `docker node ls` and `docker service ls`, and advice. Control characters are made visible. `columns`: the
- * width of the terminal. Null: names are never shortened, for `grep` and `awk`.
+ * format as `docker node ls` and `docker service ls`, and advice. Control characters are made visible.
  */
 export function formatStatus(
   cluster: Cluster,
   { problems, advice }: Judgement,
   sourceName: string,
-  { isAscii = false, columns = null }: { readonly isAscii?: boolean; readonly columns?: number | null } = {},
+  { isAscii = false, columns = null, ageSeconds }: StatusOptions = {},
 ): string {
   const { snapshot, nodes, services } = cluster
   const verdict = determineVerdict(problems)
   const size = `${formatCount(nodes.length, 'node')}, ${formatCount(services.length, 'service')}`
   const typesetter = createTypesetter(isAscii ? 'ascii' : 'unicode', nodeDomain(cluster))
   const engineState = explainEngineState(snapshot)
+  const tasks = ageSeconds === undefined ? `${cluster.running}/${cluster.desired} tasks` : `data is ${ageSeconds} s old`
+  const withAge = (title: string, table: readonly string[]) =>
+    ageSeconds === undefined || table.length === 0 ? table : [`${title} ${ageSeconds} s ago:`, ...table]
   const sections = [
-    [
-      `${sourceName}: ${verdict}, ${size}, ${cluster.running}/${cluster.desired} tasks, Engine ${snapshot.engineVersion}`,
-    ],
+    [`${sourceName}: ${verdict}, ${size}, ${tasks}, Engine ${snapshot.engineVersion}`],
     problems.filter(({ severity }) => severity !== 'advice').map(formatProblem),
     engineState === null ? [] : [`${PROBLEM_SIGNS.advice} ${engineState}`],
-    [formatQuorum(cluster)],
-    formatTable(nodeColumns(cluster), nodes, columns, typesetter),
-    formatTable(serviceColumns(cluster), services, columns, typesetter),
+    [formatQuorum(cluster, ageSeconds)],
+    withAge('Nodes', formatTable(nodeColumns(cluster), nodes, columns, typesetter)),
+    withAge('Services', formatTable(serviceColumns(cluster), services, columns, typesetter)),
     formatAdviceList(advice, isAscii),
   ]
   const text = sections
     .filter(lines => lines.length > 0)
     .map(lines => lines.map(line => visibleText(line, isAscii)).join('\n'))
   return `${text.join('\n\n')}\n`
+}
+
+type StatusOptions = {
+  readonly isAscii?: boolean
+  /** The width of the terminal. Null: names are never shortened, for `grep` and `awk`. */
+  readonly columns?: number | null
+  /** Set if the reading is only the last known one. */
+  readonly ageSeconds?: number
 }
 
 /** As in the docker CLI. */
@@ -69,7 +77,7 @@ type PrintedColumn<T> = {
   readonly nameOf?: (item: T) => string
 }
 
-const nodeColumns = ({ snapshot }: Cluster): readonly PrintedColumn<ClusterNode>[] => [
+const nodeColumns = ({ snapshot, quorum }: Cluster): readonly PrintedColumn<ClusterNode>[] => [
   {
     title: 'HOSTNAME',
     cell: ({ name, isSelf }) => (isSelf ? `${name} *` : name),
@@ -77,7 +85,7 @@ const nodeColumns = ({ snapshot }: Cluster): readonly PrintedColumn<ClusterNode>
   },
   { title: 'STATUS', cell: ({ node }) => capitalise(node.state) },
   { title: 'AVAILABILITY', cell: ({ node }) => capitalise(node.availability) },
-  { title: 'MANAGER STATUS', cell: ({ node }) => formatManagerStatus(node) },
+  { title: 'MANAGER STATUS', cell: ({ node }) => formatManagerStatus(node, quorum) },
   { title: 'TASKS', cell: entry => formatRunningTasks(entry, snapshot.takenAt) },
   { title: 'ENGINE VERSION', cell: ({ node }) => node.engineVersion },
 ]
@@ -201,9 +209,11 @@ const PROBLEM_SIGNS: Readonly<Record<Severity, string>> = {
   advice: '- ',
 }
 
-function formatQuorum({ quorum }: Cluster): string {
+function formatQuorum({ quorum }: Cluster, ageSeconds: number | undefined): string {
   const { members, reachable, majority, toleratedLosses, leader } = quorum
   const tolerance = toleratedLosses < 0 ? 'no majority' : `can lose ${toleratedLosses}`
   const managers = `${reachable} of ${members.length} reachable, majority ${majority}, ${tolerance}`
-  return `Managers: ${managers}, leader ${leader?.name ?? 'none'}`
+  return ageSeconds === undefined
+    ? `Managers: ${managers}, leader ${leader?.name ?? 'none'}`
+    : `Managers: no leader known; ${ageSeconds} s ago ${managers}`
 }

@@ -8,13 +8,17 @@ import type { Program } from '../dashboard/runtime/program.ts'
 import { addressUseOf } from '../dashboard/state/address-use.ts'
 import { withSwarm } from '../dashboard/state/change-state.ts'
 import { findReadingSource } from '../dashboard/state/hosts.ts'
+import { isQuorumOutdated, toKnownQuorum } from '../dashboard/state/manager-states.ts'
+import type { Reading } from '../dashboard/state/observations.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { judgeCluster } from '../operations/remedies/judge-cluster.ts'
 import {
+  createNoLeaderProblem,
   createNoLeaderReport,
   createStatusReport,
   explainNeededManagers,
   findExitCode,
+  type StatusSource,
 } from '../swarm/status-report.ts'
 import { formatStatus } from './format-status.ts'
 import { explainMissingReading, waitForVerdict } from './wait-for-verdict.ts'
@@ -70,15 +74,7 @@ export function printVerdict(
 ): number {
   const { link } = state.swarm.polling
   const about = { source: { kind: source.kind, name: source.name }, time: new Date(state.now).toISOString() }
-  if (state.swarm.reading !== null) {
-    const { cluster } = state.swarm.reading
-    const judgement = judgeCluster(cluster, { addressUse: addressUseOf(state) })
-    const report = createStatusReport({ ...about, ...judgement, cluster })
-    print(
-      asJson ? toJson(report) : formatStatus(cluster, judgement, source.name, { isAscii, columns: terminalColumns() }),
-    )
-    return findExitCode(report)
-  }
+  if (state.swarm.reading !== null) return printReading(state, state.swarm.reading, about.source, { asJson, isAscii })
   if (link.kind === 'failed') {
     process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem), isAscii)}\n`)
     return findExitCode(null)
@@ -95,6 +91,27 @@ export function printVerdict(
     asJson
       ? toJson(report)
       : `${visibleText(`${source.name}: critical. ${report.problems.map(({ text }) => text).join('; ')}`, isAscii)}\n`,
+  )
+  return findExitCode(report)
+}
+
+/** A reading is old if its leader had no majority, and the command has waited in vain for a better one. */
+function printReading(state: State, reading: Reading, source: StatusSource, { asJson, isAscii }: PrintOptions): number {
+  const isOld = isQuorumOutdated(state)
+  const cluster = { ...reading.cluster, quorum: toKnownQuorum(state, reading.cluster.quorum) }
+  const { problems, advice } = judgeCluster(cluster, { addressUse: addressUseOf(state) })
+  const noLeader = createNoLeaderProblem(explainNeededManagers(cluster.quorum.members.length))
+  const judgement = {
+    advice,
+    problems: state.swarm.polling.link.kind === 'no-leader' ? [noLeader, ...problems] : problems,
+  }
+  const age = isOld ? { ageSeconds: Math.round((state.now - reading.receivedAt) / 1000) } : {}
+  const time = new Date(isOld ? reading.receivedAt : state.now).toISOString()
+  const report = createStatusReport({ source, time, cluster, ...age, ...judgement })
+  print(
+    asJson
+      ? toJson(report)
+      : formatStatus(cluster, judgement, source.name, { isAscii, columns: terminalColumns(), ...age }),
   )
   return findExitCode(report)
 }

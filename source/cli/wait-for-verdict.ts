@@ -14,7 +14,7 @@ import {
 import type { State } from '../dashboard/state/state.ts'
 import type { Engine } from '../engine/engine.ts'
 import type { ConnectionStatus } from '../recording/entry.ts'
-import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import { isEngineSilent } from '../swarm/connection/engine-problem.ts'
 
 /** Together with its other steps, a command ends within 100 s. */
 const MAX_WAIT_MS = 96_000
@@ -141,13 +141,5 @@ async function isSilent(engine: Engine, clock: Clock, end: AbortSignal): Promise
   // Twice the time of a ping, because it may have to connect first.
   const limitMs = 2 * engine.timeouts.pingTimeoutMs
   const answer = await withTimeout(clock, limitMs, signal => engine.ping(AbortSignal.any([signal, end])))
-  return !answer.ok && UNREACHABLE_PROBLEMS[answer.problem.kind] === true
-}
-
-/** Other problems, such as a rejected login or an unknown host name, do not mean that the manager is down. */
-const UNREACHABLE_PROBLEMS: Readonly<Partial<Record<EngineProblem['kind'], true>>> = {
-  refused: true,
-  unreachable: true,
-  closed: true,
-  'no-socket': true,
+  return !answer.ok && isEngineSilent(answer.problem)
 }

@@ -57,6 +57,11 @@ const KNOWN_ERRORS: readonly {
     createProblem: detail => ({ kind: 'no-leader', how: 'quorum', detail }),
   },
   {
+    // A manager forwards calls to the leader, and this connection broke. Its own manager is behind a unix socket.
+    pattern: /code = Unavailable desc = error reading from server: (?!read unix)/,
+    createProblem: detail => ({ kind: 'no-leader', how: 'quorum', detail }),
+  },
+  {
     pattern: /code = DeadlineExceeded|context deadline exceeded|node lost leader status/,
     createProblem: detail => ({ kind: 'no-leader', how: 'timeout', detail }),
   },

@@ -1,8 +1,9 @@
 import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluster.ts'
+import { findMember, listMissingManagers, listOldEntries } from '../swarm/cluster/quorum.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
-import { type Consequence, guess, info, warning } from './consequences/consequence.ts'
+import { type Consequence, danger, guess, info, warning } from './consequences/consequence.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
@@ -40,7 +41,7 @@ export const demote: OperationDefinition<Demote> = {
     }),
   applyTo: ({ nodeId }, cluster) => {
     const members = cluster.quorum.members.filter(member => member.nodeId !== nodeId)
-    const reachable = members.filter(({ isReachable }) => isReachable).length
+    const reachable = members.filter(({ canVote }) => canVote).length
     return { ...cluster, quorum: { ...cluster.quorum, members, reachable } }
   },
 }
@@ -52,12 +53,13 @@ export function demoteNode(operation: OnNode) {
 }
 
 /**
- * Returns the reason for which the engine would refuse the demotion, in the order of the engine's checks.
+ * Returns the reason for which the engine would refuse the demotion, in the order of the engine's checks. The engine
+ * counts an old entry as a vote, so it accepts some demotions that lose the quorum. These are refused too.
  * Source: moby/swarmkit manager/controlapi/node.go (UpdateNode), manager/state/raft/raft.go (CanRemoveMember).
  */
 export function guardDemotion({ node, name }: ClusterNode, { quorum }: Cluster): string | null {
   if (node.role === 'worker') return `${name} is already a worker`
-  const member = quorum.members.find(({ nodeId }) => nodeId === node.id)
+  const member = findMember(quorum, node.id)
   if (member === undefined) return `${name} can't be demoted yet: ${explainNotJoined(node.state)}`
   if (quorum.members.length === 1) return `${name} is the last manager: promote another node first`
   return guardQuorum(member, quorum.members)
@@ -66,24 +68,39 @@ export function guardDemotion({ node, name }: ClusterNode, { quorum }: Cluster):
 /** The other managers need a quorum of their own. */
 function guardQuorum(demoted: QuorumMember, members: readonly QuorumMember[]): string | null {
   const others = members.filter(member => member !== demoted)
-  const reachable = others.filter(member => member.isReachable).length
+  const reachable = others.filter(member => member.canVote).length
   const { majority, canLose } = toleranceOf(others.length, reachable)
   if (canLose >= 0) return null
-  const lost = others.filter(member => !member.isReachable)
+  const oldEntries = listOldEntries({ members: others })
+  const advice =
+    oldEntries.length > 0
+      ? `demote ${formatOneOfMembers(oldEntries)}`
+      : `bring back or demote ${formatOneOfMembers(listMissingManagers({ members: others }))}`
   const count = `${reachable} of the other ${others.length} managers can be reached, ${majority} needed`
   // The advice comes first, since a narrow terminal cuts the end of a long notice.
-  return `The quorum needs ${demoted.name}: first bring back or demote ${formatOneOfMembers(lost)} (${count})`
+  return `The quorum needs ${demoted.name}: first ${advice} (${count})`
 }
 
 /** Explains the effects of a demotion that the engine allows. `guardDemotion` explains the others. */
 export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const { quorum } = cluster
-  const member = quorum.members.find(({ nodeId }) => nodeId === entry.node.id)
+  const member = findMember(quorum, entry.node.id)
   if (member === undefined) return [info(`${entry.name} has not joined the managers, so their number stays the same`)]
   const after = toleranceWithoutMember(quorum, member)
   return [
     guess(explainToleranceChange(toleranceNow(quorum), after)),
-    ...(member.isReachable ? [] : [info(`${entry.name} is unreachable. Once demoted, it no longer counts.`)]),
+    ...(member.canVote
+      ? []
+      : [
+          info(
+            `${entry.name} is ${member.successor === null ? 'unreachable' : 'an old entry'}. Once demoted, it no longer counts.`,
+          ),
+        ]),
+    ...listOldEntries(quorum)
+      .filter(({ successor }) => successor?.nodeId === member.nodeId)
+      .map(({ name }) =>
+        danger(`${entry.name} is the working manager. The old entry of its machine is ${name}: demote that one.`),
+      ),
     ...(member.isLeader
       ? [
           guess(

@@ -193,13 +193,15 @@ const serviceNames = (tasks: readonly TaskOnNode[]): readonly string[] =>
 function explainShutdown(nodes: readonly ClusterNode[], cluster: Cluster): readonly Consequence[] {
   const ids = new Set(nodes.map(({ node }) => node.id))
   const members = cluster.quorum.members.filter(({ nodeId }) => ids.has(nodeId))
-  const unreachable = members.filter(({ isReachable }) => !isReachable)
+  const unreachable = members.filter(({ canVote }) => !canVote)
   return [
-    ...unreachable.map(({ name }) =>
-      warning(`${name} stays a manager. It is unreachable, and counts against the majority until you demote it.`),
+    ...unreachable.map(({ name, successor }) =>
+      successor === null
+        ? warning(`${name} stays a manager. It is unreachable, and counts against the majority until you demote it.`)
+        : danger(`${name} is an old entry. Its machine runs as ${successor.name}, which this does not drain.`),
     ),
     ...explainMembers(
-      members.filter(({ isReachable }) => isReachable),
+      members.filter(({ canVote }) => canVote),
       cluster,
     ),
     ...nodes

@@ -1,4 +1,5 @@
 import type { Cluster } from '../swarm/cluster/cluster.ts'
+import { listMissingManagers } from '../swarm/cluster/quorum.ts'
 import { formatOneOfMembers } from './consequences/tolerance.ts'
 import { definitionOf, findSubject, type Operation } from './operation.ts'
 
@@ -41,7 +42,8 @@ export const predictCluster = (operation: Operation, cluster: Cluster): Cluster 
 export const READ_ONLY = 'Nothing can be changed: swarmtop was started with --read-only'
 
 function explainLostQuorum({ quorum }: Cluster): string {
-  const lost = quorum.members.filter(member => !member.isReachable)
+  const lost = listMissingManagers(quorum)
   const count = `${quorum.reachable} of ${quorum.members.length} managers can be reached`
-  return `Nothing can be changed without a quorum: bring back ${formatOneOfMembers(lost)} (${count})`
+  const advice = lost.length === 0 ? 'see :recovery' : `bring back ${formatOneOfMembers(lost)}`
+  return `Nothing can be changed without a quorum: ${advice} (${count})`
 }

@@ -1,6 +1,7 @@
 import { formatAlternatives } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode, Quorum } from '../swarm/cluster/cluster.ts'
+import { findMember } from '../swarm/cluster/quorum.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
@@ -56,6 +57,7 @@ function guardPromotion({ node, name }: ClusterNode): string | null {
  */
 function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const { node, name } = entry
+  if (node.manager !== null) return [info(`${name} still counts as a manager, so their number stays the same`)]
   const isUp = node.state !== 'down'
   const after = toleranceWithNewMember(cluster.quorum)
   const before = toleranceNow(cluster.quorum)
@@ -110,8 +112,11 @@ function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly C
 type StuckPromotion = { readonly managers: readonly string[]; readonly goesDown: boolean }
 
 /** `null` if all managers are reachable. */
-function predictStuckPromotion({ node }: ClusterNode, { members }: Quorum): StuckPromotion | null {
-  const managers = members.filter(({ isReachable }) => !isReachable).map(({ name }) => name)
+function predictStuckPromotion({ node }: ClusterNode, quorum: Quorum): StuckPromotion | null {
+  // A manager answers at the address of an old entry if its machine has joined again as a manager.
+  const managers = quorum.members
+    .filter(({ canVote, successor }) => !canVote && findMember(quorum, successor?.nodeId ?? '') === undefined)
+    .map(({ name }) => name)
   if (managers.length === 0) return null
   return { managers, goesDown: Number.parseInt(node.engineVersion, 10) < 23 }
 }
@@ -124,7 +129,7 @@ function followPromotion(entry: ClusterNode, after: Cluster, elapsedMs: number):
   const { node, name } = entry
   const stuck = predictStuckPromotion(entry, after.quorum)
   const lost = stuck === null || node.manager !== null ? '' : formatAlternatives(stuck.managers)
-  if (node.manager?.reachability === 'reachable') {
+  if (findMember(after.quorum, node.id)?.canVote) {
     const { members, reachable } = toleranceNow(after.quorum)
     return converged(
       stuck === null || stuck.goesDown

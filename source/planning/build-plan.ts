@@ -1,13 +1,13 @@
 import { compareNaturally } from '../basics/text.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan, PlannedLeaderChange, PlannedShortage, PlannedUpdate } from '../operations/plan/plan.ts'
-import { isMemberReachable } from '../simulator/raft.ts'
 import { withTag } from '../simulator/state/images.ts'
 import { isLiveTask, isTaskBefore, slotKey, type Task, type UpdateStatus } from '../simulator/state/objects.ts'
 import { tasksOfService } from '../simulator/state/store.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
 import { createNodeNames, readNode } from '../swarm/snapshot/node.ts'
+import { listVoterIds } from './copied-quorum.ts'
 import { findMoves, type NodeNames, type SimulationRuns, toPlannedNode } from './find-moves.ts'
 import { readUpdateState } from './read-copy.ts'
 import type { SimulationRun } from './simulate-operations.ts'
@@ -171,11 +171,8 @@ function replaceTaskId(message: string, tasks: ReadonlyMap<string, Task>): strin
 
 /** A demoted leader may hand over to any reachable manager. */
 function findNewLeader({ copy, leader }: SimulationRun, nodeNames: NodeNames): PlannedLeaderChange | null {
-  const { world, swarm } = copy
   if (leader.before === leader.after || leader.before === '') return null
-  const candidateIds = Object.keys(swarm.raft.members).filter(
-    id => isMemberReachable(world, swarm, id) && swarm.nodes[id] !== undefined,
-  )
+  const candidateIds = listVoterIds(copy).filter(id => copy.swarm.nodes[id] !== undefined)
   const [first, ...others] = candidateIds
     .filter(id => id !== leader.before)
     .map(id => toPlannedNode(nodeNames, id))

@@ -4,7 +4,8 @@ import type { Node, NodeDescription, NodePlugin } from '../simulator/state/objec
 import type { Raft } from '../simulator/state/swarm.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiGenericResource, ApiNode } from '../swarm/api/node.ts'
-import { readTopologies } from '../swarm/snapshot/node.ts'
+import { judgeVotes, type Vote } from '../swarm/cluster/votes.ts'
+import { readNode, readTopologies } from '../swarm/snapshot/node.ts'
 import { asCount, asLabels, asList, asObject, asOneOf, asText } from '../swarm/snapshot/read-field.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
@@ -22,9 +23,9 @@ type ReadingWithNodes = Pick<ApiReading, 'nodes' | 'info'>
 export const SWARM_KEY = 's0'
 
 /**
- * Copies the nodes, and creates a machine for each. The machine is off if the node is Down, or if the leader cannot
- * reach this manager. Two machines are always on: the leader's, and the one whose engine sent the reading. The order in
- * which raft members joined is unknown, so it is the order of the reading.
+ * Copies the nodes, and creates a machine for each, except for the old entry of a manager. The machine is off if a worker
+ * is Down, or if a manager can't vote. Two machines are always on: the leader's, and the one whose engine sent the
+ * reading. The order in which raft members joined is unknown, so it is the order of the reading.
  */
 export function copyNodes(
   { nodes: apiNodes, info }: ReadingWithNodes,
@@ -38,9 +39,16 @@ export function copyNodes(
     machineNameByNodeId: newRecord(),
     raft: { members: newRecord(), leaderId: '', term: TERM, leaderSince: 0, unreachableNoticedAt: newRecord() },
   }
+  const votes = judgeVotes(apiNodes.filter(entry => asObject(entry).ManagerStatus != null).map(readNode))
   for (const entry of apiNodes) {
     if (isId(asObject(entry).ID) && copied.nodes[entry.ID] === undefined)
-      copyNode(copied, entry, answeringNodeId, clock, nameMachine)
+      copyNode(
+        copied,
+        entry,
+        { isAnswering: entry.ID === answeringNodeId, vote: votes.get(entry.ID) },
+        clock,
+        nameMachine,
+      )
   }
   for (const { membership } of Object.values(copied.machines)) {
     if (membership?.manager != null) membership.manager.leaderId = copied.raft.leaderId
@@ -53,19 +61,20 @@ const TERM = 1
 function copyNode(
   { nodes, machines, machineNameByNodeId, raft }: CopiedNodes,
   apiNode: ApiNode,
-  answeringNodeId: string,
+  { isAnswering, vote }: { readonly isAnswering: boolean; readonly vote: Vote | undefined },
   clock: ReadingClock,
   nameMachine: NameMachine,
 ): void {
-  const node = readNode(apiNode, clock)
+  const node = toSimulatedNode(apiNode, clock)
   nodes[node.id] = node
   const { Leader, Reachability, Addr } = asObject(apiNode.ManagerStatus)
   const isMember = apiNode.ManagerStatus != null
-  const isRunning = Leader === true || node.id === answeringNodeId
-  const isOff = !isRunning && (node.status.state === 'down' || (isMember && Reachability === 'unreachable'))
+  const isRunning = Leader === true || isAnswering
+  const isOff = !isRunning && (vote === undefined ? node.status.state === 'down' : !vote.canVote)
   if (isMember) raft.members[node.id] = { address: asText(Addr) }
-  if (isMember && isOff) raft.unreachableNoticedAt[node.id] = 0
+  if (isMember && isOff && Reachability !== 'reachable') raft.unreachableNoticedAt[node.id] = 0
   if (Leader === true) raft.leaderId = node.id
+  if (isOff && vote?.successorId) return
   const machine = createMachine(
     node,
     nameMachine(node, name => machines[name] !== undefined),
@@ -83,7 +92,7 @@ export type NameMachine = (node: Node, isTaken: (name: string) => boolean) => st
 export const nameAsHost: NameMachine = ({ id, description: { hostname } }, isTaken) =>
   hostname === '' || isTaken(hostname) ? `${hostname}#${id}` : hostname
 
-function readNode(apiNode: ApiNode, clock: ReadingClock): Node {
+function toSimulatedNode(apiNode: ApiNode, clock: ReadingClock): Node {
   const spec = asObject(apiNode.Spec)
   const status = asObject(apiNode.Status)
   return {

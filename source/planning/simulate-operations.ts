@@ -3,13 +3,13 @@ import type { Operation } from '../operations/operation.ts'
 import type { PlannedBlock } from '../operations/plan/plan.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { InjectedFault } from '../simulator/machines.ts'
-import { isMemberReachable } from '../simulator/raft.ts'
 import { isLiveTask } from '../simulator/state/objects.ts'
 import { tasksOfNode } from '../simulator/state/store.ts'
 import { performOnSimulator } from './apply-operation.ts'
+import { currentTolerance, listVoterIds } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { findStuckSlots } from './track-services.ts'
-import { currentTolerance, STABLE_MS, startTrial, type TrialResult } from './trial.ts'
+import { STABLE_MS, startTrial, type TrialResult } from './trial.ts'
 
 export type SimulationLimits = {
   /** The longest simulated time for one operation. */
@@ -89,12 +89,8 @@ function identifyNewService(operation: Operation, { world }: SwarmCopy): Operati
 
 /** A node is drained before it is switched off, so a drained manager counts as lost. */
 function toleranceAfter(operation: Operation, copy: SwarmCopy): Tolerance {
-  const { world, swarm } = copy
   const now = currentTolerance(copy)
-  const isDrained =
-    operation.kind === 'drain' &&
-    swarm.raft.members[operation.nodeId] !== undefined &&
-    isMemberReachable(world, swarm, operation.nodeId)
+  const isDrained = operation.kind === 'drain' && listVoterIds(copy).includes(operation.nodeId)
   return isDrained ? toleranceOf(now.members, now.reachable - 1) : now
 }
 

@@ -1,13 +1,13 @@
 import { newRecord } from '../basics/objects.ts'
 import { compareNaturally } from '../basics/text.ts'
 import { scheduleCertificateRenewal } from '../simulator/membership/certificates.ts'
-import { isMemberReachable } from '../simulator/raft.ts'
 import { createSimulator, type Simulator } from '../simulator/simulator.ts'
 import type { Machine } from '../simulator/state/machine.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { machineOfNode, type World } from '../simulator/state/world.ts'
 import { majorityOf } from '../swarm/rules/quorum.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
+import { listVoterIds } from './copied-quorum.ts'
 import type { NameMachine } from './copy-nodes.ts'
 import { resumeAgents, resumeLeader } from './copy-swarm.ts'
 import { copyWholeSwarm } from './copy-whole-swarm.ts'
@@ -69,7 +69,7 @@ function labelAsSimulated(swarm: Swarm, machine: Machine, name: string): void {
 function simulateQuorumLoss(simulator: Simulator, swarm: Swarm, answeringNodeId: string): void {
   const { world } = simulator
   const members = Object.keys(swarm.raft.members)
-  const reachable = members.filter(id => isMemberReachable(world, swarm, id))
+  const reachable = listVoterIds({ world, swarm })
   const inOrder = reachable.toSorted((one, other) => lossOrder(one) - lossOrder(other))
   const lostCount = reachable.length - majorityOf(members.length) + 1
   for (const id of inOrder.slice(0, Math.max(0, lostCount))) {

@@ -1,8 +1,8 @@
-import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
-import { isMemberReachable } from '../simulator/raft.ts'
+import type { Tolerance } from '../operations/consequences/tolerance.ts'
 import { createSimulator, nextAdvanceAt, type OnChanges, type Simulator, settle } from '../simulator/simulator.ts'
 import { isLiveTask, isTerminalTask, type Node, slotKey, type Task } from '../simulator/state/objects.ts'
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
+import { currentTolerance } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { hasFailedInCopy } from './service-kinds.ts'
 import {
@@ -185,11 +185,6 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
 /** The node has registered with the leader, and has its desired role. */
 function isNodeSettled({ role, spec, status }: Node): boolean {
   return role === spec.role && status.state !== 'unknown'
-}
-
-export function currentTolerance({ world, swarm }: SwarmCopy): Tolerance {
-  const members = Object.keys(swarm.raft.members)
-  return toleranceOf(members.length, members.filter(id => isMemberReachable(world, swarm, id)).length)
 }
 
 /** A task that has completed as it should ends the failures of its slot. The tasks are stored oldest first. */

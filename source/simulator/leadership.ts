@@ -119,12 +119,19 @@ function startElectionTimer(world: World, swarm: Swarm, machine: Machine, manage
   resetElectionTimer(world, machine, manager, world.now - sinceHeartbeat)
 }
 
-/** Updates the leader's table of unreachable members, which the API's `Reachability` is read from. */
+/**
+ * Updates the leader's table of unreachable members, which the API's `Reachability` is read from. A member is reachable
+ * if any manager answers at its address: a manager drops messages for other members without an error.
+ *
+ * Source: moby/swarmkit manager/state/raft/raft.go (GetMemberlist, ProcessRaftMessage)
+ */
 function updateUnreachableMembers(world: World, swarm: Swarm, leader: Machine | undefined): void {
   const { raft } = swarm
   if (leader === undefined) return
-  for (const nodeId of Object.keys(raft.members)) {
-    if (canReachMember(world, swarm, leader, nodeId)) delete raft.unreachableNoticedAt[nodeId]
+  const members = Object.entries(raft.members)
+  const answering = members.flatMap(([id, { address }]) => (canReachMember(world, swarm, leader, id) ? address : []))
+  for (const [nodeId, { address }] of members) {
+    if (answering.includes(address)) delete raft.unreachableNoticedAt[nodeId]
     else raft.unreachableNoticedAt[nodeId] ??= world.now + drawWithin(world.random, NOTICED_MS[linkTo(nodeId)])
   }
 

@@ -13,6 +13,8 @@ import type { UpdateState } from './snapshot/service.ts'
 type StatusReport = {
   /** The time of the reading, ISO 8601. */
   readonly time: string
+  /** Only if the swarm stopped answering while the command waited: the age of the reading. */
+  readonly ageSeconds?: number
   readonly source: StatusSource
   readonly verdict: Verdict
   readonly quorum: {
@@ -93,10 +95,11 @@ export function createStatusReport({
   cluster,
   source,
   time,
+  ageSeconds,
   problems,
   advice,
 }: ReportSource &
-  Pick<StatusReport, 'advice'> & {
+  Pick<StatusReport, 'advice' | 'ageSeconds'> & {
     readonly cluster: Cluster
     readonly problems: readonly SwarmProblem[]
   }): StatusReport {
@@ -104,10 +107,11 @@ export function createStatusReport({
   const updateStates = new Map(cluster.snapshot.services.map(({ id, update }) => [id, update?.state]))
   return {
     time,
+    ...(ageSeconds !== undefined && { ageSeconds }),
     source,
     verdict: determineVerdict(problems),
     quorum: { managers: members.length, reachable, majority, canLose: toleratedLosses, leader: leader?.name ?? null },
-    nodes: cluster.nodes.map(createNodeReport),
+    nodes: cluster.nodes.map(entry => createNodeReport(entry, leader !== null)),
     services: cluster.services.map(entry => createServiceReport(entry, updateStates.get(entry.service.id) ?? null)),
     problems: problems.map(createProblemReport),
     advice,
@@ -132,10 +136,16 @@ export function createNoLeaderReport({
     quorum: { managers: remoteManagers, reachable: null, majority, canLose: null, leader: null },
     nodes: [],
     services: [],
-    problems: [{ severity: 'critical', object: 'quorum', text: `The swarm has no leader${detail && `: ${detail}`}` }],
+    problems: [createProblemReport(createNoLeaderProblem(detail))],
     advice: [],
   }
 }
+
+export const createNoLeaderProblem = (detail: string): SwarmProblem => ({
+  severity: 'critical',
+  object: { kind: 'quorum' },
+  text: `The swarm has no leader${detail && `: ${detail}`}`,
+})
 
 /**
  * Explains how many managers are needed. It does not name the managers that are down, because one manager cannot see
@@ -155,9 +165,9 @@ export function findExitCode(report: StatusReport | null): 0 | 1 | 2 | 3 {
 
 const EXIT_CODES = { healthy: 0, degraded: 1, critical: 2 } as const satisfies Record<Verdict, number>
 
-function createNodeReport({ node, name, running }: ClusterNode): NodeReport {
+function createNodeReport({ node, name, running }: ClusterNode, hasLeader: boolean): NodeReport {
   const { role, state, availability, manager } = node
-  const managerStatus = manager?.isLeader ? 'leader' : (manager?.reachability ?? null)
+  const managerStatus = hasLeader && manager?.isLeader ? 'leader' : (manager?.reachability ?? null)
   return { hostname: name, role, status: state, availability, managerStatus, tasks: running }
 }
 

@@ -23,7 +23,7 @@ async function benchKill(report: Report, lab: Lab, watched: Watched): Promise<vo
   const startedAt = performance.now()
   const steps = [
     { what: 'leader killed, "no leader" is shown', wanted: /electing a leader/ },
-    { what: 'leader killed, the new one is shown', wanted: new RegExp(`★ (?!${leader} |leader)\\S+`) },
+    { what: 'leader killed, the new one is shown', wanted: new RegExp(`★ (?!${leader} |Leader)\\S+`) },
     { what: 'leader killed, it is shown as Down', wanted: new RegExp(`${leader} is down`) },
   ]
   await lab.kill(leader)

@@ -266,3 +266,27 @@ test('status abandons an answer that never ends within 100 s', async context => 
     text: 'swarmtop: prod: no complete answer in time; check the engine and the connection to it\n',
   })
 })
+
+test('after waiting in vain, status names no leader, and gives the age of its tables', async context => {
+  const status = new Status()
+  const lost = ['m2', 'm3'].map(name => apiManager(name, { reachability: 'unreachable' }))
+  await status.pass(() => status.app.answer({ ...wellReading, nodes: [apiManager('m1', { isLeader: true }), ...lost] }))
+  const seconds = await status.refuse(100)
+  const { code, text } = printResult(context, status)
+  assert.equal(code, 2)
+  for (const part of [
+    '!! The swarm has no leader',
+    `Nodes ${seconds} s ago:`,
+    `Services ${seconds} s ago:`,
+    'Was leader',
+  ])
+    assert.ok(text.includes(part), `${part}\n${text}`)
+  assert.doesNotMatch(text, /leader m1|Leader|leader reaches|\d tasks,/)
+
+  const output = captureOutput(context)
+  printVerdict(status.verdict, { kind: 'engine', name: 'prod' }, { asJson: true, isAscii: false })
+  const { quorum, nodes, ageSeconds, time, problems } = JSON.parse(output.end())
+  assert.deepEqual([quorum.leader, nodes[0].managerStatus, ageSeconds], [null, 'reachable', seconds])
+  assert.equal(Date.parse(time), status.verdict.now - seconds * 1000)
+  assert.equal(problems[1].text, 'The leader reaches 1 of 3 managers, and 2 are needed')
+})

@@ -29,7 +29,7 @@ export async function doMainJob(t: TestContext, socketPath: string): Promise<voi
 
 async function watch({ shows }: Dashboard, engine: Docker): Promise<void> {
   const leader = (await engine.listNodes()).find(node => node.ManagerStatus?.Leader).Description.Hostname
-  await shows('● live', 'Nodes 5', ...NODES.map(name => row(name, 'Ready')), row(leader, 'Ready', '★ leader'))
+  await shows('● live', 'Nodes 5', ...NODES.map(name => row(name, 'Ready')), row(leader, 'Ready', '★ Leader'))
   await shows(`★ ${leader} `, '3 of 3 managers', 'can lose 1')
   await shows(row('web', '5/5', '●●●●●', 'swarmtop-lab:1'), ...(await expectSlots(engine)))
 }

@@ -34,7 +34,7 @@ test('when the leader of three dies the new one is shown, and the dead node Down
   await lab.kill(leader)
   await shows(dashboard, `✗ ${leader} `, '2 of 3 managers', 'can lose 0')
   const newLeader = await leaderOf(lab, watched)
-  await shows(dashboard, row(newLeader, 'Ready', '★ leader'), row(leader, 'Down', '✗ manager'))
+  await shows(dashboard, row(newLeader, 'Ready', '★ Leader'), row(leader, 'Down', '✗ manager'))
   dashboard.press('7')
   await shows(dashboard, `leader ${leader} → ${newLeader}`, `${leader} is down`)
   assert.equal((await runStatus(watched)).code, 1)

@@ -39,7 +39,7 @@ test('status ends while a process that ssh has left behind still runs', { timeou
 test('the dashboard ends at Ctrl+C while such a process still runs', { timeout: 120_000 }, async t => {
   const { env, assertLeftBehind } = await createSsh(t)
   const terminal = openProgram(t, ['--host', 'ssh://ops@m1'], { env })
-  await terminal.waitForScreen('★ leader')
+  await terminal.waitForScreen('★ Leader')
   terminal.press('ctrl+c')
   assert.equal((await terminal.exited).exitCode, 0)
   assertLeftBehind()
@@ -48,7 +48,7 @@ test('the dashboard ends at Ctrl+C while such a process still runs', { timeout: 
 test('the dashboard ends at SIGTERM although its pager ignores that signal', { timeout: 120_000 }, async t => {
   const env = { PAGER: "trap '' TERM; echo in the pager; exec sleep 3000 #" }
   const terminal = openProgram(t, ['--simulate'], { env })
-  await terminal.waitForScreen('★ leader')
+  await terminal.waitForScreen('★ Leader')
   terminal.type(':inspect node1\r')
   await terminal.waitForScreen('CreatedAt')
   terminal.press('P')

@@ -30,7 +30,7 @@ describe('the dashboard on the simulator', () => {
   test('shows five nodes, the quorum and the events of a simulation', async t => {
     const terminal = open(t, {}, '--speed', '10')
     const screen = await terminal.waitForScreen(LIVE)
-    for (const word of ['SIMULATION', 'node1', 'node5', '★ leader', '3 of 3 managers'])
+    for (const word of ['SIMULATION', 'node1', 'node5', '★ Leader', '3 of 3 managers'])
       assert.ok(screen.includes(word), word)
     await terminal.waitForScreen(/updating|scaled|failed/)
   })

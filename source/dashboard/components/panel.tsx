@@ -8,7 +8,7 @@ import { cutRows } from './text/command.ts'
 import type { Passage } from './text/passage.ts'
 import type { Row } from './text/row.ts'
 import { addMargins, joinRows, span, toRow } from './text/row.ts'
-import { borderLook, QUIET, titleLook } from './theme/theme.ts'
+import { borderLook, DANGER, QUIET, titleLook } from './theme/theme.ts'
 
 type PanelProps = {
   /** Sizes include the border and the footer. */
@@ -26,6 +26,8 @@ type PanelProps = {
   /** Rows below the border, which the mouse can select without it. They come from `useFooter`. */
   readonly footer?: readonly Row[]
   readonly isFocused?: boolean | undefined
+  /** The border has the colour of a danger. */
+  readonly isAlarming?: boolean
   /** Hides the cells below the panel. */
   readonly isOpaque?: boolean
   readonly children?: ReactNode
@@ -33,7 +35,7 @@ type PanelProps = {
 
 /** A box with a title in its border. Children that do not fit are cut off at the bottom. */
 export function Panel({ footer = [], caption = [], height, ...props }: PanelProps): ReactNode {
-  const { width, maxHeight = height, isFocused = false, isOpaque = false, children } = props
+  const { width, maxHeight = height, isFocused = false, isAlarming = false, isOpaque = false, children } = props
   const palette = usePalette()
   const { border, focusedBorder } = useGlyphs()
   const innerWidth = width - BORDER_COLUMNS
@@ -46,7 +48,7 @@ export function Panel({ footer = [], caption = [], height, ...props }: PanelProp
         flexShrink={0}
         paddingX={1}
         borderBottom={maxHeight === undefined || maxHeight >= BORDER_ROWS}
-        {...toBorderProps(isFocused ? focusedBorder : border, borderLook(isFocused), palette)}
+        {...toBorderProps(isFocused ? focusedBorder : border, isAlarming ? DANGER : borderLook(isFocused), palette)}
         backgroundColor={isOpaque ? TERMINAL_BACKGROUND : undefined}
       >
         <WidthContext value={innerWidth}>

@@ -18,6 +18,7 @@ import { machineOfSocket } from '../state/journal-text.ts'
 import { keyHint } from '../state/key-hints.ts'
 import { lacksTasks } from '../state/live-state.ts'
 import { listLockedManagers, measureLeaderlessMs } from '../state/lost-quorum.ts'
+import { isMajorityMissing, listKnownManagers } from '../state/manager-states.ts'
 import { isSimulated } from '../state/simulation.ts'
 import type { State } from '../state/state.ts'
 
@@ -39,13 +40,10 @@ export function linkRow(state: State): Row {
       ]
     case 'late':
       return [span(`${circle} no answer for ${formatShortDuration(state.now - link.since)}`, WARNING)]
-    case 'no-leader':
-      return [
-        span(
-          `${circle} ${formatLeaderless(link)} ${formatShortDuration(measureLeaderlessMs(state))}`,
-          link.phase === 'election' ? WARNING : DANGER,
-        ),
-      ]
+    case 'no-leader': {
+      const { text, look } = describeLeaderless(link, state)
+      return [span(`${circle} ${text} ${formatShortDuration(measureLeaderlessMs(state))}`, look)]
+    }
     case 'failed':
       return [
         span(
@@ -96,8 +94,10 @@ function formatLive(state: State): string {
 
 const OLD_MS = 3_000
 
-const formatLeaderless = (link: ConnectionStatus & { readonly kind: 'no-leader' }): string =>
-  link.phase === 'election' ? 'electing a leader' : 'no quorum'
+function describeLeaderless({ phase }: ConnectionStatus & { readonly kind: 'no-leader' }, state: State): Span {
+  if (phase === 'no-quorum') return span('no quorum', DANGER)
+  return isMajorityMissing(state) ? span('no majority', DANGER) : span('electing a leader', WARNING)
+}
 
 /**
  * Why the discovered host that was tried last failed. Left out in a simulation, where machines are stopped on purpose.
@@ -113,7 +113,7 @@ function otherManagersSpans({ settings, swarm: { reading, simulation } }: State)
   if (reading === null || settings.hosts.length > 1) return []
   if (simulation !== null && isSimulationSilent(simulation)) return []
   const { quorum, snapshot } = reading.cluster
-  const others = quorum.members.filter(({ nodeId }) => nodeId !== snapshot.self.nodeId)
+  const others = quorum.members.filter(({ nodeId, successor }) => successor === null && nodeId !== snapshot.self.nodeId)
   if (others.length === 0) return []
   // Simulated addresses are not reachable, but the sockets of all machines are in one folder.
   const hostOf = ({ name, address }: QuorumMember) =>
@@ -154,13 +154,10 @@ function explainElection(state: State): string {
   }
   const locked = listLockedManagers(state)
   if (locked.length > 0) return `${formatLocked(locked)}: run ${UNLOCK_COMMAND} there`
-  const quorum = reading?.cluster.quorum
   if (reading?.cluster.snapshot.swarm.isAutolocked && simulation?.status == null)
-    return `run ${UNLOCK_COMMAND} on restarted managers; an election takes 10 to 90 s`
-  // In a simulation enough managers are known to be up: otherwise the quorum would be lost.
-  const isMajorityUp = quorum === undefined || quorum.hasQuorum || (simulation?.status ?? null) !== null
-  if (isMajorityUp) return 'an election takes 10 to 90 s; running tasks keep running'
-  const silent = quorum.members.filter(({ isReachable }) => !isReachable).map(({ name }) => name)
+    return `run ${UNLOCK_COMMAND} on restarted managers`
+  const silent = listKnownManagers(state).flatMap(({ name, condition }) => (condition === 'unreachable' ? name : []))
+  if (silent.length === 0 || !isMajorityMissing(state)) return 'elections take 10 to 90 s; tasks keep running'
   return `${silent.join(', ')} didn't answer: check their engines and the network`
 }
 
@@ -189,7 +186,7 @@ function reasonSpans(link: Exclude<ConnectionStatus, { readonly kind: 'live' }>,
         : [
             span(
               state.swarm.recovery.isCardClosed
-                ? "you can't change the swarm; :recovery shows what to do"
+                ? 'changes fail; :recovery shows what to do'
                 : "you can't change the swarm; running tasks keep running",
             ),
           ]

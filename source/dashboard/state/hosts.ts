@@ -116,7 +116,9 @@ export function isOlderHost(state: State, host: number): boolean {
 }
 
 const listManagers = ({ swarm: { reading } }: State): readonly Node[] =>
-  reading?.cluster.quorum.members.flatMap(({ nodeId }) => reading.cluster.nodeById.get(nodeId)?.node ?? []) ?? []
+  reading?.cluster.quorum.members
+    .filter(({ successor }) => successor === null)
+    .flatMap(({ nodeId }) => reading.cluster.nodeById.get(nodeId)?.node ?? []) ?? []
 
 const findNewestVersion = (state: State): string =>
   listManagers(state)
@@ -124,8 +126,11 @@ const findNewestVersion = (state: State): string =>
     .toSorted(compareEngineVersions)
     .at(-1) ?? ''
 
+const findEngineVersion = (state: State, host: number): string | null =>
+  findManagerOfHost(state, host)?.engineVersion ?? null
+
 /** A host is recognised by an earlier reading, or by the name or address in its URL. `null` if it is not. */
-function findEngineVersion(state: State, host: number): string | null {
+export function findManagerOfHost(state: State, host: number): Node | null {
   const knownId = state.swarm.polling.nodeIdsByHost[host]
   const url = URL.parse(state.settings.hosts[host] ?? '')
   const name = url?.hostname.replace(/^\[|\]$/g, '') ?? ''
@@ -136,7 +141,7 @@ function findEngineVersion(state: State, host: number): string | null {
           `${name}.`.startsWith(`${hostname}.`) ||
           hostname.startsWith(`${name}.`))
       : id === knownId
-  return listManagers(state).find(isMeant)?.engineVersion ?? null
+  return listManagers(state).find(isMeant) ?? null
 }
 
 /**

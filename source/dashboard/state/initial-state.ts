@@ -71,6 +71,7 @@ export function createInitialState(options: {
         failedHost: null,
         nodeIdsByHost: {},
         lockedHosts: {},
+        silentHosts: [],
         knownManagers: '',
       },
       reading: null,

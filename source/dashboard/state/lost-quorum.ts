@@ -110,7 +110,7 @@ export type ManagerMachine = {
   readonly name: string
   readonly machine: string
   readonly address: string
-  /** `left`: its engine runs, but is not part of a swarm. */
+  /** `left`: its engine runs, but is not part of a swarm, or has joined again as another node. */
   readonly state: 'up' | 'booting' | 'off' | 'cut' | 'left' | 'locked'
 }
 
@@ -123,11 +123,12 @@ export function findManagerMachines({ swarm: { simulation, reading } }: State): 
   readonly absent: readonly ManagerMachine[]
 } {
   const machines = simulation?.status?.machines ?? []
-  const managers = (reading?.cluster.quorum.members ?? []).flatMap(({ nodeId, name }) => {
+  const managers = (reading?.cluster.quorum.members ?? []).flatMap(({ nodeId, name, successor }) => {
     const hostname = reading?.cluster.nodeById.get(nodeId)?.node.hostname
     const machine = machines.find(candidate => candidate.name === hostname)
     if (machine === undefined) return []
-    return [{ nodeId, name, machine: machine.name, address: machine.address, state: findMachineState(machine) }]
+    const state = successor === null ? findMachineState(machine) : 'left'
+    return [{ nodeId, name, machine: machine.name, address: machine.address, state }]
   })
   return {
     present: managers.filter(({ state }) => state === 'up'),
@@ -150,7 +151,7 @@ function measureLostMajorityMs(state: State): number {
   const { reading, statusTimes } = state.swarm
   if (reading === null || reading.cluster.quorum.hasQuorum) return 0
   const { members, majority } = reading.cluster.quorum
-  const lost = members.filter(({ isReachable }) => !isReachable)
+  const lost = members.filter(({ canVote }) => !canVote)
   const times = lost
     .flatMap(({ nodeId }) => statusTimes.nodes[nodeId]?.reachabilitySince ?? [])
     .toSorted((a, b) => a - b)

@@ -114,6 +114,9 @@ export type NodeStatusTimes = {
   readonly reachabilitySince: number
   readonly availability: string
   readonly availabilitySince: number
+  /** The role, and whether the node is a raft member. */
+  readonly role: string
+  readonly roleSince: number
 }
 
 /** An entry of the event strip. `repeated` is omitted while there is one failure of its kind. */

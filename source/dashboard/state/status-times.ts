@@ -8,7 +8,7 @@ export type ClusterStatus = {
   readonly quorum: { readonly leader: { readonly nodeId: string } | null }
 }
 
-type NodeStatus = Pick<Node, 'id' | 'state' | 'manager' | 'availability'>
+type NodeStatus = Pick<Node, 'id' | 'state' | 'role' | 'manager' | 'availability'>
 
 /**
  * Updates the times after a reading. Returns the same object if no status changed. `now`: by the clock of `displayNow`.
@@ -40,16 +40,20 @@ function updateLeaderTime(before: StatusTimes, cluster: ClusterStatus, now: numb
 function updateNodeTimes(before: NodeStatusTimes | undefined, node: NodeStatus, now: number): NodeStatusTimes {
   const { state, availability } = node
   const reachability = node.manager?.reachability ?? ''
+  const role = node.manager === null ? node.role : `${node.role} in raft`
   const isSame = {
+    role: before?.role === role,
     state: before?.state === state,
     reachability: before?.reachability === reachability,
     availability: before?.availability === availability,
   }
-  if (before !== undefined && isSame.state && isSame.reachability && isSame.availability) return before
+  if (before !== undefined && isSame.state && isSame.reachability && isSame.availability && isSame.role) return before
   return {
     state,
     reachability,
     availability,
+    role,
+    roleSince: before !== undefined && isSame.role ? before.roleSince : now,
     stateSince: before !== undefined && isSame.state ? before.stateSince : now,
     reachabilitySince: before !== undefined && isSame.reachability ? before.reachabilitySince : now,
     availabilitySince: before !== undefined && isSame.availability ? before.availabilitySince : now,

@@ -22,11 +22,11 @@ export const toleranceNow = ({ members, reachable }: Quorum): Tolerance => toler
 
 /** Members that are switched off still count. */
 export const toleranceWithoutHosts = ({ members, reachable }: Quorum, lost: readonly QuorumMember[]): Tolerance =>
-  toleranceOf(members.length, reachable - lost.filter(({ isReachable }) => isReachable).length)
+  toleranceOf(members.length, reachable - lost.filter(({ canVote }) => canVote).length)
 
 /** A demoted member no longer counts. */
 export const toleranceWithoutMember = ({ members, reachable }: Quorum, demoted: QuorumMember): Tolerance =>
-  toleranceOf(members.length - 1, reachable - (demoted.isReachable ? 1 : 0))
+  toleranceOf(members.length - 1, reachable - (demoted.canVote ? 1 : 0))
 
 /** A new member joins by itself, so it is reachable. */
 export const toleranceWithNewMember = ({ members, reachable }: Quorum): Tolerance =>

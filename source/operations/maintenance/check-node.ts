@@ -1,7 +1,8 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, Quorum } from '../../swarm/cluster/cluster.ts'
+import { findMember, listMissingManagers, listOldEntries } from '../../swarm/cluster/quorum.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { findOtherOpenNodes, findRoomElsewhere } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -75,18 +76,26 @@ function checkLock({ node, name }: ClusterNode, maintenance: Maintenance): reado
 export function checkQuorumWithoutNode({ node, name }: ClusterNode, { quorum }: Cluster): NodeCheck {
   const check = (verdict: NodeCheck['verdict'], text: string): NodeCheck => ({ kind: 'quorum', verdict, text })
   if (!quorum.hasQuorum) return check('refused', `No quorum: ${formatTolerance(toleranceNow(quorum))}`)
-  const member = quorum.members.find(({ nodeId }) => nodeId === node.id)
+  const member = findMember(quorum, node.id)
   if (member === undefined) return check('good', formatTolerance(toleranceNow(quorum)))
+  if (member.successor !== null)
+    return check('refused', `${name} is an old entry of ${member.successor.name}: demote and remove it`)
   if (quorum.members.length === 1) {
     return check('refused', `${name} is the only manager: promote another node first`)
   }
   const remaining = toleranceWithoutHosts(quorum, [member])
-  const missing = quorum.members.filter(other => other !== member && !other.isReachable).map(other => other.name)
   if (remaining.canLose >= 0) return check('good', `While ${name} is off: ${formatTolerance(remaining)}`)
   return check(
     'refused',
-    `Without ${name} you lose the quorum: ${formatTolerance(remaining)}${missing.length === 0 ? '; promote another node first' : `; bring back ${formatNames(missing)} first`}`,
+    `Without ${name} you lose the quorum: ${formatTolerance(remaining)}; ${adviseMoreTolerance(quorum)} first`,
   )
+}
+
+function adviseMoreTolerance(quorum: Quorum): string {
+  const oldEntries = listOldEntries(quorum).map(({ name }) => name)
+  if (oldEntries.length > 0) return `demote ${formatNames(oldEntries)}`
+  const missing = listMissingManagers(quorum).map(({ name }) => name)
+  return missing.length === 0 ? 'promote another node' : `bring back ${formatNames(missing)}`
 }
 
 /** Without a plan, each service is checked alone, as if no other service needed the same room. */

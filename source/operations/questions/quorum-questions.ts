@@ -2,6 +2,7 @@ import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { ApiMachine, MachineAction } from '../../swarm/api/simulation.ts'
 import type { Cluster, QuorumMember } from '../../swarm/cluster/cluster.ts'
+import { findMember } from '../../swarm/cluster/quorum.ts'
 import { planRecovery } from '../../swarm/cluster/recovery.ts'
 import { danger, info, warning } from '../consequences/consequence.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
@@ -19,8 +20,10 @@ export function askBeforeFault(
   const { cluster, machines, directory } = known
   const remedy = REMEDIES[fault.action]
   const { members } = cluster.quorum
-  const present = members.filter(member => member.isReachable && isConnected(member, cluster, machines))
-  if (remedy === undefined || !present.some(({ nodeId }) => nodeId === fault.nodeId)) return null
+  const present = members.filter(member => member.canVote && isConnected(member, cluster, machines))
+  // The selected node may be an old entry of the machine.
+  const struckId = findMember(cluster.quorum, fault.nodeId)?.successor?.nodeId ?? fault.nodeId
+  if (remedy === undefined || !present.some(({ nodeId }) => nodeId === struckId)) return null
   const after = toleranceOf(members.length, present.length - 1)
   if (toleranceOf(members.length, present.length).canLose < 0 || after.canLose >= 0) return null
   return {

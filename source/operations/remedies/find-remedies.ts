@@ -1,5 +1,4 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { formatAlternatives } from '../../basics/name-lists.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
@@ -13,17 +12,22 @@ import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
+  demoteOldEntry,
+  remediesForDemoted,
+  remediesForManagers,
+  remediesForUnjoined,
+  remediesForZone,
+} from './remedies-for-managers.ts'
+import {
   rejoinRemedy,
   remediesForAutolock,
   remediesForDownNode,
   remediesForEngineVersion,
-  remediesForManagers,
   remediesForManagerWorkloads,
   remediesForNewAddress,
   remediesForOldAddress,
   remediesForRootCertificate,
   remediesForRotation,
-  remediesForZone,
 } from './remedies-for-nodes.ts'
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
 import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
@@ -110,8 +114,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [manualRemedy(`Check ${its} engine, and port 2377 between it and the other managers`)]
     case 'manager-down': {
       const demotion = { kind: 'demote', nodeId, name } as const
-      if (findRejoinedNode(nodeId, cluster) !== null)
-        return [operationRemedy(`Demote ${it}: its machine joined again as another node`, demotion, cluster)]
+      if (finding.vote === 'kept') return [manualRemedy(`Check docker info and the engine's log on ${it}`)]
+      if (findRejoinedNode(nodeId, cluster) !== null) return [demoteOldEntry({ nodeId, name }, it, cluster)]
       if (subject.detail !== undefined) return remediesForMaintainedNode(its, subject.detail)
       return [
         manualRemedy(`Start ${its} machine`),
@@ -173,18 +177,10 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return remediesForOldAddress(cluster) ?? remediesForManagers(cluster)
     case 'one-zone':
       return remediesForZone(finding.zone, cluster)
-    case 'no-raft-member': {
-      const removal = { kind: 'remove-node', nodeId, name, isForced: false } as const
-      return [
-        ...(finding.unreachableManagers.length === 0
-          ? [manualRemedy(finding.isDown ? `Start ${its} machine or its engine` : `Restart the engine on ${name}`)]
-          : [
-              manualRemedy(`Bring ${formatAlternatives(finding.unreachableManagers)} back`),
-              manualRemedy(`Or make ${name} leave the swarm and join again`),
-            ]),
-        ...(finding.isDown ? [operationRemedy(`Remove ${it} if it never comes back`, removal, cluster)] : []),
-      ]
-    }
+    case 'no-raft-member':
+      return remediesForUnjoined(finding, { nodeId, name }, { it, its }, cluster)
+    case 'still-raft-member':
+      return remediesForDemoted(finding, { nodeId, name }, { it, its }, cluster)
     case 'node-unready':
       return [manualRemedy(`Check ${its} engine, and port 2377 between it and the managers`)]
     case 'update-paused':
@@ -204,7 +200,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       const isInMaintenance = cluster.nodes.some(
         ({ node, name: n }) => finding.downNodes.includes(n) && readLock(node) !== null,
       )
-      const words = isInMaintenance ? 'Start the machine' : 'Start the machine, or remove the node'
+      const words = isInMaintenance ? 'Start the machine' : 'Bring the node back, or remove it'
       return remediesForOldAddress(cluster) ?? [manualRemedy(`${words}: its tasks then no longer count`)]
     }
     case 'removed-counted':

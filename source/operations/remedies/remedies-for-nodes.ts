@@ -1,16 +1,14 @@
-import { assertNever } from '../../basics/assert-never.ts'
 import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
-import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { canBePromoted } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
-import { formatNodeCommand } from '../changes/docker-command.ts'
 import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { listingRemedy, manualRemedy, operationRemedy, type Pronouns, type Remedy, viewRemedy } from './remedy.ts'
@@ -29,7 +27,7 @@ export function remediesForAutolock(finding: Finding, subject: Subject, cluster:
   if (entry === undefined || !locksOnRestart(entry, cluster)) return []
   if (NEEDS_RESTART.includes(kind))
     return [manualRemedy('First get the unlock key: a manager needs it after a restart', UNLOCK_KEY_COMMAND)]
-  const hasRejoined = entry.node.state === 'down' && findRejoinedNode(entry.node.id, cluster) !== null
+  const hasRejoined = findRejoinedNode(entry.node.id, cluster) !== null
   if (!MISSING_MANAGER.includes(kind) || hasRejoined) return []
   // The doctor shows no commands for several subjects.
   return [subjects.length > 1 ? manualRemedy(`Run ${UNLOCK_COMMAND} on each restarted manager`) : unlock(entry.name)]
@@ -190,91 +188,3 @@ export const remediesForEngineVersion = ({ name, detail = '' }: Subject, usual: 
     ? listingRemedy([name], names => viewRemedy('maintenance', `Upgrade ${names} to ${usual}`))
     : manualRemedy(`Upgrade the other nodes to ${detail}, one after another`),
 ]
-
-/** Suggests how to reach a recommended number of managers. */
-export function remediesForManagers(cluster: Cluster): readonly Remedy[] {
-  const { recommendedChange, members } = cluster.quorum
-  if (recommendedChange === null) return []
-  switch (recommendedChange.kind) {
-    case 'promote':
-      return [
-        changeRoles(
-          'promote',
-          recommendedChange.nodes,
-          `Promote ${formatList(recommendedChange.nodes.map(({ name }) => name))}`,
-          cluster,
-        ),
-      ]
-    case 'demote': {
-      const targetCount = members.length - recommendedChange.nodes.length
-      const words = `Demote ${formatList(recommendedChange.nodes.map(({ name }) => name))}: ${targetCount} managers are enough`
-      return [changeRoles('demote', recommendedChange.nodes, words, cluster)]
-    }
-    case 'restore':
-      return recommendedChange.nodes.flatMap(({ nodeId, name }) => {
-        const node = cluster.nodeById.get(nodeId)?.node
-        if (node?.manager === null) {
-          return [
-            manualRemedy(node.state === 'down' ? `Bring ${name} back` : `Wait until ${name} has joined the managers`),
-          ]
-        }
-        const demotion = { kind: 'demote', nodeId, name } as const
-        return [
-          manualRemedy(`Bring ${name} back`),
-          operationRemedy(`Demote ${name} if it doesn't come back soon`, demotion, cluster),
-        ]
-      })
-    case 'join':
-      // Two managers lose the quorum if either one fails. So a single manager gets two more at the same time.
-      if (members.length === 1 && recommendedChange.count === 1) {
-        return [
-          manualRemedy('Add another machine as a worker, then promote two workers', 'docker swarm join-token worker'),
-        ]
-      }
-      return [
-        manualRemedy(
-          recommendedChange.count === 1
-            ? 'Add another machine as a manager'
-            : `Add ${recommendedChange.count} more machines as managers`,
-          'docker swarm join-token manager',
-        ),
-      ]
-    default:
-      return assertNever(recommendedChange)
-  }
-}
-
-/** Promotes a node in another zone first, so that the number of managers never drops. */
-export function remediesForZone(zone: string, cluster: Cluster): readonly Remedy[] {
-  const { recommendedChange } = cluster.quorum
-  // One more manager may raise the majority above the number of reachable managers.
-  if (recommendedChange?.kind === 'restore')
-    return [manualRemedy(`First bring ${formatList(recommendedChange.nodes.map(({ name }) => name))} back`)]
-  const advice = cluster.quorum.advice.find(piece => piece.kind === 'one-zone')
-  if (advice?.kind !== 'one-zone' || advice.move === null) {
-    return [manualRemedy('Add a machine in another zone as a manager', 'docker swarm join-token manager')]
-  }
-  const { promoted, demoted } = advice.move
-  return [
-    operationRemedy(`Promote ${promoted.name}, which is in another zone`, { kind: 'promote', ...promoted }, cluster),
-    manualRemedy(`Then demote ${demoted.name} in ${zone}`),
-  ]
-}
-
-function changeRoles(
-  kind: 'promote' | 'demote',
-  nodes: readonly NodeIdentity[],
-  instruction: string,
-  cluster: Cluster,
-): Remedy {
-  return {
-    keyAction: kind,
-    instruction,
-    command: formatNodeCommand(
-      [kind],
-      nodes.map(({ nodeId }) => nodeId),
-      cluster,
-    ),
-    operations: nodes.map(node => ({ kind, ...node })),
-  }
-}

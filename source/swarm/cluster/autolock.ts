@@ -1,5 +1,6 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode } from './cluster.ts'
+import { listMissingManagers } from './quorum.ts'
 
 export const UNLOCK_COMMAND = 'docker swarm unlock'
 /** Works only while the swarm has a quorum. */
@@ -13,7 +14,7 @@ export const locksOnRestart = ({ node }: ClusterNode, { snapshot }: ClusterParts
 
 /** The names of the managers that may be locked. The other managers see no difference to a machine that is off. */
 export const listMaybeLocked = ({ snapshot, quorum }: ClusterParts): readonly string[] =>
-  snapshot.swarm.isAutolocked ? quorum.members.flatMap(({ name, isReachable }) => (isReachable ? [] : name)) : []
+  snapshot.swarm.isAutolocked ? listMissingManagers(quorum).map(({ name }) => name) : []
 
 export const adviseUnlock = (names: readonly string[]): string =>
   `Run ${UNLOCK_COMMAND} on ${formatNames(names)} if ${names.length === 1 ? 'it has' : 'they have'} restarted`

@@ -141,6 +141,7 @@ export type ComparableCluster = Pick<Cluster, 'nodes' | 'services' | 'nodeById' 
  */
 export type Quorum = {
   readonly members: readonly QuorumMember[]
+  /** The members that can vote. An old entry is left out, even if Docker lists it as Reachable. */
   readonly reachable: number
   readonly majority: number
   /**
@@ -162,8 +163,8 @@ export type NodeIdentity = { readonly nodeId: string; readonly name: string }
 export type ManagerChange =
   | { readonly kind: 'promote' | 'demote'; readonly nodes: readonly NodeIdentity[] }
   /**
-   * Wait for managers that are unreachable, or that were promoted and have not joined yet. With them, the number may be
-   * right.
+   * Managers without a vote come first: old entries, unreachable ones, or promoted nodes that have not joined. After
+   * that, the number may be right.
    */
   | { readonly kind: 'restore'; readonly nodes: readonly NodeIdentity[] }
   /** `count` more machines have to join the swarm. */
@@ -177,7 +178,10 @@ export type QuorumMember = {
   readonly name: string
   readonly address: string
   readonly isLeader: boolean
-  readonly isReachable: boolean
+  /** Decided by `judgeVotes`. */
+  readonly canVote: boolean
+  /** Set for an old entry, which never votes again: the node as which its machine has joined again. */
+  readonly successor: NodeIdentity | null
   readonly isDown: boolean
   /** `''` if no zone label is set. */
   readonly zone: string

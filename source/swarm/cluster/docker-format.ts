@@ -8,13 +8,18 @@ import type { Node } from '../snapshot/node.ts'
 import { isJob, type Port, type Service, type ServiceUpdate } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isNodeAbsent } from './absent-node.ts'
-import type { Cluster, ClusterNode, ClusterService, IdleReason } from './cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, IdleReason, Quorum } from './cluster.ts'
+import { findMember } from './quorum.ts'
 import { endsByItself } from './service-kind.ts'
 
-/** The MANAGER STATUS column: `Leader`, `Reachable` or `Unreachable`. Empty for a node outside raft. */
-export function formatManagerStatus({ manager }: Node): string {
+/**
+ * The MANAGER STATUS column: `Leader`, `Reachable` or `Unreachable`. Empty for a node outside raft. Docker's word would
+ * mislead for an old entry, and for the leader of an old reading: `quorum.leader` is `null` then.
+ */
+export function formatManagerStatus({ id, manager }: Node, quorum: Quorum): string {
   if (manager === null) return ''
-  return manager.isLeader ? 'Leader' : capitalise(manager.reachability)
+  if (manager.isLeader) return quorum.leader === null ? 'Was leader' : 'Leader'
+  return findMember(quorum, id)?.successor ? 'No vote' : capitalise(manager.reachability)
 }
 
 /** `linux/x86_64`. Empty until the node has reported its platform. */

@@ -73,15 +73,18 @@ function findManagerEvents(before: ComparableCluster, after: ComparableCluster):
   const at = after.snapshot.takenAt
   const from = before.quorum.leader
   const to = after.quorum.leader
-  const reachableBefore = new Map(before.quorum.members.map(member => [member.nodeId, member.isReachable]))
-  const hasChanged = ({ nodeId, isReachable }: QuorumMember) => reachableBefore.get(nodeId) === !isReachable
+  const reachableBefore = new Map(before.quorum.members.map(member => [member.nodeId, member.canVote]))
+  const hasChanged = ({ nodeId, canVote }: QuorumMember) => reachableBefore.get(nodeId) === !canVote
   return [
     ...(from?.nodeId === to?.nodeId
       ? []
       : [{ at, kind: 'leader-changed', from: from?.name ?? null, to: to?.name ?? null } as const]),
     ...after.quorum.members
       .filter(hasChanged)
-      .map(({ name, isReachable }) => ({ at, kind: 'manager-reachability-changed', node: name, isReachable }) as const),
+      .map(
+        ({ name, canVote }) =>
+          ({ at, kind: 'manager-reachability-changed', node: name, isReachable: canVote }) as const,
+      ),
   ]
 }
 

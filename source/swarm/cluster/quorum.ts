@@ -1,7 +1,7 @@
-import { lazy } from '../../basics/memoize.ts'
-import { compareNaturally, formatCount } from '../../basics/text.ts'
+import { lazy, memoize } from '../../basics/memoize.ts'
+import { compareNaturally } from '../../basics/text.ts'
 import { checkManagerCount, faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
-import type { ManagerStatus, Node } from '../snapshot/node.ts'
+import type { Node } from '../snapshot/node.ts'
 import type {
   ClusterNode,
   ManagerChange,
@@ -12,6 +12,7 @@ import type {
   ZoneMove,
 } from './cluster.ts'
 import { isAgentProbablyStopped } from './stopped-agent.ts'
+import { judgeVotes } from './votes.ts'
 
 /**
  * Counts the managers that belong to raft, including those that are down, and finds improvements. `zoneLabel`: the
@@ -20,10 +21,8 @@ import { isAgentProbablyStopped } from './stopped-agent.ts'
  */
 export function assessQuorum(nodes: readonly ClusterNode[], zoneLabel: string): Quorum {
   const zoneLabels = zoneLabel === '' ? ZONE_LABELS : [zoneLabel]
-  const members = nodes.flatMap(({ node, name }) =>
-    node.manager === null ? [] : [toMember(node, node.manager, name, zoneLabels)],
-  )
-  const reachable = members.filter(member => member.isReachable).length
+  const members = listMembers(nodes, zoneLabels)
+  const reachable = members.filter(member => member.canVote).length
   const toleratedLosses = faultToleranceOf(members.length, reachable)
   const unjoinedManagers = nodes
     .filter(({ node }) => node.role === 'manager' && node.manager === null)
@@ -56,15 +55,49 @@ export function assessQuorum(nodes: readonly ClusterNode[], zoneLabel: string): 
   }
 }
 
-const toMember = (node: Node, manager: ManagerStatus, name: string, zoneLabels: readonly string[]): QuorumMember => ({
-  nodeId: node.id,
-  name,
-  address: manager.address,
-  isLeader: manager.isLeader,
-  isReachable: manager.reachability === 'reachable',
-  isDown: node.state === 'down',
-  zone: findZone(node, zoneLabels),
-})
+function listMembers(nodes: readonly ClusterNode[], zoneLabels: readonly string[]): readonly QuorumMember[] {
+  const managers = nodes.filter(({ node }) => node.manager !== null)
+  const votes = judgeVotes(managers.map(({ node }) => node))
+  return managers.map(({ node, name }) => {
+    const { canVote = false, successorId } = votes.get(node.id) ?? {}
+    const successor = canVote
+      ? undefined
+      : (managers.find(other => other.node.id === successorId) ?? nodes.find(other => isSameMachine(node, other.node)))
+    return {
+      nodeId: node.id,
+      name,
+      address: node.manager?.address ?? '',
+      isLeader: node.manager?.isLeader === true,
+      canVote,
+      successor: successor === undefined ? null : { nodeId: successor.node.id, name: successor.name },
+      isDown: node.state === 'down',
+      zone: findZone(node, zoneLabels),
+    }
+  })
+}
+
+/** A machine that has joined again as a worker has no raft address. Several workers behind a NAT share an address. */
+const isSameMachine = (old: Node, newer: Node): boolean =>
+  old.state === 'down' &&
+  newer.createdAt > old.createdAt &&
+  newer.hostname === old.hostname &&
+  newer.address === old.address
+
+type Members = Pick<Quorum, 'members'>
+
+export const findMember = ({ members }: Members, nodeId: string): QuorumMember | undefined =>
+  members.find(member => member.nodeId === nodeId)
+
+/** The members without a vote that can come back. */
+export const listMissingManagers = ({ members }: Members): readonly QuorumMember[] =>
+  members.filter(({ canVote, successor }) => !canVote && successor === null)
+
+/** The members whose machines have joined again. Only a demotion helps. */
+export const listOldEntries = ({ members }: Members): readonly QuorumMember[] =>
+  members.filter(({ successor }) => successor !== null)
+
+/** For an old reading. Its members still show which one was the leader. */
+export const withoutLeader = memoize((quorum: Quorum): Quorum => ({ ...quorum, leader: null }))
 
 /** A worker that can be promoted. `zone`: `''` if unknown. */
 type Candidate = NodeIdentity & { readonly zone: string; readonly running: number }
@@ -92,9 +125,10 @@ function findZone(node: Node, zoneLabels: readonly string[]): string {
 }
 
 function findAdvice(members: readonly Manager[], toleratedLosses: number): readonly QuorumAdvice[] {
-  const down = members.filter(({ isDown, isSelf }) => isDown && !isSelf)
+  const down = members.filter(({ isDown, isSelf, canVote }) => isDown && !isSelf && !canVote)
   const advice: QuorumAdvice[] = []
-  const judgement = checkManagerCount(members.length)
+  // The number of managers changes when the old entries are demoted.
+  const judgement = listOldEntries({ members }).length > 0 ? null : checkManagerCount(members.length)
   if (judgement === 'single') advice.push({ kind: 'single-manager' })
   if (members.length > 1 && toleratedLosses === 0) advice.push({ kind: 'no-tolerance' })
   if (judgement === 'even') advice.push({ kind: 'even-managers', members: members.length })
@@ -109,7 +143,7 @@ function findAdvice(members: readonly Manager[], toleratedLosses: number): reado
  */
 function findZoneAdvice(members: readonly QuorumMember[]) {
   const maxLosses = faultToleranceOf(members.length, members.length)
-  if (maxLosses < 1 || members.some(member => member.zone === '')) return []
+  if (maxLosses < 1 || members.some(({ zone, successor }) => zone === '' || successor !== null)) return []
 
   const byZone = Map.groupBy(members, member => member.zone)
   const zones = [...byZone]
@@ -142,9 +176,11 @@ function planManagerChange(
   unjoined: readonly NodeIdentity[],
   findCandidates: () => readonly Candidate[],
 ): ManagerChange | null {
+  const oldEntries = listOldEntries({ members })
+  if (oldEntries.length > 0) return { kind: 'restore', nodes: oldEntries.map(toNodeIdentity) }
   const judgement = checkManagerCount(members.length)
   if (judgement === 'too-many') return { kind: 'demote', nodes: chooseDemoted(members, members.length - MAX_MANAGERS) }
-  const unreachable = members.filter(({ isReachable }) => !isReachable)
+  const unreachable = listMissingManagers({ members })
   const missing = unreachable.length > 0 ? unreachable : unjoined
   if (missing.length > 0) return { kind: 'restore', nodes: missing.map(toNodeIdentity) }
   if (judgement === null) return null
@@ -208,9 +244,7 @@ function chooseDemoted(members: readonly Manager[], count: number): readonly Nod
       .filter(({ isLeader, isSelf }) => !isLeader && !isSelf)
       .toSorted(
         (a, b) =>
-          Number(a.isReachable) - Number(b.isReachable) ||
-          inZone(b.zone) - inZone(a.zone) ||
-          compareNaturally(b.name, a.name),
+          Number(a.canVote) - Number(b.canVote) || inZone(b.zone) - inZone(a.zone) || compareNaturally(b.name, a.name),
       )
     if (next === undefined) break
     remaining.splice(remaining.indexOf(next), 1)
@@ -220,9 +254,3 @@ function chooseDemoted(members: readonly Manager[], count: number): readonly Nod
 }
 
 export const toNodeIdentity = ({ nodeId, name }: NodeIdentity): NodeIdentity => ({ nodeId, name })
-
-type Votes = { readonly reachable: number; readonly members: number; readonly majority: number }
-
-/** A leader that is cut off still answers for some seconds, while the other managers elect a new one. */
-export const formatLostMajority = ({ reachable, members, majority }: Votes): string =>
-  `The leader reaches ${reachable} of ${formatCount(members, 'manager')}, and ${majority} are needed`

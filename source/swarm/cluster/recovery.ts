@@ -3,7 +3,7 @@ import { formatCount } from '../../basics/text.ts'
 import { removePort } from '../rules/subnets.ts'
 import { locksOnRestart } from './autolock.ts'
 import type { Cluster, NodeIdentity, QuorumMember } from './cluster.ts'
-import { toNodeIdentity } from './quorum.ts'
+import { findMember, listMissingManagers, listOldEntries, toNodeIdentity } from './quorum.ts'
 
 /**
  * The plan to restore the majority of managers in a swarm without a quorum. Names are from the cluster: untrusted text.
@@ -48,11 +48,12 @@ export function planRecovery(
   } = {},
 ): RecoveryPlan {
   const { members, majority, hasQuorum } = cluster.quorum
-  const isUp = ({ nodeId, isReachable }: QuorumMember): boolean =>
-    upIds === null ? nodeId === survivorId || (!hasQuorum && isReachable) : upIds.includes(nodeId)
+  const isUp = ({ nodeId, canVote }: QuorumMember): boolean =>
+    upIds === null ? nodeId === survivorId || (!hasQuorum && canVote) : upIds.includes(nodeId)
   const survivor = members.find(({ nodeId }) => nodeId === survivorId)
   const up = members.filter(isUp)
-  const missing = members.filter(member => !isUp(member))
+  const machines = members.filter(({ successor }) => successor === null)
+  const missing = machines.filter(member => !isUp(member))
   return {
     members: members.length,
     majority,
@@ -60,7 +61,7 @@ export function planRecovery(
     missing: missing.map(toManager),
     neededCount: Math.min(missing.length, Math.max(1, majority - up.length)),
     survivor: survivor === undefined ? null : toManager(survivor),
-    otherManagers: members.filter(member => member !== survivor).map(toManager),
+    otherManagers: machines.filter(member => member !== survivor).map(toManager),
     locked: cluster.snapshot.swarm.isAutolocked || lockedNames.length > 0 ? lockedNames : null,
     command: formatShellCommand([
       'docker',
@@ -137,7 +138,7 @@ function createNodeStep({ nodeId, name }: NodeIdentity, cluster: Cluster): Recov
   const step = (isDone: boolean, text: string): RecoveryStep => ({ id: `node ${nodeId}`, isDone, text, nodeId })
   if (entry === undefined) return step(true, `${name} is removed`)
   const { node } = entry
-  if (node.manager?.reachability === 'reachable') return step(true, `${entry.name} is a manager again`)
+  if (findMember(cluster.quorum, nodeId)?.canVote) return step(true, `${entry.name} is a manager again`)
   if (node.state === 'down') {
     const whenBack = node.role === 'manager' ? ' (it becomes a manager again)' : ''
     const start = locksOnRestart(entry, cluster) ? 'start and unlock' : 'start'
@@ -153,7 +154,9 @@ function createManagerCountStep({ quorum }: Cluster): RecoveryStep {
   const step = (isDone: boolean, text: string): RecoveryStep => ({ id: 'managers', isDone, text, nodeId: null })
   const summary = `${formatCount(count, 'manager')}, can lose ${Math.max(0, quorum.toleratedLosses)}`
   if (count % 2 === 1 && quorum.toleratedLosses >= 1) return step(true, summary)
-  const unreachable = quorum.members.filter(({ isReachable }) => !isReachable).map(({ name }) => name)
+  const oldEntries = listOldEntries(quorum).map(({ name }) => name)
+  if (oldEntries.length > 0) return step(false, `${summary}: demote ${oldEntries.join(', ')}`)
+  const unreachable = listMissingManagers(quorum).map(({ name }) => name)
   if (unreachable.length > 0)
     return step(false, `${summary}: bring back ${unreachable.join(', ')}, or promote a replacement`)
   const { recommendedChange } = quorum

@@ -212,6 +212,12 @@ function explainTls({ side, address, detail }: ProblemOf<'tls'>): string {
   }
 }
 
+/** Whether no engine answers at the address. A rejected login or an unknown host name does not show that. */
+export const isEngineSilent = (problem: EngineProblem): boolean =>
+  problem.kind === 'ssh'
+    ? /connect to host .* (?:No route to host|timed out)|Is the docker daemon running/.test(problem.stderr)
+    : ['refused', 'unreachable', 'closed', 'no-socket'].includes(problem.kind)
+
 /** During an election the engine gives the same answer as without a quorum, so the sentence covers both cases. */
 function explainNoLeader({ how, detail }: ProblemOf<'no-leader'>): string {
   return how === 'quorum'

@@ -3,13 +3,12 @@ import { formatDockerDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, QuorumAdvice, QuorumMember } from '../cluster/cluster.ts'
-import { formatLostMajority } from '../cluster/quorum.ts'
 import { findUnrotatedNodes } from '../cluster/root-rotation.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
 import { faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
 import { removePort } from '../rules/subnets.ts'
 import { readRootCertificates } from '../snapshot/swarm-settings.ts'
-import { type CheckResult, type Explanations, groupIntoFinding } from './finding.ts'
+import { type CheckResult, type Explanation, type Explanations, type FindingOf, groupIntoFinding } from './finding.ts'
 import {
   afterComma,
   formatMaintenance,
@@ -28,7 +27,7 @@ export function checkManagers(cluster: Cluster): readonly CheckResult[] {
       const node = nodeById.get(nodeId)
       return node === undefined ? [] : [nodeSubject(node)]
     })
-  const unreachable = subjectsWhere(({ isReachable }) => !isReachable)
+  const unreachable = subjectsWhere(({ canVote }) => !canVote)
   return [
     ...(hasQuorum || members.length === 0
       ? []
@@ -38,23 +37,32 @@ export function checkManagers(cluster: Cluster): readonly CheckResult[] {
           reachable,
           members: members.length,
           majority,
+          hasLeader: quorum.leader !== null,
         })),
     ...findDownButAnswers(cluster),
-    ...groupIntoFinding(
-      subjectsWhere(({ isDown, nodeId }) => isDown && !nodeById.get(nodeId)?.isSelf),
-      { kind: 'manager-down', severity: 'degraded', majority },
+    ...(['lost', 'missing', 'kept'] as const).flatMap(vote =>
+      groupIntoFinding(
+        subjectsWhere(member => judgeDownMember(member) === vote && !nodeById.get(member.nodeId)?.isSelf),
+        { id: `manager-down ${vote}`, kind: 'manager-down', severity: 'degraded', majority, vote },
+      ),
     ),
     ...findMovedManagers(cluster),
     ...groupIntoFinding(
-      subjectsWhere(({ isDown, isReachable, nodeId }) => {
+      subjectsWhere(({ isDown, canVote, successor, nodeId }) => {
         const entry = nodeById.get(nodeId)
-        return !isDown && !isReachable && entry !== undefined && !hasOutdatedRaftAddress(entry)
+        return !isDown && !canVote && successor === null && entry !== undefined && !hasOutdatedRaftAddress(entry)
       }),
       { kind: 'manager-unreachable', severity: 'degraded' },
     ),
-    ...findUnjoinedManagers(cluster),
     ...(hasQuorum ? quorum.advice.flatMap(advice => reportQuorumAdvice(advice, members.length)) : []),
   ]
+}
+
+/** `null` if the member is not down. An old entry counts as down before Swarm has noticed that. */
+function judgeDownMember({ successor, isDown, canVote }: QuorumMember): FindingOf<'manager-down'>['vote'] | null {
+  if (successor !== null) return 'lost'
+  if (!isDown) return null
+  return canVote ? 'kept' : 'missing'
 }
 
 const findMovedManagers = ({ nodes }: Cluster): readonly CheckResult[] =>
@@ -84,24 +92,6 @@ function findDownButAnswers({ nodes, snapshot }: Cluster): readonly CheckResult[
   if (self === undefined) return []
   const { listed, own } = findEngineAddresses(self, snapshot)
   return [{ kind: 'down-but-answers', severity: 'degraded', subjects: [nodeSubject(self)], listed, own }]
-}
-
-/** A promoted node that waits for a lost manager can be listed as Down although its machine runs. */
-function findUnjoinedManagers({ quorum, nodeById }: Cluster): readonly CheckResult[] {
-  const unjoinedManagers = quorum.unjoinedManagers.flatMap(({ nodeId }) => nodeById.get(nodeId) ?? [])
-  const unreachable = quorum.members.filter(({ isReachable }) => !isReachable).map(({ name }) => name)
-  return [true, false].flatMap(isDown =>
-    groupIntoFinding(
-      unjoinedManagers.filter(({ node }) => (node.state === 'down') === isDown).map(entry => nodeSubject(entry)),
-      {
-        id: `no-raft-member${isDown ? ' down' : ''}`,
-        kind: 'no-raft-member',
-        severity: isDown ? 'degraded' : 'advice',
-        isDown,
-        unreachableManagers: unreachable,
-      },
-    ),
-  )
 }
 
 function reportQuorumAdvice(advice: QuorumAdvice, members: number): readonly CheckResult[] {
@@ -150,8 +140,8 @@ export const checkRootRotation = (cluster: Cluster): readonly CheckResult[] =>
   )
 
 export const MANAGER_EXPLANATIONS = {
-  'quorum-lost': finding => ({
-    text: formatLostMajority(finding),
+  'quorum-lost': ({ reachable, members, majority, hasLeader }) => ({
+    text: `The ${hasLeader ? 'leader reaches' : 'last leader reached'} ${reachable} of ${formatCount(members, 'manager')}, and ${majority} are needed`,
     why: "If only the leader is cut off, another manager takes over soon. If the others are down, tasks keep running, but you can't change the swarm and failed tasks aren't replaced",
   }),
   'down-but-answers': ({ listed, own, subjects: [first] }) => ({
@@ -161,15 +151,7 @@ export const MANAGER_EXPLANATIONS = {
         ? 'Its engine has lost the connection to the managers, so it gets no tasks'
         : `Its address has probably changed. The other nodes still use ${listed}; its engine reports ${own}`,
   }),
-  'manager-down': ({ majority, subjects }) => ({
-    text: formatSubjects(
-      subjects,
-      'manager',
-      `is down and still has a vote${afterComma(formatMaintenance(subjects[0]))}`,
-      `are down and still have votes${subjects[0].detail === undefined ? '' : ', in maintenance'}`,
-    ),
-    why: `A manager that is down counts toward the majority of ${majority} until you demote it`,
-  }),
+  'manager-down': explainDownManager,
   'manager-moved': ({ own, listed, subjects: [first] }) => ({
     text: `Manager ${first.name} has a new address: ${own}`,
     why: `The other managers still use its old address, ${listed}, so its vote is missing`,
@@ -189,18 +171,6 @@ export const MANAGER_EXPLANATIONS = {
       why: `${votes}. If the machine is down, the swarm lists it as Down after a while`,
     }
   },
-  'no-raft-member': ({ unreachableManagers, isDown, subjects }) => ({
-    text: formatSubjects(
-      subjects,
-      'node',
-      'should be a manager but has not joined',
-      'should be managers but have not joined',
-    ),
-    why:
-      unreachableManagers.length === 0
-        ? 'It was promoted but has no vote yet'
-        : `It was promoted but has no vote yet. It is probably waiting for ${unreachableManagers.join(' or ')}, which can't be reached${isDown ? '. Its own machine may still be running' : ''}`,
-  }),
   'single-manager': () => ({
     text: 'Only one manager',
     why: "If it fails, you can't change the swarm, and failed tasks aren't replaced. If its disk is lost, so is the swarm. Three managers can lose one",
@@ -241,3 +211,30 @@ export const MANAGER_EXPLANATIONS = {
     }
   },
 } satisfies Partial<Explanations>
+
+function explainDownManager({ majority, subjects, vote }: FindingOf<'manager-down'>): Explanation {
+  switch (vote) {
+    case 'lost':
+      return {
+        text: formatSubjects(subjects, 'manager', "is an old entry and can't vote", "are old entries and can't vote"),
+        why: `A newer node has its address. The old entry counts toward the majority of ${majority} until you demote it, and Docker may list it as Reachable`,
+      }
+    case 'kept':
+      return {
+        text: formatSubjects(subjects, 'manager', 'is down but still votes', 'are down but still vote'),
+        why: 'The leader reaches its manager, but its agent does not report, so it gets no tasks',
+      }
+    case 'missing':
+      return {
+        text: formatSubjects(
+          subjects,
+          'manager',
+          `is down and still counts as a manager${afterComma(formatMaintenance(subjects[0]))}`,
+          `are down and still count${subjects[0].detail === undefined ? '' : ', in maintenance'}`,
+        ),
+        why: `A manager that is down counts toward the majority of ${majority} until you demote it`,
+      }
+    default:
+      return assertNever(vote)
+  }
+}

@@ -3,6 +3,7 @@ import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, JoinedParts } from '../cluster/cluster.ts'
 import { findTasksOfRemovedNodes, formatDockerRatio } from '../cluster/docker-format.ts'
+import { findMember } from '../cluster/quorum.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
@@ -27,7 +28,7 @@ import {
 /** Finds nodes that are not ready and active. */
 export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonly CheckResult[] {
   const nodes = findNotableNodes(cluster.nodes)
-  const staleNodes = findStaleNodes(cluster.nodes)
+  const staleNodes = findStaleNodes(cluster.nodes).filter(({ node }) => !findMember(cluster.quorum, node.id)?.canVote)
   const availabilitySinceOf = ({ node }: ClusterNode) =>
     Math.min(context.availabilitySince.get(node.id) ?? Number.POSITIVE_INFINITY, node.updatedAt)
   const subjectsWhere = (
@@ -51,7 +52,7 @@ export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonl
         ({ node }) =>
           UNREADY_STATES.has(node.state) &&
           cluster.snapshot.takenAt - node.updatedAt >= UNREADY_FOR_MS &&
-          (node.manager === null || node.manager.reachability === 'reachable'),
+          findMember(cluster.quorum, node.id)?.canVote !== false,
         ({ node }) => ({
           detail: node.state,
         }),
@@ -130,10 +131,12 @@ function findStaleNodes(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
 }
 
 /** Returns the new node of a machine that has joined again; null if this node's machine has not. */
-export function findRejoinedNode(nodeId: string, { nodes, nodeById }: Cluster): ClusterNode | null {
+export function findRejoinedNode(nodeId: string, { nodes, nodeById, quorum }: Cluster): ClusterNode | null {
+  const successor = findMember(quorum, nodeId)?.successor
+  if (successor) return nodeById.get(successor.nodeId) ?? null
   const dead = nodeById.get(nodeId)
   const newest = dead === undefined ? undefined : newestNodeByHostname(nodes).get(dead.node.hostname)
-  return dead !== undefined && newest !== undefined && isNewer(newest, dead) ? newest : null
+  return dead !== undefined && isDown(dead) && newest !== undefined && isNewer(newest, dead) ? newest : null
 }
 
 const isNewer = (node: ClusterNode | undefined, dead: ClusterNode): boolean =>

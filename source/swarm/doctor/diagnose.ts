@@ -6,6 +6,7 @@ import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
 import { checkRedundancy } from './check-redundancy.ts'
+import { checkRoles } from './check-roles.ts'
 import { checkFreeAddresses, checkImages, checkLabels, checkLocalData } from './check-services.ts'
 import { checkSlots } from './check-slots.ts'
 import { checkUpdateStates } from './check-updates.ts'
@@ -21,6 +22,8 @@ import type { Subject } from './subject.ts'
 
 export const EMPTY_CONTEXT: DiagnosisContext = {
   availabilitySince: new Map(),
+  roleSince: new Map(),
+  formerManagerIds: [],
   maintainedBy: new Map(),
   addressUse: new Map(),
   health: new Map(),
@@ -35,6 +38,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
   const results: readonly CheckResult[] = [
     ...CLUSTER_CHECKS.flatMap(check => check(cluster)),
     ...checkNodes(cluster, context),
+    ...checkRoles(cluster, context),
     ...checkFreeAddresses(context),
     ...checkHealth(cluster, context),
   ]
@@ -46,7 +50,11 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
  * services that are not troubled. Without a context it finds no full networks and no low disks, so reports have none.
  */
 export function diagnoseTroubles(cluster: Cluster): readonly Finding[] {
-  return toFindings([...TROUBLE_CHECKS.flatMap(check => check(cluster)), ...checkNodes(cluster, EMPTY_CONTEXT)])
+  return toFindings([
+    ...TROUBLE_CHECKS.flatMap(check => check(cluster)),
+    ...checkNodes(cluster, EMPTY_CONTEXT),
+    ...checkRoles(cluster, EMPTY_CONTEXT),
+  ])
 }
 
 const toFindings = (results: readonly CheckResult[]): readonly Finding[] =>
@@ -65,7 +73,7 @@ function separateMaintained(result: CheckResult, { maintainedBy }: DiagnosisCont
       result.subjects.filter(subject => operatorOf(subject) === undefined),
       result,
     ),
-    ...groupIntoFinding(maintained, { ...result, id: `${result.kind} in maintenance` }),
+    ...groupIntoFinding(maintained, { ...result, id: `${result.id ?? result.kind} in maintenance` }),
   ]
 }
 
@@ -123,6 +131,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'too-many-managers': 14,
   'even-managers': 15,
   'no-raft-member': 16,
+  'still-raft-member': 16,
   'node-unready': 17,
   'few-addresses': 17,
   'invalid-label': 17,

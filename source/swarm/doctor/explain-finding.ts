@@ -5,6 +5,7 @@ import { HEALTH_EXPLANATIONS } from './check-health.ts'
 import { MANAGER_EXPLANATIONS } from './check-managers.ts'
 import { NODE_EXPLANATIONS } from './check-nodes.ts'
 import { REDUNDANCY_EXPLANATIONS } from './check-redundancy.ts'
+import { ROLE_EXPLANATIONS } from './check-roles.ts'
 import { SERVICE_EXPLANATIONS } from './check-services.ts'
 import { SLOT_EXPLANATIONS } from './check-slots.ts'
 import { UPDATE_EXPLANATIONS } from './check-updates.ts'
@@ -20,6 +21,7 @@ export function explainFinding(finding: Finding, now: number): Explanation {
 
 const EXPLANATIONS: Explanations = {
   ...MANAGER_EXPLANATIONS,
+  ...ROLE_EXPLANATIONS,
   ...NODE_EXPLANATIONS,
   ...AGENT_EXPLANATIONS,
   ...HEALTH_EXPLANATIONS,
@@ -38,6 +40,8 @@ export function explainSubject({ kind }: Finding, subject: Subject, now: number)
     case 'node-down':
     case 'manager-down':
       return formatAgeAndOperator(subject, now)
+    case 'no-raft-member':
+    case 'still-raft-member':
     case 'node-paused':
     case 'pending':
     case 'stuck-task':

@@ -39,12 +39,29 @@ export type FindingOf<Kind extends FindingKind> = Extract<Finding, { readonly ki
  * kinds, and scripts match them: never rename one.
  */
 type FindingData =
-  | { readonly kind: 'quorum-lost'; readonly reachable: number; readonly members: number; readonly majority: number }
+  | {
+      readonly kind: 'quorum-lost'
+      readonly reachable: number
+      readonly members: number
+      readonly majority: number
+      readonly hasLeader: boolean
+    }
   | { readonly kind: 'no-tolerance'; readonly members: number }
   | { readonly kind: 'manager-unreachable' }
-  | { readonly kind: 'manager-down'; readonly majority: number }
-  /** The promoted node may be waiting for one of the `unreachableManagers`. */
-  | { readonly kind: 'no-raft-member'; readonly isDown: boolean; readonly unreachableManagers: readonly string[] }
+  /** `vote`: `missing` until the machine is back, `kept` if only its agent is down, `lost` for an old entry. */
+  | { readonly kind: 'manager-down'; readonly majority: number; readonly vote: 'missing' | 'kept' | 'lost' }
+  /**
+   * A node with the role `manager` outside raft. `origin`: it was promoted, or a forced new cluster has left it out. It
+   * may be waiting for one of the `unreachableManagers`.
+   */
+  | {
+      readonly kind: 'no-raft-member'
+      readonly origin: 'promotion' | 'recovery' | 'probable-recovery'
+      readonly isDown: boolean
+      readonly unreachableManagers: readonly string[]
+    }
+  /** A node with the role `worker` in raft. */
+  | { readonly kind: 'still-raft-member'; readonly unreachableManagers: readonly string[] }
   | { readonly kind: 'single-manager' }
   /** If this zone fails, the quorum is lost. `hasAllManagers`: every manager is in this zone. */
   | { readonly kind: 'one-zone'; readonly zone: string; readonly hasAllManagers: boolean; readonly members: number }
@@ -188,6 +205,10 @@ export type Explanations = {
 export type DiagnosisContext = {
   /** When each node was first seen with its present availability, by node ID. Times are by the swarm's clock. */
   readonly availabilitySince: Pick<ReadonlyMap<string, number>, 'get'>
+  /** The same for the role together with the raft membership. */
+  readonly roleSince: Pick<ReadonlyMap<string, number>, 'get'>
+  /** The managers that a forced new cluster has left out, if swarmtop has seen that. */
+  readonly formerManagerIds: readonly string[]
   /** The operators of nodes in maintenance, by node ID. Untrusted text. */
   readonly maintainedBy: ReadonlyMap<string, string>
   /** The address use of overlay networks, by network ID. Empty if the networks were not read. */

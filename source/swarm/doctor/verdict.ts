@@ -1,5 +1,6 @@
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
+import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { formatFailureReason } from '../cluster/task-end.ts'
@@ -44,7 +45,7 @@ export function determineVerdict(findings: readonly Pick<Finding, 'severity'>[])
  * the quorum comes first, then nodes, then services.
  */
 export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]): readonly SwarmProblem[] {
-  const counted = findings.filter(({ severity, kind }) => severity !== 'advice' || kind === 'update-stalled')
+  const counted = findings.filter(({ severity, kind }) => severity !== 'advice' || LISTED_TIPS.has(kind))
   const byOwner = groupByOwner(counted.filter(({ kind }) => kind !== 'quorum-lost'))
   const explainAll = (own: readonly Finding[]) => own.map(finding => describeFinding(finding, cluster))
   const problems = [
@@ -70,6 +71,8 @@ export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]
   return problems.toSorted((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity))
 }
 
+const LISTED_TIPS: ReadonlySet<FindingKind> = new Set(['update-stalled', 'no-raft-member'])
+
 type ProblemLine = Omit<SwarmProblem, 'object'>
 
 const attachObject = (object: SwarmProblemObject, lines: readonly ProblemLine[]): readonly SwarmProblem[] =>
@@ -86,6 +89,11 @@ function listOwners(nodes: readonly ClusterNode[], byOwner: ReadonlyMap<string, 
 const describeFinding = (finding: Finding, { snapshot }: Cluster): ProblemLine => ({
   severity: finding.severity,
   text: explainFinding(finding, snapshot.takenAt).text,
+  ...(finding.kind === 'quorum-lost' &&
+    !finding.hasLeader && { jsonText: explainFinding({ ...finding, hasLeader: true }, snapshot.takenAt).text }),
+  ...(finding.kind === 'no-raft-member' && {
+    jsonText: `${finding.subjects[0].name} should be a manager and is no member of the raft`,
+  }),
 })
 
 /** Several findings can be about the same state of a node. They share a line. */
@@ -94,14 +102,23 @@ function describeNodeFindings(
   findings: readonly Finding[],
   cluster: Cluster,
 ): readonly ProblemLine[] {
-  const [ofState] = findings.filter(({ kind }) => STATE_KINDS.has(kind))
+  const [ofState] = findings.filter(isAboutState)
   const isStateNamed = ofState?.kind === 'node-unready'
   return [
-    ...(ofState === undefined ? [] : [{ severity: ofState.severity, text: formatNodeTrouble(entry, cluster) }]),
-    ...findings.filter(({ kind }) => !STATE_KINDS.has(kind)).map(finding => describeFinding(finding, cluster)),
+    ...(ofState === undefined ? [] : [describeNodeState(entry, ofState, cluster)]),
+    ...findings.filter(finding => !isAboutState(finding)).map(finding => describeFinding(finding, cluster)),
     ...listNodeWarnings(entry, isStateNamed),
   ]
 }
+
+function describeNodeState(entry: ClusterNode, finding: Finding, cluster: Cluster): ProblemLine {
+  const text = formatNodeTrouble(entry, cluster)
+  const isOldEntry = finding.kind === 'manager-down' && finding.vote === 'lost'
+  return isOldEntry ? { ...describeFinding(finding, cluster), jsonText: text } : { severity: finding.severity, text }
+}
+
+const isAboutState = (finding: Finding): boolean =>
+  finding.kind === 'no-raft-member' ? finding.isDown : STATE_KINDS.has(finding.kind)
 
 const STATE_KINDS: ReadonlySet<FindingKind> = new Set([
   'node-down',
@@ -110,16 +127,17 @@ const STATE_KINDS: ReadonlySet<FindingKind> = new Set([
   'manager-down',
   'manager-unreachable',
   'manager-moved',
-  'no-raft-member',
   'down-but-answers',
 ])
 
-function formatNodeTrouble(entry: ClusterNode, { snapshot }: Cluster): string {
+function formatNodeTrouble(entry: ClusterNode, { snapshot, quorum }: Cluster): string {
   const { node, name } = entry
   const isUnreachable = node.manager !== null && node.manager.reachability !== 'reachable'
   const message = node.stateMessage && `: ${node.stateMessage}`
   if (node.state !== 'down')
-    return isUnreachable ? `Manager ${name} is unreachable` : `${name} is ${node.state}${message}`
+    return findMember(quorum, node.id)?.canVote === false
+      ? `Manager ${name} is unreachable`
+      : `${name} is ${node.state}${message}`
   if (!entry.isSelf) return `${name} is down${isUnreachable ? ' and unreachable' : ''}${message}`
   const { listed, own } = findEngineAddresses(entry, snapshot)
   const cause = listed === own || own === '' ? message : `: its address has probably changed from ${listed} to ${own}`

@@ -19,14 +19,9 @@ export function listQuorumWarnings(cluster: Pick<Cluster, 'snapshot' | 'quorum'>
 /** `isStateNamed`: a problem says already that the node is not ready. */
 export function listNodeWarnings({ node, name, running }: ClusterNode, isStateNamed: boolean): readonly Warning[] {
   if (node.state === 'down') return []
-  const unjoined = {
-    text: `${name} should be a manager but has not joined the others`,
-    jsonText: `${name} should be a manager and is no member of the raft`,
-  }
   const message = node.stateMessage && `: ${node.stateMessage}`
   return [
     ...(node.state === 'ready' || isStateNamed ? [] : [{ text: `${name} is ${node.state}${message}` }]),
-    ...(node.role === 'manager' && node.manager === null ? [unjoined] : []),
     ...(node.availability === 'drain' && running > 0
       ? [{ text: `${name} is drained and still runs ${formatCount(running, 'task')}` }]
       : []),
@@ -65,7 +60,7 @@ function explainAdvice(advice: QuorumAdvice, { majority, recommendedChange }: Qu
       const names = advice.names.join(', ')
       const isOne = advice.names.length === 1
       return {
-        text: `${names} ${isOne ? 'is down but keeps its vote' : 'are down but keep their votes'} until you demote ${isOne ? 'it' : 'them'}`,
+        text: `${names} ${isOne ? 'is down but counts' : 'are down but count'} toward the majority until you demote ${isOne ? 'it' : 'them'}`,
         jsonText: `${names}: down, and still counted for the majority of ${majority} until demoted`,
       }
     }

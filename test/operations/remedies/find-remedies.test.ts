@@ -57,7 +57,7 @@ test('a node that is down for maintenance is neither removed nor demoted', () =>
   assert.deepEqual(
     own.map(({ text, helps: texts }) => [text, texts]),
     [
-      ['m3 is down and still has a vote, in maintenance by ops@bastion', helpsFor('m3')],
+      ['m3 is down and still counts as a manager, in maintenance by ops@bastion', helpsFor('m3')],
       ['w2 is down', ["Start w2's machine", 'Remove w2 if it never comes back']],
       ['w1 is down, in maintenance by ops@bastion', helpsFor('w1')],
     ],

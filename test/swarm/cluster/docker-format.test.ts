@@ -79,7 +79,7 @@ test('MANAGER STATUS is empty for a node outside raft', () => {
       apiNode({ name: 'w1' }),
     ],
   })
-  const texts = ['m1', 'm2', 'm3', 'w1'].map(name => formatManagerStatus(nodeNamed(cluster, name).node))
+  const texts = ['m1', 'm2', 'm3', 'w1'].map(name => formatManagerStatus(nodeNamed(cluster, name).node, cluster.quorum))
   assert.deepEqual(texts, ['Leader', 'Unreachable', '', ''])
 })
 

@@ -129,7 +129,7 @@ describe('managers', () => {
     [
       'a promoted node has not joined',
       [...threeManagers, apiManager('m4', { reachability: null })],
-      ['no-raft-member: m4'],
+      ['degraded no-raft-member: m4'],
     ],
   ]
   for (const [name, nodes, expected] of cases) test(name, () => assert.deepEqual(findingsIn({ nodes }), expected))

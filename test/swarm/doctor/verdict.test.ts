@@ -43,7 +43,7 @@ test('a manager is unreachable, then down too', () => {
     'degraded',
     'degraded: m3 is down and unreachable: heartbeat failure',
     "advice: If one more manager fails, you can't change the swarm",
-    'advice: m3 is down but keeps its vote until you demote it',
+    'advice: m3 is down but counts toward the majority until you demote it',
   ])
 })
 
@@ -107,8 +107,8 @@ test('a manager that never joined raft, and a node that has not reported to a ne
     problemsOf({ nodes: [...THREE, apiManager('m4', { reachability: null }), apiNode({ name: 'w1', ...unknown })] }),
     [
       'degraded',
+      'degraded: m4 should be a manager but has not joined',
       'degraded: w1 is unknown: Node moved to "unknown" state',
-      'advice: m4 should be a manager but has not joined the others',
     ],
   )
   const justNow = { ...apiNode({ name: 'w1', ...unknown }), UpdatedAt: timeAgo(MINUTE - 1) }

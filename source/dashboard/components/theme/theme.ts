@@ -42,6 +42,8 @@ export const STRONG: Look = { role: 'strong' }
 export const GOOD: Look = { role: 'good' }
 export const WARNING: Look = { role: 'warning' }
 export const DANGER: Look = { role: 'danger' }
+/** For the worst state of a swarm: it has no majority. */
+export const ALARM: Look = { role: 'danger', bold: true, inverse: true }
 export const KEY: Look = { role: 'key' }
 /** For facts that the user must not overlook: a simulation, read-only mode. */
 export const BADGE: Look = { role: 'badge' }

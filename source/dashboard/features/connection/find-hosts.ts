@@ -15,8 +15,8 @@ export function findHostsIfManagersChanged(state: State): Step {
   const isKnown = (nodeId: string) =>
     !isSimulated && !isDiscoveredHost(settings, host) && nodeId === snapshot.self.nodeId
   const managers = quorum.members
-    .filter(({ nodeId }) => !isKnown(nodeId))
-    .toSorted((a, b) => Number(b.isReachable) - Number(a.isReachable))
+    .filter(({ nodeId, successor }) => successor === null && !isKnown(nodeId))
+    .toSorted((a, b) => Number(b.canVote) - Number(a.canVote))
     .map(({ nodeId, address }) => ({ hostname: nodeById.get(nodeId)?.node.hostname ?? '', address }))
   const knownManagers = JSON.stringify([host, isSimulated, managers])
   if (knownManagers === polling.knownManagers) return stay(state)

@@ -16,6 +16,7 @@ import type { Passage } from '../../components/text/passage.ts'
 import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { listLockedManagers } from '../../state/lost-quorum.ts'
+import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import { describeFailure, formatRetry, hostName } from './explain-failure.ts'
 
@@ -66,7 +67,11 @@ function linkParagraphs(link: ConnectionStatus, state: State): readonly Passage[
     case 'late':
       return [{ text: `${host} hasn't answered for ${formatShortDuration(state.now - link.since)}` }]
     case 'no-leader':
-      return [...lockedParagraphs(state), ...noLeaderParagraphs(link, host), ...machineCommands(state)]
+      return [
+        ...lockedParagraphs(state),
+        ...noLeaderParagraphs(link, host, isMajorityMissing(state)),
+        ...machineCommands(state),
+      ]
     case 'failed': {
       const { text, remedy } = describeFailure(state, link.problem)
       return [
@@ -94,8 +99,9 @@ function explainWait({ now, swarm: { polling } }: State): readonly Passage[] {
 function noLeaderParagraphs(
   { phase, problem }: ConnectionStatus & { readonly kind: 'no-leader' },
   host: string,
+  lacksMajority: boolean,
 ): readonly Passage[] {
-  if (phase === 'election') {
+  if (phase === 'election' && !lacksMajority) {
     return [
       { text: `${host} answers. Its swarm is electing a leader.`, look: WARNING },
       { text: 'This usually takes 10 to 20 s, and up to 90 s after a network fault.' },
@@ -104,7 +110,10 @@ function noLeaderParagraphs(
   const managers = problem?.managers ?? []
   const which = managers.length === 0 ? 'its managers' : `these managers: ${managers.join(', ')}`
   return [
-    { text: `${host} answers, but its swarm has lost its quorum`, look: DANGER },
+    {
+      text: `${host} answers, but its swarm has ${phase === 'election' ? 'no majority' : 'lost its quorum'}`,
+      look: DANGER,
+    },
     { text: `Start or reconnect more than half of ${which}. The swarm then recovers automatically.` },
     // Without a leader, no engine reports whether autolock is on.
     { text: `With autolock, a restarted manager also needs ${UNLOCK_COMMAND}.` },

@@ -1,6 +1,6 @@
 import type { ConnectionStatus } from '../../../recording/entry.ts'
 import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
-import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import { type EngineProblem, isEngineSilent } from '../../../swarm/connection/engine-problem.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
@@ -62,8 +62,8 @@ export function onReadingProgress(state: State, requestId: number): Step {
 export function onReadingFailed(state: State, requestId: number, problem: EngineProblem, waitedMs = 0): Step {
   const { inFlight } = state.swarm.polling
   if (inFlight?.requestId !== requestId) return stay(state)
-  const idle = withPolling(noteLock(state, state.swarm.polling.host, problem), { inFlight: null })
-  if (problem.kind !== 'no-leader') return failOver(idle, problem)
+  if (problem.kind !== 'no-leader') return failOver(withPolling(state, { inFlight: null }), problem)
+  const idle = withPolling(noteHostProblem(state, state.swarm.polling.host, problem), { inFlight: null })
   const delayMs = Math.max(1000, Math.min(state.settings.intervalMs, MAX_LEADERLESS_INTERVAL_MS))
   const marked = markLeaderless(idle, (inFlight.earlierSilenceMs ?? 0) + waitedMs, problem)
   return stay(withPolling(marked, { nextReadingAt: state.now + delayMs }))
@@ -96,16 +96,21 @@ export function onPingAnswered(state: State, requestId: number): Step {
 export function onPingFailed(state: State, requestId: number, problem: EngineProblem): Step {
   const { inFlight } = state.swarm.polling
   if (inFlight?.requestId !== requestId || inFlight.ping !== 'asked') return stay(state)
-  const noted = noteLock(state, state.swarm.polling.host, problem)
-  return andThen(abandonReading(noted), abandoned => failOver(abandoned, problem))
+  return andThen(abandonReading(state), abandoned => failOver(abandoned, problem))
 }
 
-/** Stores whether this problem of a host says that its engine is locked. */
-export function noteLock(state: State, host: number, problem: EngineProblem): State {
-  const { [host]: known, ...others } = state.swarm.polling.lockedHosts
-  if (problem.kind !== 'locked') return known === undefined ? state : withPolling(state, { lockedHosts: others })
-  const name = problem.node || (known ?? state.settings.hosts[host] ?? '')
-  return withPolling(state, { lockedHosts: { ...others, [host]: name } })
+/** Stores whether the engine of a host is locked or silent. A discovered host may never have had an engine. */
+export function noteHostProblem(state: State, host: number, problem: EngineProblem): State {
+  const { lockedHosts, silentHosts, nodeIdsByHost } = state.swarm.polling
+  const { [host]: name = state.settings.hosts[host] ?? '', ...others } = lockedHosts
+  const isExpected = host in nodeIdsByHost || !isDiscoveredHost(state.settings, host)
+  return withPolling(state, {
+    lockedHosts: problem.kind === 'locked' ? { ...others, [host]: problem.node || name } : others,
+    silentHosts: [
+      ...silentHosts.filter(other => other !== host),
+      ...(isExpected && isEngineSilent(problem) ? [host] : []),
+    ],
+  })
 }
 
 /** Reads the swarm soon. Polling continues all the same, because tasks and leaders change without an event. */
@@ -143,6 +148,7 @@ export function finishReading(state: State): State {
     consecutiveFailures: 0,
     maybeSlowHosts: [],
     ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
+    ...(polling.silentHosts.length > 0 && { silentHosts: [] }),
     failedHost: polling.host === 0 ? null : polling.failedHost,
     probe: polling.host === 0 ? null : polling.probe,
   })
@@ -154,7 +160,7 @@ export function failOver(state: State, problem: EngineProblem): Step {
   const { polling } = state.swarm
   const { host: nextHost, consecutiveFailures, rounds } = chooseNextHost(state)
   const retryAt = state.now + (rounds > 0 ? backoffMs(rounds) : 0)
-  const failed = withPolling(withoutEarlyReading(state), {
+  const failed = withPolling(withoutEarlyReading(noteHostProblem(state, polling.host, problem)), {
     inFlight: null,
     consecutiveFailures,
     host: nextHost,

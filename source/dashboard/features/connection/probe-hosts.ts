@@ -2,7 +2,7 @@ import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOlderHost, isOtherSwarm, listPreferredHosts, listUsableHosts, sortNewestFirst } from '../../state/hosts.ts'
 import type { State } from '../../state/state.ts'
-import { abandonReading, noteLock, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
+import { abandonReading, noteHostProblem, PROBE_INTERVAL_MS, readIfDue, stopWatching, withPolling } from './polling.ts'
 
 /** Probes another host: whether the preferred one works again, or whether another one has a leader. */
 export function probeIfDue(state: State): Step {
@@ -36,7 +36,7 @@ export function onProbeAnswered(state: State, requestId: number, clusterId: stri
 
 export function onProbeFailed(state: State, requestId: number, problem: EngineProblem): Step {
   const { probe } = state.swarm.polling
-  return stay(probe?.requestId === requestId ? endProbe(noteLock(state, probe.host, problem)) : state)
+  return stay(probe?.requestId === requestId ? endProbe(noteHostProblem(state, probe.host, problem)) : state)
 }
 
 /** All targets are probed in turn. */

@@ -27,7 +27,7 @@ export function liveStatusRow({ live }: PastState, { dot, circle }: Glyphs): Row
 }
 
 const formatLink = (link: ConnectionStatus): string =>
-  link.kind === 'no-leader' && link.phase === 'election' ? 'electing a leader' : LINK_WORDS[link.kind]
+  link.kind === 'no-leader' && link.phase === 'election' ? 'no leader' : LINK_WORDS[link.kind]
 
 const LINK_WORDS: Readonly<Record<ConnectionStatus['kind'], string>> = {
   connecting: 'connecting',

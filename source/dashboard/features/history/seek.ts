@@ -213,6 +213,8 @@ export function showMoment(state: State, moment: PastMoment, at: number): State 
         failedHost: null,
         link,
         leaderless: null,
+        lockedHosts: {},
+        silentHosts: [],
       },
       reading,
       statusTimes,

@@ -5,6 +5,8 @@ import { problemsOf } from '../../screens/problems/problems.ts'
 import { findPanel, selectedId, selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
 import { NO_FILTER } from '../../state/filter.ts'
+import { isQuorumLost } from '../../state/lost-quorum.ts'
+import { isMajorityMissing, NO_MAJORITY_HINT } from '../../state/manager-states.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { openWhy } from './open-why.ts'
@@ -35,7 +37,7 @@ function explainSelectedProblem(state: State): State {
   const problem = selectedRow(state, 'problems')
   if (problem === null) return state
   if (problem.id === NO_LEADER_ID) {
-    if (problem.severity !== 'critical') return notify(state, 'info', ELECTION_HINT)
+    if (!isQuorumLost(state)) return notify(state, 'info', isMajorityMissing(state) ? NO_MAJORITY_HINT : ELECTION_HINT)
     return withSwarm(state, { recovery: { ...state.swarm.recovery, isCardClosed: false } })
   }
   const explained = problem.kind === 'service' ? openWhy(state) : state

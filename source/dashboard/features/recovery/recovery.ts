@@ -14,6 +14,7 @@ import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, notifyNotDone } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { findManagerMachines, isQuorumLost, listLockedManagers, type ManagerMachine } from '../../state/lost-quorum.ts'
+import { isMajorityMissing, NO_MAJORITY_HINT } from '../../state/manager-states.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
@@ -178,8 +179,12 @@ function reopenRecoveryCard(state: State): State {
   return notify(state, 'info', explainNoCard(state))
 }
 
-function explainNoCard({ swarm: { reading, polling } }: State): string {
-  const { link } = polling
+function explainNoCard(state: State): string {
+  const {
+    reading,
+    polling: { link },
+  } = state.swarm
+  if (reading !== null && isMajorityMissing(state)) return NO_MAJORITY_HINT
   if (link.kind === 'no-leader') {
     return link.phase === 'no-quorum'
       ? 'The quorum is lost. Start, reconnect or unlock more than half of the managers.'

@@ -7,7 +7,6 @@ import {
   isNodeUp,
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
-import { formatManagerStatus } from '../../../swarm/cluster/docker-format.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -33,6 +32,7 @@ import {
 } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { drawManagerStatus } from '../nodes/manager-status.ts'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
@@ -165,12 +165,9 @@ function measureNow(state: State, { width }: Area): number {
 
 const NOW_STEP_ROWS = 6
 
-function drawRole({ entry }: MaintenanceRow): Span {
+function drawRole({ entry }: MaintenanceRow, { state }: CellContext): Span {
   if (entry === null) return span('')
-  const status = formatManagerStatus(entry.node)
-  return status === ''
-    ? span('Worker')
-    : span(status, entry.node.manager?.reachability === 'reachable' ? PLAIN : DANGER)
+  return entry.node.manager === null ? span('Worker') : drawManagerStatus(state, entry.node)
 }
 
 function stepLook({ node }: MaintenanceRow): Look {

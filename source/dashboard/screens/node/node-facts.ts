@@ -5,8 +5,9 @@ import { capitalise, formatCount } from '../../../basics/text.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import { isNodeAbsent } from '../../../swarm/cluster/absent-node.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
-import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, ClusterService, Quorum } from '../../../swarm/cluster/cluster.ts'
 import { formatManagerStatus, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
+import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
 import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
@@ -25,6 +26,7 @@ import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, PLAIN, QUIET, STRONG, WARNING } fr
 import { displayNow, swarmNow } from '../../state/clock.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { isStale } from '../../state/last-known.ts'
+import { toKnownQuorum } from '../../state/manager-states.ts'
 import { adviseOnNode, findAllHealth, findNodeProblem, findNodeUsage } from '../../state/node-reports.ts'
 import type { NodeStatusTimes, Resource, StatusTimes } from '../../state/observations.ts'
 import { findResource } from '../../state/resource.ts'
@@ -44,6 +46,7 @@ export function nodeFacts(state: State): readonly Fact[] {
   const facts = factsOf(
     entry,
     cluster,
+    toKnownQuorum(state, cluster.quorum),
     state.swarm.statusTimes.nodes[nodeId],
     roundToSeconds(measureNodeStateAgeMs(state, nodeId) ?? 0),
     state.swarm.statusTimes.leader,
@@ -68,7 +71,7 @@ const markLastKnown = (state: State, facts: readonly Fact[]): readonly Fact[] =>
 export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluster): readonly Fact[] {
   const health = findAllHealth(state).get(entry.node.id)
   return [
-    ...statusFacts(entry, undefined, 0, null, 0),
+    ...statusFacts(entry, toKnownQuorum(state, cluster.quorum), undefined, 0, null, 0),
     ...(health === undefined ? [] : healthFacts(entry, health, null, state.past === null)),
     ...markLastKnown(state, taskFacts(entry, cluster)),
     // A column has no room for the free amounts.
@@ -89,6 +92,7 @@ const factsOf = memoizeLast(
   (
     entry: ClusterNode,
     cluster: Cluster,
+    quorum: Quorum,
     statusTimes: NodeStatusTimes | undefined,
     stateAgeMs: number,
     leader: StatusTimes['leader'],
@@ -101,7 +105,7 @@ const factsOf = memoizeLast(
     bindings: readonly KeyBinding[],
     isLive: boolean,
   ): readonly Fact[] => [
-    ...statusFacts(entry, statusTimes, stateAgeMs, leader, displayTime),
+    ...statusFacts(entry, quorum, statusTimes, stateAgeMs, leader, displayTime),
     ...engineStateFact(entry, cluster),
     ...healthFacts(entry, health, problem && adviseOnNode(bindings, entry.name, problem), isLive),
     ...taskFacts(entry, cluster),
@@ -116,6 +120,7 @@ const factsOf = memoizeLast(
 
 function statusFacts(
   entry: ClusterNode,
+  quorum: Quorum,
   statusTimes: NodeStatusTimes | undefined,
   stateAgeMs: number,
   leader: StatusTimes['leader'],
@@ -140,7 +145,7 @@ function statusFacts(
     ...(node.availability === 'drain' ? [remainingTasksFact(entry)] : []),
     ...lockFacts(entry),
     fact('role', span(node.role, STRONG), span(entry.isSelf ? '  swarmtop is connected to it' : '', QUIET)),
-    ...managerFacts(entry, agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
+    ...managerFacts(entry, quorum, agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
     fact('hostname', span(node.hostname || 'unknown')),
     fact('address', span(node.address || 'unknown')),
     { ...fact('ID', span(node.id)), copies: node.id },
@@ -178,14 +183,14 @@ function remainingTasksFact({ tasks, node }: ClusterNode): Fact {
   return fact('drained', span(`${formatCount(left, 'task')} left: stopping, or part of a job`, look))
 }
 
-function managerFacts({ node }: ClusterNode, since: FactPart): readonly Fact[] {
+function managerFacts({ node }: ClusterNode, quorum: Quorum, since: FactPart): readonly Fact[] {
   const { manager, role } = node
   if (manager === null) {
     return role === 'manager' ? [fact('manager', span('not a raft member yet, or no longer', WARNING))] : []
   }
-  const look: Look = manager.reachability === 'reachable' ? GOOD : DANGER
+  const look: Look = findMember(quorum, node.id)?.canVote ? GOOD : DANGER
   return [
-    fact('manager', span(formatManagerStatus(node), manager.isLeader ? STRONG : look), since),
+    fact('manager', span(formatManagerStatus(node, quorum), manager.isLeader ? STRONG : look), since),
     fact('raft address', span(manager.address)),
   ]
 }

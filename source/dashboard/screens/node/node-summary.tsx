@@ -3,12 +3,7 @@ import { formatCores, formatMemory } from '../../../basics/amounts.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import {
-  formatLabels,
-  formatManagerStatus,
-  formatPlatform,
-  formatRunningTasks,
-} from '../../../swarm/cluster/docker-format.ts'
+import { formatLabels, formatPlatform, formatRunningTasks } from '../../../swarm/cluster/docker-format.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
@@ -16,6 +11,7 @@ import { availabilityLook, nodeStateLook, QUIET, STRONG } from '../../components
 import { displayNow } from '../../state/clock.ts'
 import { findStoppedNodes, isStale } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
+import { drawManagerStatus } from '../nodes/manager-status.ts'
 import { formatMachineState } from '../nodes/nodes.tsx'
 import { Summary } from '../panels/panes.tsx'
 import { drawReservedAndUsed } from '../usage/node-usage.ts'
@@ -38,7 +34,7 @@ function statusRow(entry: ClusterNode, state: State): Row {
   const { node } = entry
   const statusTimes = state.swarm.statusTimes.nodes[node.id]
   const message = node.stateMessage === '' ? '' : ` (${node.stateMessage})`
-  const manager = formatManagerStatus(node)
+  const manager = drawManagerStatus(state, node).text
   return joinRows([
     [
       span(`${capitalise(node.state)}${message}`, nodeStateLook(node.state)),

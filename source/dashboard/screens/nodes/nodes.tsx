@@ -5,12 +5,7 @@ import { capitalise } from '../../../basics/text.ts'
 import { readLock } from '../../../operations/maintenance/lock.ts'
 import type { ApiSimulation } from '../../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import {
-  formatLabels,
-  formatManagerStatus,
-  formatPlatform,
-  formatRunningTasks,
-} from '../../../swarm/cluster/docker-format.ts'
+import { formatLabels, formatPlatform, formatRunningTasks } from '../../../swarm/cluster/docker-format.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { meterRow } from '../../components/meter.ts'
@@ -24,8 +19,6 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import {
   availabilityLook,
   CPU_LOOK,
-  DANGER,
-  GOOD,
   MEMORY_LOOK,
   nodeStateLook,
   PLAIN,
@@ -45,6 +38,7 @@ import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
 import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node-usage.ts'
 import { explainMissingUsage, isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
+import { drawManagerStatus } from './manager-status.ts'
 
 /** The nodes as `docker node ls` lists them. */
 export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
@@ -97,7 +91,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
       rank: 3,
       reservedWidth: 'Unreachable'.length,
       sortBy: ({ node }) => (node.manager?.isLeader ? '0' : (node.manager?.reachability ?? '~')),
-      cell: drawManagerStatus,
+      cell: ({ node }, { state }) => drawManagerStatus(state, node),
     },
     {
       name: 'maintenance',
@@ -274,13 +268,6 @@ const machineStates = memoize(
       }),
     ),
 )
-
-function drawManagerStatus({ node }: ClusterNode): Span {
-  const { manager } = node
-  if (manager === null) return span('')
-  const isReachable = manager.reachability === 'reachable'
-  return span(formatManagerStatus(node), isReachable ? (manager.isLeader ? GOOD : PLAIN) : DANGER)
-}
 
 /** The number of running tasks. */
 const formatTaskCount = (state: State, entry: ClusterNode): string =>

@@ -5,6 +5,7 @@ import { capitalise } from '../../../basics/text.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { measureUsedShare } from '../../../swarm/nodes/usage.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
+import type { Node } from '../../../swarm/snapshot/node.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -23,6 +24,7 @@ import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, nodeStateLook, QUIET, WARNING } fr
 import { findKeyName } from '../../state/key-hints.ts'
 import { findStoppedNodes } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
+import { isQuorumOutdated, type KnownManager, listKnownManagers } from '../../state/manager-states.ts'
 import { findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
 import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
@@ -39,8 +41,8 @@ import type { Problems } from '../problems/problems.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { findShownUsage } from '../usage/node-usage.ts'
 import { isSortedByUsage, listAllNodes } from '../usage/usage-table.ts'
+import { drawManagerSign } from './manager-chain.ts'
 import { listCharts } from './overview-charts.tsx'
-import { drawMemberSign } from './quorum.tsx'
 
 /** The nodes on the overview, with meters and a sign for each task. Charts fill the rows that a longer list of services leaves. */
 export const OVERVIEW_NODES: PanelDefinition<ClusterNode, 'nodes'> = {
@@ -51,7 +53,15 @@ export const OVERVIEW_NODES: PanelDefinition<ClusterNode, 'nodes'> = {
 
 /** The width for the names, the states, the smallest meters and some signs. */
 export const measureNarrowNodes = (state: State): number =>
-  Math.min(MAX_NAME_WIDTH, Math.max(HEADING_NAME_WIDTH, measureNodeNames(state))) + BESIDE_NAME
+  Math.min(MAX_NAME_WIDTH, Math.max(HEADING_NAME_WIDTH, measureNodeNames(state))) +
+  BESIDE_NAME +
+  measureReservedRole(state)
+
+/** A narrower terminal has the roles only if there is room. Otherwise the signs of the managers follow their status. */
+export const measureReservedRole = (state: State): number =>
+  state.ui.size.columns >= MIN_COLUMNS_FOR_ROLE ? ROLE_WIDTH + COLUMN_GAP : 0
+
+const MIN_COLUMNS_FOR_ROLE = 100
 
 /** With shorter names, the heading sets the width of their column. */
 const HEADING_NAME_WIDTH = 4
@@ -142,6 +152,8 @@ function chooseColumns(
     width - measureNarrowNodes(state),
   )
   const sorted = currentView(state).sorts.nodes?.column ?? ''
+  const isRoleShown = hasRole || sorted === 'manager'
+  const managers = new Map(listKnownManagers(state).map(manager => [manager.nodeId, manager]))
   const ofList = (...names: readonly string[]) => (NODES.columns ?? []).filter(({ name }) => names.includes(name))
   return [
     ...ofList('hostname').map(column =>
@@ -152,10 +164,22 @@ function chooseColumns(
       title: 'STATUS',
       rank: 1,
       reservedWidth: 'Drained'.length,
-      cell: entry => drawStatus(entry, hasMachineStates ? '' : formatMachineState(state, entry)),
+      cell: entry => {
+        const manager = managers.get(entry.node.id)
+        const status = drawStatus(entry, manager, hasMachineStates ? '' : formatMachineState(state, entry))
+        return isRoleShown || manager === undefined ? status : [status, span(' '), drawManagerSign(state, manager)]
+      },
     },
-    ...(hasRole || sorted === 'manager'
-      ? [{ name: 'manager', title: 'ROLE', rank: 4, fixedWidth: ROLE_WIDTH, cell: drawRole }]
+    ...(isRoleShown
+      ? [
+          {
+            name: 'manager',
+            title: 'ROLE',
+            rank: 2,
+            fixedWidth: ROLE_WIDTH,
+            cell: ({ node }: ClusterNode) => drawRole(state, node, managers.get(node.id)),
+          },
+        ]
       : []),
     ...(meters === 'none' ? [] : [meterColumn('cpu', meters, meterWidth), meterColumn('mem', meters, meterWidth)]),
     {
@@ -186,7 +210,7 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
     return fits
   }
   const hasMachineStates = take(Math.max(0, ...shown.map(entry => formatMachineState(state, entry).length)))
-  const hasRole = take(ROLE_WIDTH + COLUMN_GAP)
+  const hasRole = measureReservedRole(state) > 0 || take(ROLE_WIDTH + COLUMN_GAP)
   const barWidth = meters !== 'none' && take(2 * MIN_BAR_CELLS) ? MIN_BAR_CELLS : 0
   // The width grows in steps, so that the columns stay when a task moves.
   const allSigns =
@@ -209,20 +233,24 @@ const MAX_METER_WIDTH = 22
 const drawShortName = (entry: ClusterNode, { state }: CellContext): Span => drawNodeName(state, entry, '')
 
 /** The worst thing about a node. `machineState`: shown until Swarm notices it. */
-function drawStatus({ node: { state, manager, availability } }: ClusterNode, machineState: string): Span {
+function drawStatus(
+  { node: { state, availability } }: ClusterNode,
+  manager: KnownManager | undefined,
+  machineState: string,
+): Span {
   if (state !== 'ready') return span(capitalise(state), nodeStateLook(state))
   if (machineState !== '') return span(machineState.trim(), DANGER)
-  if (manager !== null && manager.reachability !== 'reachable') return span('Unreachable', DANGER)
+  if (manager?.canVote === false) return span('Unreachable', DANGER)
   return availability === 'active'
     ? span('Ready', GOOD)
     : span(availability === 'drain' ? 'Drained' : 'Paused', WARNING)
 }
 
-function drawRole({ node: { manager } }: ClusterNode, { state }: CellContext): Row {
-  if (manager === null) return [span('  worker', QUIET)]
-  const member = { isLeader: manager.isLeader, isReachable: manager.reachability === 'reachable' }
-  const isLeader = manager.isLeader && state.swarm.polling.link.kind !== 'no-leader'
-  return [drawMemberSign(state, member), span(isLeader ? ' leader' : ' manager')]
+function drawRole(state: State, { role }: Node, manager: KnownManager | undefined): Row {
+  if (manager === undefined) return [role === 'manager' ? span('  no vote', WARNING) : span('  worker', QUIET)]
+  const leader = isQuorumOutdated(state) ? ' leader?' : ' Leader'
+  const other = manager.condition === 'old-entry' ? ' no vote' : ' manager'
+  return [drawManagerSign(state, manager), span(manager.isLeader ? leader : other)]
 }
 
 function meterColumn(name: 'cpu' | 'mem', meters: MeterKind, width: number): Column<ClusterNode> {

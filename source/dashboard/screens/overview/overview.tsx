@@ -12,7 +12,7 @@ import { SERVICES } from '../services/services.tsx'
 import { countSlots } from '../slots/other-slots.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
 import { listCharts } from './overview-charts.tsx'
-import { measureChartsBelowNodes, measureNarrowNodes, OVERVIEW_NODES } from './overview-nodes.tsx'
+import { measureChartsBelowNodes, measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
 import { PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
@@ -74,7 +74,9 @@ const TABLE_ROWS = BORDER_ROWS + 1
 function measureNodesWidth(state: State, width: number): number {
   const nodes = measureNarrowNodes(state)
   const spare = width - nodes - measureNarrowServices(state)
-  if (spare >= 0) return nodes + Math.floor(spare * NODES_SHARE)
+  // The roles are a part of the nodes' share.
+  const role = measureReservedRole(state)
+  if (spare >= 0) return nodes + Math.max(0, Math.floor((spare + role) * NODES_SHARE) - role)
   return Math.min(nodes, Math.floor(width * MAX_NARROW_NODES_SHARE))
 }
 

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { createContext, use, useMemo } from 'react'
+import { createContext, use } from 'react'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
@@ -7,7 +7,7 @@ import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS, titleWidth } from '../../components/area.ts'
-import { PaletteContext, useDashboardState, usePalette, useTypesetter } from '../../components/contexts.ts'
+import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow, ListRows } from '../../components/table/list.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
@@ -15,6 +15,7 @@ import type { Row } from '../../components/text/row.ts'
 import { addMargins, span, textOfRow } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { Unfaded } from '../../components/unfaded.tsx'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
@@ -24,7 +25,7 @@ import { useList } from '../panels/use-list.ts'
 import type { ListedProblem } from '../problems/problem-list.ts'
 import { listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
-import { drawQuorumNote, quorumAdviceRows } from './quorum.tsx'
+import { drawQuorumNote, isQuorumAlarming, NOTE_MARGIN, quorumAdviceRows } from './quorum.tsx'
 
 /** Names each broken service and node, with the age and the cause of its problem. Tips fill the rows that are left. */
 export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
@@ -52,12 +53,12 @@ export const BannerContext = createContext<Row | null>(null)
 function ProblemsPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const { measure, fitDomain, wrap, truncate } = useTypesetter()
-  const palette = usePalette()
-  const brightPalette = useMemo(() => ({ ...palette, isFaded: false }), [palette])
   const banner = use(BannerContext)
   const width = listWidth(pane)
   const room = pane.height - BORDER_ROWS
-  const maxBannerRows = Math.max(1, room - Math.min(1, PROBLEMS.rows(state).length))
+  // Without a leader, the banner says what to do. That matters more than the problems in the old data.
+  const isBannerFirst = state.swarm.polling.link.kind === 'no-leader' && !pane.isFocused
+  const maxBannerRows = isBannerFirst ? room : Math.max(1, room - Math.min(1, PROBLEMS.rows(state).length))
   const bannerRows = banner === null ? [] : wrap([span('▲ ', WARNING), ...banner], width, { maxRows: maxBannerRows })
   const list = useList(PROBLEMS, pane, { above: bannerRows.length, ...(!pane.isFocused && { selectedId: null }) })
   const shown = list.rows.slice(list.window.first, list.window.end)
@@ -67,10 +68,11 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
   const hasQuorumPanel = pane.width < state.ui.size.columns
   const hidden = [...list.rows.slice(list.window.end), ...list.rows.slice(0, list.window.first)]
   return (
-    <PaletteContext value={brightPalette}>
+    <Unfaded>
       <Panel
         {...pane}
         title={title}
+        isAlarming={!hasQuorumPanel && isQuorumAlarming(state)}
         note={hasQuorumPanel ? noteTips(state) : drawQuorumNote(state, titleWidth(pane) - measure(title) - NOTE_MARGIN)}
         caption={hidden.length === 0 ? [] : addMargins(truncate(nameHidden(state, hidden, width), width))}
       >
@@ -83,12 +85,9 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
         {list.rows.length === 0 && banner === null && <ListRow>{drawEmpty(state, list.emptyText)}</ListRow>}
         <ListRows rows={[...rows.slice(shown.length), ...listTips(state, room).map(tip => fitDomain(tip, width))]} />
       </Panel>
-    </PaletteContext>
+    </Unfaded>
   )
 }
-
-/** The blanks around the title and the note, and a piece of the border between them. */
-const NOTE_MARGIN = 3
 
 const drawEmpty = (state: State, text: string): Row =>
   PROBLEMS.rows(state).length > 0 ? [span(text, QUIET)] : [span(`${typesetterOf(state).glyphs.done} ${text}`, GOOD)]

@@ -1,23 +1,26 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
-import type { Quorum, QuorumMember } from '../../../swarm/cluster/cluster.ts'
+import type { Quorum } from '../../../swarm/cluster/cluster.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { listQuorumWarnings } from '../../../swarm/doctor/warnings.ts'
-import { BORDER_COLUMNS } from '../../components/area.ts'
+import { BORDER_COLUMNS, BORDER_ROWS, titleWidth } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
-import type { Row, Span } from '../../components/text/row.ts'
+import type { Row } from '../../components/text/row.ts'
 import { joinRows, span } from '../../components/text/row.ts'
-import { dropDomain, nodeDomain } from '../../components/text/short-names.ts'
+import { dropDomain } from '../../components/text/short-names.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, FAINT, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { ALARM, DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
+import { Unfaded } from '../../components/unfaded.tsx'
 import { formatClockTime } from '../../state/calendar.ts'
-import type { Reading } from '../../state/observations.ts'
+import { isQuorumLost } from '../../state/lost-quorum.ts'
+import { isMajorityMissing, isQuorumOutdated, listKnownManagers, mayVote } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { WITHOUT_ROWS } from '../panels/panel.ts'
+import { drawManagerChain, drawManagerSigns, fitManagerChain, nameNotableManagers } from './manager-chain.ts'
 
 /** A picture of the managers, and whether the swarm tolerates the loss of another one. It cannot have the focus. */
 export const QUORUM: PanelDefinition<never, 'quorum'> = {
@@ -28,140 +31,93 @@ export const QUORUM: PanelDefinition<never, 'quorum'> = {
   Component: QuorumPanel,
 }
 
+/** Long names and many managers get more room. The width does not depend on their health. */
 export function measureQuorumWidth(state: State, maxWidth: number): number {
-  const count = state.swarm.reading?.cluster.quorum.members.length ?? 0
-  const width = count * measureMember(state) + BORDER_COLUMNS
-  return width > maxWidth ? Math.min(maxWidth, WIDTH_WITHOUT_NAMES) : Math.max(MIN_WIDTH, width)
+  const { measure, domain } = typesetterOf(state)
+  const members = state.swarm.reading?.cluster.quorum.members ?? []
+  const width = members.reduce((sum, { name }) => sum + measure(dropDomain(name, domain)) + BESIDE_NAME, 0)
+  return Math.min(maxWidth, Math.max(MIN_WIDTH, width + ' leader'.length + BORDER_COLUMNS))
 }
 
 /** Fits the title and the longest note. */
 const MIN_WIDTH = 46
-/** Fits the names of the leader and of one unreachable manager. */
-const WIDTH_WITHOUT_NAMES = 56
-
-/** A sign, a name or `unreachable`, and a link to the next manager. */
-const measureMember = ({ swarm: { reading } }: State): number =>
-  Math.max(
-    'unreachable'.length,
-    ...(reading?.cluster.quorum.members ?? []).map(member => shortNameOf(reading, member).length + 2),
-  ) + 3
-
-const shortNameOf = (reading: Reading | null, { name }: QuorumMember): string =>
-  reading === null ? name : dropDomain(name, nodeDomain(reading.cluster))
+/** The sign, and the link to the next manager. */
+const BESIDE_NAME = 5
 
 function QuorumPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const quorum = state.swarm.reading?.cluster.quorum
   if (quorum === undefined) return <Panel {...pane} />
-  const hasRoom = quorum.members.length * measureMember(state) <= pane.width - BORDER_COLUMNS
-  const picture = hasRoom
-    ? drawMembers(state, quorum)
-    : [drawSigns(state, quorum, LINK_WIDTH), nameNotableMembers(state, quorum)]
+  const { measure } = typesetterOf(state)
+  const inner = { width: pane.width - BORDER_COLUMNS, height: pane.height - BORDER_ROWS }
+  const picture = fitManagerChain(state, inner) ?? [drawManagerSigns(state), nameNotableManagers(state)]
+  const note = listSummaries(state, quorum).find(
+    row => measure(row) + measure(pane.title) + NOTE_MARGIN <= titleWidth(pane),
+  )
   return (
-    <Panel {...pane} note={joinRows([...drawReachable(state, quorum), drawTolerance(state, quorum)])}>
-      <Lines rows={[...picture, drawMajority(state, quorum)]} isTable />
-    </Panel>
+    <Unfaded>
+      <Panel {...pane} note={note} isAlarming={isQuorumAlarming(state)}>
+        <Lines rows={[...picture, drawMajority(state, quorum)]} isTable />
+      </Panel>
+    </Unfaded>
   )
 }
 
-const LINK_WIDTH = 2
+/** The blanks around the title and the note of a panel, and a piece of the border between them. */
+export const NOTE_MARGIN = 3
 
 /** The quorum for the border of another panel, with as much detail as fits into `width`. */
 export function drawQuorumNote(state: State, width: number): Row {
-  const { reading } = state.swarm
-  if (reading === null) return []
-  const { quorum } = reading.cluster
-  const { measure, glyphs } = typesetterOf(state)
-  const named = quorum.members.map(member => [drawMemberSign(state, member), span(` ${shortNameOf(reading, member)}`)])
-  const signs = drawSigns(state, quorum, 0)
+  const quorum = state.swarm.reading?.cluster.quorum
+  if (quorum === undefined) return []
+  const summaries = listSummaries(state, quorum)
+  const signs = drawManagerSigns(state)
   const pictures = [
-    joinRows(named, span(` ${glyphs.line} `, FAINT)),
-    [...signs, span(' '), ...nameNotableMembers(state, quorum)],
+    ...drawManagerChain(state, { hasWords: false }),
+    [...signs, span(' '), ...nameNotableManagers(state)],
     signs,
   ]
-  const rows = pictures.map(picture => [
-    span('Quorum ', STRONG),
-    ...picture,
-    span('  '),
-    ...drawTolerance(state, quorum),
-  ])
-  return rows.find(row => measure(row) <= width) ?? drawTolerance(state, quorum)
+  const rows = pictures.flatMap(picture =>
+    summaries.map(summary => [span('Quorum ', STRONG), ...picture, span('  '), ...summary]),
+  )
+  return [...rows, ...summaries].find(row => typesetterOf(state).measure(row) <= width) ?? []
 }
 
-/** Without a leader, the last reading says nothing about the managers. */
-export function drawMemberSign(state: State, member: Pick<QuorumMember, 'isLeader' | 'isReachable'>): Span {
-  const { star, dot, circle, cross } = typesetterOf(state).glyphs
-  if (!member.isReachable) return span(cross, DANGER)
-  return isLeaderless(state) ? span(circle, QUIET) : span(member.isLeader ? star : dot, GOOD)
-}
+export const isQuorumAlarming = (state: State): boolean => isQuorumLost(state) || isMajorityMissing(state)
 
 const isLeaderless = (state: State): boolean => state.swarm.polling.link.kind === 'no-leader'
 
-/** Two rows: the linked managers, and below each its state. */
-function drawMembers(state: State, { members }: Quorum): readonly Row[] {
-  const { fit, measure } = typesetterOf(state)
-  const width = measureMember(state)
-  const heads = members.flatMap((member, index) => {
-    const head = [
-      drawMemberSign(state, member),
-      span(` ${shortNameOf(state.swarm.reading, member)} `, member.isLeader ? STRONG : PLAIN),
-    ]
-    const next = members[index + 1]
-    return next === undefined ? head : [...head, drawLink(state, member, next, width - measure(head) - 1), span(' ')]
-  })
-  return [heads, members.flatMap(member => fit([span('  '), describeMember(state, member)], width))]
-}
-
-function drawSigns(state: State, { members }: Quorum, linkWidth: number): Row {
-  return members.flatMap((member, index) => {
-    const next = members[index + 1]
-    return [drawMemberSign(state, member), ...(next === undefined ? [] : [drawLink(state, member, next, linkWidth)])]
-  })
-}
-
-function drawLink(state: State, one: QuorumMember, other: QuorumMember, width: number): Span {
-  const { line, dotted } = typesetterOf(state).glyphs
-  const isUp = one.isReachable && other.isReachable && !isLeaderless(state)
-  return span((isUp ? line : dotted).repeat(Math.max(0, width)), isUp ? GOOD : QUIET)
-}
-
-function describeMember(state: State, { isLeader, isReachable, isDown }: QuorumMember): Span {
-  if (!isReachable) return span('unreachable', DANGER)
-  if (isLeaderless(state)) return span(isLeader ? 'was leader' : 'unknown', QUIET)
-  if (isLeader) return span('leader', GOOD)
-  return isDown ? span('node Down', WARNING) : span('reachable', QUIET)
-}
-
-/** `m1 leader, m4 unreachable` */
-function nameNotableMembers(state: State, { members }: Quorum): Row {
-  const notable = [
-    ...members.filter(({ isLeader }) => isLeader),
-    ...members.filter(({ isLeader, isReachable, isDown }) => !isLeader && (!isReachable || isDown)),
+/** The health of the quorum in several lengths, the longest first. */
+function listSummaries(state: State, quorum: Quorum): readonly Row[] {
+  const { members, reachable, toleratedLosses } = quorum
+  if (isQuorumAlarming(state)) {
+    const votes = formatMissingVotes(state, quorum)
+    const verdict = isQuorumLost(state) ? 'quorum lost' : 'no majority'
+    return [`${verdict}: ${votes}`, votes].map(text => [span(` ${text} `, ALARM)])
+  }
+  if (isLeaderless(state)) return [[span('electing a leader', WARNING)]]
+  if (isQuorumOutdated(state)) return [[span('last known', WARNING)]]
+  if (members.length === 0) return []
+  const tolerance = [
+    span(`can lose ${toleratedLosses}`, toleratedLosses > 0 ? GOOD : isSingle(quorum) ? PLAIN : WARNING),
   ]
-  const rows = notable.map(member => [
-    span(`${shortNameOf(state.swarm.reading, member)} `),
-    describeMember(state, member),
-  ])
-  return joinRows(rows, span(', ', QUIET))
+  const totals = [formatCount(members.length, 'manager'), members.length]
+  return [...totals.map(total => joinRows([[span(`${reachable} of ${total}`)], tolerance])), tolerance]
 }
 
-const drawReachable = (state: State, { members, reachable }: Quorum): readonly Row[] =>
-  isLeaderless(state) ? [] : [[span(`${reachable} of ${formatCount(members.length, 'manager')}`)]]
-
-function drawTolerance({ swarm: { polling } }: State, quorum: Quorum): Row {
-  const { link } = polling
-  if (link.kind === 'no-leader')
-    return [link.phase === 'no-quorum' ? span('quorum lost', DANGER) : span('electing a leader', WARNING)]
-  const { toleratedLosses } = quorum
-  if (toleratedLosses < 0) return [span('no majority', DANGER)]
-  return [span(`can lose ${toleratedLosses}`, toleratedLosses > 0 ? GOOD : isSingle(quorum) ? PLAIN : WARNING)]
+/** `1 of 3, need 2`. Without a leader, the managers that may vote are only an upper limit. */
+function formatMissingVotes(state: State, { members, majority }: Quorum): string {
+  const voters = listKnownManagers(state).filter(mayVote)
+  const count = Math.min(voters.length, majority - 1)
+  const isLimit = count > 1 && voters.some(({ condition }) => condition === 'unknown')
+  return `${isLimit ? 'at most ' : ''}${count} of ${members.length}, need ${majority}`
 }
 
 /** The time of the election is known only if swarmtop has seen it. */
 function drawMajority(state: State, { members, majority }: Quorum): Row {
   const { leader } = state.swarm.statusTimes
   const needed = [span(`${majority} of ${members.length} must be up`, QUIET)]
-  if (leader?.isExact !== true || isLeaderless(state)) return needed
+  if (leader?.isExact !== true || isQuorumOutdated(state)) return needed
   return joinRows([needed, [span(`elected at ${formatClockTime(leader.since, state.ui.preferences.timeZone)}`, QUIET)]])
 }
 

@@ -30,7 +30,8 @@ export function listNodeCauses(
     }))
 }
 
-const isDownFinding = ({ kind }: Finding): boolean => kind === 'node-down' || kind === 'manager-down'
+const isDownFinding = (finding: Finding): boolean =>
+  finding.kind === 'node-down' || (finding.kind === 'manager-down' && finding.vote === 'missing')
 
 /** To the managers, a node that has left looks like one that has failed. */
 const hasLeft = ({ swarm: { journal } }: State, { name, node }: ClusterNode): boolean =>
@@ -50,8 +51,10 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
   const message = stateMessage && `: ${stateMessage}`
   switch (finding.kind) {
     case 'node-down':
+      return `node is down${afterComma(formatMaintenance(subject))}${message}`
     case 'manager-down':
-      return `${finding.kind === 'node-down' ? 'node' : 'manager'} is down${afterComma(formatMaintenance(subject))}${message}`
+      if (finding.vote === 'lost') return "old entry that can't vote: demote it"
+      return `manager is down${finding.vote === 'kept' ? ' but still votes' : ''}${afterComma(formatMaintenance(subject))}${message}`
     case 'dead-double':
       return 'is down, and a newer node has the same host name'
     case 'node-unready':
@@ -65,7 +68,11 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
     case 'manager-moved':
       return `unreachable: its address is ${finding.own}, but the others use ${finding.listed}`
     case 'no-raft-member':
-      return `promoted, but has not joined the managers${message}`
+      if (finding.origin === 'promotion')
+        return `promoted, but has not joined${finding.unreachableManagers.length === 0 ? ': check its port 2377' : ` the managers${message}`}`
+      return `${finding.origin === 'recovery' ? '' : 'probably '}was a manager before the recovery`
+    case 'still-raft-member':
+      return 'demoted, but still counts as a manager'
     case 'agent-stuck':
       return 'rejects tasks on overlay networks until its engine restarts'
     case 'low-disk':
@@ -75,7 +82,7 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
   }
 }
 
-function measureFindingAge(state: State, { kind }: Finding, { node, tasks }: ClusterNode): Age | null {
+function measureFindingAge(state: State, { kind, subjects }: Finding, { node, tasks }: ClusterNode): Age | null {
   const { statusTimes, nodeReports } = state.swarm
   switch (kind) {
     case 'manager-unreachable':
@@ -85,6 +92,9 @@ function measureFindingAge(state: State, { kind }: Finding, { node, tasks }: Clu
         ? null
         : { ms: displayNow(state) - since, isMinimum: since <= findFirstReadingTime(statusTimes) }
     }
+    case 'no-raft-member':
+    case 'still-raft-member':
+      return measureAge(state, subjects[0].since ?? node.updatedAt, true)
     case 'agent-stuck': {
       const times = tasks.flatMap(task => (task.state === 'rejected' ? [task.stateAt] : []))
       return measureAge(

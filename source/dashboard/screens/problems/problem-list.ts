@@ -3,6 +3,7 @@ import { formatList } from '../../../basics/name-lists.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import type { ManagerMachine } from '../../state/lost-quorum.ts'
 import { findManagerMachines, measureLeaderlessMs } from '../../state/lost-quorum.ts'
+import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
 import type { Cause } from './cause.ts'
 import { explainProblem } from './explain-problem.ts'
@@ -17,17 +18,18 @@ export type ListedProblem = Pick<BrokenObject, 'kind' | 'id' | 'name' | 'severit
 /** A missing leader, then the broken objects, the worst first. */
 export function listProblems(state: State): readonly ListedProblem[] {
   const { link } = state.swarm.polling
-  return listCached(problemsOf(state), link.kind === 'no-leader' ? link.phase : null)
+  if (link.kind !== 'no-leader') return listCached(problemsOf(state), null)
+  return listCached(problemsOf(state), link.phase === 'no-quorum' || isMajorityMissing(state) ? 'critical' : 'degraded')
 }
 
+/** `severity`: of the missing leader; `null` if there is a leader. */
 const listCached = memoizeLast(
-  (problems: Problems, phase: 'election' | 'no-quorum' | null): readonly ListedProblem[] => {
+  (problems: Problems, severity: ListedProblem['severity'] | null): readonly ListedProblem[] => {
     const broken = takeTurns([...problems.values()]).map(problem => ({
       ...problem,
       explain: (state: State) => explainProblem(state, problem),
     }))
-    if (phase === null) return broken
-    const severity = phase === 'no-quorum' ? 'critical' : 'degraded'
+    if (severity === null) return broken
     return [{ kind: 'swarm', id: NO_LEADER_ID, name: 'managers', severity, explain: explainMissingLeader }, ...broken]
   },
 )

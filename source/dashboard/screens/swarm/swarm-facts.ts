@@ -14,6 +14,7 @@ import { span } from '../../components/text/row.ts'
 import { DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
+import { isQuorumOutdated } from '../../state/manager-states.ts'
 import { findResource } from '../../state/resource.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -29,7 +30,7 @@ export function swarmFacts(state: State): readonly Fact[] {
   const now = swarmNow(state)
   return [
     ...identityFacts(settings, now),
-    ...managerFacts(cluster),
+    ...managerFacts(cluster, isQuorumOutdated(state)),
     ...certificateFacts(settings, cluster, now),
     ...raftFacts(settings),
     ...networkFacts(settings),
@@ -72,21 +73,21 @@ const dateParts = (at: number, now: number): readonly FactPart[] =>
 
 const formatDate = (at: number): string => new Date(at).toISOString().slice(0, 10)
 
-function managerFacts(cluster: Cluster): readonly Fact[] {
+function managerFacts(cluster: Cluster, isOutdated: boolean): readonly Fact[] {
   const { members, reachable, majority, toleratedLosses, hasQuorum } = cluster.quorum
-  const quorumText = `${reachable} of ${formatCount(members.length, 'manager')} · majority ${majority} · can lose ${Math.max(0, toleratedLosses)}`
+  const quorumText = `${isOutdated ? 'last known: ' : ''}${reachable} of ${formatCount(members.length, 'manager')} · majority ${majority} · can lose ${Math.max(0, toleratedLosses)}`
   const connectedNode = cluster.nodeById.get(cluster.snapshot.self.nodeId)
   return [
     heading('Managers'),
     fact('quorum', 'quorum', span(quorumText, hasQuorum ? (toleratedLosses > 0 ? GOOD : WARNING) : DANGER)),
-    ...members.map(({ nodeId, name, address, isLeader, isReachable }) => ({
+    ...members.map(({ nodeId, name, address, isLeader, canVote, successor }) => ({
       ...fact(
         `manager ${nodeId}`,
         name,
         span(address),
-        isReachable
-          ? span(isLeader ? '  leader' : '  reachable', isLeader ? STRONG : QUIET)
-          : span('  unreachable', DANGER),
+        canVote
+          ? span(`  ${isOutdated ? 'was ' : ''}${isLeader ? 'leader' : 'reachable'}`, isLeader ? STRONG : QUIET)
+          : span(successor === null ? '  unreachable' : `  no vote: an old entry of ${successor.name}`, DANGER),
       ),
       opens: screenOf({ kind: 'node', id: nodeId }),
       copies: address,

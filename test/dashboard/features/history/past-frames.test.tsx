@@ -96,7 +96,7 @@ describe('the frame of the past', () => {
     const app = recordOutage().go(',').pass(1000)
     app.fail({ kind: 'no-leader', how: 'quorum', detail: 'The swarm does not have a leader.' })
     const frame = frameOf(withUi(app.state, { preferences: { ...app.state.ui.preferences, timeZone: 'utc' } }))
-    assert.match(frame, /now: ○ electing a leader/)
+    assert.match(frame, /now: ○ no leader/)
     assert.match(frame, /Now: the swarm has no leader; End returns to now/)
     assert.match(frame, / PAST 12:00:02, 2 s ago/)
   })

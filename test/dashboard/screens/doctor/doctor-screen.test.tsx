@@ -20,8 +20,8 @@ test('the border has the number of nodes that were read, and the position above 
 
 test('the explanation follows the selection and starts in the same row', () => {
   const lines = renderScreen(troubled().press('down').state, 12)
-  assert.equal(lines[3], '┃ › ▲ m3 is down and still has a vote ┃')
-  assert.deepEqual(lines.slice(7, 9), ['┃ ─ ┃', '┃ m3 is down and still has a vote ┃'])
+  assert.equal(lines[3], '┃ › ▲ m3 is down and still counts as a manager ┃')
+  assert.deepEqual(lines.slice(7, 9), ['┃ ─ ┃', '┃ m3 is down and still counts as a manager ┃'])
 })
 
 test('the explanation takes the rows that a short list leaves', () => {

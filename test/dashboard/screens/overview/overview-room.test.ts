@@ -27,7 +27,7 @@ test('a quiet day has at most 5 blank rows at 200x50, and all five parts at 80x2
     const blankRows = listBlankRows(program.screen())
     assert.ok(blankRows.length <= 5, `${blankRows.join('\n')}\n${program.screen()}`)
     const small = drawAt(program.state(), 80, 24)
-    assert.match(readPanel(small, 'Problems').heading, /Quorum ★ node1 ● node2 ● node3 can lose 1$/)
+    assert.match(readPanel(small, 'Problems').heading, /Quorum ★ node1 leader ● node2 ● node3 can lose 1$/)
     const counts = ['Problems', 'Nodes', 'Services'].map(title => readRows(small, title).length)
     assert.deepEqual(counts, [2, 1 + 5, 1 + 6], small)
     assert.equal(readRows(small, 'Slots').length, 6, small)

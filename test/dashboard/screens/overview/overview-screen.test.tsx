@@ -91,27 +91,34 @@ describe('the quorum', () => {
       }),
     ),
   })
-  const readQuorum = (frame: string) =>
-    [readPanel(frame, 'Quorum').heading, ...readRows(frame, 'Quorum')].map(row => row.replace(/([─·])\1+/g, '$1'))
+  const readQuorum = (frame: string) => [readPanel(frame, 'Quorum').heading, ...readRows(frame, 'Quorum')]
 
   test('has its own panel from 110 columns on, and is in the border of the problems otherwise', () => {
     assert.equal(readPanels(draw({ columns: 110 }))[0].heading, 'Quorum 3 of 3 managers · can lose 1')
-    assert.equal(readPanels(draw({ columns: 109 }))[0].heading, 'Problems 0 Quorum ★ m1 ● m2 ● m3 can lose 1')
+    assert.equal(
+      readPanels(draw({ columns: 109 }))[0].heading,
+      'Problems 0 Quorum ★ m1 leader ● m2 ● m3 3 of 3 managers · can lose 1',
+    )
   })
 
   const table = [
-    [1, 0, '1 of 1 manager · can lose 0', '★ m1', 'leader', '1 of 1'],
-    [3, 0, '3 of 3 managers · can lose 1', '★ m1 ─ ● m2 ─ ● m3', 'leader reachable reachable', '2 of 3'],
-    [3, 1, '2 of 3 managers · can lose 0', '★ m1 ─ ● m2 · ✗ m3', 'leader reachable unreachable', '2 of 3'],
-    [3, 2, '1 of 3 managers · no majority', '★ m1 · ✗ m2 · ✗ m3', 'leader unreachable unreachable', '2 of 3'],
-    [7, 1, '6 of 7 managers · can lose 2', '★─●─●─●─●─●·✗', 'm1 leader, m7 unreachable', '4 of 7'],
+    [1, 0, '1 of 1 manager · can lose 0', ['★ m1 leader'], '1 of 1'],
+    [3, 0, '3 of 3 managers · can lose 1', ['★ m1 leader ─ ● m2 ─ ● m3'], '2 of 3'],
+    [3, 1, '2 of 3 managers · can lose 0', ['★ m1 leader ─ ● m2 · ✗ m3 unreachable'], '2 of 3'],
+    [3, 2, 'no majority: 1 of 3, need 2', ['★ m1 leader · ✗ m2 unreachable', '✗ m3 unreachable'], '2 of 3'],
+    [
+      7,
+      1,
+      '6 of 7 managers · can lose 2',
+      ['★ m1 leader ─ ● m2 ─ ● m3 ─ ● m4 ─ ● m5 ─ ● m6', '✗ m7 unreachable'],
+      '4 of 7',
+    ],
   ] as const
-  for (const [count, unreachable, note, picture, states, majority] of table) {
+  for (const [count, unreachable, note, picture, majority] of table) {
     test(`is a picture with ${note}`, () => {
       assert.deepEqual(readQuorum(draw({ rows: 50, reading: managers(count, unreachable) })), [
         `Quorum ${note}`,
-        picture,
-        states,
+        ...picture,
         `${majority} must be up`,
       ])
     })
@@ -129,8 +136,8 @@ describe('the quorum', () => {
     const frame = frameOf(state)
     assert.deepEqual(readQuorum(frame), [
       'Quorum electing a leader',
-      '○ m1 · ○ m2 · ○ m3',
-      'was leader unknown unknown',
+      '○ m1 was leader · ○ m2 · ○ m3',
+      '2 of 3 must be up',
     ])
     assert.match(readRows(frame, 'Problems').at(-1) ?? '', /^▲ managers \d s no leader: the last one was m1$/)
     assert.doesNotMatch(frame + drawAt(state, 80, 24), /★/)
@@ -336,7 +343,7 @@ describe('other swarms', () => {
   test('one node: a single manager is no warning', () => {
     const frame = frameOf(swarms['one node'])
     assert.doesNotMatch(frame, /▲/)
-    assert.match(readRows(frame, 'Nodes')[1], /^› m1 \* Ready ★ leader ●/)
+    assert.match(readRows(frame, 'Nodes')[1], /^› m1 \* Ready ★ Leader ●/)
   })
 
   test('40 services: long names stay different, and keep their replicas', () => {

@@ -1,0 +1,78 @@
+import type { Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
+import { withoutLeader } from '../../swarm/cluster/quorum.ts'
+import { majorityOf } from '../../swarm/rules/quorum.ts'
+import { findManagerOfHost } from './hosts.ts'
+import { isStale } from './last-known.ts'
+import { findManagerMachines, listLockedManagers, type ManagerMachine } from './lost-quorum.ts'
+import type { State } from './state.ts'
+
+/**
+ * `voting`: by a current reading. The states of machines and `unknown` apply to an old reading. A manager that is `up`
+ * may still be cut off from the others.
+ */
+export type ManagerCondition = 'voting' | 'unreachable' | 'old-entry' | 'unknown' | ManagerMachine['state']
+
+export type KnownManager = QuorumMember & { readonly condition: ManagerCondition }
+
+/** The managers of the last reading, with everything that swarmtop has learned about them since. */
+export function listKnownManagers(state: State): readonly KnownManager[] {
+  const members = state.swarm.reading?.cluster.quorum.members ?? []
+  const news = isQuorumOutdated(state) ? collectNews(state) : null
+  const conditionOf = ({ nodeId, canVote, successor }: QuorumMember): ManagerCondition => {
+    if (successor !== null) return 'old-entry'
+    if (news === null) return canVote ? 'voting' : 'unreachable'
+    return news.get(nodeId) ?? (canVote ? 'unknown' : 'unreachable')
+  }
+  return members.map(member => ({ ...member, condition: conditionOf(member) }))
+}
+
+export const mayVote = ({ condition }: KnownManager): boolean =>
+  condition === 'voting' || condition === 'up' || condition === 'unknown'
+
+/**
+ * Whether the data shows that no election can succeed. That is no proof of a lost quorum, because the missing managers
+ * may have a majority among themselves. `isQuorumLost` therefore waits longer.
+ */
+export function isMajorityMissing(state: State): boolean {
+  const {
+    reading,
+    polling: { link },
+  } = state.swarm
+  if (reading !== null) {
+    const managers = listKnownManagers(state)
+    return managers.length > 0 && managers.filter(mayVote).length < majorityOf(managers.length)
+  }
+  const count = link.kind === 'no-leader' ? (link.problem?.managers?.length ?? 0) : 0
+  return count > 0 && count - listLockedManagers(state).length < majorityOf(count)
+}
+
+export const NO_MAJORITY_HINT = 'No majority: start, reconnect or unlock managers. More help follows after 90 s.'
+
+/** Whether the leader and the votes are only the last known ones. Calls hang as soon as the leader is gone. */
+export function isQuorumOutdated(state: State): boolean {
+  const { link } = state.swarm.polling
+  return isStale(state) || (link.kind === 'late' && state.now - link.since >= MAX_LATE_MS)
+}
+
+const MAX_LATE_MS = 5000
+
+/** The quorum of the last reading. It has no leader if it is outdated. */
+export const toKnownQuorum = (state: State, quorum: Quorum): Quorum =>
+  isQuorumOutdated(state) ? withoutLeader(quorum) : quorum
+
+/** The conditions that simulated machines and the answers of hosts show, by node ID. Later entries replace earlier ones. */
+function collectNews(state: State): ReadonlyMap<string, ManagerCondition> {
+  const { reading, polling } = state.swarm
+  const news = new Map<string, ManagerCondition>()
+  // If no engine answers, the fault may be in swarmtop's own network.
+  if (polling.link.kind === 'no-leader') {
+    for (const host of polling.silentHosts) news.set(findManagerOfHost(state, host)?.id ?? '', 'unreachable')
+    news.set(findManagerOfHost(state, polling.host)?.id ?? '', 'up')
+  }
+  const locked = listLockedManagers(state)
+  for (const { nodeId } of reading?.cluster.quorum.members ?? [])
+    if (locked.includes(reading?.cluster.nodeById.get(nodeId)?.node.hostname ?? '')) news.set(nodeId, 'locked')
+  const { present, absent } = findManagerMachines(state)
+  for (const machine of [...present, ...absent]) news.set(machine.nodeId, machine.state)
+  return news
+}

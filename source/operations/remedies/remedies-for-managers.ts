@@ -1,0 +1,153 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
+import type { FindingOf } from '../../swarm/doctor/finding.ts'
+import { formatNodeCommand } from '../changes/docker-command.ts'
+import { manualRemedy, operationRemedy, type Pronouns, type Remedy } from './remedy.ts'
+
+/** For a node that has the role `manager`, but is no raft member. Swarm refuses to demote such a node. */
+export function remediesForUnjoined(
+  { origin, isDown, unreachableManagers }: FindingOf<'no-raft-member'>,
+  node: NodeIdentity,
+  { it, its }: Pronouns,
+  cluster: Cluster,
+): readonly Remedy[] {
+  const removal = isDown
+    ? [
+        operationRemedy(
+          `Remove ${it} if it never comes back`,
+          { kind: 'remove-node', ...node, isForced: false },
+          cluster,
+        ),
+      ]
+    : []
+  if (origin !== 'promotion' && cluster.nodeById.get(node.nodeId)?.node.state !== 'ready')
+    return [manualRemedy(`Start ${its} machine: it joins the managers about a minute later`), ...removal]
+  if (unreachableManagers.length > 0) {
+    return [
+      manualRemedy(`Bring ${formatAlternatives(unreachableManagers)} back`),
+      manualRemedy(`Or make ${node.name} leave the swarm and join again`),
+      ...removal,
+    ]
+  }
+  return [
+    manualRemedy(`Check that the managers reach port 2377 on ${it} (firewall, proxy)`),
+    manualRemedy(`Run docker info on ${it}: it shows the error under Swarm`),
+    ...removal,
+  ]
+}
+
+/**
+ * For a demoted node that is still a raft member. The leader logs why it can't remove the member, and tries again every
+ * five seconds.
+ * Source: moby/swarmkit manager/role_manager.go (removeMember)
+ */
+export function remediesForDemoted(
+  { unreachableManagers }: FindingOf<'still-raft-member'>,
+  node: NodeIdentity,
+  { it }: Pronouns,
+  cluster: Cluster,
+): readonly Remedy[] {
+  const others = unreachableManagers.filter(name => name !== node.name)
+  return [
+    others.length > 0
+      ? manualRemedy(`Bring ${formatAlternatives(others)} back: the remaining managers need a majority`)
+      : manualRemedy(
+          `On ${cluster.quorum.leader?.name ?? 'the leader'}, look for the reason in the engine's log`,
+          'journalctl -u docker',
+        ),
+    operationRemedy(`Promote ${it} again if it should stay a manager`, { kind: 'promote', ...node }, cluster),
+  ]
+}
+
+/** For the old entry of a machine. `it`: how the instruction refers to the node. */
+export const demoteOldEntry = (node: NodeIdentity, it: string, cluster: Cluster): Remedy =>
+  operationRemedy(`Demote ${it}: its machine joined again as another node`, { kind: 'demote', ...node }, cluster)
+
+function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readonly Remedy[] {
+  const { nodeId, name } = missing
+  if (cluster.nodeById.get(nodeId)?.node.manager === null)
+    return [manualRemedy(`Check why ${name} has not joined the managers`)]
+  if (findRejoinedNode(nodeId, cluster) !== null) return [demoteOldEntry(missing, name, cluster)]
+  return [
+    manualRemedy(`Bring ${name} back`),
+    operationRemedy(`Demote ${name} if it doesn't come back soon`, { kind: 'demote', ...missing }, cluster),
+  ]
+}
+
+/** Suggests how to reach a recommended number of managers. */
+export function remediesForManagers(cluster: Cluster): readonly Remedy[] {
+  const { recommendedChange, members } = cluster.quorum
+  if (recommendedChange === null) return []
+  switch (recommendedChange.kind) {
+    case 'promote':
+      return [
+        changeRoles(
+          'promote',
+          recommendedChange.nodes,
+          `Promote ${formatList(recommendedChange.nodes.map(({ name }) => name))}`,
+          cluster,
+        ),
+      ]
+    case 'demote': {
+      const targetCount = members.length - recommendedChange.nodes.length
+      const words = `Demote ${formatList(recommendedChange.nodes.map(({ name }) => name))}: ${targetCount} managers are enough`
+      return [changeRoles('demote', recommendedChange.nodes, words, cluster)]
+    }
+    case 'restore':
+      return recommendedChange.nodes.flatMap(node => remediesForMissingVote(node, cluster))
+    case 'join':
+      // Two managers lose the quorum if either one fails. So a single manager gets two more at the same time.
+      if (members.length === 1 && recommendedChange.count === 1) {
+        return [
+          manualRemedy('Add another machine as a worker, then promote two workers', 'docker swarm join-token worker'),
+        ]
+      }
+      return [
+        manualRemedy(
+          recommendedChange.count === 1
+            ? 'Add another machine as a manager'
+            : `Add ${recommendedChange.count} more machines as managers`,
+          'docker swarm join-token manager',
+        ),
+      ]
+    default:
+      return assertNever(recommendedChange)
+  }
+}
+
+/** Promotes a node in another zone first, so that the number of managers never drops. */
+export function remediesForZone(zone: string, cluster: Cluster): readonly Remedy[] {
+  const { recommendedChange } = cluster.quorum
+  // One more manager may raise the majority above the number of reachable managers.
+  if (recommendedChange?.kind === 'restore')
+    return [manualRemedy(`First bring ${formatList(recommendedChange.nodes.map(({ name }) => name))} back`)]
+  const advice = cluster.quorum.advice.find(piece => piece.kind === 'one-zone')
+  if (advice?.kind !== 'one-zone' || advice.move === null) {
+    return [manualRemedy('Add a machine in another zone as a manager', 'docker swarm join-token manager')]
+  }
+  const { promoted, demoted } = advice.move
+  return [
+    operationRemedy(`Promote ${promoted.name}, which is in another zone`, { kind: 'promote', ...promoted }, cluster),
+    manualRemedy(`Then demote ${demoted.name} in ${zone}`),
+  ]
+}
+
+function changeRoles(
+  kind: 'promote' | 'demote',
+  nodes: readonly NodeIdentity[],
+  instruction: string,
+  cluster: Cluster,
+): Remedy {
+  return {
+    keyAction: kind,
+    instruction,
+    command: formatNodeCommand(
+      [kind],
+      nodes.map(({ nodeId }) => nodeId),
+      cluster,
+    ),
+    operations: nodes.map(node => ({ kind, ...node })),
+  }
+}
