@@ -17,6 +17,7 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'interop',
     'terminal',
     'media/media',
+    'stored/tapes',
     'walkthroughs/by-keys',
     // Checks on a held clock that no change is sent without a confirmation.
     'long/faults',
