@@ -12,7 +12,6 @@ import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
-  demoteOldEntry,
   remediesForDemoted,
   remediesForManagers,
   remediesForUnjoined,
@@ -115,7 +114,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'manager-down': {
       const demotion = { kind: 'demote', nodeId, name } as const
       if (finding.vote === 'kept') return [manualRemedy(`Check docker info and the engine's log on ${it}`)]
-      if (findRejoinedNode(nodeId, cluster) !== null) return [demoteOldEntry({ nodeId, name }, it, cluster)]
+      if (findRejoinedNode(nodeId, cluster) !== null)
+        return [operationRemedy(`Demote ${it}: its machine joined again as another node`, demotion, cluster)]
       if (subject.detail !== undefined) return remediesForMaintainedNode(its, subject.detail)
       return [
         manualRemedy(`Start ${its} machine`),

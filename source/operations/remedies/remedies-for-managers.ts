@@ -61,15 +61,15 @@ export function remediesForDemoted(
   ]
 }
 
-/** For the old entry of a machine. `it`: how the instruction refers to the node. */
-export const demoteOldEntry = (node: NodeIdentity, it: string, cluster: Cluster): Remedy =>
-  operationRemedy(`Demote ${it}: its machine joined again as another node`, { kind: 'demote', ...node }, cluster)
-
+/** A node that has not joined and an old entry have findings of their own, with the commands. */
 function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readonly Remedy[] {
   const { nodeId, name } = missing
-  if (cluster.nodeById.get(nodeId)?.node.manager === null)
-    return [manualRemedy(`Check why ${name} has not joined the managers`)]
-  if (findRejoinedNode(nodeId, cluster) !== null) return [demoteOldEntry(missing, name, cluster)]
+  const node = cluster.nodeById.get(nodeId)?.node
+  if (node?.manager === null)
+    return [
+      manualRemedy(node.state === 'down' ? `Bring ${name} back` : `Check why ${name} has not joined the managers`),
+    ]
+  if (findRejoinedNode(nodeId, cluster) !== null) return [manualRemedy(`Demote the old entry ${name}`)]
   return [
     manualRemedy(`Bring ${name} back`),
     operationRemedy(`Demote ${name} if it doesn't come back soon`, { kind: 'demote', ...missing }, cluster),
