@@ -6,6 +6,7 @@ import { checkQuorumWithoutNode } from '../../source/operations/maintenance/chec
 import { askBeforeFault } from '../../source/operations/questions/quorum-questions.ts'
 import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
 import { planRecovery } from '../../source/swarm/cluster/recovery.ts'
+import { appWith } from '../helpers/app.ts'
 import { checkAdvice, refusalOf } from '../helpers/check-advice.ts'
 import { clusterOf, nodeNamed, reportAdvice, verdictOf } from '../helpers/cluster-builders.ts'
 import { members } from '../helpers/membership.ts'
@@ -131,4 +132,9 @@ test('the recovery does not wait for the old entry', () => {
   const { cluster, current } = rejoin()
   const { missing, neededCount } = planRecovery(cluster)
   assert.deepEqual([missing.map(({ name }) => name), neededCount], [['node2', current.name], 2])
+})
+
+test('the old entry cannot leave while it is still Ready: that would take out the working manager', () => {
+  const { swarm, old } = rejoin({ seconds: 2 })
+  assert.match(appWith(readingOf(swarm)).type(`:leave ${old.name}`).press('enter').notice, /has already left the swarm/)
 })

@@ -4,6 +4,7 @@ import type { InitSwarm, LeaveSwarm } from '../../../operations/membership/membe
 import type { Question } from '../../../operations/questions/question.ts'
 import type { ApiMachine } from '../../../swarm/api/simulation.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { findMember } from '../../../swarm/cluster/quorum.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { isPlainHostname } from '../../../swarm/nodes/node-problem.ts'
 import { keyHint } from '../../state/key-hints.ts'
@@ -71,13 +72,15 @@ function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   const engine = entry.isSelf ? formatHost(state, change.host) : formatNodeHost(state, entry, cluster)
   const { kind } = state.swarm.polling.link
   const hasQuorum = cluster.quorum.hasQuorum && (kind === 'live' || kind === 'late')
-  return explainNoLeave(state, entry) ?? askBeforeLeave(change, engine, { entry, cluster, hasQuorum })
+  return explainNoLeave(state, entry, cluster) ?? askBeforeLeave(change, engine, { entry, cluster, hasQuorum })
 }
 
-function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode): string | null {
+function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode, { quorum }: Cluster): string | null {
   const machine = state.swarm.simulation?.status?.machines.find(one => one.name === node.hostname)
   const remove = keyHint(state, 'remove-node', key => `: ${key} removes it from the list`)
-  if (machine?.swarm === 'inactive' && machine.power === 'on') return `${name} has already left the swarm${remove}`
+  const hasLeft =
+    findMember(quorum, node.id)?.successor != null || (machine?.swarm === 'inactive' && machine.power === 'on')
+  if (hasLeft) return `${name} has already left the swarm${remove}`
   if (machine !== undefined && machine.power !== 'on') return `${name} isn't running, so it can't leave${remove}`
   if (isSelf && findLinkProblem(state)?.kind === 'not-a-swarm') return `${name} has already left the swarm`
   return node.state === 'down' && !isSelf ? `${name} is down, so it can't leave${remove}` : null

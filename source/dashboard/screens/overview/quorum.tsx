@@ -54,13 +54,13 @@ function QuorumPanel(pane: PaneProps): ReactNode {
   const note = listSummaries(state, quorum).find(
     row => measure(row) + measure(pane.title) + NOTE_MARGIN <= titleWidth(pane),
   )
-  return (
-    <Unfaded>
-      <Panel {...pane} note={note} isAlarming={isQuorumAlarming(state)}>
-        <Lines rows={[...picture, drawMajority(state, quorum)]} isTable />
-      </Panel>
-    </Unfaded>
+  const panel = (
+    <Panel {...pane} note={note} isAlarming={isQuorumAlarming(state)}>
+      <Lines rows={[...picture, drawMajority(state, quorum)]} isTable />
+    </Panel>
   )
+  // While an answer is only late, "can lose 1" fades like all other data.
+  return isQuorumOutdated(state) || isQuorumAlarming(state) ? <Unfaded>{panel}</Unfaded> : panel
 }
 
 /** The blanks around the title and the note of a panel, and a piece of the border between them. */
