@@ -141,5 +141,6 @@ async function isSilent(engine: Engine, clock: Clock, end: AbortSignal): Promise
   // Twice the time of a ping, because it may have to connect first.
   const limitMs = 2 * engine.timeouts.pingTimeoutMs
   const answer = await withTimeout(clock, limitMs, signal => engine.ping(AbortSignal.any([signal, end])))
-  return !answer.ok && isEngineSilent(answer.problem)
+  // A firewall may allow ssh to only some managers. That must not turn an election into exit code 2.
+  return !answer.ok && answer.problem.kind !== 'ssh' && isEngineSilent(answer.problem)
 }

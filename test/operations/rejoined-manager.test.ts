@@ -9,6 +9,7 @@ import { planRecovery } from '../../source/swarm/cluster/recovery.ts'
 import { appWith } from '../helpers/app.ts'
 import { checkAdvice, refusalOf } from '../helpers/check-advice.ts'
 import { clusterOf, nodeNamed, reportAdvice, verdictOf } from '../helpers/cluster-builders.ts'
+import { planRequests, printPlan } from '../helpers/command-plans.ts'
 import { members } from '../helpers/membership.ts'
 import { onNode, readingOf, rehearseOn } from '../helpers/planning-builders.ts'
 
@@ -137,4 +138,29 @@ test('the recovery does not wait for the old entry', () => {
 test('the old entry cannot leave while it is still Ready: that would take out the working manager', () => {
   const { swarm, old } = rejoin({ seconds: 2 })
   assert.match(appWith(readingOf(swarm)).type(`:leave ${old.name}`).press('enter').notice, /has already left the swarm/)
+})
+
+test('the plan of a docker command warns if it demotes the working manager', () => {
+  const { swarm, old, current } = rejoin()
+  const planDemotion = ({ node }) =>
+    printPlan(planRequests(swarm, client => client.changeNode(node.id, { Role: 'worker' })))
+  assert.ok(planDemotion(current).includes(`demote ${old.node.id} instead`))
+  assert.doesNotMatch(planDemotion(old), /instead/)
+})
+
+test('no advice brings the old entry back: neither without a majority, nor after a forced new cluster', () => {
+  const { swarm, old, read } = rejoin()
+  swarm.strike('node2', 'kill')
+  swarm.wait(2)
+  assert.deepEqual(
+    reportAdvice(read())[0].subjects.map(({ name }) => name),
+    ['node2'],
+  )
+  swarm.wait(60)
+  swarm.init('node1', { ForceNewCluster: true })
+  swarm.wait(120)
+  const helps = reportAdvice(read())
+    .flatMap(advice => advice.helps)
+    .filter(text => text.includes(old.name))
+  assert.deepEqual([...new Set(helps.map(text => text.split(' ')[0]))], ['Remove'])
 })

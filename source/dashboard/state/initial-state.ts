@@ -71,7 +71,7 @@ export function createInitialState(options: {
         failedHost: null,
         nodeIdsByHost: {},
         lockedHosts: {},
-        silentHosts: [],
+        hostConditions: {},
         knownManagers: '',
       },
       reading: null,

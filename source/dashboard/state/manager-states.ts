@@ -46,7 +46,7 @@ export function isMajorityMissing(state: State): boolean {
   return count > 0 && count - listLockedManagers(state).length < majorityOf(count)
 }
 
-export const NO_MAJORITY_HINT = 'No majority: start, reconnect or unlock managers. More help follows after 90 s.'
+export const NO_MAJORITY_HINT = 'No majority: bring managers back. The recovery opens after 90 s without a leader.'
 
 /** Whether the leader and the votes are only the last known ones. Calls hang as soon as the leader is gone. */
 export function isQuorumOutdated(state: State): boolean {
@@ -66,7 +66,8 @@ function collectNews(state: State): ReadonlyMap<string, ManagerCondition> {
   const news = new Map<string, ManagerCondition>()
   // If no engine answers, the fault may be in swarmtop's own network.
   if (polling.link.kind === 'no-leader') {
-    for (const host of polling.silentHosts) news.set(findManagerOfHost(state, host)?.id ?? '', 'unreachable')
+    for (const [host, condition] of Object.entries(polling.hostConditions))
+      news.set(findManagerOfHost(state, Number(host))?.id ?? '', condition)
     news.set(findManagerOfHost(state, polling.host)?.id ?? '', 'up')
   }
   const locked = listLockedManagers(state)

@@ -204,7 +204,8 @@ function summarise(plan: CommandPlan): readonly PlanLine[] {
   const { quorum, isSettled, durationMs, exitCode, objects } = plan
   const { before, after } = quorum
   const isSame = before.members === after.members && before.reachable === after.reachable
-  const managers = isSame ? `unchanged, ${formatTolerance(after)}` : formatToleranceChange(before, after)
+  const change = after.canLose < 0 ? formatTolerance(after) : formatToleranceChange(before, after)
+  const managers = isSame ? `unchanged, ${formatTolerance(after)}` : change
   const quorumLine: PlanLine = { weight: 'info', text: `Quorum: ${managers}` }
   const duration = formatRoughDuration(durationMs)
   if (!isSettled) {

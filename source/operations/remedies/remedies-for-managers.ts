@@ -13,6 +13,7 @@ export function remediesForUnjoined(
   { it, its }: Pronouns,
   cluster: Cluster,
 ): readonly Remedy[] {
+  if (findRejoinedNode(node.nodeId, cluster) !== null) return [manualRemedy(`Remove the old entry ${node.name}`)]
   const removal = isDown
     ? [
         operationRemedy(
@@ -23,7 +24,11 @@ export function remediesForUnjoined(
       ]
     : []
   if (origin !== 'promotion' && cluster.nodeById.get(node.nodeId)?.node.state !== 'ready')
-    return [manualRemedy(`Start ${its} machine: it joins the managers about a minute later`), ...removal]
+    return [
+      manualRemedy(`Start ${its} machine: it joins the managers about a minute later`),
+      manualRemedy('If it runs, check its port 2377 and docker info there'),
+      ...removal,
+    ]
   if (unreachableManagers.length > 0) {
     return [
       manualRemedy(`Bring ${formatAlternatives(unreachableManagers)} back`),
@@ -57,7 +62,9 @@ export function remediesForDemoted(
           `On ${cluster.quorum.leader?.name ?? 'the leader'}, look for the reason in the engine's log`,
           'journalctl -u docker',
         ),
-    operationRemedy(`Promote ${it} again if it should stay a manager`, { kind: 'promote', ...node }, cluster),
+    ...(findRejoinedNode(node.nodeId, cluster) === null
+      ? [operationRemedy(`Promote ${it} again if it should stay a manager`, { kind: 'promote', ...node }, cluster)]
+      : []),
   ]
 }
 
@@ -65,11 +72,12 @@ export function remediesForDemoted(
 function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readonly Remedy[] {
   const { nodeId, name } = missing
   const node = cluster.nodeById.get(nodeId)?.node
+  if (findRejoinedNode(nodeId, cluster) !== null)
+    return [manualRemedy(`${node?.manager === null ? 'Remove' : 'Demote'} the old entry ${name}`)]
   if (node?.manager === null)
     return [
       manualRemedy(node.state === 'down' ? `Bring ${name} back` : `Check why ${name} has not joined the managers`),
     ]
-  if (findRejoinedNode(nodeId, cluster) !== null) return [manualRemedy(`Demote the old entry ${name}`)]
   return [
     manualRemedy(`Bring ${name} back`),
     operationRemedy(`Demote ${name} if it doesn't come back soon`, { kind: 'demote', ...missing }, cluster),

@@ -15,6 +15,7 @@ import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
+import { judgeVotes } from '../../swarm/cluster/votes.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
@@ -75,9 +76,9 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const plan = buildPlan(reading, [], runs, baseline)
   const movesById = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
   const affectedIds = new Set([...movesById.keys(), ...plan.pendingTasks.map(({ serviceId }) => serviceId)])
-  const quorumProblems = findQuorumProblems(plan)
-  if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
   const nodes = reading.nodes.map(readNode)
+  const quorumProblems = [...findQuorumProblems(plan), ...findWrongDemotions(nodes, run)]
+  if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
   const engineProblems = findEngineProblems(nodes, asText(reading.info.ServerVersion))
   const updatedIds = new Set(
     writes.flatMap(({ verb, refusal, id }) => (verb === 'update' && refusal === null ? id : [])),
@@ -179,6 +180,18 @@ function findQuorumProblems({ quorum: { before, during, after }, leaderChange }:
       ? []
       : [problem('warning', `${leaderChange.from.name} is the leader: ${successor} takes over`)]),
   ]
+}
+
+/** A manager and its old entry have the same hostname, so their IDs are easily confused. */
+function findWrongDemotions(nodes: readonly Node[], { copy }: CommandRun): readonly PlannedProblem[] {
+  const { members } = copy.swarm.raft
+  return [...judgeVotes(nodes)]
+    .filter(([id, { successorId }]) => id in members && successorId !== null && !(successorId in members))
+    .map(([id]) => ({
+      severity: 'warning',
+      kind: 'quorum',
+      text: `loses a working manager and keeps its old entry: demote ${id} instead`,
+    }))
 }
 
 function describeTasks({ id, after, moves, pendingTasks, updates }: ServiceEffects, runs: Runs): PlannedTasks | null {

@@ -3,6 +3,7 @@ import { formatDockerDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, QuorumAdvice, QuorumMember } from '../cluster/cluster.ts'
+import { listMissingManagers } from '../cluster/quorum.ts'
 import { findUnrotatedNodes } from '../cluster/root-rotation.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
 import { faultToleranceOf, MAX_MANAGERS, majorityOf } from '../rules/quorum.ts'
@@ -27,7 +28,8 @@ export function checkManagers(cluster: Cluster): readonly CheckResult[] {
       const node = nodeById.get(nodeId)
       return node === undefined ? [] : [nodeSubject(node)]
     })
-  const unreachable = subjectsWhere(({ canVote }) => !canVote)
+  const missing = listMissingManagers(quorum)
+  const unreachable = subjectsWhere(member => (missing.length > 0 ? missing.includes(member) : !member.canVote))
   return [
     ...(hasQuorum || members.length === 0
       ? []
@@ -222,7 +224,7 @@ function explainDownManager({ majority, subjects, vote }: FindingOf<'manager-dow
     case 'kept':
       return {
         text: formatSubjects(subjects, 'manager', 'is down but still votes', 'are down but still vote'),
-        why: 'The leader reaches its manager, but its agent does not report, so it gets no tasks',
+        why: 'The node answers the leader as a manager, but its agent does not report. The node therefore gets no tasks',
       }
     case 'missing':
       return {

@@ -99,17 +99,19 @@ export function onPingFailed(state: State, requestId: number, problem: EnginePro
   return andThen(abandonReading(state), abandoned => failOver(abandoned, problem))
 }
 
-/** Stores whether the engine of a host is locked or silent. A discovered host may never have had an engine. */
+/** Stores whether the engine of a host is up, locked or silent. A discovered host may never have had an engine. */
 export function noteHostProblem(state: State, host: number, problem: EngineProblem): State {
-  const { lockedHosts, silentHosts, nodeIdsByHost } = state.swarm.polling
+  const { lockedHosts, hostConditions, nodeIdsByHost } = state.swarm.polling
   const { [host]: name = state.settings.hosts[host] ?? '', ...others } = lockedHosts
+  const { [host]: _, ...otherConditions } = hostConditions
   const isExpected = host in nodeIdsByHost || !isDiscoveredHost(state.settings, host)
   return withPolling(state, {
     lockedHosts: problem.kind === 'locked' ? { ...others, [host]: problem.node || name } : others,
-    silentHosts: [
-      ...silentHosts.filter(other => other !== host),
-      ...(isExpected && isEngineSilent(problem) ? [host] : []),
-    ],
+    hostConditions: {
+      ...otherConditions,
+      ...(problem.kind === 'no-leader' && { [host]: 'up' }),
+      ...(isExpected && isEngineSilent(problem) && { [host]: 'unreachable' }),
+    },
   })
 }
 
@@ -148,7 +150,7 @@ export function finishReading(state: State): State {
     consecutiveFailures: 0,
     maybeSlowHosts: [],
     ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
-    ...(polling.silentHosts.length > 0 && { silentHosts: [] }),
+    ...(Object.keys(polling.hostConditions).length > 0 && { hostConditions: {} }),
     failedHost: polling.host === 0 ? null : polling.failedHost,
     probe: polling.host === 0 ? null : polling.probe,
   })

@@ -214,7 +214,7 @@ export function showMoment(state: State, moment: PastMoment, at: number): State 
         link,
         leaderless: null,
         lockedHosts: {},
-        silentHosts: [],
+        hostConditions: {},
       },
       reading,
       statusTimes,

@@ -74,6 +74,8 @@ function formatDanger({ survivor, otherManagers }: RecoveryPlan, detail: Recover
 const MAX_NAMED: Readonly<Record<RecoveryDetail, number>> = { whole: 6, brief: 4, minimal: 2 }
 
 function explainReturn({ members, majority, up, missing, neededCount, locked }: RecoveryPlan): string {
+  if (up.length + missing.length < majority)
+    return `Too few machines are left: ${majority} of ${members} managers are needed, and old entries can't vote.`
   if (missing.length === 0) return 'Restart its engine.'
   const names = missing.map(({ name }) => name)
   const which =

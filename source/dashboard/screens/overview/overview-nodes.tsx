@@ -240,7 +240,7 @@ function drawStatus(
 ): Span {
   if (state !== 'ready') return span(capitalise(state), nodeStateLook(state))
   if (machineState !== '') return span(machineState.trim(), DANGER)
-  if (manager?.canVote === false) return span('Unreachable', DANGER)
+  if (manager?.canVote === false) return span(manager.successor === null ? 'Unreachable' : 'Left', DANGER)
   return availability === 'active'
     ? span('Ready', GOOD)
     : span(availability === 'drain' ? 'Drained' : 'Paused', WARNING)

@@ -97,3 +97,11 @@ test('long names: the managers are marked at every width, and the panel names al
 test('too many managers for their names are drawn as signs', () => {
   assert.match(readQuorum({ state: stateOf({ reading: managers(15, 1) }) }), /★●{13}✗ \/ m1 leader, m15 unreachable$/)
 })
+
+test('"no majority" ends when a missing manager answers again', () => {
+  const app = appWith(managers(3, 2), { hosts: ['ssh://m1', 'ssh://m2'] }).refuse(12)
+  assert.match(readQuorum(app), /no majority/)
+  const { requestId } = app.state.swarm.polling.probe
+  app.happen({ kind: 'probe-failed', requestId, problem: { kind: 'no-leader', how: 'quorum', detail: '' } })
+  assert.match(readQuorum(app), /electing a leader .* ○ m2/)
+})
