@@ -1,7 +1,8 @@
 import { formatCount } from './text.ts'
 
-/** `api, db and 3 more`: each name once, in the order given. Long lists are cut. */
-export const formatNames = (names: Iterable<string>): string => listNames([...new Set(names)], MAX_SHOWN_NAMES)
+/** `api, db and 3 more`: each name once, in the order given. Lists are cut after `max` names. */
+export const formatNames = (names: Iterable<string>, max = MAX_SHOWN_NAMES): string =>
+  listNames([...new Set(names)], max)
 
 /** Lists the first names: `w1, w2 and 3 more`, or with a noun `w1, w2 and 3 more nodes`. */
 export function listNames(names: readonly string[], max: number, noun = ''): string {
@@ -11,7 +12,8 @@ export function listNames(names: readonly string[], max: number, noun = ''): str
 }
 
 /** `api (2), db and 3 more`: like `formatNames`, with the number of repeats. */
-export const formatRepeatedNames = (names: readonly string[]): string => formatNameCounts(countNames(names))
+export const formatRepeatedNames = (names: readonly string[], max = MAX_SHOWN_NAMES): string =>
+  formatNameCounts(countNames(names), max)
 
 /** Each name once, in the order given, with how often it occurs. */
 export function countNames(names: readonly string[]): readonly NameCount[] {
@@ -22,8 +24,11 @@ export function countNames(names: readonly string[]): readonly NameCount[] {
 
 export type NameCount = { readonly name: string; readonly count: number }
 
-export const formatNameCounts = (tallies: readonly NameCount[]): string =>
-  formatNames(tallies.map(({ name, count }) => (count > 1 ? `${name} (${count})` : name)))
+export const formatNameCounts = (tallies: readonly NameCount[], max = MAX_SHOWN_NAMES): string =>
+  formatNames(
+    tallies.map(({ name, count }) => (count > 1 ? `${name} (${count})` : name)),
+    max,
+  )
 
 /** `w1 or w2`, `w1, w2 or w3`: any of them. A long list becomes their number. */
 export function formatAlternatives(names: readonly string[]): string {
@@ -40,12 +45,15 @@ export function formatOneOf(names: readonly string[]): string {
 }
 
 /** `api, db and web`: names in a sentence. Long lists are cut as in `formatNames`. */
-export function formatList(names: readonly string[]): string {
+export function formatList(names: readonly string[], max = MAX_SHOWN_NAMES): string {
   const last = names.at(-1) ?? ''
-  return names.length < 2 || names.length > MAX_SHOWN_NAMES
-    ? formatNames(names)
+  return names.length < 2 || names.length > max
+    ? formatNames(names, max)
     : `${names.slice(0, -1).join(', ')} and ${last}`
 }
 
 /** Longer lists of names are cut. */
 export const MAX_SHOWN_NAMES = 5
+
+/** The `max` of a list that is never cut. */
+export const ALL_NAMES = Number.POSITIVE_INFINITY

@@ -8,7 +8,8 @@ import type { Typesetter } from '../dashboard/components/text/typesetter.ts'
 import { createTypesetter } from '../dashboard/components/text/typesetter.ts'
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { wrapRow } from '../dashboard/components/text/wrap.ts'
-import type { Judgement } from '../operations/remedies/judge-cluster.ts'
+import type { Advice, AdviceStep, Judgement } from '../operations/remedies/judge-cluster.ts'
+import { explainEngineState } from '../operations/remedies/remedies-for-nodes.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
 import {
   formatImage,
@@ -22,8 +23,6 @@ import { describeUpdate } from '../swarm/cluster/updates.ts'
 import type { Severity } from '../swarm/doctor/finding.ts'
 import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
 import { determineVerdict } from '../swarm/doctor/verdict.ts'
-import { explainEngineState } from '../swarm/snapshot/snapshot.ts'
-import type { AdviceReport } from '../swarm/status-report.ts'
 
 /**
  * Formats one reading as plain text: the verdict and the problems, the managers, the nodes and services in the same
@@ -39,7 +38,7 @@ export function formatStatus(
   const verdict = determineVerdict(problems)
   const size = `${formatCount(nodes.length, 'node')}, ${formatCount(services.length, 'service')}`
   const typesetter = createTypesetter(isAscii ? 'ascii' : 'unicode', nodeDomain(cluster))
-  const engineState = explainEngineState(snapshot)
+  const engineState = explainEngineState(cluster)
   const tasks = ageSeconds === undefined ? `${cluster.running}/${cluster.desired} tasks` : `data is ${ageSeconds} s old`
   const withAge = (title: string, table: readonly string[]) =>
     ageSeconds === undefined || table.length === 0 ? table : [`${title} ${ageSeconds} s ago:`, ...table]
@@ -149,22 +148,39 @@ function alignRows(rows: readonly (readonly string[])[], minWidth: number, gap: 
   )
 }
 
-function formatAdviceList(advice: readonly AdviceReport[], isAscii: boolean): readonly string[] {
+function formatAdviceList(advice: readonly Advice[], isAscii: boolean): readonly string[] {
   if (advice.length === 0) return []
   return ['TIPS', ...advice.flatMap(entry => formatAdvice(entry, isAscii))]
 }
 
-function formatAdvice({ severity, subjects, text, why, helps, commands }: AdviceReport, isAscii: boolean) {
+function formatAdvice({ severity, subjects, text, why, steps }: Advice, isAscii: boolean): readonly string[] {
   // The text already names the service of a slot.
   const names = subjects.filter(({ kind }) => kind !== 'slot').map(({ name }) => name)
   const title = names.length > 1 ? `${text}: ${formatNames(names, MAX_NAMES)}` : text
-  const shown = commands.slice(0, MAX_COMMANDS)
-  const hiddenCount = commands.length - shown.length
   return [
     ...wrapWithSign(title, PROBLEM_SIGNS[severity], isAscii),
     ...wrapWithSign(`${why}.`, '', isAscii),
-    ...(helps.length === 0 ? [] : wrapWithSign(`${helps.join('. ')}.`, '', isAscii)),
-    ...shown.flatMap(command => formatCommand(command, isAscii)),
+    ...splitAtWarnings(steps).flatMap(paragraph => formatSteps(paragraph, isAscii)),
+  ]
+}
+
+/** A step with a warning is a paragraph of its own, so that the warning stands directly above its command. */
+function splitAtWarnings(steps: readonly AdviceStep[]): readonly (readonly AdviceStep[])[] {
+  const paragraphs: AdviceStep[][] = []
+  for (const step of steps) {
+    const last = paragraphs.at(-1)
+    if (last === undefined || step.hasWarning || last[0]?.hasWarning) paragraphs.push([step])
+    else last.push(step)
+  }
+  return paragraphs
+}
+
+function formatSteps(steps: readonly AdviceStep[], isAscii: boolean): readonly string[] {
+  const commands = [...new Set(steps.flatMap(step => step.commands))]
+  const hiddenCount = commands.length - MAX_COMMANDS
+  return [
+    ...wrapWithSign(`${steps.map(({ text }) => text).join('. ')}.`, '', isAscii),
+    ...commands.slice(0, MAX_COMMANDS).flatMap(command => formatCommand(command, isAscii)),
     ...(hiddenCount > 0 ? [`${INDENT}… and ${formatCount(hiddenCount, 'more command')}`] : []),
   ]
 }

@@ -5,7 +5,7 @@ import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { openCopyInWorker } from '../dashboard/runtime/perform-commands.ts'
 import { startWorker } from '../dashboard/runtime/planner.ts'
-import { type CommandPlan, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
+import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../operations/commands/command-plan.ts'
 import { explainFailure } from '../operations/commands/explain-command-plan.ts'
 import { type PlannedCommand, planCommand } from '../planning/sandbox/plan-command.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
@@ -71,7 +71,7 @@ const STILL_RUNNING = 'swarmtop: the command still runs on the copy. Its output 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 function formatPlan(plan: CommandPlan, format: 'text' | 'json' | 'markdown', { isAscii, hasColour }: Options): string {
-  if (format === 'json') return `${visibleJson(JSON.stringify({ result: judgePlan(plan), ...plan }, null, 2))}\n`
+  if (format === 'json') return `${visibleJson(JSON.stringify(toPlanJson(plan), null, 2))}\n`
   if (format === 'markdown') return formatPlanAsMarkdown(plan)
   const { isTTY, columns } = process.stdout
   return formatPlanAsText(plan, {

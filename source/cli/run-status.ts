@@ -107,7 +107,8 @@ function printReading(state: State, reading: Reading, source: StatusSource, { as
   }
   const age = isOld ? { ageSeconds: Math.round((state.now - reading.receivedAt) / 1000) } : {}
   const time = new Date(isOld ? reading.receivedAt : state.now).toISOString()
-  const report = createStatusReport({ source, time, cluster, ...age, ...judgement })
+  const reported = advice.map(({ steps: _, ...entry }) => entry)
+  const report = createStatusReport({ source, time, cluster, ...age, ...judgement, advice: reported })
   print(
     asJson
       ? toJson(report)

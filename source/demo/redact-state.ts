@@ -99,7 +99,7 @@ function redactQuestion(openQuestion: OpenQuestion): OpenQuestion {
 }
 
 const redactConsequence = ({ recorded, ...consequence }: Consequence): Consequence =>
-  recorded === undefined ? consequence : { ...consequence, text: recorded }
+  recorded === undefined ? consequence : { ...consequence, text: recorded, fullText: recorded }
 
 /**
  * Masks the secrets that the user has revealed or typed: join tokens, and values whose name or place shows that they

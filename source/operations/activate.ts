@@ -3,11 +3,12 @@ import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
-import { type Consequence, guess, info, warning } from './consequences/consequence.ts'
+import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
+import { warning } from './risks/risk.ts'
 
 export type Activate = { readonly kind: 'activate' } & AvailabilityChange
 
@@ -29,13 +30,19 @@ function explainActivation(entry: ClusterNode, cluster: Cluster): readonly Conse
     .filter(({ downReason }) => downReason?.kind === 'pending')
   return [
     info(`New tasks can run on ${name} (${node.availability} → active)`),
-    ...(node.state === 'down' ? [warning(`${name} is Down: no task starts there until it is back`)] : []),
+    ...(node.state === 'down'
+      ? [warning('node-down', entry, `${name} is Down: no task starts there until it is back`)]
+      : []),
     ...(pending.length === 0
       ? []
       : [
           guess(
             info(
-              `${formatCount(pending.length, 'pending task')} may start: ${formatNames(pending.map(({ name }) => name))}`,
+              max =>
+                `${formatCount(pending.length, 'pending task')} may start: ${formatNames(
+                  pending.map(({ name }) => name),
+                  max,
+                )}`,
             ),
           ),
         ]),

@@ -4,13 +4,14 @@ import { isImageReference, repositoryOf } from '../swarm/rules/images.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
-import { type Consequence, info, warning } from './consequences/consequence.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import { explainRenewal, mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { followUpdate, hasBegun } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { warning } from './risks/risk.ts'
 import { acceptValue, type InitialText, type Parsed, rejectValue } from './values/typed-value.ts'
 
 /** The image is sent as it is. The docker CLI would first ask the registry for the present digest of the tag. */
@@ -70,14 +71,19 @@ const withTag = (image: string): string => (/[@]|:[^/]*$/.test(image) ? image : 
  * Source: docker/cli cli/command/service/update.go, which asks the registry for the digest unless `--no-resolve-image`.
  */
 function explainImage({ image }: ChangeImage, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
-  const { service, slots } = entry
-  const keepsSome = slots.some(({ liveTask }) => liveTask?.image === image)
+  const { service } = entry
   return [
     info(`Image: ${service.image} → ${image}`),
     ...(repositoryOf(service.image) === repositoryOf(image)
       ? []
-      : [warning(`A different image, not just a new tag: ${repositoryOf(service.image)} → ${repositoryOf(image)}`)]),
-    ...explainRenewal(entry, cluster, keepsSome),
+      : [
+          warning(
+            'other-image',
+            entry,
+            `A different image, not just a new tag: ${repositoryOf(service.image)} → ${repositoryOf(image)}`,
+          ),
+        ]),
+    ...explainRenewal(entry, cluster, image),
     ...(entry.kind === 'job' ? [] : [info(`If a new task fails, ${formatFailureAction(service)}`)]),
     ...(image.includes('@') ? [] : [info("The image isn't pinned: nodes may pull different builds of this tag")]),
   ]

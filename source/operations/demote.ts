@@ -3,11 +3,12 @@ import { findMember, listMissingManagers, listOldEntries } from '../swarm/cluste
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
-import { type Consequence, danger, guess, info, warning } from './consequences/consequence.ts'
+import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
   explainNotJoined,
+  explainRoleChanges,
   explainToleranceChange,
   formatOneOfMembers,
   toleranceNow,
@@ -17,6 +18,7 @@ import {
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged, failed, running } from './progress/progress.ts'
+import { danger, warning } from './risks/risk.ts'
 
 export type Demote = { readonly kind: 'demote' } & OnNode
 
@@ -26,6 +28,7 @@ export const demote: OperationDefinition<Demote> = {
   guard: (_, node, cluster) => guardDemotion(node, cluster),
   isDone: (_, { node }) => node.role === 'worker',
   consequences: (_, node, cluster) => explainDemotion(node, cluster),
+  consequencesTogether: explainDemotions,
   data: (_, node, context) => findDataEffectOfNodeChange(demoted(node.node), node, context),
   mayStopTasks: (_, node, cluster) => hasExpelled(demoted(node.node), node, cluster),
   command: ({ nodeId }, cluster) => formatNodeCommand(['demote'], [nodeId], cluster),
@@ -99,21 +102,44 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
     ...listOldEntries(quorum)
       .filter(({ successor }) => successor?.nodeId === member.nodeId)
       .map(({ name }) =>
-        danger(`${entry.name} is the working manager. The old entry of its machine is ${name}: demote that one.`),
+        danger(
+          'old-entry',
+          entry,
+          `${entry.name} is the working manager. The old entry of its machine is ${name}: demote that one.`,
+        ),
       ),
     ...(member.isLeader
       ? [
           guess(
             warning(
+              'leader-change',
+              entry,
               `${entry.name} is the leader: another manager takes over. The swarm may not answer for a few seconds.`,
             ),
           ),
         ]
       : []),
     ...(entry.isSelf
-      ? [warning(`You are connected to ${entry.name}. Workers can't show the swarm: you need another manager.`)]
+      ? [
+          warning(
+            'connected',
+            entry,
+            `You are connected to ${entry.name}. Workers can't show the swarm: you need another manager.`,
+          ),
+        ]
       : []),
     ...explainManagerCount(after),
     ...explainExpelled(demoted(entry.node), entry, cluster),
   ]
+}
+
+function explainDemotions(nodes: readonly ClusterNode[], cluster: Cluster): readonly Consequence[] {
+  const { quorum } = cluster
+  const remaining = quorum.members.filter(({ nodeId }) => !nodes.some(({ node }) => node.id === nodeId))
+  const after = toleranceOf(remaining.length, remaining.filter(({ canVote }) => canVote).length)
+  return explainRoleChanges(
+    nodes.flatMap(node => explainDemotion(node, cluster)),
+    toleranceNow(quorum),
+    after,
+  )
 }

@@ -41,7 +41,7 @@ export const predictCluster = (operation: Operation, cluster: Cluster): Cluster 
 
 export const READ_ONLY = 'Nothing can be changed: swarmtop was started with --read-only'
 
-function explainLostQuorum({ quorum }: Cluster): string {
+export function explainLostQuorum({ quorum }: Cluster): string {
   const lost = listMissingManagers(quorum)
   const count = `${quorum.reachable} of ${quorum.members.length} managers can be reached`
   const advice = lost.length === 0 ? 'see :recovery' : `bring back ${formatOneOfMembers(lost)}`

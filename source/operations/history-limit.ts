@@ -3,9 +3,10 @@ import { formatCount } from '../basics/text.ts'
 import type { ApiCluster } from '../swarm/api/info.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { type Calls, updateSpec } from './changes/calls.ts'
-import { type Consequence, info, warning } from './consequences/consequence.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { AWAITING_READING, converged, failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { danger, SWARM } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `limit`: how many tasks Swarm keeps for each slot. The current one counts. */
@@ -37,10 +38,18 @@ export const setHistoryLimit: ValueOperationDefinition<SetHistoryLimit> = {
  */
 function explainLimit({ limit }: SetHistoryLimit, _: null, { snapshot }: Cluster): readonly Consequence[] {
   const { historyLimit } = snapshot.swarm
+  // A negative limit keeps all tasks.
+  const isLower = limit < historyLimit || historyLimit < 0
+  const when = limit === 0 ? 'as soon as they have ended' : 'when their slot gets its next task'
+  const loss = limit <= 1 ? "you can't check why a task failed" : "you can't get them back"
+  const deletion = danger(
+    'history-deleted',
+    SWARM,
+    `Older tasks of all services are deleted with their logs ${when}: ${loss}`,
+  )
   return [
     info(`Tasks kept per slot, the current one included: ${historyLimit} → ${limit}`),
-    ...(limit <= 1 ? [warning("You can't check why a task failed: its history and its logs are deleted")] : []),
-    ...(limit > 0 && limit < historyLimit ? [info('Older ones are deleted when their slot gets its next task')] : []),
+    ...(isLower ? [deletion] : []),
   ]
 }
 

@@ -50,7 +50,15 @@ function explainLabels(operation: LabelNode, entry: ClusterNode, cluster: Cluste
     ...explainExpelled(labelled(entry.node, operation), entry, cluster),
     ...(readers.length === 0
       ? []
-      : [info(`May change where these services run: ${formatNames(readers.map(({ service }) => service.name))}`)]),
+      : [
+          info(
+            max =>
+              `May change where these services run: ${formatNames(
+                readers.map(({ service }) => service.name),
+                max,
+              )}`,
+          ),
+        ]),
   ]
 }
 

@@ -1,8 +1,8 @@
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { areLabelsSet, changeLabels, explainLabelChange, formatLabelOptions, guardLabels } from './changes/labels.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
+import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
 import { info } from './consequences/consequence.ts'
-import { explainRunningUpdate, resumesUpdate } from './consequences/renewal.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { converged, failed } from './progress/progress.ts'
 import type { LabelChange } from './progress/recorded-fields.ts'
@@ -20,9 +20,9 @@ export const labelService: ValueOperationDefinition<LabelService> = {
   title: ({ name }) => `Change the labels of the service ${name}?`,
   guard: (operation, { service }) => guardLabels(operation, service.name, service.labels),
   isDone: (operation, { service }) => areLabelsSet(operation, service.labels),
-  consequences: (operation, entry) => [
+  consequences: (operation, entry, cluster) => [
     ...explainLabelChange(operation, entry.service.labels),
-    ...explainRunningUpdate(entry, 'Also resumes'),
+    ...explainRunningUpdate(entry, cluster),
     info('Containers keep their labels: this changes only the service'),
   ],
   mayStopTasks: (_, service) => resumesUpdate(service),

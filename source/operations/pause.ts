@@ -2,12 +2,13 @@ import { formatNames, formatRepeatedNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
-import { type Consequence, danger, info, warning } from './consequences/consequence.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import { findOtherOpenNodes } from './consequences/open-nodes.ts'
 import { listAllTasks, tasksOnNode } from './consequences/tasks-on-node.ts'
 import { type DataEffect, findTasksLeavingData } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
+import { danger, SWARM, warning } from './risks/risk.ts'
 
 export type Pause = { readonly kind: 'pause' } & AvailabilityChange
 
@@ -23,17 +24,28 @@ export const pause: OperationDefinition<Pause> = {
 function explainPause(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const tasks = tasksOnNode(entry, cluster)
   const staying = listAllTasks(tasks)
-  const services = formatRepeatedNames(staying.map(({ service }) => service.service.name))
+  const services = staying.map(({ service }) => service.service.name)
   return [
     info(`${entry.name} gets no new tasks (${entry.node.availability} → pause)`),
     ...(staying.length === 0
       ? []
-      : [info(`Keeps ${formatCount(staying.length, 'task')} on ${entry.name}: ${services}`)]),
+      : [
+          info(
+            max =>
+              `Keeps ${formatCount(staying.length, 'task')} on ${entry.name}: ${formatRepeatedNames(services, max)}`,
+          ),
+        ]),
     ...(tasks.global.length === 0
       ? []
       : [info('If a task of a global service stops there, it is not replaced. Updates skip it.')]),
     ...(findOtherOpenNodes(entry, cluster).length === 0
-      ? [danger('No other node is ready and active: stopped tasks are not replaced until one is')]
+      ? [
+          danger(
+            'no-open-node',
+            SWARM,
+            'No other node is ready and active: stopped tasks are not replaced until one is',
+          ),
+        ]
       : []),
   ]
 }
@@ -43,8 +55,10 @@ function explainData(
   context: { readonly cluster: Cluster; readonly closed: ReadonlySet<string> },
 ): DataEffect {
   const tasksLeaving = findTasksLeavingData(tasksOnNode(entry, context.cluster).moving, entry, context)
-  const names = tasksLeaving.flatMap(({ data }) => (data.persistentMounts.length > 0 ? [data.name] : []))
-  if (names.length === 0) return {}
-  const text = `If a task of ${formatNames(names)} stops while ${entry.name} is paused, the next one starts elsewhere without its data`
-  return { otherConsequences: [warning(text)] }
+  const services = tasksLeaving.flatMap(({ data }) => (data.persistentMounts.length > 0 ? data : []))
+  if (services.length === 0) return {}
+  const names = services.map(({ name }) => name)
+  const explain = (max: number): string =>
+    `If a task of ${formatNames(names, max)} stops while ${entry.name} is paused, the next one starts elsewhere without its data`
+  return { otherRisks: [warning('data-left', services, explain)] }
 }

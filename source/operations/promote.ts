@@ -5,19 +5,22 @@ import { findMember } from '../swarm/cluster/quorum.ts'
 import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
-import { type Consequence, danger, guess, info, warning } from './consequences/consequence.ts'
+import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
   explainNotJoined,
+  explainRoleChanges,
   explainToleranceChange,
   formatToleranceChange,
   toleranceNow,
+  toleranceOf,
   toleranceWithNewMember,
 } from './consequences/tolerance.ts'
 import { findDataEffectOfNodeChange } from './data/data-effect.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged, failed, type Progress, running } from './progress/progress.ts'
+import { danger, SWARM, warning } from './risks/risk.ts'
 
 export type Promote = { readonly kind: 'promote' } & OnNode
 
@@ -27,6 +30,7 @@ export const promote: OperationDefinition<Promote> = {
   guard: (_, node) => guardPromotion(node),
   isDone: (_, { node }) => node.role === 'manager',
   consequences: (_, node, cluster) => explainPromotion(node, cluster),
+  consequencesTogether: explainPromotions,
   data: (_, node, context) => findDataEffectOfNodeChange(promoted(node.node), node, context),
   mayStopTasks: (_, node, cluster) => hasExpelled(promoted(node.node), node, cluster),
   command: ({ nodeId }, cluster) => formatNodeCommand(['promote'], [nodeId], cluster),
@@ -64,12 +68,23 @@ function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Conseq
   return [
     ...explainMovedManager(cluster),
     ...explainStuckPromotion(entry, cluster),
-    ...(isUp ? [] : [warning(`${name} is Down: it becomes a manager when it is back`)]),
+    ...(isUp ? [] : [warning('node-down', entry, `${name} is Down: it becomes a manager when it is back`)]),
     isUp ? guess(explainToleranceChange(before, after)) : info(`After that: ${formatToleranceChange(before, after)}`),
     ...explainManagerCount(after),
     ...explainExpelled(promoted(node), entry, cluster),
     info(`${name} gets full control of the swarm, including its secrets`),
   ]
+}
+
+function explainPromotions(nodes: readonly ClusterNode[], cluster: Cluster): readonly Consequence[] {
+  const before = toleranceNow(cluster.quorum)
+  const joining = nodes.filter(({ node }) => node.manager === null && node.state !== 'down').length
+  const after = toleranceOf(before.members + joining, before.reachable + joining)
+  return explainRoleChanges(
+    nodes.flatMap(node => explainPromotion(node, cluster)),
+    before,
+    after,
+  )
 }
 
 /**
@@ -79,7 +94,13 @@ function explainPromotion(entry: ClusterNode, cluster: Cluster): readonly Conseq
 function explainMovedManager({ nodes, quorum }: Cluster): readonly Consequence[] {
   const self = nodes.find(({ isSelf }) => isSelf)
   if (self?.node.state !== 'down' || quorum.members.length > 1) return []
-  return [danger(`The other nodes can't reach ${self.name}, the only manager: with a second one you lose the quorum`)]
+  return [
+    danger(
+      'quorum-lost',
+      SWARM,
+      `The other nodes can't reach ${self.name}, the only manager: with a second one you lose the quorum`,
+    ),
+  ]
 }
 
 function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
@@ -90,13 +111,19 @@ function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly C
   const advice = `Bring ${managers} back first.`
   if (!stuck.goesDown) {
     return [
-      danger(`This can fail without notice if ${name} joined through ${managers}, which is unreachable. ${advice}`),
+      danger(
+        'stuck-promotion',
+        entry,
+        `This can fail without notice if ${name} joined through ${managers}, which is unreachable. ${advice}`,
+      ),
     ]
   }
   const tasks =
     running === 0 ? '' : `, and its ${formatCount(running, 'task')} ${running === 1 ? 'is' : 'are'} replaced elsewhere`
   return [
     danger(
+      'stuck-promotion',
+      entry,
       `If ${name} joined through ${managers}, which is unreachable, it goes Down after a few seconds${tasks}. ${advice}`,
     ),
   ]

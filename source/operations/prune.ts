@@ -12,9 +12,10 @@ import {
 } from '../swarm/nodes/unused-images.ts'
 import { acceptedOutcome, type Calls, type RefusedCall, readRefusal, refusedOutcome } from './changes/calls.ts'
 import type { OnNode } from './changes/node-operation.ts'
-import { type Consequence, danger, info } from './consequences/consequence.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import type { OperationDefinition } from './definition.ts'
 import { converged } from './progress/progress.ts'
+import { danger } from './risks/risk.ts'
 
 /** Deletes these images from a node. `docker`: the words that start a docker command there. */
 export type Prune = OnNode & {
@@ -41,11 +42,19 @@ function explainNeededImage({ name, images }: Prune, { snapshot }: Cluster): str
   return needed === undefined ? null : `A service now needs ${formatImageName(needed)}: run :prune ${name} again`
 }
 
-export function explainDeletion({ images }: Prune): readonly Consequence[] {
+export function explainDeletion({ nodeId, name, images }: Prune): readonly Consequence[] {
   const localCount = images.filter(mayBeLocal).length
   const which = localCount === images.length ? 'These images' : 'Images marked "local"'
   return [
-    ...(localCount === 0 ? [] : [danger(`${which} may be in no registry, so you may not get them back`)]),
+    ...(localCount === 0
+      ? []
+      : [
+          danger(
+            'images-deleted',
+            { id: nodeId, name },
+            `${which} may be in no registry, so you may not get them back`,
+          ),
+        ]),
     info(`Deletes ${formatUnusedImages(summarizeImages(images))}`),
     info('Keeps the images of all containers, and of all current and previous service specs'),
     ...images.map(image => ({

@@ -1,11 +1,12 @@
 import { formatNames } from '../basics/name-lists.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { Cluster, ClusterNode } from '../swarm/cluster/cluster.ts'
+import { findRejoinedNode } from '../swarm/doctor/check-nodes.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { acceptedOutcome, type Calls, readObject, readRefusal, refusedBy, refusedOutcome } from './changes/calls.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { nodePath, type OnNode } from './changes/node-operation.ts'
-import { type Consequence, danger, info, warning } from './consequences/consequence.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import { tasksOnNode } from './consequences/tasks-on-node.ts'
 import { findDataLeftBehind } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
@@ -13,6 +14,7 @@ import type { OperationDefinition } from './definition.ts'
 import { demoteNode, explainDemotion, guardDemotion } from './demote.ts'
 import { LOCK_LABEL } from './maintenance/lock.ts'
 import { AWAITING_READING, converged } from './progress/progress.ts'
+import { danger, type Risk, warning } from './risks/risk.ts'
 
 /** `isForced`: removes even a Ready node, which is not notified. A node that is Down needs no force. */
 export type RemoveNode = { readonly kind: 'remove-node'; readonly isForced: boolean } & OnNode
@@ -24,7 +26,7 @@ export const removeNode: OperationDefinition<RemoveNode> = {
   consequences: explainRemoval,
   data: (_, node, context) => ({
     ...findDataLeftBehind(tasksOnNode(node, context.cluster).moving, node, 'lost', context),
-    otherConsequences: explainLostData(node, context.cluster),
+    otherRisks: explainLostData(node, context.cluster),
   }),
   mayStopTasks: () => true,
   command: formatCommand,
@@ -66,25 +68,37 @@ function explainRemoval({ isForced }: RemoveNode, entry: ClusterNode, cluster: C
   const isMember = isRaftMember(entry, cluster)
   const labels = Object.keys(node.labels).filter(label => label !== LOCK_LABEL)
   return [
-    danger(`Removes ${name}. To return, it must join again.`),
+    danger('removal', entry, `Removes ${name}. To return, it must join again.`),
     ...(isForced && node.state === 'ready'
-      ? [danger(`${name} is Ready: ${explainLeaving(isMember)}. A forced removal does not notify it.`)]
+      ? [
+          danger(
+            'forced-removal',
+            entry,
+            `${name} is Ready: ${explainLeaving(isMember)}. A forced removal does not notify it.`,
+          ),
+        ]
       : []),
     ...(isMember ? [info(`Demotes ${name} first`), ...explainDemotion(entry, cluster)] : []),
-    ...(labels.length === 0 ? [] : [warning(`Deletes the labels of ${name}: ${formatNames(labels)}`)]),
+    ...(labels.length === 0
+      ? []
+      : [warning('labels-deleted', entry, max => `Deletes the labels of ${name}: ${formatNames(labels, max)}`)]),
   ]
 }
 
 /** The data of services that run on the node, or ran there before they moved. */
-function explainLostData({ node, name }: ClusterNode, cluster: Cluster): readonly Consequence[] {
+function explainLostData({ node, name }: ClusterNode, cluster: Cluster): readonly Risk[] {
   const services = cluster.services
     .flatMap(entry => findDataOfService(entry, cluster) ?? [])
     .filter(
       ({ persistentMounts, nodes }) => persistentMounts.length > 0 && nodes.some(({ nodeId }) => nodeId === node.id),
     )
   if (services.length === 0) return []
-  const names = formatNames(services.map(data => data.name))
-  return [danger(`The data of ${names} stays on ${name}: outside the swarm, no task can use it`)]
+  const successor = findRejoinedNode(node.id, cluster)
+  const names = services.map(data => data.name)
+  const where = (max: number): string => `The data of ${formatNames(names, max)} stays on ${name}`
+  return successor === null
+    ? [danger('data-unused', services, max => `${where(max)}: outside the swarm, no task can use it`)]
+    : [warning('data-unused', services, max => `${where(max)}: check that ${successor.name} has its volumes`)]
 }
 
 function formatCommand({ nodeId, isForced }: RemoveNode, cluster: Cluster): string {

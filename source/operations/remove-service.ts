@@ -7,12 +7,13 @@ import type { Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { type OnService, servicePath } from './changes/service-operation.ts'
-import { type Consequence, danger, guess, info, remark } from './consequences/consequence.ts'
+import { type Consequence, guess, info, remark } from './consequences/consequence.ts'
 import { mayReplaceTasks } from './consequences/renewal.ts'
 import { explainDataOfRemovedService } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { AWAITING_READING, converged, type Progress, running, type WatchedOperation } from './progress/progress.ts'
+import { danger } from './risks/risk.ts'
 
 export type RemoveService = { readonly kind: 'remove-service' } & OnService
 
@@ -22,7 +23,7 @@ export const removeService: OperationDefinition<RemoveService> = {
   guard: () => null,
   consequences: (_, entry) => explainRemoval(entry),
   data: (_, entry, { cluster }) => ({
-    otherConsequences: explainDataOfRemovedService(findDataOfService(entry, cluster)),
+    otherRisks: explainDataOfRemovedService(findDataOfService(entry, cluster)),
   }),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
   command: ({ serviceId }, cluster) => formatServiceCommand(['rm'], serviceId, cluster),
@@ -41,7 +42,7 @@ function* calls(operation: RemoveService): Calls {
 function explainRemoval(entry: ClusterService): readonly Consequence[] {
   const { service } = entry
   return [
-    danger(`Deletes ${service.name} and its settings. You can't undo this.`),
+    danger('removal', entry, `Deletes ${service.name} and its settings. You can't undo this.`),
     ...explainRemovedTasks([entry]),
     ...(stackOf(service) === '' ? [] : [remark(`Keeps the rest of the stack ${stackOf(service)}`)]),
   ]
@@ -54,8 +55,12 @@ export function explainRemovedTasks(services: readonly ClusterService[]): readon
   const numbers = [...new Set(ports.map(({ published }) => String(published)))]
   const words = numbers.length === 1 ? ['Port', 'stops'] : ['Ports', 'stop']
   return [
-    guess(running === 0 ? info('No tasks are running') : danger(`Stops ${formatCount(running, 'running task')}`)),
-    ...(numbers.length === 0 ? [] : [info(`${words[0]} ${formatList(numbers)} ${words[1]} answering`)]),
+    guess(
+      running === 0
+        ? info('No tasks are running')
+        : danger('stops-tasks', services, `Stops ${formatCount(running, 'running task')}`),
+    ),
+    ...(numbers.length === 0 ? [] : [info(max => `${words[0]} ${formatList(numbers, max)} ${words[1]} answering`)]),
   ]
 }
 

@@ -13,13 +13,14 @@ import {
   refusedBy,
   refusedOutcome,
 } from './changes/calls.ts'
-import { type Consequence, danger, info } from './consequences/consequence.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import { explainDataOfRemovedService } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import type { OperationDefinition } from './definition.ts'
 import { type Progress, running, type WatchedOperation } from './progress/progress.ts'
 import type { RemovalRefusal } from './progress/recorded-fields.ts'
 import { explainRemovedTasks, followRemovedTasks } from './remove-service.ts'
+import { danger } from './risks/risk.ts'
 
 /** Removes all services, secrets, configs and networks with the label of the stack. */
 export type RemoveStack = { readonly kind: 'remove-stack'; readonly stack: string; readonly name: string }
@@ -31,7 +32,7 @@ export const removeStack: OperationDefinition<RemoveStack> = {
     servicesOf(stack, cluster).length > 0 ? null : `The stack ${name} no longer has any services`,
   consequences: (operation, _, cluster) => explainRemoval(operation, cluster),
   data: ({ stack }, _, { cluster }) => ({
-    otherConsequences: servicesOf(stack, cluster).flatMap(entry =>
+    otherRisks: servicesOf(stack, cluster).flatMap(entry =>
       explainDataOfRemovedService(findDataOfService(entry, cluster)),
     ),
   }),
@@ -49,9 +50,19 @@ const servicesOf = (stack: string, { services }: Cluster): readonly ClusterServi
 function explainRemoval({ stack, name }: RemoveStack, cluster: Cluster): readonly Consequence[] {
   const services = servicesOf(stack, cluster)
   return [
-    danger(`Deletes the stack ${name}: services, secrets, configs and networks. You can't undo this.`),
+    danger(
+      'removal',
+      services,
+      `Deletes the stack ${name}: services, secrets, configs and networks. You can't undo this.`,
+    ),
     info(
-      `Removes ${formatCount(services.length, 'service')}: ${formatNames(services.map(({ service }) => service.name)) || 'none'}`,
+      max =>
+        `Removes ${formatCount(services.length, 'service')}: ${
+          formatNames(
+            services.map(({ service }) => service.name),
+            max,
+          ) || 'none'
+        }`,
     ),
     ...explainRemovedTasks(services),
   ]

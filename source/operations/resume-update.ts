@@ -1,17 +1,21 @@
 import type { ApiService } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
+import { judgePausedUpdate } from '../swarm/cluster/versions.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
 import { type Calls, readObject } from './changes/calls.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, servicePath, updateService } from './changes/service-operation.ts'
-import { type Consequence, info, warning } from './consequences/consequence.ts'
+import { explainRunningUpdate } from './consequences/any-update.ts'
+import { type Consequence, info } from './consequences/consequence.ts'
 import { mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
+import { explainSharedWrites } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
 import { describeReplaced, followUpdate, hasBegun, isCreatedFrom } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { warning } from './risks/risk.ts'
 
 /** Continues an update or a rollback that is paused. */
 export type ResumeUpdate = { readonly kind: 'resume-update' } & OnService
@@ -21,7 +25,10 @@ export const resumeUpdate: OperationDefinition<ResumeUpdate> = {
   title: ({ name }) => `Resume the update of ${name}?`,
   guard: (_, { service }) => guardResume(service),
   consequences: (_, service, cluster) => explainResume(service, cluster),
-  data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
+  data: (_, entry, { cluster }) =>
+    judgePausedUpdate(entry, cluster.snapshot.takenAt) === 'done'
+      ? {}
+      : findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
   command: ({ serviceId }, cluster) => formatServiceCommand(['update'], serviceId, cluster),
   calls,
@@ -40,13 +47,14 @@ function guardResume({ name, update }: ClusterService['service']): string | null
  * Source: moby/swarmkit manager/orchestrator/update/updater.go; any update clears the status that holds this one up.
  */
 function explainResume(entry: ClusterService, cluster: Cluster): readonly Consequence[] {
-  const { update } = entry.service
+  const state = judgePausedUpdate(entry, cluster.snapshot.takenAt)
+  const reason = `Reason for the pause: ${explainStoppedUpdate(entry, cluster)}`
+  if (state === 'done') return [info('All tasks run the new version already: this only ends the pause'), info(reason)]
   return [
-    ...(update === null
-      ? []
-      : [{ ...warning(`Reason for the pause: ${explainStoppedUpdate(entry, cluster)}`), isOngoing: true }]),
+    { ...warning('paused-update', entry, reason), isOngoing: true },
+    ...(state === 'failing' ? explainRunningUpdate(entry, cluster) : []),
+    ...explainSharedWrites(entry, entry.service, cluster),
     info('Continues with the slots that are not updated yet. Failures count from 0 again.'),
-    warning('A later rollback returns to the current settings, not to those before the update'),
   ]
 }
 

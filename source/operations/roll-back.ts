@@ -1,20 +1,23 @@
-import { formatCount } from '../basics/text.ts'
-import type { ApiServiceSpec } from '../swarm/api/service.ts'
-import type { ClusterService } from '../swarm/cluster/cluster.ts'
-import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
+import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { findEligibleNodes } from '../swarm/cluster/placement.ts'
+import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/update-progress.ts'
+import { haveSameTasks, judgePausedUpdate, readPreviousVersion } from '../swarm/cluster/versions.ts'
 import { MASK } from '../swarm/masking/masking.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
-import { asObject } from '../swarm/snapshot/read-field.ts'
-import { readService, type Service } from '../swarm/snapshot/service.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
+import type { Task } from '../swarm/snapshot/task.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
-import { type Consequence, effect, info, warning } from './consequences/consequence.ts'
+import { explainRunningUpdate } from './consequences/any-update.ts'
+import { type Consequence, effect, guess, info } from './consequences/consequence.ts'
 import { explainNewRun, mayReplaceTasks } from './consequences/renewal.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
+import { explainSharedWrites } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
 import { followUpdate, hasBegun, isCreatedFrom } from './progress/follow-update.ts'
+import { danger, warning } from './risks/risk.ts'
 
 export type RollBack = { readonly kind: 'roll-back' } & OnService
 
@@ -23,9 +26,9 @@ export const rollBack: OperationDefinition<RollBack> = {
   title: ({ name }) => `Roll ${name} back?`,
   guard: (_, { service }) =>
     service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`,
-  consequences: (_, service) => explainRollback(service),
+  consequences: (_, service, cluster) => explainRollback(service, cluster),
   data: (_, entry, { cluster }) =>
-    findDataEffectOfUpdate(previousVersion(entry.service), findDataOfService(entry, cluster), cluster),
+    findDataEffectOfUpdate(readPreviousVersion(entry.service), findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
   command: ({ serviceId }, cluster) => formatServiceCommand(['rollback'], serviceId, cluster),
   // The engine ignores the spec and uses its own copy of the previous one.
@@ -42,31 +45,48 @@ export const rollBack: OperationDefinition<RollBack> = {
     ),
 }
 
-/** Returns the service with its previous spec, whose constraints may differ. */
-const previousVersion = (service: Service): Service => ({
-  ...readService({ ID: service.id, Spec: service.specs.previous as ApiServiceSpec }),
-  ports: service.ports,
-})
-
 /** Source: moby/swarmkit manager/controlapi/service.go (UpdateService, ROLLBACK_PREVIOUS): the whole spec goes back. */
-function explainRollback(entry: ClusterService): readonly Consequence[] {
+function explainRollback(entry: ClusterService, cluster: Cluster): readonly Consequence[] {
   const { service } = entry
   const { present, previous } = service.specs
   const changes = joinReferences(diffSpecs(present, previous)).filter(({ before, after }) => before !== after)
-  const shown = changes.slice(0, SHOWN_SETTINGS)
+  const old = readPreviousVersion(service)
+  const next = { ...old, settings: { ...old.settings, updateConfig: old.settings.rollbackConfig } }
   return [
-    ...shown.map(explainChange),
-    ...(changes.length > shown.length ? [effect(`${formatCount(changes.length - shown.length, 'more setting')}`)] : []),
+    ...changes.map(explainChange),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
-    ...(isSameSpec(templateOf(present), templateOf(previous)) ? [] : explainNewRun(entry)),
+    ...(haveSameTasks(service, old)
+      ? explainResumedFailure(entry, cluster)
+      : [
+          ...explainDoubtfulTarget(entry, old, cluster),
+          ...explainNewRun(entry),
+          ...explainSharedWrites(entry, next, cluster, '--rollback-order'),
+        ]),
     { ...info('Roll back again to return to this version'), needsObjects: true },
     ...explainCancelledUpdate(entry),
   ]
 }
 
-const SHOWN_SETTINGS = 8
+/** After two bad updates in a row, the previous version is the first bad one. */
+function explainDoubtfulTarget(entry: ClusterService, old: Service, cluster: Cluster): readonly Consequence[] {
+  const { name } = entry.service
+  if (entry.desired > 0 && findEligibleNodes(old, cluster.nodes).length === 0)
+    return [
+      guess(danger('may-stay-down', entry, `No available node can run the previous version: ${name} may stay down`)),
+    ]
+  const survivors = findUpdateSlots(entry).flatMap(slot =>
+    slot.stage === 'old' && slot.task.state === 'running' ? slot.task : [],
+  )
+  const hasVersion = ({ image, limit, reservation }: Task): boolean =>
+    image === old.image && isSameSpec(limit, old.settings.limits) && isSameSpec(reservation, old.reservation)
+  return survivors.length === 0 || survivors.some(hasVersion)
+    ? []
+    : [warning('failing', entry, `The previous version may fail too: the tasks of ${name} that run are older than it`)]
+}
 
-const templateOf = (spec: unknown): ApiServiceSpec['TaskTemplate'] => asObject(spec as ApiServiceSpec).TaskTemplate
+/** After any update of a paused one, the previous spec is the one that fails. */
+const explainResumedFailure = (entry: ClusterService, cluster: Cluster): readonly Consequence[] =>
+  judgePausedUpdate(entry, cluster.snapshot.takenAt) === 'failing' ? explainRunningUpdate(entry, cluster) : []
 
 /** Some tasks may still be replaced; the plan shows which. */
 const NOTHING_DIFFERS = {
@@ -77,8 +97,9 @@ const NOTHING_DIFFERS = {
 
 function explainCancelledUpdate(entry: ClusterService): readonly Consequence[] {
   const { update } = entry.service
-  if (update?.state === 'updating') return [warning('Cancels the running update and undoes it')]
-  if (update?.state === 'rollback_started') return [warning('Cancels the running rollback')]
+  if (update?.state === 'updating')
+    return [warning('cancels-update', entry, 'Cancels the running update and undoes it')]
+  if (update?.state === 'rollback_started') return [warning('cancels-update', entry, 'Cancels the running rollback')]
   return update?.state === 'paused' ? [info(`Cancels the paused update (${explainStoppedUpdate(entry)})`)] : []
 }
 

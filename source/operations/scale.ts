@@ -9,9 +9,10 @@ import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
 import type { SpecChange } from './changes/calls.ts'
 import { formatServiceArgument } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
-import { type Consequence, danger, guess, info, warning } from './consequences/consequence.ts'
+import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
+import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { checkOtherNodes } from './consequences/open-nodes.ts'
-import { explainRunningUpdate, mayReplaceTasks, resumesUpdate } from './consequences/renewal.ts'
+import { mayReplaceTasks } from './consequences/renewal.ts'
 import type { DataEffect } from './data/data-effect.ts'
 import { formatMounts, startWithDataRemedy } from './data/explain-data-loss.ts'
 import { findDataOfService, type ServiceData } from './data/service-data.ts'
@@ -27,6 +28,7 @@ import {
   type WatchedOperation,
 } from './progress/progress.ts'
 import { describeSlot, formatSlotState, hasEnded, isStuck } from './progress/slot-state.ts'
+import { danger, type Risk, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `replicas`: for a job, the number of completions. */
@@ -89,19 +91,23 @@ function changeReplicas(replicas: number, spec: ApiServiceSpec): SpecChange {
 }
 
 /** The plan shows which tasks stop, and where new ones start. */
-function explainScale({ replicas }: Scale, entry: ClusterService): readonly Consequence[] {
+function explainScale({ replicas }: Scale, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
   const { mode, name } = entry.service
   if (mode.kind === 'replicated-job') {
     return [info(`Completions: ${mode.totalCompletions} → ${replicas}`)]
   }
   return [
     info(`Replicas: ${mode.kind === 'replicated' ? mode.replicas : entry.desired} → ${replicas}`),
-    ...(replicas === 0 && entry.idle < entry.desired ? [danger(`Stops all tasks of ${name}`)] : []),
-    ...(replicas === 0 && entry.kind === 'timer' ? [warning(`${name} does not run again until you scale it up`)] : []),
-    ...(replicas === 1 && entry.kind === 'server'
-      ? [warning('One replica: if its node fails, the service is down')]
+    ...(replicas === 0 && entry.idle < entry.desired
+      ? [danger('stops-tasks', entry, `Stops all tasks of ${name}`)]
       : []),
-    ...explainRunningUpdate(entry, 'Also resumes'),
+    ...(replicas === 0 && entry.kind === 'timer'
+      ? [warning('misses-run', entry, `${name} does not run again until you scale it up`)]
+      : []),
+    ...(replicas === 1 && entry.kind === 'server'
+      ? [warning('one-replica', entry, 'One replica: if its node fails, the service is down')]
+      : []),
+    ...explainRunningUpdate(entry, cluster),
   ]
 }
 
@@ -118,30 +124,31 @@ function explainDataOfScaled(replicas: number, entry: ClusterService, cluster: C
   if (persistentMounts.length === 0) return replicas < before ? { updatedServices: [data] } : {}
   const isAlone = checkOtherNodes(service, new Set(nodes.map(({ nodeId }) => nodeId)), cluster) === 'none'
   const isTied = isAlone && nodes.length === 1
-  if (replicas < before)
-    return { updatedServices: [data], otherConsequences: isTied ? [] : explainUnusedData(replicas, data) }
+  if (replicas < before) return { updatedServices: [data], otherRisks: isTied ? [] : explainUnusedData(replicas, data) }
   if (before === 0) {
     if (isTied) return {}
     const text = `${name} may start on a node without its data: the data is on ${names} (${places})`
-    return { otherConsequences: [guess({ ...danger(text), ...startWithDataRemedy(data) })] }
+    return { otherRisks: [guess({ ...danger('data-left', entry, text), ...startWithDataRemedy(data) })] }
   }
   const text = isAlone
     ? `All replicas of ${name} write to the same data on ${names} at the same time (${places})`
     : `New replicas of ${name} start empty on other nodes: they don't share the data on ${names} (${places})`
-  return { otherConsequences: [guess(danger(text))] }
+  return { otherRisks: [guess(danger(isAlone ? 'shared-writes' : 'data-left', entry, text))] }
 }
 
-function explainUnusedData(replicas: number, data: ServiceData): readonly Consequence[] {
+function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[] {
   const { name, persistentMounts, nodes } = data
   const present = nodes.filter(({ tasks }) => tasks > 0)
   const places = formatMounts(persistentMounts)
   if (replicas > 0) {
     const isShared = present.length === 1
-    return isShared ? [] : [guess(danger(`The data of stopped replicas stays on their nodes (${places})`))]
+    return isShared
+      ? []
+      : [guess(danger('data-unused', data, `The data of stopped replicas stays on their nodes (${places})`))]
   }
   const where = formatList(present.map(node => node.name))
   const text = `The data of ${name} stays on ${where} (${places}): scaled up again, ${name} may start elsewhere without it`
-  return [{ ...danger(text), ...startWithDataRemedy(data) }]
+  return [{ ...danger('data-unused', data, text), ...startWithDataRemedy(data) }]
 }
 
 /**

@@ -86,7 +86,7 @@ function findUntriedImages(
       tasksWithImage.filter(task => isCrashLooping(failuresBefore, task)).map(({ serviceId }) => serviceId),
     )
     const failingServices = [...failingServiceIds].map(other => services[other]?.spec.Name ?? other)
-    return [{ service: service.spec.Name ?? '', image, failingServices }]
+    return [{ serviceId: id, service: service.spec.Name ?? '', image, failingServices }]
   })
 }
 
@@ -104,13 +104,13 @@ function findMissingObjects({
     const networks = lacksNetwork ? (TaskTemplate?.Networks ?? []).map(({ Target = '' }) => Target) : []
     return [
       ...(Secrets ?? []).flatMap(({ SecretID = '', SecretName: name = '' }) =>
-        missingIds.has(SecretID) ? { service, kind: 'secret' as const, name } : [],
+        missingIds.has(SecretID) ? { serviceId: id, service, kind: 'secret' as const, name } : [],
       ),
       ...(Configs ?? []).flatMap(({ ConfigID = '', ConfigName: name = '' }) =>
-        missingIds.has(ConfigID) ? { service, kind: 'config' as const, name } : [],
+        missingIds.has(ConfigID) ? { serviceId: id, service, kind: 'config' as const, name } : [],
       ),
       ...networks.flatMap(name =>
-        Object.hasOwn(swarm.networks, name) ? [] : { service, kind: 'network' as const, name },
+        Object.hasOwn(swarm.networks, name) ? [] : { serviceId: id, service, kind: 'network' as const, name },
       ),
     ]
   })

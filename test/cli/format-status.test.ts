@@ -35,7 +35,10 @@ test('any text from a swarm is printed without control characters', () => {
 
 test('a manager in the swarm state "error" is reported with a solution', () => {
   const reading = { ...wellReading, info: apiInfo({ Swarm: { LocalNodeState: 'error' } }) }
-  assert.match(print(reading), /^- {2}m1 reports the swarm state "error": restart its engine; until then /m)
+  assert.match(
+    print(reading),
+    /^- {2}m1 reports the swarm state "error": restart its engine \(use :maintenance m1\)\. Until then /m,
+  )
   assert.doesNotMatch(print(wellReading), /swarm state/)
 })
 

@@ -8,6 +8,7 @@ import type { RunningOperation } from '../../source/dashboard/state/operations.t
 import type { View } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import type { Operation } from '../../source/operations/operation.ts'
+import { listConsequences } from '../../source/operations/questions/ask-question.ts'
 import type { Question } from '../../source/operations/questions/question.ts'
 import type { ConnectionStatus } from '../../source/recording/entry.ts'
 import { apiManager, apiNode, apiService, MINUTE, NOW, nodeIdOf, SECOND, serviceIdOf } from '../helpers/api-builders.ts'
@@ -16,6 +17,7 @@ import { expectFrame } from '../helpers/expect-frame.ts'
 import { frameOf } from '../helpers/frame.tsx'
 import { askedOf } from '../helpers/question-builders.ts'
 import { largeReading, strangeReading, troubledReading } from '../helpers/readings.ts'
+import { danger, warning } from '../helpers/risk-builders.ts'
 import { apiMachine, apiSimulation, simulatedReading } from '../helpers/simulation-builders.ts'
 import { stateOf } from '../helpers/state-builders.ts'
 
@@ -52,14 +54,11 @@ const operation: Operation = { kind: 'drain', nodeId: nodeIdOf('m2'), name: 'm2'
 const question: Question = {
   action: operation,
   title: 'Drain m2?',
-  consequences: [
-    {
-      weight: 'danger',
-      text: 'm2 stays a manager. If you switch it off: 2 of 3 managers reachable, majority 2, can lose 0',
-    },
-    { weight: 'warning', text: 'Moves api.2 from m2 to w1; down for 3 s' },
+  ...listConsequences([
+    danger('m2 stays a manager. If you switch it off: 2 of 3 managers reachable, majority 2, can lose 0'),
+    warning('Moves api.2 from m2 to w1; down for 3 s'),
     { weight: 'info', text: 'web: moves 2 tasks from m2 to m1 and w2' },
-  ],
+  ]),
   commands: ['docker node update --availability drain m2'],
   confirmation: { kind: 'default-no' },
 }

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { guardOperations } from '../../source/operations/guard-operation.ts'
-import type { Operation } from '../../source/operations/operation.ts'
+import { OPERATIONS, type Operation } from '../../source/operations/operation.ts'
 import { findRemedies } from '../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../source/operations/remedies/judge-cluster.ts'
+import { formatRemedy } from '../../source/operations/remedies/remedy.ts'
 import type { Cluster } from '../../source/swarm/cluster/cluster.ts'
 import { findNodeLocalMounts, formatMountName } from '../../source/swarm/cluster/local-data.ts'
 import { EMPTY_CONTEXT } from '../../source/swarm/doctor/diagnose.ts'
@@ -32,7 +33,8 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
   ],
   [/^docker system df$/, 'only shows something'],
   [/^docker pull \S+$/, 'changes no service'],
-  [/^docker service update --with-registry-auth \S+$/, 'tasks that run keep running'],
+  [/^docker service update --with-registry-auth \S+$/, 'replaces no task, unless it resumes an update'],
+  [/^docker service update --restart-window 1h \S+$/, 'starts a service that is down'],
   [
     /^docker service update --constraint-add node\.(?:hostname|id)==\S+ \S+$/,
     'brings a service back to its data, on a node that takes tasks',
@@ -52,7 +54,10 @@ export function checkAdvice(moment: string, cluster: Cluster): void {
       const remedies = findRemedies(finding, subject, cluster)
       const where = `${moment}: ${finding.kind} ${subject.name}`
       assert.ok(remedies.length > 0 || PAST_KINDS.includes(finding.kind), `${where}: nothing helps`)
-      for (const { keyAction, instruction, command, operations } of remedies) {
+      for (const remedy of remedies) {
+        const { keyAction, command, changes } = remedy
+        const instruction = formatRemedy(remedy)
+        const operations = changes.flatMap(change => change.operations ?? (change.kind in OPERATIONS ? change : []))
         assert.ok(keyAction === null || KEYS.has(keyAction), `${where}: no key is called ${keyAction}`)
         assert.equal(refusalOf(operations, cluster), null, `${where}: ${instruction}`)
         for (const operation of operations) checkData(`${where}: ${instruction}`, operation, instruction, cluster)

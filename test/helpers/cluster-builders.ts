@@ -46,4 +46,5 @@ function found<T>(value: T | undefined, name: string): T {
 
 export const problemsIn = (cluster: Cluster) => judgeCluster(cluster).problems
 export const verdictOf = (cluster: Cluster) => determineVerdict(problemsIn(cluster))
-export const reportAdvice = (...input: Parameters<typeof judgeCluster>) => judgeCluster(...input).advice
+export const reportAdvice = (...input: Parameters<typeof judgeCluster>) =>
+  judgeCluster(...input).advice.map(({ steps: _, ...report }) => report)

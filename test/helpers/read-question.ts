@@ -11,7 +11,11 @@ import { clusterOf, wellReading } from './cluster-builders.ts'
 export function readQuestion(operation: Operation, fields: Partial<ApiReading> = wellReading): readonly string[] {
   const { title, consequences, confirmation } = askQuestion(operation, clusterOf(fields))
   const marks = { info: '', warning: '! ', danger: '!! ' }
-  return [title, ...consequences.map(({ weight, text }) => `${marks[weight]}${text}`), sayConfirmation(confirmation)]
+  return [
+    title,
+    ...consequences.map(({ weight, text, fullText = text }) => `${marks[weight]}${fullText}`),
+    sayConfirmation(confirmation),
+  ]
 }
 
 function sayConfirmation(confirmation: Confirmation): string {

@@ -100,6 +100,34 @@ const PROBLEMS: Record<string, Problem> = {
     make: swarm =>
       swarm.create(serviceSpec('api', { image: 'done:once', restart: { Condition: 'on-failure' }, ports: [80] })),
   },
+  'a task that has used its restarts': {
+    kind: 'short',
+    command: /--restart-window/,
+    make: swarm => {
+      swarm.create(serviceSpec('api', { restart: { Condition: 'any', MaxAttempts: 1 } }))
+      for (const _ of ['restarted', 'not restarted']) {
+        swarm.pass(30_000)
+        const { NodeID } = swarm.tasks().find(({ DesiredState }) => DesiredState === 'running')
+        swarm.changeNode(NodeID, { Availability: 'drain' })
+      }
+    },
+  },
+  'a pending task that the scheduler has dropped': {
+    kind: 'pending',
+    command: /--force/,
+    make: swarm => {
+      swarm.changeNode('node2', { Availability: 'drain' })
+      for (const change of [
+        () => swarm.create(serviceSpec('api', { constraints: ['node.hostname==node2'] })),
+        () => swarm.changeService('api', spec => spec),
+        () => swarm.create(serviceSpec('other')),
+        () => swarm.changeNode('node2', { Availability: 'active' }),
+      ]) {
+        change()
+        swarm.pass(10_000)
+      }
+    },
+  },
   'a start-first update at the limit per node': {
     kind: 'update-blocked',
     command: /--replicas-max-per-node/,

@@ -52,7 +52,7 @@ test('other nodes have room for as many tasks as they have volumes, unless the t
   const roomWith = (sharing: string) => {
     const volumes = [volume('v1', 'none', 'a'), volume('v2', 'none', 'a'), volume('v3', sharing, 'b')]
     const { cluster, w1, service } = swarmWith(volumes, ['v1', 'v2'])
-    return findRoomElsewhere(service, w1, 'stop-first', cluster).room
+    return findRoomElsewhere(service, new Set([w1.node.id]), 'stop-first', cluster).room
   }
   assert.deepEqual(['none', 'onewriter', 'all'].map(roomWith), [1, 1, Number.POSITIVE_INFINITY])
 })

@@ -44,11 +44,11 @@ describe('the question about a worker', () => {
     ]
     assert.deepEqual(readQuestion(drain, { nodes: [leader, ...workers], services, tasks }), [
       'Drain w1?',
-      '! Down for a moment, since no other node runs a task of it: web',
+      '!! web is down for a moment',
       'Moves 4 tasks to other nodes: api (2), web (2)',
+      'Stops old tasks before new ones start, despite start-first: web',
       'Stops 1 task of global services while the node is drained: agent',
       'Leaves 1 task of jobs running here: backup',
-      'Stops old tasks before new ones start, despite start-first: web',
       containersOn('w1'),
       'Enter: no',
     ])
@@ -60,7 +60,7 @@ describe('the question about a worker', () => {
       services: [apiService({ name: 'api', replicas: 2 })],
       tasks: apiTasks('api', ['w1', 'w2']),
     })
-    assert.equal(first, '! Down for a moment, since no other node runs a task of it: api')
+    assert.equal(first, '!! api is down for a moment')
   })
 
   test('warns of a service that no other node can run', () => {
@@ -70,8 +70,8 @@ describe('the question about a worker', () => {
       tasks: [...apiTasks('db', ['w1']), ...apiTasks('api', ['w1'])],
     })
     assert.deepEqual(lines.slice(1, 4), [
-      '!! Stops 1 task until w1 is active again, since no other node can run it: db',
-      '! Down for a moment, since no other node runs a task of it: api',
+      '!! db stays down: only this node can run it',
+      '!! api is down for a moment',
       'Moves 1 task to other nodes: api',
     ])
   })
@@ -82,7 +82,7 @@ describe('the question about a worker', () => {
       services: [apiService({ name: 'once', restartCondition: 'none' })],
       tasks: apiTasks('once', ['w1']),
     })
-    assert.equal(lines[1], '!! Stops 1 task for good, since the restart condition is none: once')
+    assert.equal(lines[1], '!! once stays down: its restart condition is none')
     assert.equal(lines.at(-1), 'Enter: no')
   })
 
@@ -105,9 +105,8 @@ describe('the question about a worker', () => {
     const services = [apiService({ name: 'api' })]
     assert.deepEqual(readQuestion(drain, { nodes, services, tasks: apiTasks('api', ['w1']) }), [
       'Drain w1?',
-      '!! No other node is ready and active: stopped tasks stay pending until one is',
-      '! Down for a moment, since no other node runs a task of it: api',
-      'Moves 1 task to other nodes: api',
+      '!! api stays down: only this node can run it',
+      '!! No other node is ready and active: no task can start until one is',
       containersOn('w1'),
       'Enter: no',
     ])

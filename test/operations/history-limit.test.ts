@@ -19,21 +19,26 @@ test('only another limit can be set', () => {
   assert.equal(isAlreadyDone(setLimit(5), cluster), true)
 })
 
-test('the question shows both limits', () => {
-  assert.deepEqual(readQuestion(setLimit(3)), [
-    'Keep 3 tasks per slot?',
-    'Tasks kept per slot, the current one included: 5 → 3',
-    'Older ones are deleted when their slot gets its next task',
+test('a higher limit shows both limits, and Enter confirms it', () => {
+  assert.deepEqual(readQuestion(setLimit(6)), [
+    'Keep 6 tasks per slot?',
+    'Tasks kept per slot, the current one included: 5 → 6',
     'Enter: yes',
   ])
 })
 
-test('the question warns if the limit deletes the history and the logs of failed tasks', () => {
-  const warning = "! You can't check why a task failed: its history and its logs are deleted"
-  assert.deepEqual(readQuestion(setLimit(0)).slice(0, 2), ['Keep no old tasks?', warning])
+test('a lower limit deletes history for good, so Enter is no', () => {
+  const lines = readQuestion(setLimit(4))
+  assert.match(lines[1], /^!! Older tasks .* deleted with their logs when their slot gets its next task: you can't get/)
+  assert.equal(lines.at(-1), 'Enter: no')
+})
+
+test('the question warns if no failed task is kept', () => {
   // The current task counts.
-  assert.deepEqual(readQuestion(setLimit(1)).slice(0, 2), ['Keep 1 task per slot?', warning])
-  assert.equal(readQuestion(setLimit(2)).includes(warning), false)
+  assert.deepEqual(
+    [0, 1, 2].map(limit => readQuestion(setLimit(limit))[1].endsWith("you can't check why a task failed")),
+    [true, true, false],
+  )
 })
 
 test('the docker command is docker swarm update --task-history-limit 3', () => {

@@ -42,7 +42,7 @@ test('the question says that containers keep their labels', () => {
 test('the question warns that any change resumes a paused update, and selects No', () => {
   const services = [apiService({ name: 'api', replicas: 3, update: { State: 'paused', Message: 'why' } })]
   const lines = readQuestion(label({ tier: 'web' }), { ...wellReading, services })
-  assert.equal(lines[1], '! Also resumes the paused update (why)')
+  assert.equal(lines[1], '!! Resumes the paused update of api: failing tasks may replace those that run (why)')
   assert.equal(lines.at(-1), 'Enter: no')
 })
 

@@ -28,11 +28,12 @@ test('only a paused update or rollback can be resumed', () => {
 
 test('the question shows the reason for the pause, and warns about later rollbacks', () => {
   const update = { State: 'paused', Message: 'update paused due to failure or early termination of task x' }
-  const services = [apiService({ name: 'api', replicas: 3, update })]
+  const services = [apiService({ name: 'api', replicas: 3, update, previous: { image: 'api:0' } })]
   assert.deepEqual(readQuestion(resume, { ...wellReading, services }), [
     'Resume the update of api?',
+    '!! Resumes the paused update of api: failing tasks may replace those that run (update paused due to failure or early termination of task x)',
+    '!! Loses the way back: no rollback returns api to api:0',
     '! Reason for the pause: update paused due to failure or early termination of task x',
-    '! A later rollback returns to the current settings, not to those before the update',
     'Continues with the slots that are not updated yet. Failures count from 0 again.',
     'Enter: no',
   ])

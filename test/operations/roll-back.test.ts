@@ -82,6 +82,7 @@ describe('the question', () => {
   })
 
   test('says that the running or paused update is cancelled', () => {
+    const previous = { replicas: 3, image: 'api:1' }
     assert.equal(ask({ previous, update: { State: 'updating' } })[1], '! Cancels the running update and undoes it')
     assert.equal(ask({ previous, update: { State: 'rollback_started' } })[1], '! Cancels the running rollback')
     assert.ok(
@@ -89,15 +90,23 @@ describe('the question', () => {
     )
   })
 
+  test('warns if the previous version is not the one that still runs, or fits no node', () => {
+    const update = { State: 'paused', Message: 'why' }
+    assert.match(ask({ previous, update })[1], /^! The previous version may fail too/)
+    assert.match(
+      ask({ previous: { ...previous, constraints: ['node.labels.a==b'] } })[1],
+      /^!! No available node can run/,
+    )
+  })
+
   test('says that the settings are the same', () => {
     assert.equal(ask({ previous: { replicas: 3, image: 'api:1.8' } })[1], 'The previous settings are the same as now')
   })
 
-  test('shows the first eight of many settings', () => {
+  test('names each of many settings', () => {
     const labels = Object.fromEntries(Array.from({ length: 20 }, (_, index) => [`label${index}`, 'x']))
     const lines = ask({ previous: { replicas: 3, image: 'api:1.8', labels } })
-    assert.equal(lines.filter(line => line.includes('added (x)')).length, 8)
-    assert.ok(lines.includes('12 more settings'))
+    assert.equal(lines.filter(line => line.includes('added (x)')).length, 20)
   })
 
   test('warns that a job runs again', () => {

@@ -74,7 +74,7 @@ describe('the question', () => {
   test('warns that a running update is replaced', () => {
     assert.deepEqual(ask(5, { update: { State: 'updating' } }), [
       'Scale api to 5?',
-      '! Replaces the running update. A later rollback goes back to that one.',
+      '! Replaces the running update of api; its old tasks are still replaced',
       'Replicas: 3 → 5',
       'Enter: yes',
     ])
@@ -82,7 +82,7 @@ describe('the question', () => {
 
   test('warns that a paused update is resumed', () => {
     const lines = ask(5, { update: { State: 'paused', Message: 'why' } })
-    assert.equal(lines[1], '! Also resumes the paused update (why)')
+    assert.equal(lines[1], '!! Resumes the paused update of api: failing tasks may replace those that run (why)')
     assert.equal(lines.at(-1), 'Enter: no')
   })
 

@@ -1,11 +1,11 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
+import { explainEngineState } from '../../operations/remedies/remedies-for-nodes.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { explainEngineState } from '../../swarm/snapshot/snapshot.ts'
 import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../components/theme/theme.ts'
@@ -163,7 +163,7 @@ function explainElection(state: State): string {
 
 /** The engine in use works, but reports a problem. */
 function engineStateRow({ swarm: { reading } }: State): Row | null {
-  const text = reading === null ? null : explainEngineState(reading.cluster.snapshot)
+  const text = reading === null ? null : explainEngineState(reading.cluster)
   return text === null ? null : [span(text)]
 }
 

@@ -1,9 +1,11 @@
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
-import { type Consequence, danger, info } from '../consequences/consequence.ts'
+import { type Consequence, info } from '../consequences/consequence.ts'
 import { definitionOf } from '../operation.ts'
+import { listConsequences } from '../questions/ask-question.ts'
 import type { Confirmation, Question } from '../questions/question.ts'
-import { isRisk } from '../questions/summary.ts'
+import { danger, isRisk, SWARM } from '../risks/risk.ts'
+import { countWorstRisks, summariseRisks } from '../risks/summarise-risks.ts'
 import { type CommandPlan, judgePlan } from './command-plan.ts'
 import {
   explainCommandPlan,
@@ -12,7 +14,7 @@ import {
   type PlanEntry,
   UNKNOWNS_TITLE,
 } from './explain-command-plan.ts'
-import { summariseCommandPlan } from './summarise-command-plan.ts'
+import { listCommandRisks, summariseCommandEffects } from './summarise-command-plan.ts'
 import { DEPLOY_SWITCHES, type DeploySwitch, toOperation, type UserCommand, wordsOf } from './user-command.ts'
 
 /** `filesDigest`: of the stack files when they were planned. `text`: a sentence that says why there is no plan. */
@@ -33,6 +35,7 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
   const question: Question = {
     action,
     title: definitionOf(action).title(action),
+    risks: [],
     consequences: [],
     commands: [plan?.command ?? formatMaskedCommand(wordsOf(command))],
     confirmation: { kind: 'default-no' },
@@ -44,19 +47,26 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
     const text = isSlow ? 'The command still runs on the copy… Esc stops it' : 'Planning on a copy of the swarm…'
     return { ...question, consequences: [info(text)], obstacle: 'The plan is not ready' }
   }
-  if (result.kind === 'failed') return { ...question, consequences: [danger(result.text)], obstacle: NO_PLAN }
+  if (result.kind === 'failed')
+    return { ...question, ...listConsequences([danger('command', SWARM, result.text)]), obstacle: NO_PLAN }
   const output = listOutputLines(result.plan).map(text => ({ ...info(text), label: '  > ', recorded: NOT_RECORDED }))
   const lines = explainPlan(result.plan)
   if (judgePlan(result.plan) === 'failed') {
-    const errors = [...explainFailure(result.plan).map(danger), ...output.slice(-ERROR_LINES)]
+    const errors = [
+      ...explainFailure(result.plan).map(text => danger('command', SWARM, text)),
+      ...output.slice(-ERROR_LINES),
+    ]
     const risks = errors.map(error => (isRisk(error) ? error : { ...error, weight: 'warning' as const }))
     return { ...question, consequences: [...errors, ...lines], summary: { effects: [], risks }, obstacle: NO_PLAN }
   }
+  const risks = listCommandRisks(result.plan)
+  const details = [...countWorstRisks(risks), ...lines]
   return {
     ...question,
+    risks,
     // The output of a deploy repeats the plan, in a random order.
-    consequences: command.kind === 'deploy' ? lines : [...lines, ...output],
-    summary: summariseCommandPlan(result.plan),
+    consequences: command.kind === 'deploy' ? details : [...details, ...output],
+    summary: { effects: summariseCommandEffects(result.plan), risks: summariseRisks(risks) },
     confirmation: chooseConfirmation(command, result.plan),
   }
 }

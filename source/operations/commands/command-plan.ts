@@ -1,4 +1,5 @@
 import type { Tolerance } from '../consequences/tolerance.ts'
+import type { Risk } from '../risks/risk.ts'
 
 /**
  * The effects of a command, found by running it on a simulated copy of the swarm. Values of variables and secrets are
@@ -94,10 +95,22 @@ export type PlannedProblem = {
     | 'job'
     | 'engine'
   readonly text: string
+  /** The data of the risk behind the problem, for the question. `toPlanJson` leaves it out. */
+  readonly risk?: Pick<Risk, 'kind' | 'durationMs' | 'isCertain'>
 }
 
 /** `failed`: the plan does not show all that the command would do. `harmful`: something would end badly. */
 export type PlanResult = 'unchanged' | 'changes' | 'harmful' | 'failed'
+
+/** The plan as `swarmtop plan --json` prints it. */
+export const toPlanJson = (plan: CommandPlan): CommandPlan & { readonly result: PlanResult } => ({
+  result: judgePlan(plan),
+  ...plan,
+  objects: plan.objects.map(object => ({
+    ...object,
+    problems: object.problems.map(({ risk: _, ...problem }) => problem),
+  })),
+})
 
 export function judgePlan(plan: CommandPlan): PlanResult {
   const { exitCode, exceededLimit, requestCount, unansweredRequests, refusedCalls, objects, isSettled } = plan

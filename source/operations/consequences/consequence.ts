@@ -1,10 +1,17 @@
+import { ALL_NAMES, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
+import { type RiskKind, rankKind } from '../risks/risk-kinds.ts'
+
 /**
- * One effect of an operation, as a question lists it. `isGuess`: derived from the last reading; a computed plan
- * replaces it. `isRemark`: true for every operation of this kind, and listed last.
+ * One effect of an operation, as a question lists it. A `Risk` is a consequence with data. `isGuess`: derived from the
+ * last reading; a computed plan replaces it. `isRemark`: true for every operation of this kind, and listed last.
  */
 export type Consequence = {
   readonly weight: 'info' | 'warning' | 'danger'
   readonly text: string
+  /** The text for the details, if `text` leaves something out. */
+  readonly fullText?: string
+  /** The worst risk that the text describes. */
+  readonly kind?: RiskKind
   /** Stands before the text instead of the sign of its weight, in a column of this width. One cell for each character. */
   readonly label?: string
   /** The text for files; left out if `text` has no secret. */
@@ -15,7 +22,7 @@ export type Consequence = {
   readonly isEffect?: boolean
   /** Left out if the plan finds that the operation needs a removed object. */
   readonly needsObjects?: boolean
-  /** A failure that continues as before. Its text may change in each reading, but that is not a new risk. */
+  /** A state that continues as before, such as a failure. It is never a new risk. */
   readonly isOngoing?: boolean
   /** Tasks may start or stop, although the plan shows none. */
   readonly hasUnplannedTasks?: boolean
@@ -26,15 +33,23 @@ export type Consequence = {
 /** `text` ends with a colon, and a shell command follows it. */
 export type CommandRemedy = { readonly text: string; readonly command: string }
 
-export const info = (text: string): Consequence => ({ weight: 'info', text })
-export const warning = (text: string): Consequence => ({ weight: 'warning', text })
-export const danger = (text: string): Consequence => ({ weight: 'danger', text })
-export const remark = (text: string): Consequence => ({ weight: 'info', text, isRemark: true })
-export const effect = (text: string): Consequence => ({ weight: 'info', text, isEffect: true })
-export const guess = (consequence: Consequence): Consequence => ({ ...consequence, isGuess: true })
+/** A text. If it has lists of names, a function that cuts each list after `max` names. */
+export type Wording = string | ((max: number) => string)
+
+export function describe(wording: Wording): Pick<Consequence, 'text' | 'fullText'> {
+  if (typeof wording === 'string') return { text: wording }
+  const [text, fullText] = [wording(MAX_SHOWN_NAMES), wording(ALL_NAMES)]
+  return text === fullText ? { text } : { text, fullText }
+}
+
+export const info = (wording: Wording): Consequence => ({ weight: 'info', ...describe(wording) })
+export const remark = (wording: Wording): Consequence => ({ ...info(wording), isRemark: true })
+export const effect = (wording: Wording): Consequence => ({ ...info(wording), isEffect: true })
+export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 
 /** The most serious first, remarks last. */
-export const compareBySeverity = (one: Consequence, other: Consequence): number => severityOf(other) - severityOf(one)
+export const compareBySeverity = (one: Consequence, other: Consequence): number =>
+  severityOf(other) - severityOf(one) || rankKind(one.kind) - rankKind(other.kind)
 
 const severityOf = ({ weight, isRemark }: Consequence): number =>
   isRemark === true ? -1 : ['info', 'warning', 'danger'].indexOf(weight)

@@ -50,20 +50,20 @@ function isTemporary(obstacle: PlacementObstacle): boolean {
 type RoomElsewhere = { readonly nodes: readonly CheckedNode[]; readonly room: number }
 
 /**
- * Checks the other nodes for the tasks of a service that leave one node. With `start-first`, the old tasks keep their
+ * Checks the other nodes for the tasks of a service that leave the nodes with the IDs `closed`. With `start-first`, the old tasks keep their
  * cluster volumes while the new ones are placed. The needs of other services that move at the same time do not count.
  */
 export function findRoomElsewhere(
   service: Service,
-  from: ClusterNode,
+  closed: ReadonlySet<string>,
   order: 'stop-first' | 'start-first',
   cluster: Cluster,
 ): RoomElsewhere {
   const needs = readTaskNeeds(service, null, cluster)
-  const view = order === 'stop-first' ? viewAfterLeaving(new Set([from.node.id]), cluster) : viewCluster(cluster)
+  const view = order === 'stop-first' ? viewAfterLeaving(closed, cluster) : viewCluster(cluster)
   const { findObstacle } = preparePipeline(needs, view)
   const nodes = cluster.nodes
-    .filter(({ node }) => node.id !== from.node.id)
+    .filter(({ node }) => !closed.has(node.id))
     .map(node => ({ node, obstacle: findObstacle(node) }))
   const countRoom = (node: ClusterNode): number =>
     Math.min(

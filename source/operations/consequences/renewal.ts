@@ -1,52 +1,65 @@
-import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
+import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
-import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
+import { judgePausedUpdate } from '../../swarm/cluster/versions.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { type Consequence, danger, guess, info, warning } from './consequence.ts'
+import { explainSharedWrites } from '../data/shared-writes.ts'
+import { type Risk, warning } from '../risks/risk.ts'
+import { describeOutage, findRejection } from '../risks/service-risks.ts'
+import { explainRunningUpdate } from './any-update.ts'
+import { type Consequence, guess, info } from './consequence.ts'
 
 /**
- * The consequences of an update that replaces all tasks of the service. `keepsSome`: some tasks may already be as
- * requested, after an earlier update that did not finish. Swarm does not replace them.
+ * The consequences of an update that replaces all tasks of the service. `image`: the new one, if it changes. Some tasks
+ * may have it already, after an earlier update that did not finish. Swarm does not replace them.
  */
-export function explainRenewal(entry: ClusterService, cluster: Cluster, keepsSome = false): readonly Consequence[] {
-  const { mode } = entry.service
-  switch (mode.kind) {
-    case 'replicated':
-      return [
-        ...explainPace(entry, mode.replicas, { keepsSome }),
-        ...explainInterruption(entry),
-        ...explainUpdatedRun(entry),
-        ...explainShortage(entry),
-        ...explainRunningUpdate(entry, 'Replaces'),
-      ]
-    case 'global':
-      return explainGlobal(entry, pausedNodes(entry, cluster), keepsSome)
-    case 'replicated-job':
-      return [info(`The job needs ${formatCount(mode.totalCompletions, 'completion')}`)]
-    case 'global-job':
-      return [info('The job runs one task on each node')]
-    default:
-      return assertNever(mode)
-  }
-}
-
-/** Source: moby/swarmkit manager/orchestrator/global/global.go, which neither adds to nor updates a paused node. */
-function explainGlobal(entry: ClusterService, paused: readonly string[], keepsSome: boolean): readonly Consequence[] {
-  const tasks = entry.desired - paused.length
+export function explainRenewal(entry: ClusterService, cluster: Cluster, image?: string): readonly Consequence[] {
+  const { service, slots } = entry
+  const { mode } = service
+  if (mode.kind === 'replicated-job') return [info(`The job needs ${formatCount(mode.totalCompletions, 'completion')}`)]
+  if (mode.kind === 'global-job') return [info('The job runs one task on each node')]
+  const keepsSome = slots.some(({ liveTask }) => liveTask !== null && liveTask.image === image)
+  const paused = pausedNodes(entry, cluster)
+  const tasks = mode.kind === 'replicated' ? mode.replicas : entry.desired - paused.length
   return [
-    ...explainPace(entry, tasks, { keepsSome, where: ` on ${formatCount(tasks, 'node')}` }),
-    ...(paused.length === 0 ? explainInterruption(entry) : [info(`Skips paused nodes: ${formatNames(paused)}`)]),
-    ...explainUpdatedRun(entry),
+    ...explainPace(entry, tasks, {
+      keepsSome,
+      where: mode.kind === 'global' ? ` on ${formatCount(tasks, 'node')}` : '',
+    }),
+    ...(paused.length === 0 ? [] : [info(max => `Skips paused nodes: ${formatNames(paused, max)}`)]),
+    ...explainReplacement(entry, { ...service, image: image ?? service.image }, cluster),
     ...explainShortage(entry),
-    ...explainRunningUpdate(entry, 'Replaces'),
+    ...explainRunningUpdate(entry, cluster, image === undefined ? 'Resumes' : 'Replaces'),
   ]
 }
 
-const pausedNodes = ({ slots }: ClusterService, { nodeById }: Cluster): readonly string[] =>
-  slots.flatMap(({ liveTask }) => {
+/** The risks of replacing the tasks of a service by those of `next`, with the update settings of `next`. */
+export function explainReplacement(entry: ClusterService, next: Service, cluster: Cluster): readonly Risk[] {
+  if (entry.kind === 'job') return []
+  const isWorking = next.image === entry.service.image && entry.running > 0 && !entry.isBelowTarget
+  const nodes = isWorking && findRejectingNodes(entry).size > 0 ? findEligibleNodes(next, cluster.nodes) : []
+  // If the new tasks fail, an outage lasts longer than a moment. `explainRunningUpdate` warns of that.
+  const isFailing =
+    next.image === entry.service.image && judgePausedUpdate(entry, cluster.snapshot.takenAt) === 'failing'
+  return [
+    ...(!isFailing && pausedNodes(entry, cluster).length === 0 ? explainInterruption(entry, next) : []),
+    ...explainSharedWrites(entry, next, cluster),
+    ...findRejection(
+      entry,
+      nodes.map(({ node }) => node.id),
+      entry.running > 1,
+      cluster,
+    ),
+    ...explainUpdatedRun(entry, next),
+  ]
+}
+
+/** Source: moby/swarmkit manager/orchestrator/global/global.go, which neither adds to nor updates a paused node. */
+const pausedNodes = ({ service, slots }: ClusterService, { nodeById }: Cluster): readonly string[] =>
+  (service.mode.kind === 'global' ? slots : []).flatMap(({ liveTask }) => {
     const node = liveTask === null ? undefined : nodeById.get(liveTask.nodeId)
     return node?.node.availability === 'pause' ? [node.name] : []
   })
@@ -89,26 +102,32 @@ const formatDelay = (ms: number): string => (ms % 60_000 === 0 ? `${ms / 60_000}
  * If all running tasks stop at once, the service is down until the new ones run. With a single task this is
  * unavoidable. With several tasks the settings cause it, which is rarely intended.
  */
-function explainInterruption({ service, kind, running }: ClusterService): readonly Consequence[] {
+function explainInterruption(entry: ClusterService, next: Service): readonly Risk[] {
+  const { service, kind, running } = entry
   if (kind !== 'server') return []
-  if (service.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(service, running) < running)
+  if (next.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(next, running) < running)
     return []
-  return running === 1
-    ? [guess(warning(`Down for a moment: the only running task of ${service.name} stops before the new one starts`))]
-    : [guess(danger(`All ${running} tasks of ${service.name} are down at the same time until the new ones run`))]
+  const reason = running === 1 ? 'its only running task stops first' : `all ${running} tasks stop at once`
+  const outage = describeOutage(service, 0)
+  return [guess({ ...outage, text: `${outage.text}: ${reason}` })]
 }
 
 /** A new task of a service that is not meant to keep running does its work at once, even if none was due. */
-export function explainNewRun({ service, kind, running, desired }: ClusterService): readonly Consequence[] {
+export function explainNewRun(entry: ClusterService): readonly Risk[] {
+  const { service, kind, running, desired } = entry
   if (!endsByItself(kind) || desired === 0) return []
   const { name } = service
-  return [warning(running === 0 ? `Runs ${name} again now` : `Stops the current run of ${name}, and starts a new one`)]
+  return [
+    running === 0
+      ? warning('runs-again', entry, `Runs ${name} again now`)
+      : warning('stops-run', entry, `Stops the current run of ${name}, and starts a new one`),
+  ]
 }
 
-function explainUpdatedRun(entry: ClusterService): readonly Consequence[] {
+function explainUpdatedRun(entry: ClusterService, next: Service): readonly Risk[] {
   const run = explainNewRun(entry)
-  const rollback = run.length === 0 ? null : explainRollbackOfRun(entry.service)
-  return rollback === null ? run : [...run, warning(rollback)]
+  const rollback = run.length === 0 ? null : explainRollbackOfRun(next)
+  return rollback === null ? run : [...run, warning('undone-by-swarm', entry, rollback)]
 }
 
 /**
@@ -121,41 +140,17 @@ export function explainRollbackOfRun({ settings: { updateConfig } }: Service): s
     : null
 }
 
-function explainShortage({ slots, isBelowTarget, running, desired }: ClusterService): readonly Consequence[] {
+function explainShortage(entry: ClusterService): readonly Risk[] {
+  const { slots, isBelowTarget, running, desired } = entry
   if (!isBelowTarget) return []
   const missing = slots.filter(slot => slot.downReason !== null)
-  const names = missing.length === 0 ? '' : `, missing ${formatNames(missing.map(({ name }) => name))}`
+  const names = missing.map(({ name }) => name)
+  const format = (max: number): string =>
+    `Already below target: ${running} of ${desired} running${names.length === 0 ? '' : `, missing ${formatNames(names, max)}`}`
   const isOngoing =
     missing.length > 0 && missing.every(({ downReason }) => downReason?.kind === 'failing' && downReason.times > 1)
-  return [{ ...warning(`Already below target: ${running} of ${desired} running${names}`), isOngoing }]
+  return [{ ...warning('below-target', entry, format), size: desired - running, isOngoing }]
 }
-
-/** Any update clears the status of the previous one, so it also resumes a paused update. */
-export function explainRunningUpdate(
-  entry: ClusterService,
-  effect: 'Replaces' | 'Also resumes',
-): readonly Consequence[] {
-  const { update } = entry.service
-  if (update === null) return []
-  switch (update.state) {
-    case 'updating':
-      return [warning('Replaces the running update. A later rollback goes back to that one.')]
-    case 'rollback_started':
-      return [warning('Replaces the running rollback')]
-    case 'paused':
-    case 'rollback_paused':
-      return [warning(`${effect} the paused update (${explainStoppedUpdate(entry)})`)]
-    case 'completed':
-    case 'rollback_completed':
-      return []
-    default:
-      return assertNever(update.state)
-  }
-}
-
-/** Whether any change of the service stops more of its tasks, because it resumes a paused update. */
-export const resumesUpdate = ({ service: { update } }: ClusterService): boolean =>
-  update?.state === 'paused' || update?.state === 'rollback_paused'
 
 /**
  * Whether tasks are stopped. Tasks that keep failing run in one reading and not in the next, so the desired number of

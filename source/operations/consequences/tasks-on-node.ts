@@ -1,11 +1,16 @@
+import { memoize } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle, nodeMeetsConstraints } from '../../swarm/cluster/placement.ts'
+import { findUpdateSlots } from '../../swarm/cluster/update-progress.ts'
+import { isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { type Consequence, guess, warning } from './consequence.ts'
+import { warning } from '../risks/risk.ts'
+import { describeFailingSuccessor } from '../risks/service-risks.ts'
+import { type Consequence, guess } from './consequence.ts'
 
 /** The running and starting tasks of a node, grouped by the effect of a drain. `findNextRuns` has those that wait. */
 export type TasksOnNode = {
@@ -66,34 +71,57 @@ const isOf =
     service.service.mode.kind === kind
 
 /**
- * The tasks that Swarm stops because the node, changed to `changed`, does not meet their constraints any more. A node
- * that is not active keeps them until it is activated.
+ * The tasks that Swarm stops because the node, changed to `changed`, does not meet the constraints of their service.
+ * Swarm checks this at every change of an active node, so it also stops old tasks that an update has not reached.
  * Source: moby/swarmkit manager/orchestrator/constraintenforcer/constraint_enforcer.go
  */
 export function findExpelled(changed: Node, entry: ClusterNode, cluster: Cluster): TasksOnNode {
-  const { node } = entry
-  const wasActive = node.availability === 'active'
   const { moving, lost, global, jobs } = tasksOnNode(entry, cluster)
   const expelled = (tasks: readonly TaskOnNode[]) => (changed.availability === 'active' ? tasks.filter(isExpelled) : [])
   return { moving: expelled(moving), lost: expelled(lost), global: expelled(global), jobs: expelled(jobs) }
 
   function isExpelled({ service }: TaskOnNode): boolean {
     const parsed = parseConstraints(service.service.constraints)
-    if (!parsed.ok || nodeMeetsConstraints(changed, parsed.constraints)) return false
-    return !wasActive || nodeMeetsConstraints(node, parsed.constraints)
+    return parsed.ok && !nodeMeetsConstraints(changed, parsed.constraints)
   }
 }
 
 export const hasExpelled = (changed: Node, entry: ClusterNode, cluster: Cluster): boolean =>
-  listAllTasks(findExpelled(changed, entry, cluster)).length > 0
+  listAllTasks(findExpelled(changed, entry, cluster)).length + findRenewedByChange(changed, entry, cluster).length > 0
 
-/** The plan shows where the tasks start instead. */
+/** The tasks that a change of a node stops. The plan shows where they start instead. */
 export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
-  const expelled = listAllTasks(findExpelled(changed, entry, cluster))
-  if (expelled.length === 0) return []
-  const names = formatNames(expelled.map(({ service }) => service.service.name))
-  return [guess(warning(`Stops tasks of ${names} on ${entry.name}: it no longer meets their constraints`))]
+  const services = listAllTasks(findExpelled(changed, entry, cluster)).map(({ service }) => service)
+  const names = services.map(({ service }) => service.name)
+  const explain = (max: number): string =>
+    `Stops tasks of ${formatNames(names, max)} on ${entry.name}: it no longer meets their constraints`
+  return [
+    ...(services.length === 0 ? [] : [warning('stops-tasks', services, explain)]),
+    ...findRenewedByChange(changed, entry, cluster).map(({ service }) => describeFailingSuccessor(service, entry.name)),
+  ].map(guess)
 }
+
+/**
+ * At every change of an active node, Swarm gives it the present version of each global service, even if the update of
+ * that service is paused.
+ * Source: moby/swarmkit manager/orchestrator/global/global.go (reconcileOneNode)
+ */
+function findRenewedByChange(changed: Node, entry: ClusterNode, cluster: Cluster): readonly TaskOnNode[] {
+  if (changed.availability !== 'active') return []
+  return tasksOnNode(entry, cluster).global.filter(one => hasFailingSuccessor(one, cluster))
+}
+
+/** Whether a task of the old version runs, and its successor would have a new version that fails or finds no node. */
+export const hasFailingSuccessor = ({ task, service }: TaskOnNode, { snapshot }: Cluster): boolean =>
+  task.state === 'running' &&
+  task.createdAt < (service.service.update?.startedAt ?? 0) &&
+  (isUpdateFailing(service, snapshot.takenAt) || waitsForNode(service))
+
+const waitsForNode = memoize((entry: ClusterService): boolean =>
+  findUpdateSlots(entry).some(
+    slot => slot.stage === 'starting' && slot.task.state === 'pending' && slot.task.error !== '',
+  ),
+)
 
 /** The pending slots of a service that can start on the node once it is changed to `changed`, and could not before. */
 export function findAdmitted(

@@ -3,7 +3,8 @@ import { capitaliseFirstLetter } from '../../basics/text.ts'
 import type { Quorum, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { checkManagerCount, faultToleranceOf, MAX_MANAGERS, majorityOf } from '../../swarm/rules/quorum.ts'
 import type { NodeState } from '../../swarm/snapshot/node.ts'
-import { type Consequence, danger, info, warning } from './consequence.ts'
+import { danger, isRisk, type Risk, SWARM, warning } from '../risks/risk.ts'
+import { type Consequence, guess, info } from './consequence.ts'
 
 /** How many managers a swarm can lose, now or after a change. `members`: the raft members. */
 export type Tolerance = {
@@ -45,7 +46,13 @@ export const formatToleranceChange = (before: Tolerance, after: Tolerance): stri
 /** A danger if no manager can fail afterwards, unless that is an improvement. */
 export function explainToleranceChange(before: Tolerance, after: Tolerance): Consequence {
   const change = capitaliseFirstLetter(formatToleranceChange(before, after))
-  return after.canLose > Math.min(0, before.canLose) ? info(change) : danger(`${change}${explainNextLoss(after)}`)
+  return after.canLose > Math.min(0, before.canLose) ? info(change) : describeNoSpareManager(change, before, after)
+}
+
+/** `change`: the start of the sentence. */
+export function describeNoSpareManager(change: string, before: Tolerance, after: Tolerance): Risk {
+  const kind = before.canLose > 0 ? 'no-spare-manager' : 'still-no-spare-manager'
+  return danger(kind, SWARM, `${change}${explainNextLoss(after)}`)
 }
 
 /** Returns the end of a sentence about managers that can't lose another one. */
@@ -55,16 +62,39 @@ export function explainNextLoss({ members, reachable }: Tolerance): string {
 }
 
 /** Uses the same rule as the doctor. `explainNextLoss` covers a single manager. */
-export function explainManagerCount({ members }: Tolerance): readonly Consequence[] {
+export function explainManagerCount({ members }: Tolerance): readonly Risk[] {
   switch (checkManagerCount(members)) {
     case 'too-many':
-      return [warning(`More than ${MAX_MANAGERS} managers slow down every change. Use 3, 5 or 7.`)]
-    case 'even':
-      return [warning(`${members} managers are no safer than ${members - 1}. Use an odd number.`)]
+      return [
+        warning('manager-count', SWARM, `More than ${MAX_MANAGERS} managers slow down every change. Use 3, 5 or 7.`),
+      ]
+    case 'even': {
+      const text = `${members} managers are no safer than ${members - 1}. Use an odd number.`
+      // Two managers can lose none.
+      return [{ ...warning('manager-count', SWARM, text), size: members === 2 ? 1 : 0 }]
+    }
     default:
       return []
   }
 }
+
+/**
+ * The consequences of several promotions or demotions. `each`: those of the single ones, whose numbers of managers hold
+ * only in between.
+ */
+export function explainRoleChanges(
+  each: readonly Consequence[],
+  before: Tolerance,
+  after: Tolerance,
+): readonly Consequence[] {
+  return [
+    guess(explainToleranceChange(before, after)),
+    ...explainManagerCount(after),
+    ...each.filter(isRisk).filter(({ kind }) => !COUNTING_KINDS.includes(kind)),
+  ]
+}
+
+const COUNTING_KINDS: readonly Risk['kind'][] = ['no-spare-manager', 'still-no-spare-manager', 'manager-count']
 
 /** Why a promoted node is not yet a manager. */
 export const explainNotJoined = (state: NodeState): string =>

@@ -2,9 +2,10 @@ import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
-import { type Consequence, danger, guess } from '../consequences/consequence.ts'
+import { guess } from '../consequences/consequence.ts'
 import { checkOtherNodes } from '../consequences/open-nodes.ts'
 import { findAdmitted, findExpelled, type TaskOnNode } from '../consequences/tasks-on-node.ts'
+import { danger, type Risk } from '../risks/risk.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
@@ -19,7 +20,7 @@ export type DataEffect = {
   readonly tasksLeaving?: readonly TasksLeavingData[]
   /** Services with tasks that are replaced on any node. */
   readonly updatedServices?: readonly ServiceData[]
-  readonly otherConsequences?: readonly Consequence[]
+  readonly otherRisks?: readonly Risk[]
 }
 
 type Context = { readonly cluster: Cluster; readonly closed: ReadonlySet<string> }
@@ -57,11 +58,11 @@ export function findTasksLeavingData(
 /** Finds the effect of changing a node to `changed`. Other tasks than before may meet its constraints. */
 export const findDataEffectOfNodeChange = (changed: Node, entry: ClusterNode, context: Context): DataEffect => ({
   ...findDataLeftBehind(findExpelled(changed, entry, context.cluster).moving, entry, 'lost', context),
-  otherConsequences: explainAdmitted(changed, entry, context.cluster),
+  otherRisks: explainAdmitted(changed, entry, context.cluster),
 })
 
 /** Pending tasks that can then start on the node, while their data is on other nodes. */
-function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
+function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): readonly Risk[] {
   return cluster.services.flatMap(service => {
     const data = findDataOfService(service, cluster)
     if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.nodes.length === 0) return []
@@ -78,25 +79,38 @@ function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): r
 export function findDataEffectOfUpdate(service: Service, data: ServiceData | null, cluster: Cluster): DataEffect {
   if (data === null) return {}
   const nodes = data.nodes.filter(({ tasks }) => tasks > 0)
+  if (nodes.length === 0) return { otherRisks: explainRestartElsewhere(service, data, cluster) }
   const ids = new Set(nodes.map(({ nodeId }) => nodeId))
   const isTied = !data.isReplicated || checkOtherNodes(service, ids, cluster) !== 'open'
   const tasksLeaving = { data, tasks: data.desiredTasks, from: nodes.map(({ name }) => name), to: [] }
   return {
-    tasksLeaving: isTied || nodes.length === 0 ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays' }],
-    updatedServices: nodes.length === 0 ? [] : [data],
+    tasksLeaving: isTied ? [] : [{ ...tasksLeaving, isCertain: false, whenTied: 'stays' }],
+    updatedServices: [data],
   }
 }
 
-export function explainDataOfRemovedService(data: ServiceData | null): readonly Consequence[] {
+/** For a service without a task on a node. Its next one may not get the node of the last one. */
+function explainRestartElsewhere(service: Service, data: ServiceData, cluster: Cluster): readonly Risk[] {
+  const ids = new Set(data.nodes.map(({ nodeId }) => nodeId))
+  const hasData = data.isReplicated && data.desiredTasks > 0 && data.persistentMounts.length > 0 && ids.size > 0
+  return hasData && checkOtherNodes(service, ids, cluster) === 'open'
+    ? [guess(explainEmptyStart(`${data.name} may start`, 'another node', data))]
+    : []
+}
+
+export function explainDataOfRemovedService(data: ServiceData | null): readonly Risk[] {
   if (data === null || data.nodes.length === 0) return []
   const { name, persistentMounts, nodes } = data
-  const names = formatList(nodes.map(node => node.name))
+  const names = nodes.map(node => node.name)
   return [
     ...(persistentMounts.length === 0
       ? []
       : [
           danger(
-            `The data of ${name} stays on ${names} (${formatMounts(persistentMounts)}): a new service finds it only there`,
+            'data-unused',
+            data,
+            max =>
+              `The data of ${name} stays on ${formatList(names, max)} (${formatMounts(persistentMounts, max)}): a new service finds it only there`,
           ),
         ]),
     ...explainAnonymousVolumes([data]).map(guess),

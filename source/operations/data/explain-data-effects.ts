@@ -1,10 +1,12 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { type Consequence, guess } from '../consequences/consequence.ts'
+import { guess } from '../consequences/consequence.ts'
 import { definitionOf, findSubject, type Operation } from '../operation.ts'
+import type { Risk } from '../risks/risk.ts'
+import type { DataEffect } from './data-effect.ts'
 import { explainAnonymousVolumes, explainTasksLeavingData } from './explain-data-loss.ts'
 
 /** Explains which tasks lose access to their data, by the last reading. `explainPlannedData` replaces the guesses. */
-export function explainDataEffects(operations: readonly Operation[], cluster: Cluster): readonly Consequence[] {
+export function explainDataEffects(operations: readonly Operation[], cluster: Cluster): readonly Risk[] {
   const closed = new Set(
     operations.flatMap(operation =>
       'nodeId' in operation && definitionOf(operation).closesNode === true ? [operation.nodeId] : [],
@@ -14,11 +16,15 @@ export function explainDataEffects(operations: readonly Operation[], cluster: Cl
     const subject = findSubject(operation, cluster)
     return subject === undefined ? {} : (definitionOf(operation).data?.(operation, subject, { closed, cluster }) ?? {})
   })
+  return explainDataEffect(effects)
+}
+
+export function explainDataEffect(effects: readonly DataEffect[]): readonly Risk[] {
   const tasksLeaving = effects.flatMap(effect => effect.tasksLeaving ?? [])
   const updatedServices = new Set(effects.flatMap(effect => effect.updatedServices ?? []))
   return [
     ...explainTasksLeavingData(tasksLeaving).map(guess),
     ...explainAnonymousVolumes([...updatedServices]).map(guess),
-    ...effects.flatMap(effect => effect.otherConsequences ?? []),
+    ...effects.flatMap(effect => effect.otherRisks ?? []),
   ]
 }

@@ -3,7 +3,8 @@ import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName } from '../../swarm/cluster/local-data.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
-import { type Consequence, danger, warning } from '../consequences/consequence.ts'
+import type { Consequence } from '../consequences/consequence.ts'
+import { danger, type Risk, warning } from '../risks/risk.ts'
 import type { ServiceData } from './service-data.ts'
 
 /** Tasks of one service that start on other nodes than those with their data. */
@@ -15,6 +16,8 @@ export type TasksLeavingData = {
   /** Nodes on which the tasks may start; empty if they are unknown. */
   readonly to: readonly NodeIdentity[]
   readonly isCertain: boolean
+  /** A node with data certainly has no task afterwards. Tasks that swap their nodes do not cause that. */
+  readonly isAbandoned?: boolean
   readonly whenTied: ResultWhenTied
 }
 
@@ -25,56 +28,65 @@ export type TasksLeavingData = {
 export type ResultWhenTied = 'stays' | 'waits' | 'lost'
 
 /** `start`: `db.1 starts`. */
-export function explainEmptyStart(start: string, where: string, data: ServiceData): Consequence {
+export function explainEmptyStart(start: string, where: string, data: ServiceData): Risk {
   const { name, persistentMounts, nodes } = data
-  const text = `${start} empty on ${where}: the data of ${name} is on ${formatList(nodes.map(node => node.name))} (${formatMounts(persistentMounts)})`
+  const names = nodes.map(node => node.name)
+  const explain = (max: number): string =>
+    `${start} empty on ${where}: the data of ${name} is on ${formatList(names, max)} (${formatMounts(persistentMounts, max)})`
   const isDown = nodes.every(({ tasks }) => tasks === 0)
-  return { ...danger(text), ...(isDown ? startWithDataRemedy(data) : {}) }
+  return { ...danger('data-left', data, explain), ...(isDown ? startWithDataRemedy(data) : {}) }
 }
 
-export const startWithDataRemedy = ({ name, tieCommand }: ServiceData): Pick<Consequence, 'remedy'> =>
-  tieCommand === null
-    ? {}
-    : { remedy: { text: `To start ${name} with its data, run this first:`, command: tieCommand } }
+export const startWithDataRemedy = (data: ServiceData): Pick<Consequence, 'remedy'> =>
+  offerTie(data, `To start ${data.name} with its data, run this first`)
+
+const offerTie = ({ tieCommand, tieEffect }: ServiceData, text: string): Pick<Consequence, 'remedy'> =>
+  tieCommand === null ? {} : { remedy: { text: `${text}${tieEffect && `. ${tieEffect}`}:`, command: tieCommand } }
 
 /** `db starts empty on node1: the data stays on node5 (dbdata)`. Contains names from the cluster: untrusted. */
-export function explainTasksLeavingData(groups: readonly TasksLeavingData[]): readonly Consequence[] {
-  const withData = groups.filter(({ data }) => data.persistentMounts.length > 0)
-  const missing = groups.flatMap(explainMissingFiles)
-  if (withData.length <= MAX_LINES) return [...withData.map(explainLeavingTasks), ...missing]
-  const names = formatList(withData.map(({ data }) => data.name))
-  const from = formatList([...new Set(withData.flatMap(group => group.from))])
-  const verb = withData.some(({ isCertain }) => isCertain) ? 'start' : 'may start'
-  return [danger(`${names} ${verb} on other nodes without their data: it stays on ${from}`), ...missing]
-}
+export const explainTasksLeavingData = (groups: readonly TasksLeavingData[]): readonly Risk[] => [
+  ...groups.filter(({ data }) => data.persistentMounts.length > 0).map(explainLeavingTasks),
+  ...groups.flatMap(explainMissingFiles),
+]
 
-/** If there are more services, they share one line. */
-const MAX_LINES = 4
-
-function explainLeavingTasks(group: TasksLeavingData): Consequence {
-  const { data, tasks, from, to, isCertain } = group
+function explainLeavingTasks(group: TasksLeavingData): Risk {
+  const { data, tasks, from, to, isCertain, isAbandoned = isCertain } = group
   const isOne = tasks === 1
   const subject = isOne && data.desiredTasks <= 1 ? data.name : `${formatCount(tasks, 'task')} of ${data.name}`
   const verb = isCertain ? (isOne ? 'starts' : 'start') : 'may start'
   const where = to.length === 0 ? 'another node' : formatAlternatives(to.map(({ name }) => name))
   const its = isOne ? 'its' : 'their'
   const start = startsEmpty(group) ? `${verb} empty on ${where}` : `${verb} without ${its} data on ${where}`
+  const explain = (max: number): string =>
+    `${subject} ${start}: the data stays on ${formatList(from, max)} (${formatMounts(data.persistentMounts, max)})${formatPathNote(data.persistentMounts)}`
   return {
-    ...danger(
-      `${subject} ${start}: the data stays on ${formatList(from)} (${formatMounts(data.persistentMounts)})${formatPathNote(data.persistentMounts)}`,
-    ),
+    ...danger('data-left', data, explain),
+    clause: `${isAbandoned ? 'starts' : 'may start'} without its data: ${formatStay(data.persistentMounts, from)}`,
+    isCertain: isAbandoned,
     ...remedyToTie(group),
   }
 }
 
+/** `its volume db stays on w1`. */
+export function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
+  const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
+  return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts)} stays on ${formatList(nodes)}`
+}
+
 /** Assumes that nodes on which the service has run have the files. */
-function explainMissingFiles({ data, to }: TasksLeavingData): readonly Consequence[] {
+function explainMissingFiles({ data, to }: TasksLeavingData): readonly Risk[] {
   const { name, readOnlyPaths, nodes } = data
   const hasFiles =
     to.length === 0 ? nodes.length > 1 : to.every(({ nodeId }) => nodes.some(node => node.nodeId === nodeId))
   if (readOnlyPaths.length === 0 || hasFiles) return []
   const where = to.length === 0 ? 'the other node' : formatAlternatives(to.map(node => node.name))
-  return [warning(`${name} does not start if ${where} has no ${formatMounts(readOnlyPaths)}`)]
+  return [
+    warning(
+      'missing-files',
+      data,
+      max => `${name} does not start if ${where} has no ${formatMounts(readOnlyPaths, max)}`,
+    ),
+  ]
 }
 
 /** On a node where the service runs or has run, the volume already has other data. */
@@ -86,7 +98,8 @@ function startsEmpty({ data, from, to }: TasksLeavingData): boolean {
 
 const isPath = ({ dataAfterMove }: Mount): boolean => dataAfterMove === 'path'
 
-export const formatMounts = (mounts: readonly Mount[]): string => formatNames(mounts.map(formatMountName))
+export const formatMounts = (mounts: readonly Mount[], max?: number): string =>
+  formatNames(mounts.map(formatMountName), max)
 
 /** The engine creates a missing volume, but rejects a task if a path is missing. A path may be on shared storage. */
 function formatPathNote(mounts: readonly Mount[]): string {
@@ -96,22 +109,17 @@ function formatPathNote(mounts: readonly Mount[]): string {
 }
 
 function remedyToTie({ data, from, whenTied }: TasksLeavingData): Pick<Consequence, 'remedy'> {
-  if (data.tieCommand === null || whenTied === 'lost') return {}
-  const node = formatList(from)
-  const text =
-    whenTied === 'waits'
-      ? `To keep ${data.name} with its data, run this first. It is then down until ${node} is active again:`
-      : `To keep ${data.name} with its data, run this first:`
-  return { remedy: { text, command: data.tieCommand } }
+  if (whenTied === 'lost') return {}
+  const wait = whenTied === 'waits' ? `. It is then down until ${formatList(from)} is active again` : ''
+  return offerTie(data, `To keep ${data.name} with its data, run this first${wait}`)
 }
 
 /** Anonymous volumes are deleted with their task, even if the next task starts on the same node. */
-export function explainAnonymousVolumes(services: readonly ServiceData[]): readonly Consequence[] {
-  return services
-    .filter(({ anonymousVolumes }) => anonymousVolumes.length > 0)
-    .map(({ name, anonymousVolumes }) =>
-      danger(
-        `${name} loses its data at ${formatNames(anonymousVolumes.map(({ target }) => target))}: an anonymous volume is deleted with its task`,
-      ),
-    )
-}
+export const explainAnonymousVolumes = (services: readonly ServiceData[]): readonly Risk[] =>
+  services.flatMap(data => {
+    const targets = data.anonymousVolumes.map(({ target }) => target)
+    const explain = (max: number): string =>
+      `${data.name} loses its data at ${formatNames(targets, max)}: an anonymous volume is deleted with its task`
+    const clause = `its data at ${formatNames(targets)} is deleted with the tasks`
+    return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
+  })

@@ -1,25 +1,26 @@
 import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import { type Consequence, danger } from '../consequences/consequence.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
+import { danger, type Risk } from '../risks/risk.ts'
 import {
   explainAnonymousVolumes,
   explainEmptyStart,
   explainTasksLeavingData,
   formatMounts,
+  formatStay,
   type ResultWhenTied,
   type TasksLeavingData,
 } from './explain-data-loss.ts'
 import type { ServiceData } from './service-data.ts'
 
 /** Explains which tasks lose access to their data. Tasks that stay on their node or stay pending are left out. */
-export function explainPlannedData(plan: Plan, services: readonly ServiceData[]): readonly Consequence[] {
+export function explainPlannedData(plan: Plan, services: readonly ServiceData[]): readonly Risk[] {
   const movesOf = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
-  const planned = services.map(data => ({ data, moves: movesOf.get(data.serviceId) ?? [] }))
+  const planned = services.map(data => ({ data, moves: movesOf.get(data.id) ?? [] }))
   const scaledDown = planned.filter(({ data }) =>
     plan.operations.some(
-      operation => operation.kind === 'scale' && operation.serviceId === data.serviceId && operation.replicas > 0,
+      operation => operation.kind === 'scale' && operation.serviceId === data.id && operation.replicas > 0,
     ),
   )
   return [
@@ -41,6 +42,8 @@ function findTasksLeavingData(
   const leaving = moves.flatMap(({ from, to }) =>
     from !== null && to?.some(({ nodeId }) => from.some(node => node.nodeId !== nodeId)) ? [{ from, to }] : [],
   )
+  const dataIds = new Set(data.nodes.flatMap(({ nodeId, tasks }) => (tasks > 0 ? nodeId : [])))
+  const isElsewhere = ({ nodeId }: NodeIdentity): boolean => !dataIds.has(nodeId)
   const groups = Map.groupBy(leaving, ({ to }) => to.map(({ nodeId }) => nodeId).join(' '))
   return [...groups.values()].map(group => {
     const from = new Map(group.flatMap(task => task.from.map(({ nodeId, name }) => [nodeId, name] as const)))
@@ -51,9 +54,18 @@ function findTasksLeavingData(
       from: [...from.values()],
       to: [...to.values()].filter(({ nodeId }) => group.length > 1 || !from.has(nodeId)),
       isCertain: group.every(task => task.to.every(({ nodeId }) => task.from.every(node => node.nodeId !== nodeId))),
+      isAbandoned:
+        group.some(task => task.to.every(isElsewhere)) && [...from.keys()].some(id => isEmptied(id, data, moves)),
       whenTied: findResultWhenTied([...from.keys()], operations),
     }
   })
+}
+
+/** Whether no task of the service runs on the node after its moves. */
+export function isEmptied(nodeId: string, { nodes }: ServiceData, moves: readonly PlannedMove[]): boolean {
+  const isThere = (node: NodeIdentity): boolean => node.nodeId === nodeId
+  const stopped = moves.filter(({ from }) => from?.some(isThere)).length
+  return stopped >= (nodes.find(isThere)?.tasks ?? 0) && !moves.some(({ to }) => to?.some(isThere))
 }
 
 function findResultWhenTied(nodeIds: readonly string[], operations: Plan['operations']): ResultWhenTied {
@@ -63,7 +75,7 @@ function findResultWhenTied(nodeIds: readonly string[], operations: Plan['operat
 }
 
 /** Covers new replicas and services that were not running. */
-function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Consequence[] {
+function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
   const { name, persistentMounts, nodes } = data
   if (persistentMounts.length === 0 || nodes.length === 0) return []
   const starts = moves.flatMap(({ change, to, task }) => (change === 'starts' && to !== null ? [{ task, to }] : []))
@@ -72,22 +84,36 @@ function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): read
   const empty = starts.filter(({ to }) => to.some(isNew))
   const sharing = starts.filter(({ to }) => to.every(({ nodeId }) => (tasksAt.get(nodeId) ?? 0) > 0))
   const places = formatMounts(persistentMounts)
-  const consequences: Consequence[] = []
+  const consequences: Risk[] = []
   if (empty.length > 0) {
     const isCertain = empty.every(({ to }) => to.every(isNew))
     const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
     const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
-    consequences.push(explainEmptyStart(`${formatList(empty.map(({ task }) => task))} ${verb}`, where, data))
+    const risk = explainEmptyStart(`${formatList(empty.map(({ task }) => task))} ${verb}`, where, data)
+    // New replicas beside running ones have no data to lose.
+    const isDown = nodes.every(({ tasks }) => tasks === 0)
+    const stay = formatStay(
+      persistentMounts,
+      nodes.map(node => node.name),
+    )
+    const clause = `${isCertain ? 'starts' : 'may start'} without its data: ${stay}`
+    consequences.push(isDown ? { ...risk, isCertain, clause } : risk)
   }
   if (sharing.length > 0) {
     const tasks = formatList(sharing.map(({ task }) => task))
-    consequences.push(danger(`${tasks} and other tasks of ${name} write to the same data at the same time (${places})`))
+    consequences.push(
+      danger(
+        'shared-writes',
+        data,
+        `${tasks} and other tasks of ${name} write to the same data at the same time (${places})`,
+      ),
+    )
   }
   return consequences
 }
 
 /** Covers replicas that a scale down removes, unless other replicas on the node still use the data. */
-function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]): readonly Consequence[] {
+function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
   const { persistentMounts, nodes } = data
   if (persistentMounts.length === 0) return []
   const ends = moves.flatMap(({ change, from, task }) => (change === 'ends' && from !== null ? [{ from, task }] : []))
@@ -96,7 +122,13 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
     const before = nodes.find(node => node.nodeId === nodeId)
     if (before === undefined || before.tasks > group.length) return []
     const tasks = formatList(group.map(({ task }) => task))
-    return [danger(`The data of ${tasks} stays on ${before.name}, unused (${formatMounts(persistentMounts)})`)]
+    return [
+      danger(
+        'data-unused',
+        data,
+        `The data of ${tasks} stays on ${before.name}, unused (${formatMounts(persistentMounts)})`,
+      ),
+    ]
   })
   const uncertain = ends.filter(({ from }) => from.length > 1)
   return [...lines, ...explainUncertainRemovals(data, uncertain)]
@@ -104,14 +136,17 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
 
 /** Swarm may choose any of several replicas to remove, so the nodes are uncertain. */
 function explainUncertainRemovals(
-  { name, persistentMounts, nodes }: ServiceData,
+  data: ServiceData,
   ends: readonly { readonly from: readonly NodeIdentity[] }[],
-): readonly Consequence[] {
+): readonly Risk[] {
+  const { name, persistentMounts, nodes } = data
   const left = new Set(ends.flatMap(({ from }) => from.map(({ nodeId }) => nodeId)))
   if (!nodes.some(({ nodeId, tasks }) => left.has(nodeId) && tasks <= ends.length)) return []
   const where = ends.length === 1 ? 'its node' : 'their nodes'
   return [
     danger(
+      'data-unused',
+      data,
       `The data of ${formatCount(ends.length, 'task')} of ${name} may stay on ${where}, unused (${formatMounts(persistentMounts)})`,
     ),
   ]

@@ -5,10 +5,11 @@ import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatKeepOnNodeCommand } from '../changes/docker-command.ts'
+import { formatUpdateSideEffects } from '../consequences/any-update.ts'
 
 /** A service that uses data on its nodes, such as volumes. */
 export type ServiceData = {
-  readonly serviceId: string
+  readonly id: string
   readonly name: string
   /** Volumes and paths that outlive a task. */
   readonly persistentMounts: readonly Mount[]
@@ -23,6 +24,8 @@ export type ServiceData = {
   readonly nodes: readonly DataNode[]
   /** Ties the service to the node with its data. `null` if that is several nodes, or if the service is already tied. */
   readonly tieCommand: string | null
+  /** A sentence about what else that command does; `''` if it does nothing else. */
+  readonly tieEffect: string
 }
 
 type DataNode = { readonly nodeId: string; readonly name: string; readonly tasks: number }
@@ -43,7 +46,7 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
   const ids = [...present.keys(), ...[...past].filter(id => !present.has(id) && cluster.nodeById.has(id))]
   const isReplicated = service.mode.kind === 'replicated'
   return {
-    serviceId: service.id,
+    id: service.id,
     name: service.name,
     persistentMounts: mounts.filter(({ dataAfterMove }) => dataAfterMove !== 'task-volume'),
     anonymousVolumes: mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume'),
@@ -56,6 +59,7 @@ export const findDataOfService = memoizePair((entry: ClusterService, cluster: Cl
       tasks: present.get(nodeId)?.length ?? 0,
     })),
     tieCommand: isReplicated ? findKeepCommand(entry, [...present.keys()], ids, cluster) : null,
+    tieEffect: formatUpdateSideEffects(entry, cluster),
   }
 })
 

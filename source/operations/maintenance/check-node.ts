@@ -1,19 +1,19 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import type { Cluster, ClusterNode, Quorum } from '../../swarm/cluster/cluster.ts'
-import { findMember, listMissingManagers, listOldEntries } from '../../swarm/cluster/quorum.ts'
+import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { findMember } from '../../swarm/cluster/quorum.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { findOtherOpenNodes, findRoomElsewhere } from '../consequences/open-nodes.ts'
+import { explainMissingVote } from '../consequences/engine-restart.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceNow, toleranceWithoutHosts } from '../consequences/tolerance.ts'
-import { explainDataEffects } from '../data/explain-data-effects.ts'
-import { explainPlannedData } from '../data/explain-planned-data.ts'
-import { findDataOfAllServices } from '../data/service-data.ts'
 import type { Plan } from '../plan/plan.ts'
 import { isStuck } from '../progress/slot-state.ts'
 import { explainNewerManager, explainOldApiVersion } from '../questions/api-version-consequences.ts'
 import { gracefulDrain } from '../questions/graceful-drain.ts'
+import { findRisks } from '../risks/find-risks.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
+import { summariseRisks } from '../risks/summarise-risks.ts'
 import { type CheckedHealth, checkHealth } from './check-health.ts'
 import { findForeignLock, formatLock } from './lock.ts'
 import type { Maintenance, NodeCheck } from './maintenance.ts'
@@ -56,8 +56,7 @@ const listChecks = memoizeLast(
   ): readonly NodeCheck[] => [
     ...checkLock(entry, maintenance),
     checkQuorumWithoutNode(entry, cluster),
-    checkRoom(entry, cluster, plan),
-    ...checkData(entry, cluster, plan),
+    ...checkRisks(entry, cluster, plan),
     checkServices(entry, cluster),
     checkUpdates(entry, cluster),
     ...checkConnection(entry, otherHostCount),
@@ -73,7 +72,9 @@ function checkLock({ node, name }: ClusterNode, maintenance: Maintenance): reado
 }
 
 /** Checks whether the node can be switched off. A drain alone does not affect the quorum. */
-export function checkQuorumWithoutNode({ node, name }: ClusterNode, { quorum }: Cluster): NodeCheck {
+export function checkQuorumWithoutNode(entry: ClusterNode, cluster: Cluster): NodeCheck {
+  const { node, name } = entry
+  const { quorum } = cluster
   const check = (verdict: NodeCheck['verdict'], text: string): NodeCheck => ({ kind: 'quorum', verdict, text })
   if (!quorum.hasQuorum) return check('refused', `No quorum: ${formatTolerance(toleranceNow(quorum))}`)
   const member = findMember(quorum, node.id)
@@ -83,54 +84,35 @@ export function checkQuorumWithoutNode({ node, name }: ClusterNode, { quorum }: 
   if (quorum.members.length === 1) {
     return check('refused', `${name} is the only manager: promote another node first`)
   }
-  const remaining = toleranceWithoutHosts(quorum, [member])
-  if (remaining.canLose >= 0) return check('good', `While ${name} is off: ${formatTolerance(remaining)}`)
-  return check(
-    'refused',
-    `Without ${name} you lose the quorum: ${formatTolerance(remaining)}; ${adviseMoreTolerance(quorum)} first`,
-  )
+  const [risk] = explainMissingVote(entry, cluster)
+  return risk === undefined
+    ? check('good', `While ${name} is off: ${formatTolerance(toleranceWithoutHosts(quorum, [member]))}`)
+    : check('refused', risk.text)
 }
 
-function adviseMoreTolerance(quorum: Quorum): string {
-  const oldEntries = listOldEntries(quorum).map(({ name }) => name)
-  if (oldEntries.length > 0) return `demote ${formatNames(oldEntries)}`
-  const missing = listMissingManagers(quorum).map(({ name }) => name)
-  return missing.length === 0 ? 'promote another node' : `bring back ${formatNames(missing)}`
-}
-
-/** Without a plan, each service is checked alone, as if no other service needed the same room. */
-function checkRoom(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): NodeCheck {
-  const check = (verdict: NodeCheck['verdict'], text: string): NodeCheck => ({ kind: 'room', verdict, text })
-  if (plan === 'awaited') return check('waits', 'Still working out the effects…')
-  if (plan !== null) {
-    const [first] = plan.pendingTasks
-    return first === undefined
-      ? check('good', `Every task finds another node${formatShortages(plan)}`)
-      : check('bad', `No other node can run ${formatNames(plan.pendingTasks.map(({ task }) => task))}: ${first.reason}`)
+/** The checks `room` and `data`. A graceful drain ends with the same tasks on the same nodes as a plain one. */
+function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {
+  if (plan === 'awaited') return [{ kind: 'room', verdict: 'waits', text: 'Still working out the effects…' }]
+  const risks = findRisks([{ kind: 'drain', nodeId: entry.node.id, name: entry.name }], cluster, plan)
+  const fail = (kind: 'room' | 'data'): readonly NodeCheck[] => {
+    const found = risks.filter(risk => CHECKED_RISKS[kind].includes(risk.kind))
+    const text = summariseRisks(found).map(line => line.fullText ?? line.text)
+    const remedies = found.flatMap(({ remedy }) => remedy ?? [])
+    return found.length === 0 ? [] : [{ kind, verdict: 'bad', text: text.join('. '), remedies }]
   }
-  const { moving } = tasksOnNode(entry, cluster)
-  if (moving.length === 0) return check('good', 'No tasks have to move')
-  if (findOtherOpenNodes(entry, cluster).length === 0) return check('bad', 'No other node is ready and active')
-  const crowded = [...Map.groupBy(moving, ({ service }) => service)].filter(
-    ([{ service }, tasks]) => findRoomElsewhere(service, entry, 'stop-first', cluster).room < tasks.length,
-  )
-  return crowded.length === 0
-    ? check('good', `Other nodes have room for ${formatCount(moving.length, 'task')}`)
-    : check(
-        'bad',
-        `Other nodes don't have room for all tasks of ${formatNames(crowded.map(([{ service }]) => service.name))}`,
-      )
+  const [room = { kind: 'room', verdict: 'good', text: formatRoom(entry, cluster, plan) } as const] = fail('room')
+  return [room, ...fail('data')]
 }
 
-/** Lists services that would start on other nodes without their data, with the commands that prevent this. */
-function checkData(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']): readonly NodeCheck[] {
-  if (plan === 'awaited') return []
-  const drain = { kind: 'drain', nodeId: entry.node.id, name: entry.name } as const
-  const consequences =
-    plan === null ? explainDataEffects([drain], cluster) : explainPlannedData(plan, findDataOfAllServices(cluster))
-  if (consequences.length === 0) return []
-  const text = consequences.map(consequence => consequence.text).join('. ')
-  return [{ kind: 'data', verdict: 'bad', text, remedies: consequences.flatMap(({ remedy }) => remedy ?? []) }]
+const CHECKED_RISKS: Readonly<Record<'room' | 'data', readonly RiskKind[]>> = {
+  room: ['stays-down', 'may-stay-down', 'stays-short', 'pending'],
+  data: ['data-left', 'data-deleted', 'data-unused', 'shared-writes', 'missing-files'],
+}
+
+function formatRoom(entry: ClusterNode, cluster: Cluster, plan: Plan | null): string {
+  if (plan !== null) return `Every task finds another node${formatShortages(plan)}`
+  const { length } = tasksOnNode(entry, cluster).moving
+  return length === 0 ? 'No tasks have to move' : `Other nodes have room for ${formatCount(length, 'task')}`
 }
 
 function formatShortages({ shortages }: Plan): string {

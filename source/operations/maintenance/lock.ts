@@ -1,8 +1,8 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
-import { type Consequence, warning } from '../consequences/consequence.ts'
 import type { LabelChange } from '../progress/recorded-fields.ts'
+import { type Risk, warning } from '../risks/risk.ts'
 import type { Maintenance } from './maintenance.ts'
 
 /**
@@ -49,7 +49,10 @@ export function formatLock({ by, since }: Lock): string {
 }
 
 /** Warns a user who is about to change a node in maintenance. */
-export function explainLock({ node, name }: ClusterNode): readonly Consequence[] {
+export function explainLock(entry: ClusterNode): readonly Risk[] {
+  const { node, name } = entry
   const lock = readLock(node)
-  return lock === null ? [] : [warning(`${name} is in maintenance ${formatLock(lock)}: ask before you change it`)]
+  return lock === null
+    ? []
+    : [warning('in-maintenance', entry, `${name} is in maintenance ${formatLock(lock)}: ask before you change it`)]
 }

@@ -1,11 +1,13 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../../swarm/cluster/cluster.ts'
-import { type Consequence, compareBySeverity, danger, effect, info, warning } from '../consequences/consequence.ts'
+import { type Consequence, effect, info } from '../consequences/consequence.ts'
 import { listAllTasks, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from '../consequences/tolerance.ts'
 import { explainDataEffects } from '../data/explain-data-effects.ts'
+import { listConsequences } from '../questions/ask-question.ts'
 import type { Question } from '../questions/question.ts'
+import { danger, SWARM, warning } from '../risks/risk.ts'
 import { formatMembershipCommand, type InitSwarm, type LeaveSwarm } from './membership-change.ts'
 
 /** `engine`: as in `formatMembershipCommand`. `hadSwarm`: the dashboard has shown a swarm, which no longer answers. */
@@ -13,13 +15,19 @@ export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boole
   return {
     action,
     title: `Create a swarm on ${action.name}?`,
-    consequences: [
+    ...listConsequences([
       ...(hadSwarm
-        ? [warning("The new swarm is empty. It doesn't bring back the nodes and services of the old one.")]
+        ? [
+            warning(
+              'needless',
+              SWARM,
+              "The new swarm is empty. It doesn't bring back the nodes and services of the old one.",
+            ),
+          ]
         : []),
       info(`${action.name} becomes the only manager. Its containers keep running.`),
       info('Opens the ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp for other nodes'),
-    ],
+    ]),
     commands: [formatMembershipCommand(action, engine)],
     confirmation: { kind: hadSwarm ? 'default-no' : 'enter' },
   }
@@ -35,17 +43,19 @@ type KnownNode = { readonly entry: ClusterNode; readonly cluster: Cluster; reado
 export function askBeforeLeave(action: LeaveSwarm, engine: string | null, known: KnownNode | null): Question {
   const { name } = action
   const consequences =
-    known === null ? [warning(`Stops all tasks on ${name}`), explainListing(name)] : explainLeave(known)
+    known === null
+      ? [warning('stops-tasks', SWARM, `Stops all tasks on ${name}`), explainListing(name)]
+      : explainLeave(known)
   return {
     action,
     title: `Let ${name} leave the swarm?`,
-    consequences: [...(engine === null ? [ONLY_ON_NODE] : []), ...consequences].toSorted(compareBySeverity),
+    ...listConsequences([...(engine === null ? [ONLY_ON_NODE] : []), ...consequences]),
     commands: [formatMembershipCommand(action, engine ?? '')],
     confirmation: { kind: 'type', name: /^[!-~]{1,64}$/.test(name) ? name : 'leave' },
   }
 }
 
-const ONLY_ON_NODE = warning('If you use the command below, run it on that node itself')
+const ONLY_ON_NODE = warning('wrong-machine', SWARM, 'If you use the command below, run it on that node itself')
 
 /** The managers are not informed. Source: moby/moby daemon/cluster/swarm.go (Leave) */
 function explainLeave({ entry, cluster, hasQuorum }: KnownNode): readonly Consequence[] {
@@ -53,12 +63,14 @@ function explainLeave({ entry, cluster, hasQuorum }: KnownNode): readonly Conseq
   const { members } = cluster.quorum
   const member = members.find(({ nodeId }) => nodeId === node.id)
   if (member !== undefined && members.length === 1) return explainLastManager(name, cluster)
-  const services = listAllTasks(tasksOnNode(entry, cluster)).map(({ service }) => service.service.name)
+  const services = listAllTasks(tasksOnNode(entry, cluster)).map(({ service }) => service)
+  const names = services.map(({ service }) => service.name)
   const advice = hasQuorum ? `Drain ${name} first to avoid a gap.` : "Without a leader, they aren't replaced."
-  const stopped = `Stops ${formatCount(services.length, 'task')} of ${formatNames(services)} at once`
+  const explainStop = (max: number): string =>
+    `Stops ${formatCount(names.length, 'task')} of ${formatNames(names, max)} at once. ${advice}`
   return [
     ...(member === undefined ? [] : [hasQuorum ? explainLostVote(member, cluster) : explainLostState(name)]),
-    services.length === 0 ? info('No tasks are affected') : warning(`${stopped}. ${advice}`),
+    services.length === 0 ? info('No tasks are affected') : warning('stops-tasks', services, explainStop),
     ...explainDataEffects([{ kind: 'drain', nodeId: node.id, name }], cluster),
     explainListing(name),
   ]
@@ -68,19 +80,29 @@ function explainLostVote(member: QuorumMember, { quorum }: Cluster): Consequence
   const after = toleranceWithoutHosts(quorum, [member])
   const tolerance = formatTolerance(after)
   return after.canLose < 0
-    ? danger(`Loses the quorum (${tolerance}): you can't change the swarm any more. Demote ${member.name} first.`)
-    : warning(`${member.name} still counts as a manager (${tolerance}). Demote it first.`)
+    ? danger(
+        'quorum-lost',
+        SWARM,
+        `Loses the quorum (${tolerance}): you can't change the swarm any more. Demote ${member.name} first.`,
+      )
+    : warning('missing-vote', SWARM, `${member.name} still counts as a manager (${tolerance}). Demote it first.`)
 }
 
 const explainLostState = (name: string): Consequence =>
-  danger(`No leader answers, and ${name} may have the last copy of the swarm. Leaving deletes it. See :recovery first.`)
+  danger(
+    'removal',
+    SWARM,
+    `No leader answers, and ${name} may have the last copy of the swarm. Leaving deletes it. See :recovery first.`,
+  )
 
 function explainLastManager(name: string, { services, nodes }: Cluster): readonly Consequence[] {
   const workers = nodes.filter(({ node }) => node.state === 'ready' && node.manager === null).length
   const lost = `${formatCount(services.length, 'service')}, all secrets, configs and networks`
   return [
-    danger(`${name} is the last manager. Deletes the swarm: ${lost}. You can't undo this.`),
-    ...(workers > 0 ? [warning(`Leaves ${formatCount(workers, 'worker')} without a manager`)] : []),
+    danger('removal', SWARM, `${name} is the last manager. Deletes the swarm: ${lost}. You can't undo this.`),
+    ...(workers > 0
+      ? [warning('no-manager', SWARM, `Leaves ${formatCount(workers, 'worker')} without a manager`)]
+      : []),
   ]
 }
 

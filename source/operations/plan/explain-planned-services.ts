@@ -1,10 +1,12 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
-import { formatList, formatOneOf, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
+import { ALL_NAMES, formatList, formatOneOf, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, compareNaturally, formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
-import type { Consequence } from '../consequences/consequence.ts'
-import type { NamedConsequence } from '../questions/summary.ts'
+import { type Consequence, compareBySeverity } from '../consequences/consequence.ts'
+import type { Risk } from '../risks/risk.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
 import type { Plan, PlannedFailure, PlannedMove, PlannedPendingTask, PlannedShortage, PlannedUpdate } from './plan.ts'
+import { groupByService, type PlannedService, rateShortage } from './planned-service.ts'
 
 /**
  * Explains the changes of each service in one line: `api: moves 3 tasks from w1: 2 (each to one of w2 and w3), 1 to m1;
@@ -12,78 +14,37 @@ import type { Plan, PlannedFailure, PlannedMove, PlannedPendingTask, PlannedShor
  * first.
  */
 export function explainPlannedServices(plan: Plan): readonly Consequence[] {
-  const lines = mergeSimilarLines(groupByService(plan).map(explainService))
-  return WEIGHTS.flatMap(weight =>
-    limitLines(
-      lines.filter(line => line.weight === weight),
-      weight,
-    ),
+  return mergeSimilarLines(groupByService(plan).map(explainService)).toSorted(compareBySeverity)
+}
+
+/** `clause`: `1 task stays pending: …`. */
+type Harm = Pick<Risk, 'kind' | 'weight'> & { readonly clause: string }
+
+/** The dangers and warnings of a service, apart from its number of running tasks. */
+export function listHarms(service: PlannedService): readonly Harm[] {
+  const parts = [
+    ...formatUpdate(service),
+    ...formatMoves(listPlacedMoves(service), false),
+    ...formatPendingTasks(service.pending, false),
+  ]
+  return parts.flatMap(({ kind, format }) =>
+    kind === null ? [] : { kind, weight: weigh(kind), clause: format('', false) },
   )
 }
 
-/** Only the dangers and warnings of each service, without its name: `down afterwards; 1 task stays pending: …`. */
-export function listServiceRisks(plan: Plan): readonly NamedConsequence[] {
-  return groupByService(plan).flatMap(service => {
-    const parts = [
-      ...formatShortage(service.shortage),
-      ...formatUpdate(service),
-      ...formatMoves(listPlacedMoves(service), false),
-      ...formatPendingTasks(service.pending, false),
-    ].filter(({ weight }) => weight !== 'info')
-    const text = parts.map(part => part.format('', false)).join('; ')
-    return parts.length === 0 ? [] : [{ name: service.name, weight: weigh(parts), text }]
-  })
-}
+const weigh = (kind: RiskKind): Risk['weight'] =>
+  kind === 'shortage' || kind === 'update-waits' ? 'warning' : 'danger'
 
-const weigh = (parts: readonly Part[]): Consequence['weight'] =>
-  WEIGHTS.find(candidate => parts.some(({ weight }) => weight === candidate)) ?? 'info'
+function findWorst(parts: readonly Part[]): Pick<Consequence, 'weight' | 'kind'> {
+  const risks = parts.flatMap(({ kind }) => (kind === null ? [] : { kind, weight: weigh(kind), text: '' }))
+  const [worst] = risks.toSorted(compareBySeverity)
+  return worst === undefined ? { weight: 'info' } : { weight: worst.weight, kind: worst.kind }
+}
 
 /** A task that stays pending is explained as such. */
 function listPlacedMoves({ moves, pending }: PlannedService): readonly PlannedMove[] {
   const pendingSlots = new Set(pending.map(({ slot }) => slot))
   return moves.filter(({ change, slot }) => change !== 'lost' || !pendingSlots.has(slot))
-}
-
-const WEIGHTS = ['danger', 'warning', 'info'] as const satisfies readonly Consequence['weight'][]
-
-type PlannedService = {
-  readonly name: string
-  readonly moves: readonly PlannedMove[]
-  readonly pending: readonly PlannedPendingTask[]
-  readonly shortage: PlannedShortage | undefined
-  readonly update: PlannedUpdate | undefined
-  /** Whether `update` is a rollback that the user has requested. */
-  readonly isRollback: boolean
-  /** Whether the plan ends before the swarm has settled. */
-  readonly isCut: boolean
-}
-
-function groupByService({
-  operations,
-  moves,
-  pendingTasks,
-  shortages,
-  updates: planned,
-  end,
-}: Plan): readonly PlannedService[] {
-  const rolledBack = new Set(operations.flatMap(one => (one.kind === 'roll-back' ? one.serviceId : [])))
-  const updates = planned.filter(({ serviceId, state }) => state !== 'rollback_completed' || !rolledBack.has(serviceId))
-  const movesOf = Map.groupBy(moves, ({ serviceId }) => serviceId)
-  const pendingOf = Map.groupBy(pendingTasks, ({ serviceId }) => serviceId)
-  const shortageOf = new Map(shortages.map(shortage => [shortage.serviceId, shortage]))
-  const updateOf = new Map(updates.map(update => [update.serviceId, update]))
-  const names = new Map(
-    [...moves, ...pendingTasks, ...shortages, ...updates].map(({ serviceId, service }) => [serviceId, service]),
-  )
-  return [...names].map(([id, name]) => ({
-    name,
-    moves: movesOf.get(id) ?? [],
-    pending: pendingOf.get(id) ?? [],
-    shortage: shortageOf.get(id),
-    update: updateOf.get(id),
-    isRollback: rolledBack.has(id),
-    isCut: end.kind === 'limit',
-  }))
 }
 
 /**
@@ -95,7 +56,8 @@ type Line = Consequence & { readonly subject: string | null; readonly format: Fo
 /** Returns the text for one task or for a list of tasks. */
 type Format = (subject: string, isMany: boolean) => string
 
-type Part = { readonly weight: Consequence['weight']; readonly format: Format }
+/** `kind`: `null` if the part is no risk. */
+type Part = { readonly kind: RiskKind | null; readonly format: Format }
 
 function explainService(service: PlannedService): Line | null {
   const { name, pending, shortage } = service
@@ -108,15 +70,15 @@ function explainService(service: PlannedService): Line | null {
     ...formatUpdate(service),
     ...formatShortage(shortage),
   ]
-  const weight = weigh(parts)
+  const worst = findWorst(parts)
   if (parts.length === 0) return null
   const formatParts: Format = (subject, isMany) => parts.map(part => part.format(subject, isMany)).join('; ')
   const format: Format = (subject, isMany) => capitaliseUnlessName(formatParts(subject, isMany), subject)
   if (isOnlyTask && onlyTask !== undefined) {
     const subject = formatTask(onlyTask)
-    return { weight, text: format(subject, false), subject, format }
+    return { ...worst, text: format(subject, false), subject, format }
   }
-  return { weight, text: `${name}: ${formatParts('', false)}`, subject: null, format }
+  return { ...worst, text: `${name}: ${formatParts('', false)}`, subject: null, format }
 }
 
 /** `api.1`, `one of api.1 and api.2`, `one of 6 tasks of api`. */
@@ -155,28 +117,18 @@ function formatMoves(moves: readonly PlannedMove[], isOnlyTask: boolean): readon
       'replaces',
       (group, isMany) => `${formatOnNewNodes(group, isMany)} (failing now)`,
     ),
-    ...createPart(
-      selectMoves('moves', 'always'),
-      isOnlyTask,
-      'replaces',
-      (_, isMany) => `, which ${keepVerb(isMany)} failing`,
-    ),
-    ...createPart(selectMoves('moves', 'after'), isOnlyTask, 'replaces', formatNewFailure, 'danger'),
+    ...createPart(selectMoves('moves', 'always'), isOnlyTask, 'replaces', formatFailure),
+    ...createPart(selectMoves('moves', 'after'), isOnlyTask, 'replaces', formatNewFailure, 'failing'),
     ...createPart(selectMoves('starts', 'never', 'before'), isOnlyTask, 'starts', formatOnNewNodes),
-    ...createPart(
-      selectMoves('starts', 'after', 'always'),
-      isOnlyTask,
-      'starts',
-      (_, isMany) => `, which ${keepVerb(isMany)} failing`,
-      'danger',
-    ),
+    ...createPart(selectMoves('starts', 'after'), isOnlyTask, 'starts', formatFailure, 'failing'),
+    ...createPart(selectMoves('starts', 'always'), isOnlyTask, 'starts', formatFailure, 'still-failing'),
     ...createPart(selectMoves('ends'), isOnlyTask, 'stops', formatOn),
     ...createPart(
       selectMoves('lost'),
       isOnlyTask,
       'stops',
       group => `${formatOn(group)} without a replacement`,
-      'danger',
+      'not-replaced',
     ),
   ]
 }
@@ -196,6 +148,8 @@ function isSameChoice([first, ...others]: readonly PlannedMove[]): boolean {
 
 const keepVerb = (isMany: boolean): string => (isMany ? 'keep' : 'keeps')
 
+const formatFailure = (_: readonly PlannedMove[], isMany: boolean): string => `, which ${keepVerb(isMany)} failing`
+
 const formatNewFailure = (_: readonly PlannedMove[], isMany: boolean): string =>
   `, and the new ${isMany ? 'tasks' : 'task'} ${keepVerb(isMany)} failing`
 
@@ -205,13 +159,13 @@ function createPart(
   isOnlyTask: boolean,
   verb: string,
   rest: (moves: readonly PlannedMove[], isMany: boolean) => string,
-  weight: Consequence['weight'] = 'info',
+  kind: RiskKind | null = null,
 ): readonly Part[] {
   if (moves.length === 0) return []
-  if (isOnlyTask) return [{ weight, format: (subject, isMany) => `${verb} ${subject}${rest(moves, isMany)}` }]
+  if (isOnlyTask) return [{ kind, format: (subject, isMany) => `${verb} ${subject}${rest(moves, isMany)}` }]
   const { least, most } = moves[0]?.count ?? { least: moves.length, most: moves.length }
   const text = `${verb} ${formatTaskCount(least, most)}${rest(moves, most > 1)}`
-  return [{ weight, format: () => text }]
+  return [{ kind, format: () => text }]
 }
 
 /** `2 tasks`, `1 or 2 tasks`, `1 to 4 tasks`, `at most 2 tasks`. */
@@ -233,7 +187,7 @@ const formatOn = (moves: readonly PlannedMove[]): string => formatOldNodes('on',
 /** ` on w1 and w2`, or `''` if Swarm may choose between tasks on different nodes. */
 function formatOldNodes(preposition: string, moves: readonly PlannedMove[]): string {
   if (moves.some(({ from }) => (from?.length ?? 0) > 1)) return ''
-  return ` ${preposition} ${formatList(uniqueNames(moves.flatMap(({ from }) => from ?? [])).toSorted(compareNaturally))}`
+  return ` ${preposition} ${formatList(uniqueNames(moves.flatMap(({ from }) => from ?? [])).toSorted(compareNaturally), ALL_NAMES)}`
 }
 
 /** ` to w2`, `, each to one of w2 and w3` or `: 2 (each to one of w2 and w3), 1 to m1`. */
@@ -267,7 +221,7 @@ function formatAllPossibleNodes(moves: readonly PlannedMove[]): string {
   const [only = ''] = groups
   if (groups.size === 1) return only
   if (moves.some(({ to }) => (to?.length ?? 0) > MAX_NAMED_NODES)) return 'many nodes'
-  return formatList(uniqueNames(moves.flatMap(({ to }) => to ?? [])))
+  return formatList(uniqueNames(moves.flatMap(({ to }) => to ?? [])), MAX_NAMED_NODES)
 }
 
 const uniqueNames = (nodes: readonly (NodeIdentity | null)[]): readonly string[] => [
@@ -285,7 +239,7 @@ function formatPendingTasks(pending: readonly PlannedPendingTask[], isOnlyTask: 
       return `${subject} ${verb} pending: ${first.reason}`
     }
     const text = format(formatCount(group.length, 'task'), group.length > 1)
-    return [{ weight: 'danger', format: isOnlyTask ? format : () => text }]
+    return [{ kind: 'pending', format: isOnlyTask ? format : () => text }]
   })
 }
 
@@ -293,36 +247,34 @@ function formatUpdate({ update, isRollback, isCut, pending }: PlannedService): r
   if (update === undefined) return []
   if (update.state === 'unfinished' && !isCut) {
     const outcome = pending.length > 0 ? 'waits for a suitable node' : "can't finish"
-    return [{ weight: 'warning', format: () => `${isRollback ? 'the rollback' : 'its update'} ${outcome}` }]
+    return [{ kind: 'update-waits', format: () => `${isRollback ? 'the rollback' : 'its update'} ${outcome}` }]
   }
   const result = (isRollback ? ROLLBACKS[update.state] : undefined) ?? UPDATES[update.state]
   if (result === null) return []
   // Swarm's message: `update paused due to failure or early termination of task api.2`.
   const [, task] = / of (a task|task \S+)$/.exec(update.message) ?? []
-  const text = task === undefined ? result.text : `${result.text} because ${task} fails`
-  return [{ weight: result.weight, format: () => text }]
+  const text = task === undefined ? result : `${result} because ${task} fails`
+  return [{ kind: update.state === 'unfinished' ? 'update-waits' : 'update-fails', format: () => text }]
 }
 
-const UPDATES: Readonly<Record<PlannedUpdate['state'], Consequence | null>> = {
+const UPDATES: Readonly<Record<PlannedUpdate['state'], string | null>> = {
   completed: null,
-  paused: { weight: 'danger', text: 'its update is paused' },
-  rollback_completed: { weight: 'danger', text: 'its update fails and is rolled back' },
-  rollback_paused: { weight: 'danger', text: 'its update fails, and its rollback is paused' },
-  unfinished: { weight: 'warning', text: 'its update takes longer than this plan covers' },
+  paused: 'its update is paused',
+  rollback_completed: 'its update fails and is rolled back',
+  rollback_paused: 'its update fails, and its rollback is paused',
+  unfinished: 'its update takes longer than this plan covers',
 }
 
 const ROLLBACKS: Readonly<Partial<typeof UPDATES>> = {
-  rollback_paused: { weight: 'danger', text: 'the rollback is paused' },
-  unfinished: { weight: 'warning', text: 'the rollback takes longer than this plan covers' },
+  rollback_paused: 'the rollback is paused',
+  unfinished: 'the rollback takes longer than this plan covers',
 }
 
-/**
- * `10 of 12 running afterwards, 8 for 6 s`. A brief shortage is normal during an update. An outage or a permanent
- * shortage is a danger.
- */
+/** `10 of 12 running afterwards, 8 for 6 s`. */
 function formatShortage(shortage: PlannedShortage | undefined): readonly Part[] {
   if (shortage === undefined || shortage.lowestRunning >= shortage.desired) return []
   const { leastRunningAfter, mostRunningAfter, isPermanent, lowestRunning, desired, durationMs } = shortage
+  const kind = rateShortage(shortage)
   const span = formatRoughDuration(durationMs)
   if (isPermanent) {
     const lowestText = durationMs > 0 && lowestRunning < leastRunningAfter ? `, ${lowestRunning} for ${span}` : ''
@@ -330,37 +282,22 @@ function formatShortage(shortage: PlannedShortage | undefined): readonly Part[] 
       leastRunningAfter < mostRunningAfter
         ? `${leastRunningAfter} to ${mostRunningAfter} of ${desired} running`
         : formatRunning(leastRunningAfter, desired)
-    return [{ weight: 'danger', format: () => `${figure} afterwards${lowestText}` }]
+    return [{ kind, format: () => `${figure} afterwards${lowestText}` }]
   }
   const text = `${formatRunning(lowestRunning, desired)} for ${span}${leastRunningAfter < desired ? `, then ${leastRunningAfter} as now` : ''}`
-  if (lowestRunning === 0) return [{ weight: 'danger', format: () => text }]
-  return [
-    { weight: durationMs > LONG_SHORTAGE_MS || lowestRunning * 2 < desired ? 'warning' : 'info', format: () => text },
-  ]
+  return [{ kind, format: () => text }]
 }
 
 const formatRunning = (running: number, desired: number): string =>
   running === 0 && desired === 1 ? 'down' : `${running} of ${desired} running`
 
-const LONG_SHORTAGE_MS = 60_000
-
 function mergeSimilarLines(lines: readonly (Line | null)[]): readonly Consequence[] {
   const existing = lines.filter(line => line !== null)
   const keyOf = (line: Line) => (line.subject === null ? line : `${line.weight} ${line.format('', true)}`)
-  return [...Map.groupBy(existing, keyOf).values()].flatMap(group => {
-    const [first] = group
-    if (first === undefined) return []
-    if (group.length === 1) return [{ weight: first.weight, text: first.text }]
-    return [
-      { weight: first.weight, text: first.format(formatList(group.flatMap(({ subject }) => subject ?? [])), true) },
-    ]
-  })
+  return [...Map.groupBy(existing, keyOf).values()].flatMap(group =>
+    group.slice(0, 1).map(({ subject: _, format, ...line }) => {
+      const subjects = group.flatMap(({ subject }) => subject ?? [])
+      return group.length === 1 ? line : { ...line, text: format(formatList(subjects, ALL_NAMES), true) }
+    }),
+  )
 }
-
-function limitLines(lines: readonly Consequence[], weight: Consequence['weight']): readonly Consequence[] {
-  const shown = lines.slice(0, lines.length > MAX_LINES ? MAX_LINES - 1 : MAX_LINES)
-  const more = lines.length - shown.length
-  return more === 0 ? shown : [...shown, { weight, text: `${more} more like these` }]
-}
-
-const MAX_LINES = 24

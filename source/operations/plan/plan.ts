@@ -33,6 +33,8 @@ export type Plan = {
   readonly blocked?: PlannedBlock
   /** `limit`: the simulation was stopped before the swarm had settled. `afterMs` is measured on the swarm's clock. */
   readonly end: { readonly kind: 'converged' | 'limit'; readonly afterMs: number }
+  /** Tasks may keep failing although they start in the copy, so `end` is no prediction. */
+  readonly isOpenEnded?: true
   /** A clause that says why the plan is only an estimate; `null` if it is exact. */
   readonly estimateReason: string | null
 }
@@ -100,6 +102,7 @@ export type PlannedShortage = {
 }
 
 export type PlannedAssumption = {
+  readonly serviceId: string
   readonly service: string
   readonly image: string
   /** Other services whose tasks keep failing with this image. */
@@ -108,6 +111,7 @@ export type PlannedAssumption = {
 
 /** `name` is the ID if the object is a network, because a service refers to networks by ID only. */
 type PlannedMissingObject = {
+  readonly serviceId: string
   readonly service: string
   readonly kind: 'secret' | 'config' | 'network'
   readonly name: string

@@ -1,8 +1,8 @@
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { Consequence } from '../consequences/consequence.ts'
 import { toleranceNow } from '../consequences/tolerance.ts'
 import { predictCluster } from '../guard-operation.ts'
 import { definitionOf, findSubject, type Operation } from '../operation.ts'
+import type { Risk } from '../risks/risk.ts'
 import type { Confirmation } from './question.ts'
 
 /**
@@ -11,7 +11,7 @@ import type { Confirmation } from './question.ts'
  */
 export function decideConfirmation(
   operations: readonly Operation[],
-  consequences: readonly Consequence[],
+  risks: readonly Risk[],
   cluster: Cluster,
 ): Confirmation {
   const removals = operations.filter(operation => definitionOf(operation).isRemoval === true)
@@ -19,7 +19,7 @@ export function decideConfirmation(
   const after = toleranceNow(operations.reduce((changed, one) => predictCluster(one, changed), cluster).quorum).canLose
   if (cluster.quorum.hasQuorum && after < 0) return confirmByTypedName(operations)
   const isGrave =
-    consequences.some(({ weight }) => weight === 'danger') ||
+    risks.some(({ weight }) => weight === 'danger') ||
     operations.some(operation => mayStopTasks(operation, cluster)) ||
     after < toleranceNow(cluster.quorum).canLose
   return { kind: isGrave ? 'default-no' : 'enter' }

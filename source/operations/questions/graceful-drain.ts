@@ -5,16 +5,15 @@ import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/c
 import { formatPlacementObstacle } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { hasClusterMounts } from '../../swarm/snapshot/service.ts'
-import { type Consequence, info, warning } from '../consequences/consequence.ts'
+import { type Consequence, info } from '../consequences/consequence.ts'
 import { findRoomElsewhere } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
-import { explainDrain } from '../drain.ts'
+import { explainDrains } from '../drain.ts'
 import { explainForceUpdate } from '../force-update.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
+import { isRisk, warning } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
-import { createQuestion } from './ask-question.ts'
-import type { Question } from './question.ts'
 
 /** A drain that first moves services with force updates. */
 type GracefulDrain = {
@@ -60,21 +59,21 @@ export const gracefulDrain = memoizePair((entry: ClusterNode, cluster: Cluster):
   }
 })
 
-export function askGracefulDrain(entry: ClusterNode, cluster: Cluster): Question {
+/** The consequences of the whole sequence. */
+export function explainGracefulSequence(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const { sequence, moved } = gracefulDrain(entry, cluster)
   const movedIds = new Set(moved.map(({ service }) => service.id))
   const leftThere = { ...entry, tasks: entry.tasks.filter(({ serviceId }) => !movedIds.has(serviceId)) }
-  const consequences = [
+  return [
     ...explainLock(entry),
     ...explainGracefulDrain(entry, cluster),
-    ...moved.flatMap(service => explainForceUpdate(service, cluster).filter(({ weight }) => weight !== 'info')),
-    ...explainDrain(leftThere, cluster),
+    ...moved.flatMap(service => explainForceUpdate(service, cluster).filter(isRisk)),
+    ...explainDrains([leftThere], cluster),
     ...(sequence.undo.length === 0 ? [] : [info(`If a step fails or you stop it, ${entry.name} is activated again`)]),
   ]
-  return createQuestion(sequence, consequences, cluster)
 }
 
-/** Explains the differences from a plain drain, which `explainDrain` covers. */
+/** Explains the differences from a plain drain, which `explainDrains` covers. */
 export function explainGracefulDrain(entry: ClusterNode, cluster: Cluster): readonly Consequence[] {
   const { moved, left } = gracefulDrain(entry, cluster)
   const movedServices = moved.map(
@@ -89,19 +88,26 @@ export function explainGracefulDrain(entry: ClusterNode, cluster: Cluster): read
   return [
     ...obstacles.map(({ service, reason }) =>
       warning(
+        'not-graceful',
+        service,
         `${service.service.name} can't move gracefully: ${reason}. The drain stops it before it starts elsewhere.`,
       ),
     ),
     ...(moved.length === 0
-      ? [warning('Same as a plain drain: no service on this node can move more gracefully')]
+      ? [warning('needless', entry, 'Same as a plain drain: no service on this node can move more gracefully')]
       : [
           info(
-            `Pauses ${entry.name}, then replaces all tasks of these services one after another: ${formatNames(movedServices)}`,
+            max =>
+              `Pauses ${entry.name}, then replaces all tasks of these services one after another: ${formatNames(movedServices, max)}`,
           ),
         ]),
     ...[...alike].map(([reason, same]) =>
       info(
-        `Moved by the drain at the end: ${formatNames(same.map(({ service }) => service.service.name))} (${reason})`,
+        max =>
+          `Moved by the drain at the end: ${formatNames(
+            same.map(({ service }) => service.service.name),
+            max,
+          )} (${reason})`,
       ),
     ),
   ]
@@ -189,7 +195,7 @@ function findUpdateObstacle({ service, slots }: ClusterService): string | null {
 function findLackOfRoom(entry: ClusterService, tasks: number, node: ClusterNode, cluster: Cluster): string | null {
   const { service, desired } = entry
   const { order } = service.settings.updateConfig
-  const { nodes: others, room } = findRoomElsewhere(service, node, order, cluster)
+  const { nodes: others, room } = findRoomElsewhere(service, new Set([node.node.id]), order, cluster)
   const needed = tasks + (order === 'start-first' && desired > tasks ? 1 : 0)
   if (room >= needed) return null
   const closed = others.flatMap(({ node: other, obstacle }) =>

@@ -1,8 +1,8 @@
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { Consequence } from '../consequences/consequence.ts'
-import type { ServiceData } from '../data/service-data.ts'
 import type { InitSwarm, LeaveSwarm } from '../membership/membership-change.ts'
 import type { Operation } from '../operation.ts'
+import type { Risk } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
 
 /** Every action that needs a confirmation. */
@@ -33,8 +33,12 @@ export type Question = {
   readonly action: RequestedAction
   /** `Drain w1?` */
   readonly title: string
-  /** The most serious first. */
+  /** A yes is withdrawn if these get worse. */
+  readonly risks: readonly Risk[]
+  /** The details, the most serious first. */
   readonly consequences: readonly Consequence[]
+  /** The part of `consequences` that does not follow from the action and the reading. */
+  readonly extraConsequences?: readonly Consequence[]
   /** The short form of a plan. Left out if the consequences are short enough to take it from them. */
   readonly summary?: QuestionSummary
   /** The shell commands that do the same, in order: `docker node update --availability drain w1`. */
@@ -44,14 +48,12 @@ export type Question = {
   readonly obstacle?: string
   /** Options of the command that a key turns on and off. */
   readonly switches?: readonly { readonly name: string; readonly key: string; readonly isOn: boolean }[]
-  /** The services that keep data on their nodes, for the plan. */
-  readonly data?: readonly ServiceData[]
 }
 
 export type QuestionSummary = {
   /** Phrases for one line, the most important first. */
   readonly effects: readonly Consequence[]
-  /** The dangers, then the warnings. */
+  /** The dangers, then the warnings. They stand above the effects. */
   readonly risks: readonly Consequence[]
 }
 

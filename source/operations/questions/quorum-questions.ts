@@ -4,8 +4,10 @@ import type { ApiMachine, MachineAction } from '../../swarm/api/simulation.ts'
 import type { Cluster, QuorumMember } from '../../swarm/cluster/cluster.ts'
 import { findMember } from '../../swarm/cluster/quorum.ts'
 import { planRecovery } from '../../swarm/cluster/recovery.ts'
-import { danger, info, warning } from '../consequences/consequence.ts'
+import { info } from '../consequences/consequence.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
+import { danger, SWARM, warning } from '../risks/risk.ts'
+import { listConsequences } from './ask-question.ts'
 import type { Fault, NewCluster, Question } from './question.ts'
 
 /**
@@ -29,12 +31,14 @@ export function askBeforeFault(
   return {
     action: fault,
     title: `${TITLES[fault.action]} ${fault.machine}?`,
-    consequences: [
+    ...listConsequences([
       danger(
+        'quorum-lost',
+        SWARM,
         `Loses the quorum (${formatTolerance(after)}). Running tasks keep running, but nothing can be changed or replaced.`,
       ),
       info(`This is a simulation: ${remedy}`),
-    ],
+    ]),
     commands: [formatShellCommand(['swarmtop', 'machine', fault.action, fault.machine, '--listen', directory])],
     confirmation: { kind: 'default-no' },
   }
@@ -71,12 +75,14 @@ export function askBeforeNewCluster(action: NewCluster, cluster: Cluster, starta
   return {
     action,
     title: `Force a new cluster on ${action.name}?`,
-    consequences: [
-      danger(`${action.name} becomes the only manager. Changes that only ${names} had are lost.`),
-      ...(startable.length === 0 ? [] : [warning(`Starting ${formatAlternatives(startable)} is enough, and safer`)]),
+    ...listConsequences([
+      danger('removal', SWARM, `${action.name} becomes the only manager. Changes that only ${names} had are lost.`),
+      ...(startable.length === 0
+        ? []
+        : [warning('needless', SWARM, `Starting ${formatAlternatives(startable)} is enough, and safer`)]),
       info(`Services, networks, secrets, configs and workers stay. Tasks on ${action.name} are replaced.`),
       info('Takes up to 30 s. The swarm does not answer during this time.'),
-    ],
+    ]),
     commands: [command],
     confirmation: { kind: 'type', name: action.name },
   }

@@ -1,7 +1,8 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
-import { type Consequence, info, warning } from '../consequences/consequence.ts'
+import { type Consequence, info } from '../consequences/consequence.ts'
 import type { Operation } from '../operation.ts'
+import { warning } from '../risks/risk.ts'
 import type { Sequence } from '../sequence.ts'
 import type { Rebalance, RebalanceRow } from './plan-rebalance.ts'
 
@@ -45,18 +46,13 @@ function formatLoad(nodes: Rebalance['nodes']): string {
 export function explainRebalance({ rows, nodes, restartCount }: Rebalance): readonly Consequence[] {
   const doubtful = rows.filter(({ isChosen, suggestedFor }) => isChosen && suggestedFor === null)
   const changed = nodes.filter(({ now, after }) => now !== after)
-  const shown = changed.slice(0, MAX_NODES).map(({ node, now, after }) => `${node.name} ${now} → ${after}`)
-  const more = changed.length - shown.length
+  const counts = changed.map(({ node, now, after }) => `${node.name} ${now} → ${after}`)
   return [
-    ...doubtful.map(row => warning(`${row.entry.service.name}: ${formatDoubt(row)}`)),
+    ...doubtful.map(row => warning('needless', row.entry, `${row.entry.service.name}: ${formatDoubt(row)}`)),
     info(`Replaces ${formatCount(restartCount, 'task')}: a force update replaces every task of a service`),
-    ...(shown.length === 0
-      ? []
-      : [info(`Tasks per node, probably: ${shown.join(', ')}${more === 0 ? '' : ` and ${more} more`}`)]),
+    ...(counts.length === 0 ? [] : [info(max => `Tasks per node, probably: ${formatNames(counts, max)}`)]),
   ]
 }
-
-const MAX_NODES = 8
 
 const formatDoubt = (row: RebalanceRow): string =>
   row.eligibility.kind === 'open' ? `${explainRebalanceRow(row)}; chosen anyway` : explainRebalanceRow(row)

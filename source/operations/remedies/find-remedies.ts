@@ -2,14 +2,12 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
-import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
-import { guardOperations } from '../guard-operation.ts'
-import { formatLock, readLock } from '../maintenance/lock.ts'
-import type { Operation } from '../operation.ts'
+import { readLock } from '../maintenance/lock.ts'
+import { guardRemedies } from './guard-remedies.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
   remediesForDemoted,
@@ -30,57 +28,23 @@ import {
 } from './remedies-for-nodes.ts'
 import { remediesForPendingSlot } from './remedies-for-pending.ts'
 import { listDataRecoverySteps, remediesForService } from './remedies-for-service.ts'
-import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
+import { manualRemedy, operationRemedy, type Proposal, type Remedy, restartRemedy, viewRemedy } from './remedy.ts'
 
-/**
- * Returns the remedies for one subject of a finding, the most likely ones first. Names in commands are quoted. Changes
- * that the swarm would refuse now are left out. If no remedy remains, the result says what to do first.
- */
+/** Returns the remedies for one subject of a finding, the most likely ones first. Names in commands are quoted. */
 export function findRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
-  const remedies = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
-  const proposed = remedies.map(remedy => ({
-    remedy,
-    refusal:
-      findMaintenanceObstacle(remedy.operations, cluster) ??
-      findRemovedReferenceObstacle(remedy.operations, cluster) ??
-      guardOperations(remedy.operations, cluster, { isReadOnly: false }),
-  }))
-  const possible = proposed.flatMap(({ remedy, refusal }) => (refusal === null ? [remedy] : []))
-  const [first] = proposed
-  return possible.length > 0 || first === undefined ? possible : [manualRemedy(first.refusal ?? '')]
+  const proposals = [...remediesForAutolock(finding, subject, cluster), ...proposeRemedies(finding, subject, cluster)]
+  const broken = finding.severity === 'advice' ? undefined : cluster.serviceById.get(serviceIdOf(subject))
+  return guardRemedies(proposals, cluster, broken)
 }
 
-/**
- * Returns why a node must not be removed or demoted: it is down for maintenance and will come back. `null` if it may.
- */
-function findMaintenanceObstacle(operations: readonly Operation[], cluster: Cluster): string | null {
-  for (const operation of operations) {
-    if (operation.kind !== 'remove-node' && operation.kind !== 'demote') continue
-    const node = cluster.nodeById.get(operation.nodeId)?.node
-    const lock = node?.state === 'down' && findRejoinedNode(node.id, cluster) === null ? readLock(node) : null
-    if (lock !== null) return `${operation.name} is in maintenance ${formatLock(lock)}`
-  }
-  return null
-}
-
-/** The swarm refuses changes of a service that uses a removed object. Returns what to do first, or `null`. */
-function findRemovedReferenceObstacle(operations: readonly Operation[], cluster: Cluster): string | null {
-  for (const operation of operations) {
-    if (!('serviceId' in operation) || operation.kind === 'remove-service') continue
-    const entry = cluster.serviceById.get(operation.serviceId)
-    const removed = entry === undefined ? null : findRemovedReference(entry)
-    if (removed !== null)
-      return `First replace the ${removed.kind} ${removed.name} in ${operation.name}: it was removed`
-  }
-  return null
-}
-
-function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
+function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
   const { name } = subject
   const { it, its } = finding.subjects.length > 1 ? { it: 'it', its: 'its' } : { it: name, its: `${name}'s` }
   const nodeId = subject.kind === 'node' ? subject.id : ''
   const serviceId = serviceIdOf(subject)
-  const showTasks = (words: string): Remedy =>
+  const restart = (words: string): Proposal =>
+    restartRemedy(words, { nodeId, name }, cluster, finding.subjects.length > 1 ? 'NODE' : name)
+  const showTasks = (words: string): Proposal =>
     viewRemedy('why', words, formatServiceCommand(['ps', '--no-trunc'], serviceId, cluster))
   switch (finding.kind) {
     case 'quorum-lost':
@@ -101,7 +65,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'rotation-waits':
       return remediesForRotation(nodeId, name, { it, its }, cluster)
     case 'no-memory-cgroup':
-      return [manualRemedy(`On ${it}, ${ENABLE_MEMORY_CGROUP}`)]
+      return [restart(`On ${it}, ${ENABLE_MEMORY_CGROUP}`)]
     case 'down-but-answers':
       return remediesForNewAddress(nodeId, name, finding, cluster)
     case 'manager-moved':
@@ -123,7 +87,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       ]
     }
     case 'agent-stuck':
-      return [manualRemedy(`Restart the engine on ${name}: its tasks stop and are replaced`)]
+      return [restartRemedy(`Restart the engine on ${name}`, { nodeId, name }, cluster)]
     case 'short':
       return finding.lastTask === null
         ? [showTasks('Check what is blocking it')]
@@ -164,8 +128,8 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'data-left':
       if (finding.missing.length > 1) return [manualRemedy('Copy the data from the old nodes, or restore a backup')]
       // Only the first command can be run now: the second one would stop the service until its old node is back.
-      return listDataRecoverySteps(finding.missing[0], cluster).map(({ instruction, command }, index) =>
-        index === 0 ? manualRemedy(instruction, command) : manualRemedy(`${instruction}: ${command}`),
+      return listDataRecoverySteps(finding.missing[0], cluster).map((step, index) =>
+        index === 0 ? step : { ...step, instruction: `${step.instruction}: ${step.command}`, command: '' },
       )
     case 'node-down':
       if (subject.detail !== undefined) return remediesForMaintainedNode(its, subject.detail)
@@ -200,7 +164,11 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       const isInMaintenance = cluster.nodes.some(
         ({ node, name: n }) => finding.downNodes.includes(n) && readLock(node) !== null,
       )
-      const words = isInMaintenance ? 'Start the machine' : 'Bring the node back, or remove it'
+      const hasRejoined = cluster.nodes.every(
+        ({ node, name: n }) => !finding.downNodes.includes(n) || findRejoinedNode(node.id, cluster) !== null,
+      )
+      const usual = isInMaintenance ? 'Start the machine' : 'Bring the node back, or remove it'
+      const words = hasRejoined ? 'Remove the old entry' : usual
       return remediesForOldAddress(cluster) ?? [manualRemedy(`${words}: its tasks then no longer count`)]
     }
     case 'removed-counted':
@@ -236,7 +204,7 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
     case 'drained-with-tasks':
       return [viewRemedy('open', 'Check which tasks', formatNodeCommand(['ps'], [nodeId], cluster))]
     case 'mixed-engines':
-      return remediesForEngineVersion(subject, finding.usualVersion)
+      return remediesForEngineVersion({ nodeId, name }, subject.detail ?? '', finding.usualVersion)
     case 'few-addresses':
       return remediesForNetwork(subject)
     default:
@@ -244,13 +212,13 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
   }
 }
 
-const remediesForMaintainedNode = (its: string, operator: string): readonly Remedy[] => [
+const remediesForMaintainedNode = (its: string, operator: string): readonly Proposal[] => [
   viewRemedy('maintenance', 'Continue its maintenance'),
   manualRemedy(`Start ${its} machine if ${operator} has finished`),
 ]
 
 /** The user has to replace the words in capitals in these commands. */
-const remediesForNetwork = (subject: Subject): readonly Remedy[] =>
+const remediesForNetwork = (subject: Subject): readonly Proposal[] =>
   subject.kind === 'network' && subject.isIngress
     ? [
         manualRemedy('Publish ports in host mode, or stop tasks that are not needed'),
@@ -261,7 +229,7 @@ const remediesForNetwork = (subject: Subject): readonly Remedy[] =>
     : [
         manualRemedy('Create a larger network: docker network create --driver overlay --subnet ADDRESS/22 NEW'),
         manualRemedy(
-          `Move services to it: ${formatShellCommand(['docker', 'service', 'update', '--network-add', 'NEW', '--network-rm', subject.name])} SERVICE`,
+          `Move services to it, and read the plan first: :plan ${formatShellCommand(['docker', 'service', 'update', '--network-add', 'NEW', '--network-rm', subject.name])} SERVICE`,
         ),
         manualRemedy('Or stop tasks that are not needed'),
       ]

@@ -9,10 +9,15 @@ import type { Node } from '../../swarm/snapshot/node.ts'
 import type { AdviceReport } from '../../swarm/status-report.ts'
 import { readLock } from '../maintenance/lock.ts'
 import { findRemedies } from './find-remedies.ts'
-import { mergeRemedies } from './remedy.ts'
+import { formatRemedy, mergeRemedies } from './remedy.ts'
 
 /** The problems and the findings for `swarmtop status`. */
-export type Judgement = { readonly problems: readonly SwarmProblem[]; readonly advice: readonly AdviceReport[] }
+export type Judgement = { readonly problems: readonly SwarmProblem[]; readonly advice: readonly Advice[] }
+
+/** `steps`: each instruction with its commands, for the text. The JSON has them only as two lists. */
+export type Advice = AdviceReport & { readonly steps: readonly AdviceStep[] }
+
+export type AdviceStep = { readonly text: string; readonly commands: readonly string[]; readonly hasWarning: boolean }
 
 export function judgeCluster(
   cluster: Cluster,
@@ -25,10 +30,15 @@ export function judgeCluster(
   }
 }
 
-function reportFinding(finding: Finding, cluster: Cluster): AdviceReport {
+function reportFinding(finding: Finding, cluster: Cluster): Advice {
   const { kind, severity, subjects } = finding
   const { takenAt } = cluster.snapshot
   const remedies = subjects.flatMap(subject => findRemedies(finding, subject, cluster))
+  const steps = mergeRemedies(remedies).map(remedy => ({
+    text: formatRemedy(remedy),
+    commands: remedy.commands,
+    hasWarning: remedy.risks.length > 0,
+  }))
   return {
     kind,
     severity,
@@ -39,7 +49,8 @@ function reportFinding(finding: Finding, cluster: Cluster): AdviceReport {
       note: explainSubject(finding, subject, takenAt),
     })),
     ...explainFinding(finding, takenAt),
-    helps: mergeRemedies(remedies).map(({ instruction }) => instruction),
+    steps,
+    helps: steps.map(({ text }) => text),
     commands: [...new Set(remedies.map(({ command }) => command))].filter(Boolean),
   }
 }

@@ -11,79 +11,113 @@ import type { Fix } from '../../swarm/errors/known-error.ts'
 import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
-import { checkData } from './remedies-for-service.ts'
-import { manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
+import { replaceReferenceRemedy } from './remedies-for-service.ts'
+import { manualRemedy, operationRemedy, type Proposal, restartRemedy, updateRemedy, viewRemedy } from './remedy.ts'
 
 /** For a task that has ended, and that Swarm replaces. */
-export const remediesForFailure = (task: Task, service: Service, cluster: Cluster): readonly Remedy[] => [
+export const remediesForFailure = (task: Task, service: Service, cluster: Cluster): readonly Proposal[] => [
   ...listFixes(task, service, cluster),
   ...offerLogs(task, service, cluster),
   ...offerRollback(task, service, cluster),
 ]
 
 /** For a task that has ended, and that Swarm does not replace. */
-export function remediesForEndedTask(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
+export function remediesForEndedTask(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   const { id: serviceId, name, restartCondition } = service
-  const effects = formatUpdateEffects(service, cluster)
-  const restart = (words: string): Remedy =>
-    operationRemedy(`${words}${effects}`, { kind: 'force-update', serviceId, name }, cluster)
+  const replacing = formatReplacement(service, cluster)
+  const restart = (words: string): Proposal =>
+    operationRemedy(`${words}${replacing}`, { kind: 'force-update', serviceId, name }, cluster)
+  const update = (words: string, ...flags: readonly string[]): Proposal =>
+    updateRemedy(`${words}${replacing}`, service, { flags, tasks: 'replaced' }, cluster)
   if (task.state === 'failed' || task.state === 'rejected') {
     const remedies = [...listFixes(task, service, cluster), ...offerLogs(task, service, cluster)]
     // The swarm refuses a forced update of a service with a removed secret or config.
     if (findReferenceInError(task.error, service) !== null) return remedies
     return [...remedies, restart('Fix the cause, then force an update'), ...offerRollback(task, service, cluster)]
   }
-  if (task.state !== 'complete' || restartCondition === 'any') return [restart('To run it again, force an update')]
+  if (task.state !== 'complete' || restartCondition === 'any') {
+    const { maxAttempts, windowMs } = service.settings.restart
+    const countsForEver = restartCondition !== 'none' && maxAttempts > 0 && windowMs === 0 && !isJob(service)
+    return [
+      restart('To run it again, force an update'),
+      ...(countsForEver
+        ? [update('Or start it, and let restarts count only for an hour', '--restart-window', '1h')]
+        : []),
+    ]
+  }
   // Any other restart condition leaves a server down after each exit with 0, as when its machine shuts down.
-  const restartAlways = formatServiceCommand(['update', '--restart-condition', 'any'], serviceId, cluster)
   return [
     ...listFixes(task, service, cluster),
-    manualRemedy(`Start it, and restart it after every exit${effects}`, restartAlways),
+    update('Start it, and restart it after every exit', '--restart-condition', 'any'),
     ...(isAlwaysServer(service) ? [] : [manualRemedy(`If it is meant to end, label it ${KEEPS_RUNNING_LABEL}=false`)]),
   ]
 }
 
 /** For a task that stays in a state before Running. A node tries again after a timeout, and reports the error. */
-export function remediesForStuckTask(task: Task, service: Service, node: string, cluster: Cluster): readonly Remedy[] {
+export function remediesForStuckTask(
+  task: Task,
+  service: Service,
+  node: string,
+  cluster: Cluster,
+): readonly Proposal[] {
   const fixes = listFixes(task, service, cluster)
-  const { next, command } = explainTaskState(task, { service, node })
-  return fixes.length > 0 ? fixes : [manualRemedy(next, command)]
+  if (fixes.length > 0) return fixes
+  const { next, command, change } = explainTaskState(task, { service, node })
+  if (change === 'restart-engine')
+    return [
+      restartRemedy(
+        next,
+        { nodeId: task.nodeId, name: node },
+        cluster,
+        node === formatNodeName(task.nodeId, cluster) ? node : 'NODE',
+      ),
+    ]
+  const update = { kind: 'force-update', serviceId: service.id, name: service.name } as const
+  return [change === 'force-update' ? manualRemedy(next, '', update) : manualRemedy(next, command)]
 }
 
 /** The remedies for the cause of the task's error. Empty if the cause is in the log of its program. */
-export function listFixes(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
+export function listFixes(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   const fixes = describeTaskEnd(task, service).isProbablyUnhealthy
     ? [inspectHealthCheck(task, formatNodeName(task.nodeId, cluster))]
     : explainError(task, cluster).fixes
-  return fixes.map(fix => toRemedy(fix, service, cluster))
+  return fixes.map(fix => toProposal(fix, task, service, cluster))
 }
 
 /** Swarm completes an update whose tasks fail only after its monitor time. */
-function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
+function offerRollback(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   const { id: serviceId, name, update, hasPreviousSpec } = service
   if (update?.state !== 'completed' || !hasPreviousSpec || task.createdAt < (update.startedAt ?? 0)) return []
   if (isEvicted(task) || cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS) return []
-  const instruction = `If the last update is the cause, roll it back${checkData(service, cluster).caution}`
-  return [operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)]
+  return [
+    operationRemedy('If the last update is the cause, roll it back', { kind: 'roll-back', serviceId, name }, cluster),
+  ]
 }
 
 /** An older update is not a likely cause. */
 const RECENT_UPDATE_MS = 3_600_000
 
-function toRemedy({ instruction, command, flags }: Fix, service: Service, cluster: Cluster): Remedy {
+function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Cluster): Proposal {
+  const { instruction, command, flags, effect } = fix
+  if (effect === 'restarts-engine')
+    return restartRemedy(instruction, { nodeId, name: formatNodeName(nodeId, cluster) }, cluster)
+  if (effect === 'replaces-reference') return replaceReferenceRemedy(instruction, command ?? '', service)
   if (flags === undefined) return manualRemedy(instruction, command)
-  const update = formatServiceCommand(['update', ...flags], service.id, cluster)
-  return manualRemedy(`${instruction}${formatUpdateEffects(service, cluster)}`, update)
+  return effect === 'keeps-tasks'
+    ? updateRemedy(instruction, service, { flags, tasks: 'kept' }, cluster)
+    : updateRemedy(
+        `${instruction}${formatReplacement(service, cluster)}`,
+        service,
+        { flags, tasks: 'replaced' },
+        cluster,
+      )
 }
 
 /** The end of an instruction that replaces the tasks of a service. */
-function formatUpdateEffects(service: Service, cluster: Cluster): string {
-  const isRunning = (cluster.serviceById.get(service.id)?.running ?? 0) > 0
-  const effect = isJob(service) ? '; the job starts from the beginning' : isRunning ? '; this replaces all tasks' : ''
-  return `${effect}${checkData(service, cluster).caution}`
-}
+const formatReplacement = (service: Service, { serviceById }: Cluster): string =>
+  !isJob(service) && (serviceById.get(service.id)?.running ?? 0) > 0 ? '; this replaces all tasks' : ''
 
-function offerLogs(task: Task, service: Service, cluster: Cluster): readonly Remedy[] {
+function offerLogs(task: Task, service: Service, cluster: Cluster): readonly Proposal[] {
   if (task.state === 'rejected' || !hasEndedByItself(task) || hasFailedToStart(task) || discardsLog(task)) return []
   return [viewRemedy('logs', 'Read its logs', formatServiceCommand(['logs', '--tail', '50'], service.id, cluster))]
 }

@@ -4,7 +4,8 @@ import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { FindingOf } from '../../swarm/doctor/finding.ts'
 import { formatNodeCommand } from '../changes/docker-command.ts'
-import { manualRemedy, operationRemedy, type Pronouns, type Remedy } from './remedy.ts'
+import { createSequence } from '../sequence.ts'
+import { manualRemedy, operationRemedy, type Pronouns, type Proposal } from './remedy.ts'
 
 /** For a node that has the role `manager`, but is no raft member. Swarm refuses to demote such a node. */
 export function remediesForUnjoined(
@@ -12,7 +13,7 @@ export function remediesForUnjoined(
   node: NodeIdentity,
   { it, its }: Pronouns,
   cluster: Cluster,
-): readonly Remedy[] {
+): readonly Proposal[] {
   if (findRejoinedNode(node.nodeId, cluster) !== null) return [manualRemedy(`Remove the old entry ${node.name}`)]
   const removal = isDown
     ? [
@@ -32,7 +33,7 @@ export function remediesForUnjoined(
   if (unreachableManagers.length > 0) {
     return [
       manualRemedy(`Bring ${formatAlternatives(unreachableManagers)} back`),
-      manualRemedy(`Or make ${node.name} leave the swarm and join again`),
+      manualRemedy(`Or make ${node.name} leave the swarm and join again`, '', { kind: 'restart-engine', ...node }),
       ...removal,
     ]
   }
@@ -53,7 +54,7 @@ export function remediesForDemoted(
   node: NodeIdentity,
   { it }: Pronouns,
   cluster: Cluster,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const others = unreachableManagers.filter(name => name !== node.name)
   return [
     others.length > 0
@@ -69,7 +70,7 @@ export function remediesForDemoted(
 }
 
 /** A node that has not joined and an old entry have findings of their own, with the commands. */
-function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readonly Remedy[] {
+function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readonly Proposal[] {
   const { nodeId, name } = missing
   const node = cluster.nodeById.get(nodeId)?.node
   if (findRejoinedNode(nodeId, cluster) !== null)
@@ -85,7 +86,7 @@ function remediesForMissingVote(missing: NodeIdentity, cluster: Cluster): readon
 }
 
 /** Suggests how to reach a recommended number of managers. */
-export function remediesForManagers(cluster: Cluster): readonly Remedy[] {
+export function remediesForManagers(cluster: Cluster): readonly Proposal[] {
   const { recommendedChange, members } = cluster.quorum
   if (recommendedChange === null) return []
   switch (recommendedChange.kind) {
@@ -126,7 +127,7 @@ export function remediesForManagers(cluster: Cluster): readonly Remedy[] {
 }
 
 /** Promotes a node in another zone first, so that the number of managers never drops. */
-export function remediesForZone(zone: string, cluster: Cluster): readonly Remedy[] {
+export function remediesForZone(zone: string, cluster: Cluster): readonly Proposal[] {
   const { recommendedChange } = cluster.quorum
   // One more manager may raise the majority above the number of reachable managers.
   if (recommendedChange?.kind === 'restore')
@@ -138,7 +139,7 @@ export function remediesForZone(zone: string, cluster: Cluster): readonly Remedy
   const { promoted, demoted } = advice.move
   return [
     operationRemedy(`Promote ${promoted.name}, which is in another zone`, { kind: 'promote', ...promoted }, cluster),
-    manualRemedy(`Then demote ${demoted.name} in ${zone}`),
+    manualRemedy(`Then demote ${demoted.name} in ${zone} with :demote ${demoted.name}`),
   ]
 }
 
@@ -147,7 +148,8 @@ function changeRoles(
   nodes: readonly NodeIdentity[],
   instruction: string,
   cluster: Cluster,
-): Remedy {
+): Proposal {
+  const [first, ...others] = nodes.map(node => ({ kind, ...node }))
   return {
     keyAction: kind,
     instruction,
@@ -156,6 +158,6 @@ function changeRoles(
       nodes.map(({ nodeId }) => nodeId),
       cluster,
     ),
-    operations: nodes.map(node => ({ kind, ...node })),
+    changes: first === undefined ? [] : [createSequence([first, ...others])],
   }
 }

@@ -2,7 +2,7 @@ import { formatList } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
-import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { canBePromoted } from '../../swarm/cluster/quorum.ts'
@@ -11,12 +11,23 @@ import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
 import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
-import { listingRemedy, manualRemedy, operationRemedy, type Pronouns, type Remedy, viewRemedy } from './remedy.ts'
+import { guardRemedies } from './guard-remedies.ts'
+import {
+  formatRemedy,
+  listingRemedy,
+  manualRemedy,
+  operationRemedy,
+  optional,
+  type Pronouns,
+  type Proposal,
+  restartRemedy,
+  viewRemedy,
+} from './remedy.ts'
 
 /** With autolock, the unlock is the first remedy for a missing manager. The key is needed before a restart. */
-export function remediesForAutolock(finding: Finding, subject: Subject, cluster: Cluster): readonly Remedy[] {
+export function remediesForAutolock(finding: Finding, subject: Subject, cluster: Cluster): readonly Proposal[] {
   const { kind, subjects } = finding
-  const unlock = (name: string): Remedy =>
+  const unlock = (name: string): Proposal =>
     manualRemedy(`Unlock ${name} if it has restarted; run there:`, UNLOCK_COMMAND)
   if (subject.kind === 'managers') return listMaybeLocked(cluster).map(unlock)
   if (kind === 'dead-counted')
@@ -54,14 +65,15 @@ export function remediesForNewAddress(
   name: string,
   { listed, own }: { readonly listed: string; readonly own: string },
   cluster: Cluster,
-): readonly Remedy[] {
-  if (listed === own || listed === '' || own === '') return [manualRemedy(`Restart the engine on ${name}`)]
+): readonly Proposal[] {
+  if (listed === own || listed === '' || own === '')
+    return [restartRemedy(`Restart the engine on ${name}`, { nodeId, name }, cluster)]
   const restoreAddress = manualRemedy(`Give ${name} the address ${listed} again; it can keep ${own} as well`)
   return cluster.quorum.members.length < 2 ? [restoreAddress] : [restoreAddress, rejoinRemedy(nodeId, name, cluster)]
 }
 
 /** A manager that leaves without a demotion still counts as a member, so the others may lose the quorum. */
-export const rejoinRemedy = (nodeId: string, name: string, cluster: Cluster): Remedy =>
+export const rejoinRemedy = (nodeId: string, name: string, cluster: Cluster): Proposal =>
   operationRemedy(
     `Or demote ${name}, then make it leave the swarm and join again as a manager`,
     { kind: 'demote', nodeId, name },
@@ -73,7 +85,7 @@ export const rejoinRemedy = (nodeId: string, name: string, cluster: Cluster): Re
  * another manager joins: the new manager could not reach the first one, and the quorum would be lost. Seen on engine
  * 20.10. `null` if there is nothing to fix.
  */
-export function remediesForOldAddress({ nodes }: Cluster): readonly Remedy[] | null {
+export function remediesForOldAddress({ nodes }: Cluster): readonly Proposal[] | null {
   const self = nodes.find(({ isSelf }) => isSelf)
   return self?.node.state === 'down'
     ? [manualRemedy(`First give ${self.name} an address that the other nodes can reach`)]
@@ -84,7 +96,7 @@ export function remediesForOldAddress({ nodes }: Cluster): readonly Remedy[] | n
  * For a node that is Down. If all other nodes are Down, a wrong address of the connected manager is the more likely
  * cause.
  */
-export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, cluster: Cluster): readonly Remedy[] {
+export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, cluster: Cluster): readonly Proposal[] {
   const entry = subject.kind === 'node' ? cluster.nodeById.get(subject.id) : undefined
   if (entry === undefined) return [manualRemedy('Start the machine, or remove the node')]
   const { id: nodeId } = entry.node
@@ -110,7 +122,7 @@ export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, clu
 }
 
 /** A rotation of the root certificate waits for every node, including those that are Down. */
-export function remediesForRootCertificate({ nodes, snapshot }: Cluster): readonly Remedy[] {
+export function remediesForRootCertificate({ nodes, snapshot }: Cluster): readonly Proposal[] {
   const down = nodes.filter(({ node }) => node.state === 'down').map(({ name }) => name)
   return [
     ...(down.length === 0
@@ -128,7 +140,7 @@ export function remediesForRotation(
   name: string,
   { it, its }: Pronouns,
   cluster: Cluster,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const isManager = cluster.nodeById.get(nodeId)?.node.role === 'manager'
   return [
     manualRemedy(`Start ${its} machine: the rotation then continues`),
@@ -151,18 +163,21 @@ export function remediesForManagerWorkloads(
   nodeId: string,
   services: readonly string[],
   cluster: Cluster,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const entry = cluster.nodeById.get(nodeId)
   const limits = listingRemedy(services, names => manualRemedy(`Reserve and limit memory for ${names}`))
   if (entry === undefined || !canBeDrained(entry, cluster)) return [limits]
+  const globals = tasksOnNode(entry, cluster).global.length === 0 ? '' : '; global services stop there too'
   const drain = { kind: 'drain', nodeId, name: entry.name } as const
   return [
     limits,
     listingRemedy([entry.name], (names, count) =>
-      operationRemedy(
-        `Or drain ${names}, so that ${count === 1 ? 'it only manages' : 'they only manage'} the swarm`,
-        drain,
-        cluster,
+      optional(
+        operationRemedy(
+          `Or drain ${names}, so that ${count === 1 ? 'it only manages' : 'they only manage'} the swarm${globals}`,
+          drain,
+          cluster,
+        ),
       ),
     ),
   ]
@@ -183,8 +198,20 @@ function canBeDrained(entry: ClusterNode, cluster: Cluster): boolean {
 }
 
 /** A node with an unusual engine version is either outdated or was upgraded first. */
-export const remediesForEngineVersion = ({ name, detail = '' }: Subject, usual: string): readonly Remedy[] => [
-  compareNaturally(detail, usual) < 0
-    ? listingRemedy([name], names => viewRemedy('maintenance', `Upgrade ${names} to ${usual}`))
-    : manualRemedy(`Upgrade the other nodes to ${detail}, one after another`),
-]
+export function remediesForEngineVersion(node: NodeIdentity, version: string, usual: string): readonly Proposal[] {
+  if (compareNaturally(version, usual) >= 0)
+    return [manualRemedy(`Upgrade the other nodes to ${version}, one after another (use :maintenance)`)]
+  const upgrade = listingRemedy([node.name], names => viewRemedy('maintenance', `Upgrade ${names} to ${usual}`))
+  return [{ ...upgrade, changes: [{ kind: 'restart-engine', ...node }] }]
+}
+
+/**
+ * For a manager that answers although its state is `error`; otherwise `null`. Docker sets this state when the swarm
+ * component fails, and clears it only when the whole engine is restarted.
+ */
+export function explainEngineState(cluster: Cluster): string | null {
+  const { nodeId, name, state } = cluster.snapshot.self
+  if (state !== 'error') return null
+  const remedies = guardRemedies([restartRemedy('restart its engine', { nodeId, name }, cluster)], cluster)
+  return `${name} reports the swarm state "error": ${remedies.map(formatRemedy).join()}. Until then it may refuse tasks on overlay networks`
+}

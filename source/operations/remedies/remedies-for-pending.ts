@@ -7,8 +7,10 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { listRejectedNodes, type RejectedNode } from '../../swarm/cluster/pending-tasks.ts'
+import { findUnusedNode, listRejectedNodes, type RejectedNode } from '../../swarm/cluster/pending-tasks.ts'
+import { evaluatePlacement, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import { readVolumeGroup } from '../../swarm/rules/cluster-volumes.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
 import { isArmMismatch } from '../../swarm/rules/platforms.ts'
@@ -22,26 +24,37 @@ import {
 import { holdsResources } from '../../swarm/rules/task-states.ts'
 import { readStackLabel } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { formatServiceCommand } from '../changes/docker-command.ts'
 import { formatLock, readLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
-import { checkData } from './remedies-for-service.ts'
-import { manualRemedy, operationRemedy, type Remedy } from './remedy.ts'
+import { manualRemedy, operationRemedy, type Proposal, updateRemedy } from './remedy.ts'
 
 /**
  * Returns the remedies for a slot whose live task no node accepts. They are meant for all tasks of the service that are
  * pending with the same message. Empty if the reading does not show the reason.
  */
-export function remediesForPendingSlot({ liveTask }: Slot, entry: ClusterService, cluster: Cluster): readonly Remedy[] {
+export function remediesForPendingSlot(
+  { liveTask }: Slot,
+  entry: ClusterService,
+  cluster: Cluster,
+): readonly Proposal[] {
   if (liveTask?.state !== 'pending' || liveTask.error === '') return []
   return findRemediesOnce(entry, cluster, liveTask.error)
 }
 
 /** Cached: `status` asks for each of the slots, and each answer examines all nodes. */
-const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, error: string): readonly Remedy[] => {
+const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, error: string): readonly Proposal[] => {
   const tasks = entry.slots.flatMap(({ liveTask }) =>
     liveTask?.state === 'pending' && liveTask.error === error ? [liveTask] : [],
   )
+  const { id: serviceId, name } = entry.service
+  if (tasks.some(task => findUnusedNode(task, entry.service, cluster) !== null))
+    return [
+      operationRemedy(
+        'Force an update: Swarm then schedules a new task',
+        { kind: 'force-update', serviceId, name },
+        cluster,
+      ),
+    ]
   const isBound = tasks.some(({ nodeId }) => nodeId !== '')
   const rejected = listRejectedNodes(entry.service, tasks, cluster)
   const blocks = (isBound ? rejected : keepClosest(rejected)).flatMap(({ node, obstacles }) =>
@@ -69,7 +82,7 @@ type Block<Obstacle = PlacementObstacle> = { readonly node: ClusterNode; readonl
 type ObstacleOf<Kind extends PlacementObstacle['kind']> = Extract<PlacementObstacle, { readonly kind: Kind }>
 
 /** `status` prints all instructions as one paragraph, where they would read as steps. */
-const asAlternative = (remedy: Remedy): Remedy => ({
+const asAlternative = (remedy: Proposal): Proposal => ({
   ...remedy,
   instruction: `Or ${remedy.instruction.slice(0, 1).toLowerCase()}${remedy.instruction.slice(1)}`,
 })
@@ -87,14 +100,14 @@ const isCrowding = (obstacle: PlacementObstacle): boolean =>
     : ['cpu', 'memory', 'generic', 'port', 'max-replicas'].includes(obstacle.kind)
 
 /** All obstacles of `blocks` have the same kind. */
-function proposeForObstacle(blocks: readonly Block[], pending: PendingService): readonly Remedy[] {
+function proposeForObstacle(blocks: readonly Block[], pending: PendingService): readonly Proposal[] {
   const obstacle = blocks[0]?.obstacle
   const nodes = blocks.map(({ node }) => node)
   switch (obstacle?.kind) {
     case undefined:
       return []
     case 'state':
-      return [manualRemedy(`Bring ${nameNodes(nodes, pending)} back`)]
+      return proposeForDownNodes(nodes, pending)
     case 'availability':
       return proposeActivation(nodes, pending)
     case 'cpu':
@@ -122,21 +135,44 @@ function proposeForObstacle(blocks: readonly Block[], pending: PendingService): 
 const nameNodes = (nodes: readonly ClusterNode[], { isBound }: PendingService): string =>
   (isBound ? formatList : formatAlternatives)(nodes.map(({ name }) => name))
 
-/** An update of the service. It replaces all tasks, so the instruction warns of data that they leave behind. */
-const updateRemedy = (instruction: string, flags: readonly string[], { entry, cluster }: PendingService): Remedy =>
-  manualRemedy(
-    `${instruction}${entry.running > 0 ? checkData(entry.service, cluster).caution : ''}`,
-    formatServiceCommand(['update', ...flags], entry.service.id, cluster),
-  )
+/** Swarm keeps the tasks that fit if only the placement changes. */
+function proposeUpdate(instruction: string, flags: readonly string[], { entry, cluster }: PendingService): Proposal {
+  const isPlacement = /^--(?:constraint|replicas-max)-/.test(flags[0] ?? '')
+  return updateRemedy(instruction, entry.service, { flags, tasks: isPlacement ? 'kept' : 'replaced' }, cluster)
+}
 
 /** The keys of operations act on the selected node or service, and here a slot is selected. */
-const keylessRemedy = (instruction: string, operation: Operation, cluster: Cluster): Remedy => ({
+const keylessRemedy = (instruction: string, operation: Operation, cluster: Cluster): Proposal => ({
   ...operationRemedy(instruction, operation, cluster),
   keyAction: null,
 })
 
+/** An old entry never comes back. Its machine has joined again, with a new ID and without the labels. */
+function proposeForDownNodes(nodes: readonly ClusterNode[], pending: PendingService): readonly Proposal[] {
+  const { cluster, entry } = pending
+  const absent = nodes.filter(({ node }) => findRejoinedNode(node.id, cluster) === null)
+  const [old] = nodes
+  const successor = old && findRejoinedNode(old.node.id, cluster)
+  if (absent.length > 0 || !successor) return [manualRemedy(`Bring ${nameNodes(absent, pending)} back`)]
+  const { constraints } = evaluatePlacement(entry.service, [successor])
+  const unmet = constraints.flatMap(({ text, met }) => (met.length === 0 ? text : []))
+  const pin = unmet.find(text => /^\s*node\.id\s*==/i.test(text))
+  if (pin === undefined)
+    return [
+      manualRemedy(`Make ${successor.name}, the new entry of its machine, meet ${formatList(unmet) || 'its needs'}`),
+    ]
+  const flags = ['--constraint-rm', pin, '--constraint-add', `node.id==${successor.node.id}`]
+  return [
+    proposeUpdate(
+      `Replace the ID in its constraint: the machine has joined again as ${successor.name}`,
+      flags,
+      pending,
+    ),
+  ]
+}
+
 /** Proposes one node. Managers are often drained on purpose, and a node in maintenance belongs to its operator. */
-function proposeActivation(nodes: readonly ClusterNode[], { cluster }: PendingService): readonly Remedy[] {
+function proposeActivation(nodes: readonly ClusterNode[], { cluster }: PendingService): readonly Proposal[] {
   const unlocked = nodes.filter(({ node }) => readLock(node) === null)
   const chosen = unlocked.find(({ node }) => node.role === 'worker') ?? unlocked[0] ?? nodes[0]
   if (chosen === undefined) return []
@@ -158,12 +194,12 @@ function proposeForAmount(
   wanted: number,
   nodes: readonly ClusterNode[],
   pending: PendingService,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const { noun, step, least, format } = AMOUNTS[kind]
   const steps = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
   const flags = [`--reserve-${kind}`, format(steps)]
   return [
-    ...(steps < least ? [] : [updateRemedy(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending)]),
+    ...(steps < least ? [] : [proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending)]),
     manualRemedy(
       pending.isBound
         ? `Move other tasks away from ${nameNodes(nodes, pending)}`
@@ -174,7 +210,7 @@ function proposeForAmount(
 
 /**
  * Whether all pending tasks fit with a lower reservation while the others keep theirs: the update may begin with any
- * slot, and waits until its task runs. With start-first, it needs room for one more task.
+ * slot, and waits until its task runs. With start-first, it needs room for one more task. Each node keeps a part free.
  */
 function hasRoomFor(
   kind: 'cpu' | 'memory',
@@ -183,7 +219,13 @@ function hasRoomFor(
   { entry: { service, running }, tasks, isBound, cluster }: PendingService,
 ): boolean {
   const needs = { ...readTaskNeeds(service, null, cluster), [AMOUNTS[kind].need]: amount }
-  const view = viewCluster(cluster)
+  const whole = viewCluster(cluster)
+  const view: typeof whole = {
+    ...whole,
+    ...(kind === 'cpu'
+      ? { freeNanoCpusOf: node => whole.freeNanoCpusOf(node) - findHeadroom(node.node).nanoCpus }
+      : { freeMemoryBytesOf: node => whole.freeMemoryBytesOf(node) - findHeadroom(node.node).memoryBytes }),
+  }
   const rooms = nodes.map(node =>
     Math.min(
       countFittingTasks(needs, view, node),
@@ -209,7 +251,7 @@ function proposeForGenericResource(
   { resource, wanted }: ObstacleOf<'generic'>,
   blocks: readonly Block[],
   pending: PendingService,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const holders = blocks
     .flatMap(({ obstacle }) =>
       obstacle.kind === 'generic' && obstacle.resource === resource && obstacle.total >= wanted ? obstacle.heldBy : [],
@@ -220,9 +262,9 @@ function proposeForGenericResource(
       ? []
       : [manualRemedy(`Scale down ${formatAlternatives([...new Set(holders)])} to free ${resource}`)]),
     manualRemedy(
-      `Add ${resource} to a node: list it under node-generic-resources in daemon.json, and restart the engine`,
+      `Add ${resource} to a node: list it under node-generic-resources in daemon.json, and restart the engine (use :maintenance)`,
     ),
-    updateRemedy(
+    proposeUpdate(
       `Remove the reservation, if it can run without ${resource}`,
       ['--generic-resource-rm', resource],
       pending,
@@ -234,7 +276,7 @@ function proposeForPlugins(
   { plugins }: ObstacleOf<'plugin'>,
   blocks: readonly Block[],
   pending: PendingService,
-): readonly Remedy[] {
+): readonly Proposal[] {
   // Remedies for one obstacle are alternatives, so further plugins are named when this one is there.
   const [plugin] = plugins
   if (plugin === undefined) return []
@@ -247,23 +289,25 @@ function proposeForPlugins(
       ? manualRemedy(words, formatShellCommand(install, [plugin.name]))
       : manualRemedy(`${words}: ${formatShellCommand([...install, '--alias', plugin.name])} PLUGIN`),
     ...(plugin.type === 'Log' && plugin.name !== 'json-file'
-      ? [updateRemedy('Keep the logs on the nodes', ['--log-driver', 'json-file'], pending)]
+      ? [proposeUpdate('Keep the logs on the nodes', ['--log-driver', 'json-file'], pending)]
       : []),
   ]
 }
 
 /** No node meets all constraints. A constraint of a service with local data is what keeps it with that data. */
-function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending: PendingService): readonly Remedy[] {
+function proposeForConstraint({ constraint }: ObstacleOf<'constraint'>, pending: PendingService): readonly Proposal[] {
   const parsed = parseConstraints([constraint])
   const [first] = parsed.ok ? parsed.constraints : []
   const label = first?.operator === '==' ? /^node\.labels\.(.+)$/i.exec(first.key)?.[1] : undefined
+  const isById = first?.operator === '==' && first.key.toLowerCase() === 'node.id'
+  const other = isById
+    ? 'Replace the ID in its constraint: a new node never gets an old ID'
+    : `Add a node that meets ${constraint}`
   return [
-    manualRemedy(
-      label === undefined ? `Add a node that meets ${constraint}` : `Give a node the label ${label}=${first?.value}`,
-    ),
+    manualRemedy(label === undefined ? other : `Give a node the label ${label}=${first?.value}`),
     ...(findNodeLocalMounts(pending.entry.service).length > 0
       ? []
-      : [updateRemedy('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
+      : [proposeUpdate('Remove the constraint, if it is wrong', ['--constraint-rm', constraint], pending)]),
   ]
 }
 
@@ -276,7 +320,7 @@ function proposeForPlatform(
   { platform, supported }: ObstacleOf<'platform'>,
   blocks: readonly Block[],
   pending: PendingService,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const arm = blocks.find(({ node }) => isArmMismatch(supported, node.node.platform))?.node.node.platform
   if (arm === undefined) {
     const name = formatOsAndArchitecture(platform)
@@ -286,12 +330,12 @@ function proposeForPlatform(
   const { image, labels } = pending.entry.service
   const words = `Swarm doesn't match arm with ${arm.architecture}: set the image again, so that the docker CLI drops arm`
   return [
-    updateRemedy(words, ['--image', image], pending),
+    proposeUpdate(words, ['--image', image], pending),
     ...(readStackLabel(labels) === '' ? [] : [manualRemedy('Deploy its stack with --resolve-image never')]),
   ]
 }
 
-function proposeForPort({ port }: ObstacleOf<'port'>, blocks: readonly Block[], { entry }: PendingService): Remedy {
+function proposeForPort({ port }: ObstacleOf<'port'>, blocks: readonly Block[], { entry }: PendingService): Proposal {
   const holders = new Set(blocks.flatMap(({ obstacle }) => (obstacle.kind === 'port' ? [obstacle.heldBy] : [])))
   holders.delete(entry.service.name)
   return manualRemedy(
@@ -305,12 +349,12 @@ function proposeHigherLimit(
   { limit }: ObstacleOf<'max-replicas'>,
   nodes: readonly ClusterNode[],
   pending: PendingService,
-): Remedy {
+): Proposal {
   const higher = limit + Math.ceil(pending.tasks.length / nodes.length)
-  return updateRemedy('Raise the limit per node', ['--replicas-max-per-node', String(higher)], pending)
+  return proposeUpdate('Raise the limit per node', ['--replicas-max-per-node', String(higher)], pending)
 }
 
-function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: PendingService): readonly Remedy[] {
+function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: PendingService): readonly Proposal[] {
   const group = readVolumeGroup(source)
   const problems = [...Map.groupBy(refused, ({ problem }) => problem.kind).values()].flatMap(same => same.slice(0, 1))
   const remedies = problems.flatMap(problem => proposeForVolumeProblem(problem, pending))
@@ -321,7 +365,7 @@ function proposeForVolume({ source, refused }: ObstacleOf<'volume'>, pending: Pe
 function proposeForVolumeProblem(
   { volume, problem }: RefusedVolume,
   { entry, cluster }: PendingService,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const { name, driver, topologies } = volume
   switch (problem.kind) {
     case 'not-created':
@@ -357,7 +401,7 @@ function proposeForVolumeProblem(
 }
 
 /** Swarm removes the slots without a node first. */
-function proposeFewerReplicas({ service, slots }: ClusterService, cluster: Cluster): readonly Remedy[] {
+function proposeFewerReplicas({ service, slots }: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { id: serviceId, name, mode } = service
   const replicas = slots.filter(
     ({ isRunning, liveTask }) => isRunning || (liveTask !== null && holdsResources(liveTask.state)),

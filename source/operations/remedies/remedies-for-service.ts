@@ -9,15 +9,24 @@ import {
   explainReferenceReplacement,
   findRemovedReference,
   RECREATE_SERVICE_ADVICE,
-  type RemovedReference,
 } from '../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
 import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
+import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { formatKeepOnNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { formatDockerCommand } from '../operation.ts'
-import { type Advice, listingRemedy, manualRemedy, operationRemedy, type Remedy, viewRemedy } from './remedy.ts'
+import {
+  describeUpdateOf,
+  listingRemedy,
+  manualRemedy,
+  operationRemedy,
+  optional,
+  type Proposal,
+  updateRemedy,
+  viewRemedy,
+} from './remedy.ts'
 
 type ServiceFindingKind =
   | 'update-paused'
@@ -29,33 +38,33 @@ type ServiceFindingKind =
   | 'moved-tag'
   | 'single-replica'
 
-/**
- * On another node, a task starts without the data that the service keeps on its nodes. If a service has such data,
- * remedies that move or add tasks are left out or contain a warning.
- */
+/** On another node, a task starts without its data. For a service with such data, a backup replaces the usual remedy. */
 export function remediesForService(
   finding: Extract<Finding, { readonly kind: ServiceFindingKind }>,
   entry: ClusterService,
   cluster: Cluster,
-): readonly Remedy[] {
+): readonly Proposal[] {
   const { service } = entry
   const target = { serviceId: service.id, name: service.name }
-  const { data, canMove, caution } = checkData(service, cluster)
+  const data = formatNames(findNodeLocalMounts(service).map(formatMountName))
+  const canMove = data !== '' && findEligibleNodes(service, cluster.nodes).length > 1
   const waysAround = lazy(() => listWaysAroundOldTask(entry, cluster))
-  const rollBack = (): readonly Remedy[] =>
-    service.update?.state.startsWith('rollback') || waysAround().some(({ keyAction }) => keyAction === 'roll-back')
+  const rollBack = (words = 'Roll back to the previous version'): readonly Proposal[] =>
+    !hasVersionToReturnTo(service) || waysAround().some(({ keyAction }) => keyAction === 'roll-back')
       ? []
-      : [operationRemedy(`Roll back to the previous version${caution}`, { kind: 'roll-back', ...target }, cluster)]
+      : [operationRemedy(words, { kind: 'roll-back', ...target }, cluster)]
   switch (finding.kind) {
     case 'update-paused': {
       const removed = findRemovedReference(entry)
-      if (removed !== null) return [replaceReferenceRemedy(removed, service)]
-      const resume = operationRemedy(
-        `Resume it once the cause is fixed${caution}`,
-        { kind: 'resume-update', ...target },
-        cluster,
-      )
-      return [...waysAround(), ...rollBack(), resume]
+      if (removed !== null) {
+        const { next, command } = explainReferenceReplacement(removed, service)
+        return [replaceReferenceRemedy(next, command, service)]
+      }
+      const resume = (words: string): Proposal => operationRemedy(words, { kind: 'resume-update', ...target }, cluster)
+      if (finding.newTasks === 'done') return [resume('Resume it: this only ends the pause')]
+      return finding.newTasks === 'working'
+        ? [resume('Resume it: its new tasks have run well since'), ...rollBack('Or roll back')]
+        : [...waysAround(), ...rollBack(), resume('Resume it once the cause is fixed')]
     }
     case 'update-stalled': {
       if (finding.renewed >= finding.total) return [manualRemedy('Nothing to do: the next update corrects this state')]
@@ -63,7 +72,7 @@ export function remediesForService(
       if (canBeMissingNetwork(entry))
         return [manualRemedy(RECREATE_SERVICE_ADVICE), viewRemedy('why', 'Check what blocks this task', command)]
       const again = operationRemedy(
-        `Start the update again: replaces all tasks${caution}`,
+        'Start the update again: replaces all tasks',
         { kind: 'force-update', ...target },
         cluster,
       )
@@ -80,11 +89,11 @@ export function remediesForService(
       return [...waysAround(), why, ...rollBack()]
     }
     case 'no-spare-node':
-      return [remedyForSpareNode(finding.because, service, data, cluster)]
+      return [optional(remedyForSpareNode(finding.because, service, data, cluster))]
     case 'all-on-one-node':
       return [
         data === ''
-          ? operationRemedy('Spread its tasks over the nodes', { kind: 'force-update', ...target }, cluster)
+          ? optional(operationRemedy('Spread its tasks over the nodes', { kind: 'force-update', ...target }, cluster))
           : listingRemedy([data], names =>
               manualRemedy(`Keep a backup of ${names}: on another node the tasks start without it`),
             ),
@@ -95,14 +104,16 @@ export function remediesForService(
           ? listingRemedy([data], names =>
               manualRemedy(`Update it once its data is safe: tasks that move start without ${names}`),
             )
-          : operationRemedy(
-              'Replace all tasks, so that they use the same image',
-              { kind: 'force-update', ...target },
-              cluster,
+          : optional(
+              operationRemedy(
+                'Replace all tasks, so that they use the same image',
+                { kind: 'force-update', ...target },
+                cluster,
+              ),
             ),
       ]
     case 'single-replica':
-      return [remedyForSecondReplica(service, data, cluster)]
+      return [optional(remedyForSecondReplica(service, data, cluster))]
     case 'moved-tag':
       return [
         canMove
@@ -115,7 +126,8 @@ export function remediesForService(
               keyAction: 'change-image',
               instruction: 'Use a fixed version instead of this tag, or update the tasks that are behind',
               command: formatServiceCommand(['update', '--image', finding.image], service.id, cluster),
-              operations: [{ kind: 'change-image', ...target, image: finding.image }],
+              changes: [{ kind: 'change-image', ...target, image: finding.image }],
+              isOptional: true,
             },
       ]
     default:
@@ -124,23 +136,10 @@ export function remediesForService(
 }
 
 /**
- * `data`: the names of the volumes and paths that the service keeps on its nodes; `''` if there are none. `canMove`:
- * its tasks may start on a node without them. `caution`: the end of an instruction that may move tasks.
- */
-export function checkData(
-  service: Service,
-  cluster: Cluster,
-): { readonly data: string; readonly canMove: boolean; readonly caution: string } {
-  const data = formatNames(findNodeLocalMounts(service).map(formatMountName))
-  const canMove = data !== '' && findEligibleNodes(service, cluster.nodes).length > 1
-  return { data, canMove, caution: canMove ? `; tasks that move start without ${data}` : '' }
-}
-
-/**
  * For a start-first update whose new task needs the room, the host port or the place that its old task holds. A forced
  * update would meet the same limit. Empty if the old task is not in the way.
  */
-export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Remedy[] {
+export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
   const [slot] = findBlockedSlots(entry, cluster)
   const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
@@ -148,10 +147,8 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
   const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)
   const stopFirst = stopFirstRemedy(entry, cluster)
   switch (obstacle?.kind) {
-    case 'max-replicas': {
-      const flags = ['update', '--replicas-max-per-node', String(obstacle.limit + 1)]
-      return [manualRemedy('Raise the limit per node', formatServiceCommand(flags, service.id, cluster)), stopFirst]
-    }
+    case 'max-replicas':
+      return [raiseLimitRemedy('Raise the limit per node', obstacle.limit + 1, service, cluster), stopFirst]
     case 'port':
       return obstacle.heldBy === service.name ? [stopFirst] : []
     case 'cpu':
@@ -169,31 +166,44 @@ export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): 
  * scheduler never tries it again once it has failed with an outdated spec.
  * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode)
  */
-function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster): Remedy {
-  const { id: serviceId, name, update, hasPreviousSpec } = service
-  const reorder = (...flags: readonly string[]) =>
-    formatServiceCommand(['update', '--update-order', 'stop-first', ...flags], serviceId, cluster)
-  if (desired === 1) return manualRemedy('Stop the old task first', reorder())
-  if (!hasPreviousSpec || update?.state.startsWith('rollback'))
-    return manualRemedy('Stop all old tasks first, with a short outage', reorder('--update-parallelism', '0'))
-  const instruction = `Roll back, then update with --update-order stop-first${checkData(service, cluster).caution}`
-  return operationRemedy(instruction, { kind: 'roll-back', serviceId, name }, cluster)
+function stopFirstRemedy({ service, desired }: ClusterService, cluster: Cluster): Proposal {
+  const { id: serviceId, name, settings } = service
+  const reorder = (words: string, parallelism: number, ...flags: readonly string[]): Proposal => {
+    const next = {
+      ...service,
+      settings: { ...settings, updateConfig: { ...settings.updateConfig, order: 'stop-first' as const, parallelism } },
+    }
+    const command = formatServiceCommand(['update', '--update-order', 'stop-first', ...flags], serviceId, cluster)
+    return manualRemedy(words, command, { ...describeUpdateOf(service, 'replaced'), next })
+  }
+  if (desired === 1) return reorder('Stop the old task first', 1)
+  if (!hasVersionToReturnTo(service)) return reorder('Stop all old tasks first', 0, '--update-parallelism', '0')
+  return operationRemedy(
+    'Roll back, then update with --update-order stop-first',
+    { kind: 'roll-back', serviceId, name },
+    cluster,
+  )
 }
 
 /** For a service with the log driver `none`. Unlike `json-file`, the driver `local` limits its files by default. */
-export const logDriverRemedy = (service: Service, cluster: Cluster): Remedy =>
-  manualRemedy(
-    `Replace its tasks with ones that keep a log${checkData(service, cluster).caution}`,
-    formatServiceCommand(['update', '--log-driver', 'local'], service.id, cluster),
+export const logDriverRemedy = (service: Service, cluster: Cluster): Proposal =>
+  updateRemedy(
+    'Replace its tasks with ones that keep a log',
+    service,
+    { flags: ['--log-driver', 'local'], tasks: 'replaced' },
+    cluster,
   )
 
 /** For a service that uses a removed secret or config. */
-function replaceReferenceRemedy(reference: RemovedReference, service: Service): Remedy {
-  const { next, command } = explainReferenceReplacement(reference, service)
-  return manualRemedy(next, command)
-}
+export const replaceReferenceRemedy = (instruction: string, command: string, service: Service): Proposal => ({
+  ...manualRemedy(instruction, command, describeUpdateOf(service, 'replaced')),
+  replacesReference: true,
+})
 
-function remedyForSecondReplica(service: Service, data: string, cluster: Cluster): Remedy {
+const raiseLimitRemedy = (instruction: string, limit: number, service: Service, cluster: Cluster): Proposal =>
+  updateRemedy(instruction, service, { flags: ['--replicas-max-per-node', String(limit)], tasks: 'kept' }, cluster)
+
+function remedyForSecondReplica(service: Service, data: string, cluster: Cluster): Proposal {
   if (data !== '')
     return listingRemedy([data], names =>
       manualRemedy(`Keep a backup of ${names}: a second replica would start without it`),
@@ -215,7 +225,7 @@ function remedyForSpareNode(
   service: Service,
   data: string,
   cluster: Cluster,
-): Remedy {
+): Proposal {
   const { id: serviceId, name, mode, maxReplicasPerNode } = service
   switch (because) {
     case 'placement':
@@ -236,8 +246,12 @@ function remedyForSpareNode(
     case 'max-replicas': {
       const remainingNodes = Math.max(1, findEligibleNodes(service, cluster.nodes).length - 1)
       const needed = mode.kind === 'replicated' ? Math.ceil(mode.replicas / remainingNodes) : 0
-      const flags = ['update', '--replicas-max-per-node', String(Math.max(needed, maxReplicasPerNode + 1))]
-      return manualRemedy('Raise the limit, or add a node', formatServiceCommand(flags, serviceId, cluster))
+      return raiseLimitRemedy(
+        'Raise the limit, or add a node',
+        Math.max(needed, maxReplicasPerNode + 1),
+        service,
+        cluster,
+      )
     }
     default:
       return assertNever(because)
@@ -250,24 +264,25 @@ function remedyForSpareNode(
 export function listDataRecoverySteps(
   { entry, dataNode, dataNodeName }: MissingData,
   cluster: Cluster,
-): readonly Advice[] {
+): readonly Proposal[] {
   const { service } = entry
   if (service.mode.kind !== 'replicated' || service.mode.replicas !== 1) {
-    return [{ instruction: `Copy the data from ${dataNodeName}, or restore a backup`, command: '' }]
+    return [manualRemedy(`Copy the data from ${dataNodeName}, or restore a backup`)]
   }
   const { node } = dataNode
   const activate = { kind: 'activate', nodeId: node.id, name: dataNodeName } as const
-  const preparation: readonly Advice[] = [
-    ...(node.state === 'down' ? [{ instruction: `Start ${dataNodeName}`, command: '' }] : []),
+  const preparation = [
+    ...(node.state === 'down' ? [manualRemedy(`Start ${dataNodeName}`)] : []),
     ...(node.availability === 'active'
       ? []
-      : [{ instruction: `Activate ${dataNodeName}`, command: formatDockerCommand(activate, cluster) }]),
+      : [manualRemedy(`Activate ${dataNodeName}`, formatDockerCommand(activate, cluster), activate)]),
   ]
   return [
     ...preparation,
-    {
-      instruction: `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${dataNodeName}`,
-      command: formatKeepOnNodeCommand(service.id, node.id, cluster),
-    },
+    manualRemedy(
+      `${preparation.length === 0 ? 'Limit' : 'Then limit'} ${service.name} to ${dataNodeName}`,
+      formatKeepOnNodeCommand(service.id, node.id, cluster),
+      describeUpdateOf(service, 'moved-to-data'),
+    ),
   ]
 }

@@ -1,32 +1,44 @@
 import { formatNames } from '../../basics/name-lists.ts'
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { ShellWord } from '../../basics/shell-command.ts'
+import type { Cluster, NodeIdentity } from '../../swarm/cluster/cluster.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { formatServiceCommand } from '../changes/docker-command.ts'
+import type { Change } from '../consequences/explain-change.ts'
+import type { ServiceUpdate } from '../consequences/service-update.ts'
 import { formatDockerCommand, type Operation, type OperationKind } from '../operation.ts'
+import type { Risk } from '../risks/risk.ts'
+import { summariseRisks } from '../risks/summarise-risks.ts'
 
-export type Remedy = {
+/** A remedy that has not passed `guardRemedies` yet. It must not be shown. */
+export type Proposal = {
   /** The name of the key binding that starts the operation or opens the view; `null` if there is no such key. */
   readonly keyAction: OperationKind | 'open' | 'why' | 'logs' | 'maintenance' | null
   /** `Activate w1`. */
   readonly instruction: string
   /** The equivalent shell command; `''` if no command does the same. */
   readonly command: string
-  /** The operations of the command, in order. Empty if the command changes nothing. */
-  readonly operations: readonly Operation[]
+  /** Empty if the remedy neither changes the swarm nor restarts an engine. */
+  readonly changes: readonly Change[]
+  /** It improves something that works, so it is not worth a danger. */
+  readonly isOptional?: true
+  /** It replaces a removed secret or config. The swarm refuses every other change of such a service. */
+  readonly replacesReference?: true
   /** The names in the instruction, and the same instruction for other names. `mergeRemedies` needs them. */
   readonly listing?: { readonly names: readonly string[]; readonly format: (names: readonly string[]) => string }
 }
 
-/** The part of a remedy that a page without keys shows. */
-export type Advice = Pick<Remedy, 'instruction' | 'command'>
+/** `risks`: shown between the instruction and the command. */
+export type Remedy = Proposal & { readonly risks: readonly Risk[] }
 
 /** Words for the subject of a finding: its name, or `it` and `its` if several subjects share one sentence. */
 export type Pronouns = { readonly it: string; readonly its: string }
 
 /** A remedy without a key in swarmtop. */
-export const manualRemedy = (instruction: string, command = ''): Remedy => ({
+export const manualRemedy = (instruction: string, command = '', ...changes: readonly Change[]): Proposal => ({
   keyAction: null,
   instruction,
   command,
-  operations: [],
+  changes,
 })
 
 /** A remedy whose key opens a view. */
@@ -34,33 +46,85 @@ export const viewRemedy = (
   keyAction: 'open' | 'why' | 'logs' | 'maintenance',
   instruction: string,
   command = '',
-): Remedy => ({
-  keyAction,
-  instruction,
-  command,
-  operations: [],
-})
+): Proposal => ({ keyAction, instruction, command, changes: [] })
 
 /** A remedy whose key starts an operation. */
-export const operationRemedy = (instruction: string, operation: Operation, cluster: Cluster): Remedy => ({
+export const operationRemedy = (instruction: string, operation: Operation, cluster: Cluster): Proposal => ({
   keyAction: operation.kind,
   instruction,
   command: formatDockerCommand(operation, cluster),
-  operations: [operation],
+  changes: [operation],
 })
 
+/** `tasks`: what the flags do to the tasks of the service. */
+export type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: ServiceUpdate['tasks'] }
+
+/** A remedy that is a `docker service update`. */
+export const updateRemedy = (
+  instruction: string,
+  service: Service,
+  { flags, tasks }: UpdateFlags,
+  cluster: Cluster,
+): Proposal =>
+  manualRemedy(
+    instruction,
+    formatServiceCommand(['update', ...flags], service.id, cluster),
+    describeUpdateOf(service, tasks),
+  )
+
+export const describeUpdateOf = ({ id, name }: Service, tasks: ServiceUpdate['tasks']): ServiceUpdate => ({
+  kind: 'update-service',
+  serviceId: id,
+  name,
+  tasks,
+})
+
+/**
+ * A remedy that restarts an engine or a machine. It points to the maintenance of the node, unless the node is not ready
+ * or is the only manager. `word`: for the node in that command, if several nodes share the instruction.
+ */
+export function restartRemedy(instruction: string, node: NodeIdentity, cluster: Cluster, word = node.name): Proposal {
+  const { members } = cluster.quorum
+  const isOnlyManager = members.length === 1 && members[0]?.nodeId === node.nodeId
+  const canBeMaintained = cluster.nodeById.get(node.nodeId)?.node.state === 'ready' && !isOnlyManager
+  const pointer = canBeMaintained ? ` (use :maintenance ${word})` : ''
+  return manualRemedy(`${instruction}${pointer}`, '', { kind: 'restart-engine', ...node })
+}
+
+export const optional = (proposal: Proposal): Proposal => ({ ...proposal, isOptional: true })
+
 /** A remedy whose instruction differs between the subjects of a finding only in these names. */
-export function listingRemedy(names: readonly string[], create: (names: string, count: number) => Remedy): Remedy {
-  const createFor = (listed: readonly string[]): Remedy => create(formatNames(listed), new Set(listed).size)
+export function listingRemedy(names: readonly string[], create: (names: string, count: number) => Proposal): Proposal {
+  const createFor = (listed: readonly string[]): Proposal => create(formatNames(listed), new Set(listed).size)
   return { ...createFor(names), listing: { names, format: listed => createFor(listed).instruction } }
 }
 
-/** The remedies for several subjects, with each instruction once. A merged remedy keeps the command of its first subject. */
-export function mergeRemedies(remedies: readonly Remedy[]): readonly Remedy[] {
+/** The remedies for several subjects, with each instruction once. A merged remedy has the risks and the commands of all. */
+export function mergeRemedies(
+  remedies: readonly Remedy[],
+): readonly (Remedy & { readonly commands: readonly string[] })[] {
   const groups = Map.groupBy(remedies, ({ instruction, listing }) => listing?.format([]) ?? instruction)
-  return [...groups.values()].flatMap(group => {
-    const [first] = group
-    if (first?.listing === undefined) return first ?? []
-    return { ...first, instruction: first.listing.format(group.flatMap(({ listing }) => listing?.names ?? [])) }
-  })
+  return [...groups.values()].flatMap(group =>
+    group.slice(0, 1).map(first => ({
+      ...first,
+      instruction: first.listing?.format(group.flatMap(({ listing }) => listing?.names ?? [])) ?? first.instruction,
+      risks: [...new Set(group.flatMap(({ risks }) => risks))],
+      commands: [...new Set(group.map(({ command }) => command))].filter(Boolean),
+    })),
+  )
+}
+
+/** The risks of a remedy as sentences without a full stop, the worst first. Untrusted text. */
+export function listWarnings({ risks }: Pick<Remedy, 'risks'>): readonly string[] {
+  const texts = summariseRisks(risks).map(({ text }) => text.replace(/\.$/, ''))
+  const hidden = texts.length - MAX_WARNINGS
+  return hidden > 1 ? [...texts.slice(0, MAX_WARNINGS), `${hidden} more warnings`] : texts
+}
+
+const MAX_WARNINGS = 4
+
+/** The instruction with its warnings, for a place that has one line or paragraph. */
+export function formatRemedy(remedy: Remedy): string {
+  const warnings = listWarnings(remedy)
+  return warnings.length === 0 ? remedy.instruction : `${remedy.instruction}. Warning: ${warnings.join('. ')}`
 }

@@ -8,22 +8,25 @@ import {
   type PlannedSlot,
   type PlannedTasks,
 } from '../../operations/commands/command-plan.ts'
+import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
 import type { Plan, PlannedMove } from '../../operations/plan/plan.ts'
+import { findRisks } from '../../operations/risks/find-risks.ts'
+import type { Risk } from '../../operations/risks/risk.ts'
 import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
-import { findNewerManager } from '../../swarm/cluster/engine-versions.ts'
+import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { judgeVotes } from '../../swarm/cluster/votes.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { createNodeNames, type Node, readNode } from '../../swarm/snapshot/node.ts'
-import { asText } from '../../swarm/snapshot/read-field.ts'
+import { type Node, readNode } from '../../swarm/snapshot/node.ts'
+import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import { buildPlan } from '../build-plan.ts'
-import { findKindInCopy } from '../service-kinds.ts'
+import { findKindInCopy, readSpec } from '../service-kinds.ts'
 import { latestReplicaCount, measureShortage } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
 import { type ComparedObject, compareObjects } from './compare-objects.ts'
@@ -77,16 +80,18 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const movesById = Map.groupBy(plan.moves, ({ serviceId }) => serviceId)
   const affectedIds = new Set([...movesById.keys(), ...plan.pendingTasks.map(({ serviceId }) => serviceId)])
   const nodes = reading.nodes.map(readNode)
-  const quorumProblems = [...findQuorumProblems(plan), ...findWrongDemotions(nodes, run)]
-  if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
-  const engineProblems = findEngineProblems(nodes, asText(reading.info.ServerVersion))
-  const updatedIds = new Set(
-    writes.flatMap(({ verb, refusal, id }) => (verb === 'update' && refusal === null ? id : [])),
+  const cluster = buildCluster(readSnapshot(reading))
+  const risks = findRisks(listServiceUpdates(writes, run), cluster, withoutRequestedRollbacks(plan, run))
+  const risksById = Map.groupBy(
+    risks.flatMap(risk => risk.subjects.map(({ id }) => ({ id, risk }))),
+    ({ id }) => id,
   )
+  const quorumProblems = [...risks.flatMap(risk => describeQuorumRisk(risk, plan)), ...findWrongDemotions(nodes, run)]
+  if (quorumProblems.length > 0) affectedIds.add(before.cluster.id)
   const context = {
     run,
     watchedIds: input.watchedIds,
-    nodeNames: createNodeNames(nodes),
+    cluster,
     explainUnplaced: createUnplacedExplainer(copy),
   }
   const known = listKnownValues(before, writes, end.secrets)
@@ -97,12 +102,13 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     const refusals = findRefusals(compared, writes, end).map(problem => ({ ...problem, text: mask(problem.text) }))
     if (object.kind !== 'service' || id === '')
       return { ...object, tasks: null, problems: [...refusals, ...(object.kind === 'swarm' ? quorumProblems : [])] }
-    const effects = selectEffects(plan, compared, movesById.get(id) ?? [], run)
+    const own = risksById.get(id)?.map(({ risk }) => risk) ?? []
+    const effects = { ...selectEffects(plan, compared, movesById.get(id) ?? [], run), risks: own }
     services.push(effects)
     return {
       ...object,
       tasks: describeTasks(effects, runs),
-      problems: [...refusals, ...findServiceProblems(effects, context), ...(updatedIds.has(id) ? engineProblems : [])],
+      problems: [...refusals, ...findServiceProblems(effects, context)],
     }
   })
   const { exitCode, exceededLimit, hasLeftProcess, requestCount } = end
@@ -134,10 +140,10 @@ const maskProblems = (object: PlannedObject): PlannedObject => ({
 
 function selectEffects(
   plan: Plan,
-  { id, name }: ComparedObject,
+  { id }: ComparedObject,
   moves: Plan['moves'],
   run: CommandRun,
-): ServiceEffects {
+): Omit<ServiceEffects, 'risks'> {
   const isOwn = ({ serviceId }: { readonly serviceId: string }) => serviceId === id
   return {
     id,
@@ -147,7 +153,7 @@ function selectEffects(
     pendingTasks: plan.pendingTasks.filter(isOwn),
     shortages: plan.shortages.filter(isOwn),
     updates: plan.updates.filter(isOwn),
-    missingObjects: plan.missingObjects.filter(({ service }) => service === name),
+    missingObjects: plan.missingObjects.filter(isOwn),
   }
 }
 
@@ -158,28 +164,40 @@ function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], 
   return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${text}` }))
 }
 
-/** The reading lacks the settings that only a newer engine supports, so the copy cannot show their loss. */
-function findEngineProblems(nodes: readonly Node[], ownVersion: string): readonly PlannedProblem[] {
-  const found = findNewerManager(nodes, ownVersion)
-  if (found === null) return []
-  const { node: newer, hasNewApi } = found
-  const text = `may lose newer settings and restart: ${newer.hostname} has a newer engine (${newer.engineVersion}, here ${ownVersion}), so connect to it`
-  return [{ severity: 'warning', kind: hasNewApi ? 'engine' : 'update', text }]
+/** The accepted updates of services that exist before and after the command. */
+function listServiceUpdates(writes: readonly Write[], { before, copy }: CommandRun): readonly ServiceUpdate[] {
+  const ids = new Set(writes.flatMap(({ verb, refusal, id }) => (verb === 'update' && refusal === null ? id : [])))
+  return [...ids].flatMap(serviceId => {
+    const [old, now] = [before.services[serviceId], copy.swarm.services[serviceId]]
+    if (old === undefined || now === undefined) return []
+    // Swarm's own rollback has restored the old spec.
+    const isUndone = now.previous === null
+    const tasks = isUndone || !isSameSpec(old.spec.TaskTemplate, now.spec.TaskTemplate) ? 'replaced' : 'kept'
+    return { kind: 'update-service', serviceId, name: now.spec.Name ?? '', tasks, next: readSpec(now.spec) }
+  })
 }
 
-function findQuorumProblems({ quorum: { before, during, after }, leaderChange }: Plan): readonly PlannedProblem[] {
-  const problem = (severity: PlannedProblem['severity'], text: string) => ({ severity, kind: 'quorum' as const, text })
-  if (before.canLose >= 0 && Math.min(during.canLose, after.canLose) < 0)
-    return [problem('error', "loses the quorum: you can't change the swarm, and stopped tasks are not replaced")]
-  const successor = formatOneOf(leaderChange?.to?.map(({ name }) => name) ?? []) || 'no other manager'
-  return [
-    ...(after.canLose === 0 && before.canLose > 0
-      ? [problem('warning', `no spare manager${explainNextLoss(after)}`)]
-      : []),
-    ...(leaderChange === null
-      ? []
-      : [problem('warning', `${leaderChange.from.name} is the leader: ${successor} takes over`)]),
+/** Swarm's own rollback drops the previous spec. A requested one keeps it, and is no failure. */
+function withoutRequestedRollbacks(plan: Plan, { copy }: CommandRun): Plan {
+  const updates = plan.updates.map(update =>
+    update.state === 'rollback_completed' && copy.swarm.services[update.serviceId]?.previous !== null
+      ? { ...update, state: 'completed' as const }
+      : update,
+  )
+  return { ...plan, updates }
+}
+
+function describeQuorumRisk({ kind }: Risk, { quorum: { after }, leaderChange }: Plan): readonly PlannedProblem[] {
+  const problem = (severity: PlannedProblem['severity'], text: string): readonly PlannedProblem[] => [
+    { severity, kind: 'quorum', text, risk: { kind } },
   ]
+  if (kind === 'quorum-lost')
+    return problem('error', "loses the quorum: you can't change the swarm, and stopped tasks are not replaced")
+  if (kind === 'no-spare-manager' && after.canLose === 0)
+    return problem('warning', `no spare manager${explainNextLoss(after)}`)
+  if (kind !== 'leader-change' || leaderChange === null || after.canLose < 0) return []
+  const successor = formatOneOf(leaderChange.to?.map(({ name }) => name) ?? []) || 'no other manager'
+  return problem('warning', `${leaderChange.from.name} is the leader: ${successor} takes over`)
 }
 
 /** A manager and its old entry have the same hostname, so their IDs are easily confused. */

@@ -1,19 +1,22 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
-import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { PlannedProblem } from '../../operations/commands/command-plan.ts'
 import { explainRollbackOfRun } from '../../operations/consequences/renewal.ts'
+import { formatStay } from '../../operations/data/explain-data-loss.ts'
+import { isEmptied } from '../../operations/data/explain-planned-data.ts'
+import { findDataOfService, type ServiceData } from '../../operations/data/service-data.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
-import { isLiveTask, isReplicated, type Service, slotKey, type Task } from '../../simulator/state/objects.ts'
+import type { Risk } from '../../operations/risks/risk.ts'
+import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
+import { isLiveTask, type Service } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
-import { formatMountName } from '../../swarm/cluster/local-data.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { endsByItself, hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { hasEndedByItself } from '../../swarm/cluster/task-life.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { type Mount, readMounts } from '../../swarm/snapshot/mount.ts'
-import type { NodeNames } from '../find-moves.ts'
 import { readCluster } from '../read-copy.ts'
 import { decideKind, findKindInCopy, readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
@@ -21,6 +24,7 @@ import type { CommandRun } from './command-trial.ts'
 /** The part of a plan that concerns one service. `before`, `after`: undefined if it does not exist then. */
 export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' | 'updates' | 'missingObjects'> & {
   readonly id: string
+  readonly risks: readonly Risk[]
   readonly before: Service | undefined
   readonly after: Service | undefined
 }
@@ -30,54 +34,114 @@ type ProblemContext = {
   readonly run: CommandRun
   /** The services for which a docker CLI has waited. */
   readonly watchedIds: ReadonlySet<string>
-  readonly nodeNames: NodeNames
+  /** The swarm before the command. */
+  readonly cluster: Cluster
   readonly explainUnplaced: (serviceId: string) => string | null
 }
 
+/** Describes the risks of a service as problems, and adds those that only a command can have. */
 export function findServiceProblems(effects: ServiceEffects, context: ProblemContext): readonly PlannedProblem[] {
-  const causes = [
-    ...findUnplacedTasks(effects, context),
-    ...findFailingTasks(effects, context.run),
-    ...findStoppedUpdate(effects),
-  ]
+  const describe = (...kinds: readonly RiskKind[]): readonly PlannedProblem[] =>
+    kinds.flatMap(kind =>
+      effects.risks.flatMap(risk => (risk.kind === kind ? (describeRisk(risk, effects, context) ?? []) : [])),
+    )
+  const [unplaced] = [...describe('pending'), ...findTasksWithoutAddress(effects, context.run)]
+  const [failing] = [...describe('missing-object', 'failing'), ...findOngoingFailure(effects, context.run)]
+  const causes = [unplaced, failing, ...describe('update-fails')].filter(problem => problem !== undefined)
+  const data = describe('data-left').toSorted((one, other) => one.severity.localeCompare(other.severity))
+  const dropped = findDroppedMounts(effects, context.cluster)
   return [
     ...causes,
-    ...findShortage(effects, causes.length > 0),
+    ...describe('stays-down', 'stays-short').map(problem =>
+      causes.length > 0 ? { ...problem, severity: 'warning' as const } : problem,
+    ),
+    ...describe('may-stay-down', 'rejected', 'long-outage', 'outage'),
     ...findRepeatedFailure(effects, context.run),
-    ...findDataLeftBehind(effects, context),
+    ...describe('loses-rollback', 'data-deleted', 'shared-writes'),
+    ...[...dropped, ...data, ...findUnusedData(effects, context.cluster)].slice(0, 1),
     ...findSystemPorts(effects),
-    ...findJobRestart(effects),
+    ...describe('runs-again'),
     ...(causes.length > 0 ? [] : findMisjudgedRun(effects, context)),
+    ...describe('loses-settings'),
   ]
 }
 
 const error = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({ severity: 'error', kind, text })
 const warning = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({ severity: 'warning', kind, text })
 
-function findUnplacedTasks({ id, pendingTasks }: ServiceEffects, context: ProblemContext): readonly PlannedProblem[] {
-  const { copy, changedServiceIds } = context.run
-  const [pending] = pendingTasks
-  if (pending !== undefined) {
-    const reason = context.explainUnplaced(id) ?? pending.reason
-    return [error('unplaced', `${formatCount(pendingTasks.length, 'task')} without a place: ${reason}`)]
+function describeRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
+  const { kind, durationMs = 0, isCertain = false } = risk
+  const problem = formatRisk(risk, effects, context)
+  return problem && { ...problem, risk: { kind, durationMs, isCertain } }
+}
+
+/** A problem stands beside the name of its service, and has the facts that only the copy shows. */
+function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
+  const { id, pendingTasks, shortages, updates, missingObjects } = effects
+  const { clause = risk.text } = risk
+  switch (risk.kind) {
+    case 'pending': {
+      const reason = context.explainUnplaced(id) ?? pendingTasks[0]?.reason
+      return error('unplaced', `${formatCount(pendingTasks.length, 'task')} without a place: ${reason}`)
+    }
+    case 'missing-object':
+      return error(
+        'failing',
+        `new tasks can't start without ${formatList(missingObjects.map(({ kind, name }) => `the ${kind} ${name}`))}`,
+      )
+    case 'failing': {
+      const reason = risk.weight === 'danger' ? explainLastFailure(id, context.run) : null
+      return reason === null ? null : error('failing', `new tasks keep failing: ${reason}`)
+    }
+    case 'update-fails': {
+      const isRolledBack = updates[0]?.state === 'rollback_completed'
+      return error('update', isRolledBack ? 'the update fails, and Swarm rolls it back' : (updates[0]?.message ?? ''))
+    }
+    case 'stays-down':
+    case 'stays-short': {
+      const { leastRunningAfter = 0, desired = 0 } = shortages[0] ?? {}
+      return error('downtime', `${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`)
+    }
+    case 'outage':
+    case 'long-outage':
+      return warning('downtime', `no task runs for ${formatRoughDuration(risk.durationMs ?? 0)}`)
+    case 'may-stay-down':
+    case 'rejected':
+      return warning('failing', clause)
+    case 'loses-rollback':
+      return warning('update', "a rollback can't return to the earlier spec afterwards")
+    case 'data-left':
+      // New replicas beside running ones have no data to lose.
+      return risk.isCertain === undefined ? null : (risk.isCertain ? error : warning)('data', clause)
+    case 'data-deleted':
+    case 'shared-writes':
+      return warning('data', clause)
+    case 'runs-again':
+      return effects.after?.job == null ? null : warning('job', 'the job runs again from the start')
+    case 'loses-settings':
+      return warning(risk.weight === 'danger' ? 'engine' : 'update', clause)
+    default:
+      return null
   }
+}
+
+function findTasksWithoutAddress(
+  { id }: ServiceEffects,
+  { copy, changedServiceIds }: CommandRun,
+): readonly PlannedProblem[] {
   const tasks = changedServiceIds.has(id) ? tasksOfService(copy.swarm, id) : []
   const count = tasks.filter(task => isLiveTask(task) && task.status.state === 'new').length
   return count === 0 ? [] : [error('unplaced', `${formatCount(count, 'task')} without an address: a network is full`)]
 }
 
-function findFailingTasks({ id, moves, missingObjects }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
-  if (missingObjects.length > 0) {
-    const names = formatList(missingObjects.map(({ kind, name }) => `the ${kind} ${name}`))
-    return [error('failing', `new tasks can't start without ${names}`)]
-  }
+function findOngoingFailure({ id, moves }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
+  const reason = moves.some(({ fails }) => fails === 'always') ? explainLastFailure(id, run) : null
+  return reason === null ? [] : [warning('failing', `tasks keep failing as now: ${reason}`)]
+}
+
+function explainLastFailure(id: string, run: CommandRun): string | null {
   const last = [...run.failedTasks.values()].findLast(({ serviceId }) => serviceId === id)?.status
-  if (last === undefined) return []
-  const reason = last.error || explainExit(id, run)
-  if (moves.some(({ fails }) => fails === 'after')) return [error('failing', `new tasks keep failing: ${reason}`)]
-  return moves.some(({ fails }) => fails === 'always')
-    ? [warning('failing', `tasks keep failing as now: ${reason}`)]
-    : []
+  return last === undefined ? null : last.error || explainExit(id, run)
 }
 
 /** A task without an error has exited with 0: by itself, or because its health check has stopped it. */
@@ -86,26 +150,6 @@ function explainExit(id: string, { copy }: CommandRun): string {
   const last = entry?.slots.flatMap(({ tasks }) => tasks).find(({ state }) => state === 'complete')
   const isUnhealthy = last !== undefined && describeTaskEnd(last, entry?.service ?? null).isProbablyUnhealthy
   return isUnhealthy ? 'probably stopped by their health check' : 'the command ends'
-}
-
-/** Swarm's own rollback drops the previous spec. A requested one keeps it. */
-function findStoppedUpdate({ updates, after }: ServiceEffects): readonly PlannedProblem[] {
-  return updates.flatMap(({ state, message }) => {
-    if (state === 'paused' || state === 'rollback_paused') return [error('update', message)]
-    return state === 'rollback_completed' && after?.previous === null
-      ? [error('update', 'the update fails, and Swarm rolls it back')]
-      : []
-  })
-}
-
-function findShortage({ shortages: [shortage] }: ServiceEffects, isExplained: boolean): readonly PlannedProblem[] {
-  if (shortage === undefined) return []
-  const { isPermanent, leastRunningAfter, desired, lowestRunning, durationMs } = shortage
-  if (isPermanent) {
-    const text = `${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`
-    return [isExplained ? warning('downtime', text) : error('downtime', text)]
-  }
-  return lowestRunning > 0 ? [] : [warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}`)]
 }
 
 /** A deploy of the same file repairs nothing, and overwrites the previous spec like every update. */
@@ -123,11 +167,7 @@ function findRepeatedFailure({ id, before, after }: ServiceEffects, run: Command
   const running = tasks.filter(task => isLiveTask(task) && task.status.state === 'running')
   const replicas = Number(after.spec.Mode?.Replicated?.Replicas ?? 0)
   if (!isFailing || running.length >= replicas || after.previous === before.previous) return []
-  const losesRollback = before.previous !== null && !isSameSpec(before.previous.spec, after.previous?.spec)
-  return [
-    warning('downtime', `only ${running.length} of ${formatCount(replicas, 'task')} running now`),
-    ...(losesRollback ? [warning('update', "a rollback can't return to the earlier spec afterwards")] : []),
-  ]
+  return [warning('downtime', `only ${running.length} of ${formatCount(replicas, 'task')} running now`)]
 }
 
 /** The tasks of the reading, by service ID. */
@@ -135,67 +175,30 @@ const listInitialTasks = memoize(({ initial }: CommandRun['copy']) =>
   Map.groupBy(Object.values(initial.tasks), ({ serviceId }) => serviceId),
 )
 
-/** Local volumes and paths stay on their node. Only a task that certainly starts without its data is an error. */
-function findDataLeftBehind(effects: ServiceEffects, { run, nodeNames }: ProblemContext): readonly PlannedProblem[] {
-  const { id, before, after, moves } = effects
-  const mounts = mountsOf(before)
-  if (mounts.length === 0 || moves.length === 0) return []
-  const anonymous = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'task-volume')
-  const lost =
-    anonymous.length === 0 || moves.every(({ from }) => from === null)
-      ? []
-      : [warning('data', `its data at ${formatNames(anonymous.map(({ target }) => target))} is deleted with the tasks`)]
-  const persistent = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume' || dataAfterMove === 'path')
-  const placed = findTasksWithData(listInitialTasks(run.copy).get(id) ?? [])
-  const dataNodeIds = new Set(placed.map(({ nodeId }) => nodeId))
-  if (persistent.length === 0 || dataNodeIds.size === 0) return lost
-
-  const formatNodes = (ids: Iterable<string>) => formatList([...ids].map(one => nodeNames.get(one) ?? one))
-  const dropped = persistent.filter(({ source }) => !mountsOf(after).some(mount => mount.source === source))
-  if (dropped.length > 0) return [...lost, warning('data', formatStay(dropped, formatNodes(dataNodeIds)))]
-
-  const stayingIds = placed.flatMap(task => {
-    const now = run.copy.swarm.tasks[task.id]
-    return now !== undefined && isLiveTask(now) ? task.nodeId : []
-  })
-  const targets = moves.flatMap(({ to }) => (to === null ? [] : [to.map(({ nodeId }) => nodeId)]))
-  const possibleIds = new Set([...stayingIds, ...targets.flat()])
-  const certainIds = new Set([...stayingIds, ...targets.filter(ids => ids.length === 1).flat()])
-  const left = [...dataNodeIds].filter(nodeId => !possibleIds.has(nodeId))
-  const mayLeave = [...dataNodeIds].filter(nodeId => !certainIds.has(nodeId))
-  const canMove = after !== undefined && isReplicated(after)
-  const isElsewhere = (nodeId: string) => canMove && !dataNodeIds.has(nodeId)
-  if (left.length > 0 && targets.some(ids => ids.every(isElsewhere)))
-    return [...lost, error('data', `starts without its data: ${formatStay(persistent, formatNodes(left))}`)]
-  if (mayLeave.length > 0 && targets.flat().some(isElsewhere))
-    return [...lost, warning('data', `may start without its data: ${formatStay(persistent, formatNodes(mayLeave))}`)]
-  return left.length === 0 ? lost : [...lost, warning('data', formatStay(persistent, formatNodes(left)))]
+/** The service is removed, or its new spec lacks a mount with data. */
+function findDroppedMounts({ id, after, moves }: ServiceEffects, cluster: Cluster): readonly PlannedProblem[] {
+  const data = findData(id, cluster)
+  const kept = after === undefined ? [] : readSpec(after.spec).mounts
+  const dropped = data?.persistentMounts.filter(({ source }) => !kept.some(mount => mount.source === source)) ?? []
+  const nodes = data?.nodes.flatMap(({ name, tasks }) => (tasks > 0 ? name : [])) ?? []
+  return dropped.length === 0 || nodes.length === 0 || moves.length === 0
+    ? []
+    : [warning('data', formatStay(dropped, nodes))]
 }
 
-/** The last task with a node of each slot that should run. A task that waits for a place has no node yet. */
-function findTasksWithData(tasks: readonly Task[]): readonly Task[] {
-  return [...Map.groupBy(tasks, slotKey).values()].flatMap(slotTasks => {
-    const placed = slotTasks
-      .filter(({ nodeId }) => nodeId !== '')
-      .toSorted((one, other) => one.createdAt - other.createdAt)
-    return slotTasks.some(isLiveTask) ? (placed.findLast(isLiveTask) ?? placed.at(-1) ?? []) : []
-  })
+/** Nodes with data on which no task runs afterwards. */
+function findUnusedData({ id, moves }: ServiceEffects, cluster: Cluster): readonly PlannedProblem[] {
+  const data = findData(id, cluster)
+  if (data === null || data.persistentMounts.length === 0) return []
+  const left = data.nodes.flatMap(({ nodeId, name, tasks }) =>
+    tasks > 0 && isEmptied(nodeId, data, moves) ? name : [],
+  )
+  return left.length === 0 ? [] : [warning('data', formatStay(data.persistentMounts, left))]
 }
 
-const mountsOf = (service: Service | undefined): readonly Mount[] =>
-  readMounts(service?.spec.TaskTemplate?.ContainerSpec?.Mounts)
-
-/** `its volume db stays on w1`. */
-function formatStay(mounts: readonly Mount[], nodes: string): string {
-  const names = formatNames(mounts.map(formatMountName))
-  const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
-  return `its ${isVolume ? 'volume' : 'data in'} ${names} stays on ${nodes}`
-}
-
-/** Every update of a job starts a new iteration, even a deploy of the same file. */
-function findJobRestart({ before, after }: ServiceEffects): readonly PlannedProblem[] {
-  const isRestarted = before?.job != null && after?.job != null && after.job.iteration !== before.job.iteration
-  return isRestarted ? [warning('job', 'the job runs again from the start')] : []
+function findData(serviceId: string, cluster: Cluster): ServiceData | null {
+  const entry = cluster.serviceById.get(serviceId)
+  return entry === undefined ? null : findDataOfService(entry, cluster)
 }
 
 /**

@@ -15,6 +15,8 @@ type StateExplanation = {
   readonly causes: string
   readonly next: string
   readonly command?: string
+  /** The change that `next` advises, for its guards. */
+  readonly change?: 'restart-engine' | 'force-update'
 }
 
 /** `node`: the name of the task's node, or `''`. `service`: `null` if the service was removed. */
@@ -41,18 +43,19 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
         meaning: 'No node has been chosen yet',
         causes: LEADER_CAUSES,
         next: 'Check the managers. If they are well, force update the service',
+        change: 'force-update',
       }
     case 'assigned':
       return {
         meaning: `${node} has not accepted it`,
         causes: `the engine on ${node} hangs or is overloaded, or it has lost its managers`,
-        next: adviseEngineRestart(namedContext),
+        ...adviseEngineRestart(namedContext),
       }
     case 'accepted':
       return {
         meaning: `${node} has accepted it and not begun to prepare it`,
         causes: `the engine on ${node} hangs or is overloaded`,
-        next: adviseEngineRestart(namedContext),
+        ...adviseEngineRestart(namedContext),
       }
     case 'preparing':
       return {
@@ -71,7 +74,7 @@ export function explainTaskState(task: Task, context: TaskContext): StateExplana
         : {
             meaning: 'Its container is created and should start',
             causes: `the engine on ${node} hangs or is overloaded`,
-            next: adviseEngineRestart(namedContext),
+            ...adviseEngineRestart(namedContext),
           }
     case 'starting':
       return explainStarting(namedContext)
@@ -127,17 +130,10 @@ function explainNew({ service }: TaskContext): StateExplanation {
       }
 }
 
-/** Whether each task of the service is created for a specific node. */
-const isGlobalService = (service: Service | null): boolean =>
-  service?.mode.kind === 'global' || service?.mode.kind === 'global-job'
-
-/** Source: moby/swarmkit manager/orchestrator/jobs (a drain moves no job), global/global.go (one task a node) */
-function adviseEngineRestart({ service, node }: TaskContext): string {
-  const restart = `Restart the engine on ${node}`
-  if (service === null || isJob(service)) return `${restart}: a drain doesn't move jobs`
-  if (isGlobalService(service)) return `${restart}: a global service runs one task on each node`
-  return `${restart}, or drain ${node}: then the task starts on another node`
-}
+const adviseEngineRestart = ({ node }: TaskContext): Pick<StateExplanation, 'next' | 'change'> => ({
+  next: `Restart the engine on ${node}`,
+  change: 'restart-engine',
+})
 
 function explainStarting(context: TaskContext): StateExplanation {
   const check = context.service?.settings.healthCheck ?? null
@@ -145,7 +141,7 @@ function explainStarting(context: TaskContext): StateExplanation {
     return {
       meaning: 'Its container is starting',
       causes: `the engine on ${context.node} hangs or is overloaded`,
-      next: adviseEngineRestart(context),
+      ...adviseEngineRestart(context),
     }
   }
   return check === null

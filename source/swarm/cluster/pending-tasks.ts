@@ -33,6 +33,8 @@ export function listRejectedNodes(service: Service, tasks: readonly Task[], clus
  * `null` if the reading does not show the reason. Untrusted text.
  */
 export function explainPendingTasks(service: Service, tasks: readonly Task[], cluster: Cluster): string | null {
+  const unused = tasks[0] && findUnusedNode(tasks[0], service, cluster)
+  if (unused) return `${unused.name} fits, but Swarm has probably dropped the task from its queue`
   const rejected = listRejectedNodes(service, tasks, cluster)
   const available = rejected.filter(({ node }) => canTakeTasks(node.node))
   const firstObstacles = (available.length > 0 ? available : rejected).flatMap(({ node, obstacles: [obstacle] }) =>
@@ -41,6 +43,32 @@ export function explainPendingTasks(service: Service, tasks: readonly Task[], cl
   const groups = [...Map.groupBy(firstObstacles, ({ obstacle }) => identifyCause(obstacle)).values()]
   return groups.length === 0 ? null : groups.map(group => formatCause(group, groups.length === 1)).join('; ')
 }
+
+/**
+ * Whether the scheduler may have dropped a pending task. It does so when it finds no node for a task of an older spec,
+ * even if the update changed nothing. Only a new leader tries such a task again. The API does not report a task's version.
+ * Source: moby/swarmkit manager/scheduler/scheduler.go (noSuitableNode); moby/moby#53722
+ */
+export const mayBeDropped = (task: Task, { hasPreviousSpec, updatedAt, update }: Service): boolean =>
+  task.state === 'pending' &&
+  task.nodeId === '' &&
+  task.error !== '' &&
+  hasPreviousSpec &&
+  (update?.startedAt ?? updatedAt) > task.createdAt
+
+/** A node that has had room for a dropped task for a while; `null` if there is none, or if the task is not dropped. */
+export function findUnusedNode(task: Task, service: Service, cluster: Cluster): ClusterNode | null {
+  if (!mayBeDropped(task, service)) return null
+  const { findObstacle } = preparePipeline(readTaskNeeds(service, task, cluster), viewCluster(cluster))
+  const settledAt = cluster.snapshot.takenAt - SCHEDULED_WITHIN_MS
+  const isSettled = ({ node, tasks }: ClusterNode): boolean =>
+    node.updatedAt <= settledAt &&
+    !tasks.some(({ stateAt, reservation }) => stateAt > settledAt && reservation.memoryBytes + reservation.nanoCpus > 0)
+  return cluster.nodes.find(node => findObstacle(node) === null && isSettled(node)) ?? null
+}
+
+/** The scheduler needs about a second. */
+const SCHEDULED_WITHIN_MS = 10_000
 
 type NamedObstacle = { readonly name: string; readonly obstacle: PlacementObstacle }
 

@@ -1,7 +1,7 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import { type Constraint, meetsConstraints, parseConstraints } from '../rules/constraints.ts'
 import { type PlacementObstacle, preparePipeline } from '../rules/scheduler-filters.ts'
-import type { Node } from '../snapshot/node.ts'
+import type { Node, Resources } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode } from './cluster.ts'
@@ -96,4 +96,9 @@ export function listNodesForTask(task: Task | null, { nodes, nodeById }: Cluster
   if (task === null || task.nodeId === '') return nodes
   const node = nodeById.get(task.nodeId)
   return node === undefined ? [] : [node]
+}
+
+/** The resources of a node that no remedy gives to tasks. The engine needs some, and a manager more memory: it holds the swarm's state. */
+export function findHeadroom({ capacity, manager }: Node): Resources {
+  return { nanoCpus: capacity.nanoCpus * 0.1, memoryBytes: capacity.memoryBytes * (manager === null ? 0.1 : 0.25) }
 }

@@ -2,7 +2,7 @@ import { capitalise, formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
-import { explainPendingTasks } from '../cluster/pending-tasks.ts'
+import { explainPendingTasks, findUnusedNode } from '../cluster/pending-tasks.ts'
 import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
 import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
@@ -52,6 +52,12 @@ function findPending(service: ClusterService, cluster: Cluster): readonly CheckR
         kind: 'pending',
         severity: rateShortage(service),
         service: service.service.name,
+        isDropped: group
+          .slice(0, 1)
+          .some(
+            ({ slot: { liveTask } }) =>
+              liveTask !== null && findUnusedNode(liveTask, service.service, cluster) !== null,
+          ),
         cause:
           error &&
           (explainPendingSlots(
@@ -162,9 +168,11 @@ function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResu
 const OVERDUE_MS = 5 * 60_000
 
 export const SLOT_EXPLANATIONS = {
-  pending: ({ service, cause, subjects }) => ({
+  pending: ({ service, cause, isDropped, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'is', `of ${service} are`)} pending: ${cause || 'no node has been chosen yet'}`,
-    why: "It waits for a node that meets all its needs and has room. Swarm doesn't move other tasks to make room",
+    why: isDropped
+      ? 'Swarm does not try a pending task again after an update of its service'
+      : "It waits for a node that meets all its needs and has room. Swarm doesn't move other tasks to make room",
   }),
   'stuck-task': ({ spec, task, state, node, cause, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'stays', `of ${spec.name} stay`)} ${capitalise(state)}${formatStartupState(state, node)}`,
@@ -201,6 +209,8 @@ function explainNoRestart({ lastTask, spec }: FindingOf<'short'>): string {
   if (condition === 'none' || (condition === 'on-failure' && lastTask.state === 'complete')) {
     return `. Swarm doesn't restart it: the restart condition is ${condition}`
   }
-  const { maxAttempts } = settings.restart
-  return maxAttempts === 0 ? '' : `. Swarm stopped restarting it after ${formatCount(maxAttempts, 'attempt')}`
+  const { maxAttempts, windowMs } = settings.restart
+  if (maxAttempts === 0) return ''
+  const span = windowMs === 0 ? '. Every move counts, and without --restart-window none expires' : ''
+  return `. Swarm stopped restarting it after ${formatCount(maxAttempts, 'attempt')} (max_attempts)${span}`
 }

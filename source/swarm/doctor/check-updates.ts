@@ -5,6 +5,7 @@ import { findTroubledServices } from '../cluster/troubled.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
 import { findStalledUpdate, formatStalledUpdate } from '../cluster/updates.ts'
+import { judgePausedUpdate } from '../cluster/versions.ts'
 import type { CheckResult, Explanations } from './finding.ts'
 import { groupIntoFinding } from './finding.ts'
 import { serviceSubject, slotSubject } from './subject.ts'
@@ -22,14 +23,16 @@ export const checkUpdateStates = (cluster: Cluster): readonly CheckResult[] =>
 
 function reportPausedUpdate(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const { id, update } = service.service
-  if (update?.state !== 'paused' && update?.state !== 'rollback_paused') return []
+  const newTasks = judgePausedUpdate(service, cluster.snapshot.takenAt)
+  if (newTasks === null) return []
   return [
     {
       id: `update-paused ${id}`,
       kind: 'update-paused',
       severity: 'degraded',
       subjects: [serviceSubject(service)],
-      isRollback: update.state === 'rollback_paused',
+      isRollback: update?.state === 'rollback_paused',
+      newTasks,
       message: explainStoppedUpdate(service, cluster),
     },
   ]
@@ -89,11 +92,14 @@ function reportRollback(entry: ClusterService, cluster: Cluster): readonly Check
 const RECENT_MS = 5 * 60_000
 
 export const UPDATE_EXPLANATIONS = {
-  'update-paused': ({ isRollback, message, subjects: [first] }) => {
+  'update-paused': ({ isRollback, message, newTasks, subjects: [first] }) => {
     const what = isRollback ? 'rollback' : 'update'
     return {
       text: `The ${what} of ${first.name} is paused${message && `: ${message}`}`,
-      why: `Old and new versions run side by side until you resume ${isRollback ? 'the rollback' : 'or roll back'}`,
+      why:
+        newTasks === 'done'
+          ? `All tasks have run well since, but Swarm does not end the pause by itself`
+          : `Old and new versions run side by side until you resume ${isRollback ? 'the rollback' : 'or roll back'}`,
     }
   },
   'update-stalled': (finding, now) => ({

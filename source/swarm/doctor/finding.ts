@@ -4,6 +4,7 @@ import type { MissingData } from '../cluster/local-data.ts'
 import type { ServiceKind } from '../cluster/service-kind.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
+import type { PausedUpdate } from '../cluster/versions.ts'
 import type { NodeHealth } from '../nodes/health.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -105,8 +106,8 @@ type FindingData =
       readonly end: TaskEnd
       readonly since: number
     }
-  /** `cause`: the scheduler's error, or the constraint that explains it; `''` without an error. */
-  | { readonly kind: 'pending'; readonly service: string; readonly cause: string }
+  /** `cause`: the scheduler's error, or the constraint that explains it; `''` without an error. `isDropped`: a node fits. */
+  | { readonly kind: 'pending'; readonly service: string; readonly cause: string; readonly isDropped: boolean }
   /** A global service without tasks. `hasMatchingNodes`: some nodes meet its constraints, but take no tasks. */
   | { readonly kind: 'no-node'; readonly cause: string; readonly hasMatchingNodes: boolean }
   /** Slots of a timer whose next run has not begun. */
@@ -133,7 +134,12 @@ type FindingData =
       readonly lastCause: string
       readonly spec: Service
     }
-  | { readonly kind: 'update-paused'; readonly isRollback: boolean; readonly message: string }
+  | {
+      readonly kind: 'update-paused'
+      readonly isRollback: boolean
+      readonly message: string
+      readonly newTasks: PausedUpdate
+    }
   /** Slots whose old task runs while no node accepts the new one. */
   | { readonly kind: 'update-blocked'; readonly service: string; readonly cause: string }
   /** Swarm is rolling back a failed update, or has just done so. */

@@ -1,5 +1,6 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { findHeadroom } from '../cluster/placement.ts'
 import type { Task } from '../snapshot/task.ts'
 import {
   advise,
@@ -99,13 +100,14 @@ function confirmOutOfMemory({ task, node }: Failure): readonly Fix[] {
 const formatInspect = ({ containerId }: Task, field: string): string =>
   formatShellCommand(['docker', 'inspect', '--format', `{{${field}}}`], [containerId.slice(0, 12)])
 
-/** Doubles the limit, if the node has more than that. */
+/** Doubles the limit, if that leaves the node enough for itself. */
 export function raiseMemoryLimit(failure: Failure): readonly Fix[] {
   if (hasOtherLimit(failure, 'memoryBytes')) return [LIMIT_CHANGED]
   const { task, node, cluster } = failure
   const mebibytes = Math.ceil((2 * task.limit.memoryBytes) / MEBIBYTE)
-  const capacity = cluster.nodeById.get(task.nodeId)?.node.capacity.memoryBytes || Number.POSITIVE_INFINITY
-  return mebibytes * MEBIBYTE < capacity
+  const machine = cluster.nodeById.get(task.nodeId)?.node
+  const capacity = machine?.capacity.memoryBytes || Number.POSITIVE_INFINITY
+  return mebibytes * MEBIBYTE <= capacity - (machine === undefined ? 0 : findHeadroom(machine).memoryBytes)
     ? [updateService('Raise the limit', '--limit-memory', `${mebibytes}M`)]
     : [advise(`Make the program use less memory, or give it a larger node: ${node} has ${formatMemory(capacity)}`)]
 }

@@ -1,4 +1,4 @@
-import { formatShellCommand } from '../../basics/shell-command.ts'
+import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { Network } from '../snapshot/network.ts'
 import type { Resources } from '../snapshot/node.ts'
@@ -44,12 +44,19 @@ export type Failure = {
   readonly networks: readonly Network[] | null
 }
 
-/** `command`: for a shell. `flags`: for a `docker service update` that replaces the tasks of the service. */
-export type Fix = { readonly instruction: string; readonly command?: string; readonly flags?: readonly string[] }
+/** A fix that changes the swarm or restarts an engine must say so, by `flags` or `effect`: its guards depend on them. */
+export type Fix = {
+  readonly instruction: string
+  /** For a shell. */
+  readonly command?: string
+  /** For a `docker service update`. It replaces the tasks of the service, unless the effect is `keeps-tasks`. */
+  readonly flags?: readonly ShellWord[]
+  readonly effect?: 'keeps-tasks' | 'replaces-reference' | 'restarts-engine'
+}
 
 export const advise = (instruction: string): Fix => ({ instruction })
 
-export const updateService = (instruction: string, ...flags: string[]): Fix => ({ instruction, flags })
+export const updateService = (instruction: string, ...flags: ShellWord[]): Fix => ({ instruction, flags })
 
 /** A command for a shell on the task's node. `operands` may come from the cluster. */
 export const runOnNode = (node: string, purpose: string, command: string, ...operands: string[]): Fix => ({
@@ -60,7 +67,10 @@ export const runOnNode = (node: string, purpose: string, command: string, ...ope
 export const readEngineLog = (node: string): Fix =>
   runOnNode(node, 'read the log of the engine', 'journalctl --unit docker --unit containerd --lines 50')
 
-export const restartEngine = (node: string): Fix => advise(`Drain ${node}, then restart its engine`)
+/** An instruction to restart the engine or the machine of the task's node. */
+export const adviseRestart = (instruction: string): Fix => ({ instruction, effect: 'restarts-engine' })
+
+export const restartEngine = (node: string): Fix => adviseRestart(`Restart the engine on ${node}`)
 
 /** An old task keeps its limit until the update reaches its slot. A command for that limit would undo the change. */
 export const hasOtherLimit = ({ task, service }: Failure, resource: keyof Resources): boolean =>

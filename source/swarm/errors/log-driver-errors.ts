@@ -1,4 +1,15 @@
-import { advise, DISK_FULL, type Failure, type Fix, PLUGIN_MISSING, readEngineLog, type Step } from './known-error.ts'
+import type { ShellWord } from '../../basics/shell-command.ts'
+import { hasSecretPart } from '../masking/masking.ts'
+import {
+  advise,
+  DISK_FULL,
+  type Failure,
+  type Fix,
+  PLUGIN_MISSING,
+  readEngineLog,
+  type Step,
+  updateService,
+} from './known-error.ts'
 
 /**
  * A log driver is part of the engine: it connects from the node, not from the networks of the container.
@@ -11,7 +22,7 @@ export const LOG_DRIVER: Step = {
     {
       sentence: /unknown log opt '([^']*)' for (\S+) log driver/,
       cause: (_, option, driver) => `The log driver ${driver} has no option ${option}`,
-      fixes: () => [advise('Correct the log option, or remove it')],
+      fixes: (failure, option) => [setLogOption(failure, 'Correct the log option, or remove it', option, null)],
     },
   ],
   details: [
@@ -42,26 +53,57 @@ export const LOG_DRIVER: Step = {
     {
       sentence: /The specified log group does not exist/,
       cause: () => 'The log group does not exist in CloudWatch',
-      fixes: () => [advise('Create the group, or add the log option awslogs-create-group=true')],
+      fixes: failure => [
+        advise('Create the group'),
+        setLogOption(failure, 'Or add the log option awslogs-create-group=true', 'awslogs-create-group', 'true'),
+      ],
     },
     {
       sentence: /: ([\w-]+) is (?:expected|a required parameter)$/,
       cause: (_, option) => `The log driver needs the option ${option}`,
-      fixes: () => [advise('Add the log option')],
+      fixes: (failure, option) => [
+        setLogOption(failure, `Add the log option ${option} with its value`, option, { maskedAfter: `${option}=` }),
+      ],
     },
     {
       sentence: /invalid size: '([^']*)'/,
       cause: (_, size) => `A log option needs a size, and has '${size}'`,
-      fixes: () => [advise('Give the option a size such as 10m')],
+      fixes: (failure, size) => {
+        const instruction = 'Give the option a size such as 10m'
+        const options = Object.entries(failure.service?.settings.logDriver?.options ?? {})
+        const [name] = options.find(([key, value]) => key.endsWith('size') && value === size) ?? []
+        return [name === undefined ? advise(instruction) : setLogOption(failure, instruction, name, '10m')]
+      },
     },
   ],
 }
 
-/** No command: `docker service update --log-opt` replaces all log options, and they can contain a token. */
-function reachCollector({ service }: Failure): readonly Fix[] {
-  const isFluentd = service?.settings.logDriver?.name === 'fluentd'
+function reachCollector(failure: Failure): readonly Fix[] {
+  const isFluentd = failure.service?.settings.logDriver?.name === 'fluentd'
+  const async = 'Or add the log option fluentd-async=true: tasks then start without the collector'
   return [
     advise('Start the collector, or correct its address in the log options'),
-    ...(isFluentd ? [advise('Or add the log option fluentd-async=true: tasks then start without the collector')] : []),
+    ...(isFluentd ? [setLogOption(failure, async, 'fluentd-async', 'true')] : []),
   ]
+}
+
+/**
+ * The docker CLI ignores `--log-opt` without `--log-driver`, and replaces all options. So the command repeats the others,
+ * with their secrets masked. `value`: `null` removes the option; a masked word is left for the user to fill in.
+ * Source: docker/cli cli/command/service/update.go (updateLogDriver)
+ */
+function setLogOption({ service }: Failure, instruction: string, option: string, value: ShellWord | null): Fix {
+  const driver = service?.settings.logDriver ?? null
+  // The driver is the default of the swarm or of the node.
+  if (driver === null) return advise(instruction)
+  const kept = Object.entries(driver.options)
+    .filter(([name]) => name !== option)
+    .map(([name, text]): ShellWord => (hasSecretPart(name, text) ? { maskedAfter: `${name}=` } : `${name}=${text}`))
+  const added = value === null ? [] : [typeof value === 'string' ? `${option}=${value}` : value]
+  return updateService(
+    instruction,
+    '--log-driver',
+    driver.name,
+    ...[...kept, ...added].flatMap(word => ['--log-opt', word]),
+  )
 }

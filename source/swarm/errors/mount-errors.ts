@@ -172,5 +172,5 @@ function replaceReference({ task, service }: Failure): readonly Fix[] {
   const reference = service === null ? null : findReferenceInError(task.error, service)
   if (service === null || reference === null) return [advise('Create it again, then replace it in the service')]
   const { next, command } = explainReferenceReplacement(reference, service)
-  return [{ instruction: next, command }]
+  return [{ instruction: next, command, effect: 'replaces-reference' }]
 }

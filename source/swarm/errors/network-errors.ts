@@ -1,7 +1,15 @@
 import { findAddressUse } from '../cluster/address-use.ts'
 import { parseSubnet, subnetsOverlap } from '../rules/subnets.ts'
 import type { Network } from '../snapshot/network.ts'
-import { advise, type Failure, PLUGIN_MISSING, restartEngine, runOnNode, type Step } from './known-error.ts'
+import {
+  advise,
+  adviseRestart,
+  type Failure,
+  PLUGIN_MISSING,
+  restartEngine,
+  runOnNode,
+  type Step,
+} from './known-error.ts'
 
 /**
  * The managers assign subnets and addresses, and each node enters them into its own tables. Most errors are conflicts
@@ -16,7 +24,7 @@ export const NETWORK: Step = {
     {
       sentence: /cannot create a swarm scoped network when swarm is not active/,
       cause: ({ node }) => `The swarm part of the engine on ${node} has probably stopped working`,
-      fixes: ({ node }) => [advise(`Restart the engine on ${node}`)],
+      fixes: ({ node }) => [restartEngine(node)],
     },
     {
       sentence: /^node is missing network attachments/,
@@ -36,7 +44,7 @@ export const NETWORK: Step = {
       fixes: ({ node }) => [
         runOnNode(node, 'find the other network', 'docker network ls'),
         advise('Remove one of the two networks, and create it with another --subnet'),
-        advise(`If no network there has that subnet, restart the engine on ${node}`),
+        adviseRestart(`If no network there has that subnet, restart the engine on ${node}`),
       ],
     },
     {
@@ -49,14 +57,15 @@ export const NETWORK: Step = {
       // The kernel's error for a port is in lower case.
       sentence: /(?:^|failed: |networking: )Address already in use$/,
       cause: ({ node }) => `${node} still holds the IP address that the managers gave to the task`,
-      fixes: ({ node }) => [advise(`If the next tasks fail too, drain ${node} and restart its engine`)],
+      fixes: ({ node }) => [adviseRestart(`If the next tasks fail too, restart the engine on ${node}`)],
     },
     {
       sentence: /error creating vxlan interface: file exists/,
       cause: ({ node }) => `${node} already has a VXLAN interface for this network, usually left by an earlier one`,
       fixes: ({ node }) => [
         runOnNode(node, 'find the old interface', 'ip -d link show type vxlan'),
-        advise(`Delete that interface with ip link delete, or drain and reboot ${node}`),
+        advise('Delete that interface with ip link delete'),
+        adviseRestart(`Or reboot ${node}`),
       ],
     },
     {
@@ -64,7 +73,7 @@ export const NETWORK: Step = {
       cause: ({ node }, vxlan, veth) => `The kernel of ${node} can't create ${vxlan || veth} interfaces`,
       fixes: ({ node }, vxlan, veth) => [
         runOnNode(node, 'load the module', 'sudo modprobe', vxlan || veth),
-        advise(`If the kernel was upgraded, reboot ${node}`),
+        adviseRestart(`If the kernel was upgraded, reboot ${node}`),
       ],
     },
     {
@@ -126,7 +135,7 @@ export const NETWORK: Step = {
       sentence: /(?:^|: )network (\S+) not found$/,
       cause: ({ node, networks }, id) =>
         `${node} did not have the network ${networks?.find(network => network.id === id)?.name ?? id} when the task joined it`,
-      fixes: ({ node }) => [advise(`If the next tasks fail too, drain ${node} and restart its engine`)],
+      fixes: ({ node }) => [adviseRestart(`If the next tasks fail too, restart the engine on ${node}`)],
     },
     // Errors about the plugins of volumes and logs name their step.
     PLUGIN_MISSING,

@@ -1,5 +1,4 @@
 import { formatNames } from '../../basics/name-lists.ts'
-import { formatShellCommand } from '../../basics/shell-command.ts'
 import { repositoryOf } from '../rules/images.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { advise, DISK_FULL, type Failure, type Fix, runOnNode, type Step } from './known-error.ts'
@@ -142,7 +141,8 @@ function sendLogin({ service }: Failure): readonly Fix[] {
   return [
     {
       instruction: 'If the registry needs a login, run docker login and send it with the service',
-      command: formatShellCommand(['docker', 'service', 'update', '--with-registry-auth'], [service.name]),
+      flags: ['--with-registry-auth'],
+      effect: 'keeps-tasks',
     },
   ]
 }

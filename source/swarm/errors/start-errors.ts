@@ -1,6 +1,7 @@
 import { raiseMemoryLimit } from './exit-errors.ts'
 import {
   advise,
+  adviseRestart,
   DISK_FULL,
   type Failure,
   type Fix,
@@ -30,7 +31,7 @@ export const START: Step = {
       cause: ({ node }) => `${node} can't load Docker's AppArmor profile`,
       fixes: ({ node, task }) => [
         task.error.includes('"apparmor_parser": executable file not found')
-          ? advise(`Install the package apparmor on ${node}, then restart its engine`)
+          ? adviseRestart(`Install the package apparmor on ${node}, then restart its engine`)
           : readEngineLog(node),
       ],
     },
@@ -55,7 +56,7 @@ export const START: Step = {
           : `A hook of the runtime on ${node} failed`,
       fixes: ({ node, task }) => [
         task.error.includes('version mismatch')
-          ? advise(`Drain ${node}, then reboot it to load the new driver`)
+          ? adviseRestart(`Reboot ${node} to load the new driver`)
           : advise('Follow the output of the hook, at the end of the error'),
       ],
     },
@@ -123,7 +124,7 @@ export const START: Step = {
     {
       sentence: /mkdir \/sys\/fs\/cgroup\S*: (?:no space left on device|cannot allocate memory)/,
       cause: ({ node }) => `The kernel of ${node} can't create more cgroups. This is not about a disk`,
-      fixes: ({ node }) => [advise(`Drain ${node}, then reboot it`)],
+      fixes: ({ node }) => [adviseRestart(`Reboot ${node}`)],
     },
     {
       sentence: /unable to create session key: disk quota exceeded/,

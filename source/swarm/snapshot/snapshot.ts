@@ -124,13 +124,3 @@ export function readScenarioLabel(labels: ApiReading['info']['Labels']): string 
 }
 
 const SCENARIO_LABEL = 'swarmtop.simulation='
-
-/**
- * Returns one sentence about a manager that answers although its state is `error`, otherwise null. Docker sets this
- * state when the swarm component fails, and clears it only when the whole engine is restarted.
- */
-export function explainEngineState({ self: { name, state } }: Pick<Snapshot, 'self'>): string | null {
-  return state === 'error'
-    ? `${name} reports the swarm state "error": restart its engine; until then it may refuse tasks on overlay networks`
-    : null
-}

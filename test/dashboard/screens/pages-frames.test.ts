@@ -126,7 +126,7 @@ const shopReading: Partial<ApiReading> = {
   ],
   services: [
     web,
-    { ...api, PreviousSpec: api.Spec ?? null },
+    { ...api, PreviousSpec: { ...api.Spec, TaskTemplate: { ...api.Spec.TaskTemplate, ForceUpdate: 1 } } },
     job,
     apiService({ name: 'agent', mode: { Global: {} }, status: [4, 4], constraints: ['node.hostname==w1'] }),
   ],

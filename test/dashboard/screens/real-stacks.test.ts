@@ -14,6 +14,7 @@ import { formatImage } from '../../../source/swarm/cluster/docker-format.ts'
 import { expectFrame } from '../../helpers/expect-frame.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { openPlace } from '../../helpers/places.ts'
+import { questionLines } from '../../helpers/question-card.ts'
 import { readPanel, readRows } from '../../helpers/read-panels.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
@@ -142,4 +143,21 @@ describe('a filter', () => {
       }
     })
   }
+})
+
+describe('the node with nine databases', () => {
+  test('has a question that begins with them at 80x24, and names all in its details', async t => {
+    const program = await startSimulatedProgram(t, 'real-stacks', SMALL)
+    await program.enter(':drain prod-db-fsn1-01')
+    assert.match(questionLines(program.state())[1], /^▲ 9 services stay down: /)
+    await program.press('?')
+    const details = questionLines(program.state()).join(' ')
+    assert.equal(/9 services stay down.* stay pending/.exec(details)[0].match(/\.1\b/g).length, 9)
+  })
+
+  test('is not called ready for a maintenance', async t => {
+    const program = await startSimulatedProgram(t, 'real-stacks', SMALL)
+    await program.enter(':maintenance prod-db-fsn1-01')
+    assert.match(frameOf(program.state()), /│ 2 checks failed\..*9 services stay down.*Only this node can run them/s)
+  })
 })

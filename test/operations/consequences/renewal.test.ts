@@ -39,7 +39,7 @@ describe('the pace of an update', () => {
 describe('an interruption', () => {
   test('is short for a single replica', () => {
     const lines = ask({ name: 'api', replicas: 1 }, apiTasks('api', ['w1']))
-    assert.equal(lines[1], '! Down for a moment: the only running task of api stops before the new one starts')
+    assert.equal(lines[1], '!! api is down for a moment: its only running task stops first')
     assert.equal(lines.at(-1), 'Enter: no')
   })
 
@@ -56,7 +56,7 @@ describe('an interruption', () => {
   for (const parallelism of [0, 3, 4]) {
     test(`affects all three tasks with stop-first and parallelism ${parallelism}`, () => {
       const lines = ask({ name: 'api', replicas: 3, parallelism })
-      assert.equal(lines[1], '!! All 3 tasks of api are down at the same time until the new ones run')
+      assert.equal(lines[1], '!! api is down for a moment: all 3 tasks stop at once')
       assert.equal(lines.at(-1), 'Enter: no')
     })
   }
@@ -77,7 +77,7 @@ describe('an interruption', () => {
   test('affects all tasks of a global service that is updated all at once', () => {
     const tasks = ['m1', 'm2', 'm3', 'w1', 'w2'].map(node => apiTask({ service: 'agent', node }))
     const lines = ask({ name: 'agent', mode: { Global: {} }, parallelism: 0 }, tasks)
-    assert.equal(lines[1], '!! All 5 tasks of agent are down at the same time until the new ones run')
+    assert.equal(lines[1], '!! agent is down for a moment: all 5 tasks stop at once')
     assert.equal(lines.at(-1), 'Enter: no')
   })
 })
@@ -102,9 +102,9 @@ test('the update of a global service skips paused nodes', () => {
 
 describe('the previous update', () => {
   const states: readonly (readonly [state: string, line: string])[] = [
-    ['updating', '! Replaces the running update. A later rollback goes back to that one.'],
-    ['rollback_started', '! Replaces the running rollback'],
-    ['paused', '! Replaces the paused update (task abc failed)'],
+    ['updating', '! Replaces the running update of api; its old tasks are still replaced'],
+    ['rollback_started', '! Replaces the running rollback of api; its old tasks are still replaced'],
+    ['paused', '!! Resumes the paused update of api: failing tasks may replace those that run (task abc failed)'],
   ]
   for (const [state, line] of states) {
     test(`is replaced while it is ${state}`, () => {

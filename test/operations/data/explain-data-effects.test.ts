@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { Operation } from '../../../source/operations/operation.ts'
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
-import { askGracefulDrain } from '../../../source/operations/questions/graceful-drain.ts'
+import { gracefulDrain } from '../../../source/operations/questions/graceful-drain.ts'
 import { createSequence } from '../../../source/operations/sequence.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
@@ -44,7 +44,7 @@ const scale = (replicas: number): Operation => ({ kind: 'scale', ...serviceRef('
 
 const ask = (operation: Operation, reading = db()) => askQuestion(operation, clusterOf(reading))
 
-describe('a service that loses its data is the first danger in the question', () => {
+describe('a service that loses its data is the first danger in the question, after a removal itself', () => {
   const cases: readonly (readonly [name: string, operation: Operation, reading: Partial<ApiReading>, first: string])[] =
     [
       ['drain', drain, db(), 'db starts empty on another node: the data stays on node5 (dbdata)'],
@@ -177,8 +177,8 @@ describe('a service that loses its data is the first danger in the question', ()
   for (const [name, operation, reading, first] of cases) {
     test(name, () => {
       const question = ask(operation, reading)
-      assert.equal(question.consequences[0]?.text, first)
-      assert.equal(question.consequences[0]?.weight, 'danger')
+      const worst = question.consequences.find(({ kind }) => kind !== 'removal')
+      assert.deepEqual([worst?.weight, worst?.text], ['danger', first])
       assert.notEqual(question.confirmation.kind, 'enter')
     })
   }
@@ -193,7 +193,7 @@ describe('a service that loses its data is the first danger in the question', ()
 
   test('a graceful drain moves the service without its data, too', () => {
     const cluster = clusterOf(db({ updateOrder: 'start-first' }))
-    const question = askGracefulDrain(nodeNamed(cluster, 'node5'), cluster)
+    const question = askQuestion(gracefulDrain(nodeNamed(cluster, 'node5'), cluster).sequence, cluster)
     assert.equal(question.consequences[0]?.text, 'db starts empty on another node: the data stays on node5 (dbdata)')
     assert.deepEqual(question.commands, ['docker node update --availability drain node5'])
   })

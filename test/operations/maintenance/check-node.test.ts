@@ -72,7 +72,7 @@ describe('the checks', () => {
         Spec: { ...node.Spec, Availability: node.ID === nodeIdOf('w1') ? 'active' : 'drain' },
       })),
     })
-    assert.equal(checks(['w1'], cluster), 'held No other node is ready and active [room]')
+    assert.equal(checks(['w1'], cluster), 'held api stays at 2 of 3 tasks: only this node can run it [room]')
   })
 
   test('ask if a service is below target or its update is paused', () => {

@@ -27,7 +27,7 @@ const ranOnNode1 = apiTask({ service: 'db', slot: 1, node: 'node1', state: 'shut
 function ask(operation: Operation, moves: readonly PlannedMove[], service: ServiceFields = {}, tasks = onNode5) {
   const mounts = [{ Type: 'volume', Source: 'dbdata', Target: '/data' }]
   const cluster = clusterOf({ nodes, services: [apiService({ name: 'db', mounts, ...service })], tasks })
-  return addPlanToQuestion(askQuestion(operation, cluster), planOf({ operations: [operation], moves }))
+  return addPlanToQuestion(askQuestion(operation, cluster), planOf({ operations: [operation], moves }), cluster)
 }
 
 const dangersIn = ({ consequences }: ReturnType<typeof ask>): readonly string[] =>

@@ -101,10 +101,10 @@ describe('changes of tasks', () => {
     assert.deepEqual(explain({ moves: moves.slice(0, 2) }), ['api: moves 2 tasks from w1, each to one of w2 and w3'])
   })
 
-  test('long lists of nodes are cut', () => {
+  test('all nodes that tasks leave are named, and long lists of possible nodes are cut', () => {
     const moves = Array.from({ length: 8 }, (_, index) => move(`api.${index}`, `w${index}`, `n${index}`))
     assert.deepEqual(explain({ moves }), [
-      'api: moves 8 tasks from w0, w1, w2, w3, w4 and 3 more to n0, n1, n2, n3, n4 and 3 more',
+      'api: moves 8 tasks from w0, w1, w2, w3, w4, w5, w6 and w7 to n0, n1, n2, n3, n4, n5, n6 and n7',
     ])
     const any = Array.from({ length: 18 }, (_, index) => `n${index}`)
     assert.deepEqual(explain({ moves: [move('api.1', 'w1', ...any)] }), [
@@ -135,11 +135,10 @@ describe('changes of tasks', () => {
     assert.deepEqual(explain({ moves: starts }), ['Starts api.3 and db.1, each on one of w1 and w2'])
   })
 
-  test('the changes of hundreds of services are cut', () => {
+  test('the changes of hundreds of services are all listed', () => {
     const moves = Array.from({ length: 300 }, (_, index) => move(`s${index}.1`, 'w1', `n${index}`))
     const lines = explain({ moves })
-    assert.equal(lines.length, 24)
-    assert.equal(lines.at(-1), '277 more like these')
+    assert.equal(lines.length, 300)
   })
 })
 
@@ -301,10 +300,11 @@ test('a rollback to removed objects says whether the service can be changed afte
 
 test('a rollback can be undone only if no object is missing', () => {
   const operation = { kind: 'roll-back', serviceId: serviceIdOf('api'), name: 'api' } as const
-  const question = askQuestion(operation, clusterOf({ services: [apiService({ name: 'api', previous: {} })] }))
+  const cluster = clusterOf({ services: [apiService({ name: 'api', previous: {} })] })
+  const question = askQuestion(operation, cluster)
   const canReturn = (missingObjects: Plan['missingObjects']) =>
-    addPlanToQuestion(question, planOf({ operations: [operation], missingObjects })).consequences.some(({ text }) =>
-      text.startsWith('Roll back again'),
+    addPlanToQuestion(question, planOf({ operations: [operation], missingObjects }), cluster).consequences.some(
+      ({ text }) => text.startsWith('Roll back again'),
     )
   assert.equal(canReturn([]), true)
   assert.equal(canReturn([{ service: 'api', kind: 'network', name: 'x1' }]), false)

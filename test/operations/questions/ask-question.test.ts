@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { warning } from '../../../source/operations/consequences/consequence.ts'
 import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
@@ -9,6 +8,7 @@ import { apiManager, apiNode, apiService, apiTasks } from '../../helpers/api-bui
 import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
 import { forceUpdate, onNode, serviceRef } from '../../helpers/operation-builders.ts'
 import { readQuestion } from '../../helpers/read-question.ts'
+import { warning } from '../../helpers/risk-builders.ts'
 
 test('a removed node or service is a danger', () => {
   assert.deepEqual(readQuestion(onNode('drain', 'w9')), ['Drain w9?', '!! w9 is no longer in the swarm', 'Enter: no'])
@@ -41,6 +41,7 @@ describe('the question about a sequence', () => {
       title: 'Drain m2 and m3?',
       lines: [
         'm2 and m3 stay managers. Switching them all off loses the quorum: 1 of 3 managers reachable, majority 2, too few',
+        'No service has a task on these nodes',
         'Containers started outside the swarm keep running on m2 and m3',
         remark,
       ],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { danger, info, warning } from '../../../source/operations/consequences/consequence.ts'
+import { info } from '../../../source/operations/consequences/consequence.ts'
 import { toleranceOf } from '../../../source/operations/consequences/tolerance.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
 import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.ts'
@@ -14,6 +14,7 @@ import { apiManager, apiNode, apiService, nodeIdOf } from '../../helpers/api-bui
 import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
 import { forceUpdate, nodeRef, onNode, serviceRef } from '../../helpers/operation-builders.ts'
 import { planOf } from '../../helpers/plan-builders.ts'
+import { danger, warning } from '../../helpers/risk-builders.ts'
 
 const remove = (name: string): Operation => ({ kind: 'remove-service', serviceId: 'abcdefghijklmnopq', name })
 const typed = (name: string): Confirmation => ({ kind: 'type', name })
@@ -124,7 +125,7 @@ test('the user types the number of demotions that together lose the quorum', () 
 test('the user types a name if only the plan shows that the quorum is lost', () => {
   const quorum = { before: toleranceOf(3, 3), during: toleranceOf(2, 1), after: toleranceOf(2, 1) }
   const ask = (action: Operation | Sequence, plan: Plan) =>
-    addPlanToQuestion(askQuestion(action, healthy), plan).confirmation
+    addPlanToQuestion(askQuestion(action, healthy), plan, healthy).confirmation
   assert.deepEqual(ask(onNode('demote', 'm2'), planOf({ quorum })), typed('m2'))
   assert.deepEqual(
     ask(createSequence([onNode('demote', 'm2'), onNode('demote', 'm3')]), planOf({ quorum })),

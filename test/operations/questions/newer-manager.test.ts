@@ -60,7 +60,9 @@ describe('the question', () => {
 
   test('does not claim that no tasks are affected', () => {
     const textOf = (self: string) =>
-      JSON.stringify(addPlanToQuestion(askQuestion(LABEL, clusterOf(readingFrom(self))), planOf()))
+      JSON.stringify(
+        addPlanToQuestion(askQuestion(LABEL, clusterOf(readingFrom(self))), planOf(), clusterOf(readingFrom(self))),
+      )
     assert.doesNotMatch(textOf('m1'), /No tasks are affected/)
     assert.match(textOf('m3'), /No tasks are affected/)
   })

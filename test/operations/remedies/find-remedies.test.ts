@@ -106,7 +106,7 @@ test('a full network is replaced by a larger one', () => {
   ])
   assert.deepEqual(report?.helps, [
     'Create a larger network: docker network create --driver overlay --subnet ADDRESS/22 NEW',
-    "Move services to it: docker service update --network-add NEW --network-rm 'my net' SERVICE",
+    "Move services to it, and read the plan first: :plan docker service update --network-add NEW --network-rm 'my net' SERVICE",
     'Or stop tasks that are not needed',
     'Publish ports in host mode, or stop tasks that are not needed',
     'Or replace the ingress network with a larger one; until then, no service can publish ports through it',
@@ -128,5 +128,5 @@ test('the engine of a node that rejects tasks on overlay networks must be restar
   )
   assert.equal(advice?.text, 'w1 rejects tasks on overlay networks')
   assert.match(advice?.why ?? '', /docker info there probably says Swarm: error/)
-  assert.deepEqual(advice?.helps, ['Restart the engine on w1: its tasks stop and are replaced'])
+  assert.deepEqual(advice?.helps, ['Restart the engine on w1 (use :maintenance w1)'])
 })

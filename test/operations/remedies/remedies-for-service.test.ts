@@ -32,7 +32,7 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
     [
       'short',
       `web: 0 of 1 running; web.1 is not restarted: Failed, ${error}`,
-      'The service is down. Swarm stopped restarting it after 2 attempts',
+      'The service is down. Swarm stopped restarting it after 2 attempts (max_attempts). Every move counts, and without --restart-window none expires',
       'Read its logs',
       'Fix the cause, then force an update',
       'Check what failed',
@@ -53,7 +53,7 @@ test('a service that Swarm does not restart is not in a crash loop', () => {
 
 test('a paused update is rolled back rather than resumed', () => {
   const update = { State: 'paused', Message: 'update paused due to failure' }
-  const services = [apiService({ name: 'web', replicas: 2, previous: {}, update })]
+  const services = [apiService({ name: 'web', replicas: 2, previous: { image: 'web:0' }, update })]
   assert.deepEqual(
     listRemedies('update-paused', { nodes: [...three, ...workers], services, tasks: apiTasks('web', ['w1']) }),
     ['roll-back: docker service rollback web', 'resume-update: docker service update web'],

@@ -41,11 +41,9 @@ test('only a running task that is stopping needs an explanation', () => {
   assert.equal(explanationOf('running', MODES.replicated, { desired: 'shutdown' }).meaning, 'It is stopping')
 })
 
-test('only a replicated service can start a stuck task on another node', () => {
-  const nextOf = (mode: Mode) => explanationOf('assigned', mode).next
-  assert.match(nextOf(MODES.replicated), /or drain w1: then the task starts on another node$/)
-  assert.match(nextOf(MODES.global), /a global service runs one task on each node$/)
-  assert.match(nextOf(MODES['replicated job']), /a drain doesn't move jobs$/)
+test('the advice to restart an engine says so, for its guards', () => {
+  const { next, change } = explanationOf('assigned', MODES.replicated)
+  assert.deepEqual([next, change], ['Restart the engine on w1', 'restart-engine'])
 })
 
 test('a container without a health check does not wait for one', () => {

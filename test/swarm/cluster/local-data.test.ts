@@ -35,14 +35,20 @@ describe('a service that runs on another node than its data', () => {
     const advice = findDataAdvice({ node5: down, tasks: [left, moved] })
     assert.equal(advice?.text, 'db runs on node4, its volume dbdata stayed on node5')
     assert.equal(advice.severity, 'advice')
-    assert.deepEqual(advice.helps, ['Start node5', `Then limit db to node5: ${LIMIT_TO_NODE5}`])
+    assert.deepEqual(advice.helps, [
+      'Start node5',
+      `Then limit db to node5: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
+    ])
     assert.deepEqual(advice.commands, [])
   })
 
   test('the node with the data is up again, or drained', () => {
     assert.deepEqual(findDataAdvice({ tasks: [ended, moved] })?.commands, [LIMIT_TO_NODE5])
     const drained = findDataAdvice({ node5: { availability: 'drain' }, tasks: [ended, moved] })
-    assert.deepEqual(drained?.helps, ['Activate node5', `Then limit db to node5: ${LIMIT_TO_NODE5}`])
+    assert.deepEqual(drained?.helps, [
+      'Activate node5',
+      `Then limit db to node5: ${LIMIT_TO_NODE5}. Warning: db is down for a moment: its only running task stops first`,
+    ])
     assert.deepEqual(drained.commands, ['docker node update --availability active node5'])
   })
 
@@ -53,10 +59,12 @@ describe('a service that runs on another node than its data', () => {
     } as const
     const reading = readingOf({ node5: down, tasks: [left, moved] })
     const lines = slotFacts(stateOf({ reading, view })).map(fact => `${fact.label}: ${textOfFact(fact)}`)
-    assert.deepEqual(lines.slice(1, 4), [
+    assert.deepEqual(lines.slice(1, 6), [
       'data: db runs on node4, its volume dbdata stayed on node5',
       'get it back: · Start node5',
-      `: · Then limit db to node5: ${LIMIT_TO_NODE5}`,
+      ': · Then limit db to node5',
+      ': ▲ db is down for a moment: its only running task stops first',
+      `: ${LIMIT_TO_NODE5}`,
     ])
   })
 

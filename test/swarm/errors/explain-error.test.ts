@@ -161,11 +161,11 @@ describe('a fact wins over a word', () => {
     assert.equal(explain({ error: `${RUNC}container init was OOM-killed` }).cause, '')
   })
 
-  test('a memory limit is doubled only if the node has more than that', () => {
+  test('a memory limit is doubled only if the node keeps a tenth for itself', () => {
     const fixesAt = (MemoryBytes: number) =>
       explain({ error: 'task: non-zero exit (137)', limits: { MemoryBytes } }).fixes
-    assert.match(fixesAt(2 ** 31 - 2 ** 20), /^Raise the limit: --limit-memory 4094M\n/)
-    assert.match(fixesAt(2 ** 31), /^Make the program use less memory, .* w1 has 4 GiB/)
+    assert.match(fixesAt(1843 * 2 ** 20), /^Raise the limit: --limit-memory 3686M\n/)
+    assert.match(fixesAt(1844 * 2 ** 20), /^Make the program use less memory, .* w1 has 4 GiB/)
   })
 
   test('a task without a reservation was not evicted for lack of resources', () => {

@@ -112,7 +112,7 @@ test('an update that a failure has paused has the cause, then one list of remedi
   const why = readWhy(seen.pass(40, 4))
   assert.equal(why.match(/what to do/g)?.length, 1)
   assert.equal(why.match(/roll back/gi)?.length, 1)
-  assert.match(why, / cause .* what to do .*Correct the tag.*docker service rollback api/)
+  assert.match(why, / cause .* what to do .*docker service rollback api.*Correct the tag/)
 })
 
 test('a start-first update that a failure has paused has a cause, although the old task runs', context => {
@@ -122,7 +122,7 @@ test('a start-first update that a failure has paused has a cause, although the o
   swarm.changeService('api', spec => ({ ...spec, TaskTemplate: { ContainerSpec: { Image: 'redis:9' } } }))
   assert.match(
     seen.pass(40, 4).screen('w'),
-    /node1 could not pull the image.*what to do .*docker pull redis:9.*rollback api/s,
+    /node1 could not pull the image.*what to do .*rollback api.*docker pull redis:9/s,
   )
 })
 

@@ -22,6 +22,8 @@ export type Fact = {
   readonly isImage?: true
   /** The text keeps to one row, also on a page that wraps its facts. */
   readonly isCut?: true
+  /** This line and the following ones may give their rows to the log of a failed task. */
+  readonly isSecondary?: true
   /** The screen that Enter opens. */
   readonly opens?: ScreenRef
   /** What `c` copies, if that is not the text. */

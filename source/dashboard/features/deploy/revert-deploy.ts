@@ -1,7 +1,8 @@
 import { formatList } from '../../../basics/name-lists.ts'
 import { findCommandServices } from '../../../operations/commands/follow-services.ts'
-import { type Consequence, warning } from '../../../operations/consequences/consequence.ts'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import { CATCH_UP_MS } from '../../../operations/progress/review-failure.ts'
+import { SWARM, warning } from '../../../operations/risks/risk.ts'
 import type { RollBack } from '../../../operations/roll-back.ts'
 import { createSequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -78,7 +79,13 @@ function explainWhatStays({ operation, clusterBefore }: FailedCommand, cluster: 
       .map(({ service }) => service.name)
   const [created, removed] = [findOnlyIn(cluster, clusterBefore), findOnlyIn(clusterBefore, cluster)]
   return [
-    ...(created.length === 0 ? [] : [warning(`Created by the deploy, and not removed: ${formatList(created)}`)]),
-    ...(removed.length === 0 ? [] : [warning(`Removed by the deploy, and not restored: ${formatList(removed)}`)]),
+    ...(created.length === 0
+      ? []
+      : [warning('not-reverted', SWARM, max => `Created by the deploy, and not removed: ${formatList(created, max)}`)]),
+    ...(removed.length === 0
+      ? []
+      : [
+          warning('not-reverted', SWARM, max => `Removed by the deploy, and not restored: ${formatList(removed, max)}`),
+        ]),
   ]
 }

@@ -1,12 +1,15 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import type { Consequence } from '../../../operations/consequences/consequence.ts'
-import type { Operation } from '../../../operations/operation.ts'
+import { formatOperation, type Operation } from '../../../operations/operation.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
-import { findNewRisks, findNewRisksInLaterPlan, findNewRisksInPlan } from '../../../operations/plan/find-new-risks.ts'
 import type { Plan } from '../../../operations/plan/plan.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
+import { findNewRisks } from '../../../operations/risks/find-new-risks.ts'
+import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
 import type { Sequence } from '../../../operations/sequence.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import { notify, notifyNotDone, withView } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { ChangeRequest, OpenQuestion, OperationsState } from '../../state/operations.ts'
@@ -174,11 +177,16 @@ export function refreshQuestion(state: State, running: OperationsState['running'
   // The plan for the old spec would contradict the new question.
   const planRequest = isSameAction && changedNames === '' ? openQuestion.planRequest : null
   const updated = { ...openQuestion, baseQuestion, planRequest, specFingerprints }
-  const newRisks = [
+  const known = listOperations(openQuestion.baseQuestion.action)
+  const added = isSameAction ? [] : operations.filter(operation => !known.some(old => isSameSpec(old, operation)))
+  const changes = [
     ...(changedNames === '' ? [] : [`someone else changed ${changedNames}`]),
-    ...findNewRisks(openQuestion.question, explainWithPlan(baseQuestion, planRequest)).map(({ text }) => text),
+    ...added.map(operation => `Also does this: ${formatOperation(operation)}`),
   ]
-  return andThen(stay(updateQuestion(state, updated, newRisks, true)), requestPlan)
+  return andThen(
+    stay(updateQuestion(state, updated, state.swarm.reading.cluster, { changes, isRead: true })),
+    requestPlan,
+  )
 }
 
 /**
@@ -189,14 +197,9 @@ export function onPlanReceived(state: State, requestId: number, plan: Plan): Ste
   const openQuestion = state.swarm.operations.question
   if (!isWaitingForPlan(openQuestion, requestId) || state.swarm.reading === null) return stay(state)
   const planRequest = { ...openQuestion.planRequest, requestId: null, result: { kind: 'plan', plan } as const }
-  const before = openQuestion.planRequest.result
-  const newRisks =
-    before?.kind === 'plan'
-      ? findNewRisksInLaterPlan(openQuestion.question, before.plan, plan)
-      : findNewRisksInPlan(openQuestion.question, plan, state.swarm.reading.cluster)
-  const isRead = before !== null || !isPlanAwaited(state)
-  const texts = newRisks.map(({ text }) => text)
-  return confirmIfDue(updateQuestion(state, { ...openQuestion, planRequest }, texts, isRead))
+  const isRead = openQuestion.planRequest.result !== null || !isPlanAwaited(state)
+  const { cluster } = state.swarm.reading
+  return confirmIfDue(updateQuestion(state, { ...openQuestion, planRequest }, cluster, { changes: [], isRead }))
 }
 
 /** Leaves the question without a plan. An earlier yes is executed. */
@@ -221,9 +224,15 @@ export function confirmIfDue(state: State): Step {
 const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
   isPlanAwaited(state) || waitForSwarmUntil(state, openQuestion) !== null
 
+/** `changes`: what is new apart from the risks. `isRead`: the user may have read the earlier text. */
+type News = { readonly changes: readonly string[]; readonly isRead: boolean }
+
 /** Updates the question. New risks withdraw a yes that was given or selected before. */
-function updateQuestion(state: State, updated: OpenQuestion, newRisks: readonly string[], isRead: boolean): State {
-  const question = addPlanResult(updated)
+function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, { changes, isRead }: News): State {
+  const question = addPlanResult(updated, cluster)
+  const lines = summariseRisks(findNewRisks(updated.question.risks, question.risks))
+  // Another sentence may follow.
+  const newRisks = [...changes, ...lines.map(({ text }) => text.replace(/\.$/, ''))]
   const { confirmation } = question
   const before = updated.question.confirmation
   const isSameName = confirmation.kind === 'type' && before.kind === 'type' && before.name === confirmation.name
@@ -243,8 +252,8 @@ function updateQuestion(state: State, updated: OpenQuestion, newRisks: readonly 
 }
 
 /** The question with its plan. The confirmation never gets easier. */
-function addPlanResult({ baseQuestion, planRequest, question }: OpenQuestion): Question {
-  const planned = explainWithPlan(baseQuestion, planRequest)
+function addPlanResult({ baseQuestion, planRequest, question }: OpenQuestion, cluster: Cluster): Question {
+  const planned = explainWithPlan(baseQuestion, planRequest, cluster)
   return { ...planned, confirmation: stricterConfirmation(question.confirmation, planned.confirmation) }
 }
 

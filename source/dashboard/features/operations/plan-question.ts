@@ -59,8 +59,8 @@ export function planTimeoutAt(state: State): number {
     : planRequest.firstRequestedAt + MAX_PLAN_WAIT_MS
 }
 
-export function explainWithPlan(base: Question, planRequest: QuestionPlanRequest | null): Question {
-  return planRequest?.result?.kind === 'plan' ? addPlanToQuestion(base, planRequest.result.plan) : base
+export function explainWithPlan(base: Question, planRequest: QuestionPlanRequest | null, cluster: Cluster): Question {
+  return planRequest?.result?.kind === 'plan' ? addPlanToQuestion(base, planRequest.result.plan, cluster) : base
 }
 
 /** Whether the question on the screen requested this plan. Plans for earlier questions are dropped. */

@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
-import { type Consequence, warning } from '../../../operations/consequences/consequence.ts'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import { summariseQuestion } from '../../../operations/questions/summary.ts'
 import type { Area } from '../../components/area.ts'
@@ -24,7 +24,7 @@ import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
 
 type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
 
-/** Shows the effect of an operation, its risks and its docker command before it runs, or all its consequences. */
+/** Shows the risks of an operation, its effect and its docker command before it runs, or all its consequences. */
 export function QuestionCard({ body, openQuestion }: Props): ReactNode {
   const state = useDashboardState()
   const { question, hasDetails, scrollOffset } = openQuestion
@@ -60,7 +60,7 @@ function Summary({ question, planning, height }: TextProps): ReactNode {
   const { effects, risks } = summariseQuestion(question)
   const effect = fitEffects(effects, count, cut)
   const riskRows = Math.max(2, Math.min(countRiskRows(risks, count), height - count(...effect, ...planning) - 2))
-  const text = [...effect, ...fitRisks(risks, riskRows, count), ...planning]
+  const text = [...fitRisks(risks, riskRows, count), ...effect, ...planning]
   const [first = '', ...others] = question.commands
   const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, count({ command: first }) + 1)
   const commands = listCommands(question.commands, Math.min(maxCommandRows, height - count(...text) - 1), width)
@@ -128,14 +128,16 @@ const INDENT = '  '
 /** Says that there is no plan yet, or none at all. Without this note, a missing plan would look like a harmless one. */
 function explainPlanning({ planRequest }: OpenQuestion, isAwaited: boolean): readonly Passage[] {
   if (planRequest === null || planRequest.result?.kind === 'plan') return []
-  if (planRequest.result?.kind === 'failed') return toPassages(warning(NO_PLAN_PREFIX + planRequest.result.text))
+  if (planRequest.result?.kind === 'failed')
+    return toPassages({ weight: 'warning', text: NO_PLAN_PREFIX + planRequest.result.text })
   return [{ text: isAwaited ? PLANNING : PLANNING_TAKES_LONG, look: QUIET, sign: INDENT }]
 }
 
 const PLANNING = 'Still working out the effects…'
 const PLANNING_TAKES_LONG = 'Working out the effects takes long. You can answer without them.'
 
-function toPassages({ weight, text, label, remedy }: Consequence): readonly Passage[] {
+function toPassages({ weight, text: shortText, fullText, label, remedy }: Consequence): readonly Passage[] {
+  const text = fullText ?? shortText
   const look = weightLook(weight)
   if (label !== undefined) return [{ text, look, sign: label, signLook: weight === 'danger' ? look : STRONG }]
   const consequence = { text, look, sign: weight === 'info' ? INDENT : '▲ ' }

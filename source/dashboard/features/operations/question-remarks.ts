@@ -1,5 +1,5 @@
 import { assertNever } from '../../../basics/assert-never.ts'
-import { type Consequence, danger, warning } from '../../../operations/consequences/consequence.ts'
+import type { Consequence } from '../../../operations/consequences/consequence.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import { isNonLatinKey, LAYOUT_NOTICE } from '../../state/keyboard-layout.ts'
 import type { OpenQuestion, RejectedKey } from '../../state/operations.ts'
@@ -16,6 +16,9 @@ export function questionRemarks({ rejectedKey, newRisks, question }: OpenQuestio
     ...(rejectedKey === null || isRefused ? [] : [warning(explainRejectedKey(rejectedKey, isName))]),
   ]
 }
+
+const danger = (text: string): Consequence => ({ weight: 'danger', text })
+const warning = (text: string): Consequence => ({ weight: 'warning', text })
 
 function explainRejectedKey({ kind, key }: RejectedKey, isName: boolean): string {
   if (!isName && isNonLatinKey(key)) return LAYOUT_NOTICE

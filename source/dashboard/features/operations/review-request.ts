@@ -1,17 +1,18 @@
 import { assertNever } from '../../../basics/assert-never.ts'
-import { formatList } from '../../../basics/name-lists.ts'
+import { formatList, MAX_SHOWN_NAMES } from '../../../basics/name-lists.ts'
 import { askAboutCommand } from '../../../operations/commands/ask-command.ts'
 import { toOperation } from '../../../operations/commands/user-command.ts'
-import { type Consequence, compareBySeverity, warning } from '../../../operations/consequences/consequence.ts'
+import { type Consequence, compareBySeverity } from '../../../operations/consequences/consequence.ts'
 import { READ_ONLY } from '../../../operations/guard-operation.ts'
 import { isAlreadyDone, type Operation, type OperationOf, targetKeyOf } from '../../../operations/operation.ts'
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import { explainOldApiVersion } from '../../../operations/questions/api-version-consequences.ts'
 import { askQuestion } from '../../../operations/questions/ask-question.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
-import { askGracefulDrain } from '../../../operations/questions/graceful-drain.ts'
+import { gracefulDrain } from '../../../operations/questions/graceful-drain.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questions/quorum-questions.ts'
+import { warning } from '../../../operations/risks/risk.ts'
 import { createSequence, type Sequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
@@ -43,11 +44,13 @@ export function reviewRequest(state: State, request: ChangeRequest): Review {
   const versionConsequences = explainOldApiVersion(listOperations(question.action), { asked: requestedVersion, engine })
   if (versionConsequences.length === 0) return review
   const consequences = [...versionConsequences, ...question.consequences].toSorted(compareBySeverity)
+  const risks = [...versionConsequences, ...question.risks]
+  const extraConsequences = [...versionConsequences, ...(question.extraConsequences ?? [])]
   const isDangerous = versionConsequences.some(({ weight }) => weight === 'danger')
   const confirmation = isDangerous
     ? stricterConfirmation({ kind: 'default-no' }, question.confirmation)
     : question.confirmation
-  return { kind: 'question', question: { ...question, consequences, confirmation } }
+  return { kind: 'question', question: { ...question, risks, consequences, extraConsequences, confirmation } }
 }
 
 function reviewByKind(state: State, request: ChangeRequest): Review {
@@ -87,7 +90,11 @@ function reviewOperations(state: State, operations: readonly Operation[]): Revie
   const reasons = [...new Set(candidates.flatMap(({ reason }) => reason ?? []))]
   if (first === undefined || reading === null) return refused(listReasons(reasons))
   const action = others.length === 0 ? first : createSequence([first, ...others])
-  const extraConsequences = reasons.length === 0 ? [] : [warning(`skipped: ${listReasons(reasons)}`)]
+  const skipped = candidates.flatMap(({ operation, reason }) =>
+    reason === null ? [] : { id: targetKeyOf(operation), name: operation.name },
+  )
+  const extraConsequences =
+    skipped.length === 0 ? [] : [warning('skipped', skipped, max => `skipped: ${listReasons(reasons, max)}`)]
   return { kind: 'question', question: askQuestion(action, reading.cluster, extraConsequences) }
 }
 
@@ -107,7 +114,7 @@ function reviewGracefulDrain(state: State, drain: OperationOf<'drain'>): Review 
   const cluster = state.swarm.reading?.cluster
   const entry = cluster?.nodeById.get(drain.nodeId)
   if (reason !== null || cluster === undefined || entry === undefined) return refused(reason ?? '')
-  return { kind: 'question', question: askGracefulDrain(entry, cluster) }
+  return { kind: 'question', question: askQuestion(gracefulDrain(entry, cluster).sequence, cluster) }
 }
 
 /**
@@ -159,13 +166,11 @@ function explainNewName(operation: Operation, { nodeById }: Cluster): string | n
 }
 
 /** The first reasons. `reasons` has no duplicates, so a reason that all operations share appears once. */
-function listReasons(reasons: readonly string[]): string {
-  const shown = reasons.slice(0, MAX_REASONS)
+function listReasons(reasons: readonly string[], max = MAX_SHOWN_NAMES): string {
+  const shown = reasons.slice(0, max)
   const more = reasons.length - shown.length
   return [...shown, ...(more === 0 ? [] : [`and ${more} more`])].join('; ')
 }
-
-const MAX_REASONS = 5
 
 /** Stores the specs of the targets as texts, to detect later whether someone else changed them. */
 export function fingerprintSpecs(operations: readonly Operation[], cluster: Cluster): SpecFingerprints {

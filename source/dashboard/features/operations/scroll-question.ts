@@ -81,10 +81,10 @@ function countTextRows(state: State, { question, planRequest }: OpenQuestion): n
       ? countLines(state, `${NO_PLAN_PREFIX}${planRequest.result.text}`, columns)
       : 0
   const planned = planRequest !== null && planRequest.result === null ? 1 : unplanned
-  return question.consequences.reduce((sum, { text, label = SIGN, remedy }) => {
+  return question.consequences.reduce((sum, { text, fullText = text, label = SIGN, remedy }) => {
     const below =
       remedy === undefined ? 0 : countLines(state, remedy.text, columns) + countCommandLines(remedy.command, columns)
-    return sum + countLines(state, text, Math.max(1, columns + SIGN.length - label.length)) + below
+    return sum + countLines(state, fullText, Math.max(1, columns + SIGN.length - label.length)) + below
   }, planned)
 }
 

@@ -18,6 +18,7 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import { FAINT, KEY, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { State } from '../../state/state.ts'
+import { drawWarnings } from '../problems/remedy-lines.ts'
 
 /** A finding, or one of its subjects. */
 export type DoctorRow = {
@@ -84,9 +85,12 @@ function explainRemedy(state: State, remedy: Remedy, subject: Subject | null, wi
   const key = keyAction === null ? '' : keyOf(state, keyAction)
   const pressed = key !== '' && isElsewhere ? formatKeyAfterOpen(state, key) : key
   const text = [pressed === '' ? span('· ', QUIET) : span(`${pressed}  `, KEY), span(instruction)]
-  if (command === '' || subject === null) return [{ text }]
+  const warnings = drawWarnings(remedy).map(row => ({ text: row, sign: '  ' }))
+  if (command === '' || subject === null) return [{ text }, ...warnings]
   const line = [...text, span(`  ${toPrintable(command)}`, QUIET)]
-  return measure(line) <= width ? [{ line }] : [{ text }, { command, look: QUIET }]
+  return warnings.length === 0 && measure(line) <= width
+    ? [{ line }]
+    : [{ text }, ...warnings, { command, look: QUIET }]
 }
 
 export const keyOf = (state: State, name: string): string => keyHint(state, name, key => key)

@@ -1,4 +1,5 @@
 import { formatNames } from '../../../basics/name-lists.ts'
+import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { logDriverRemedy } from '../../../operations/remedies/remedies-for-service.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { discardsLog, explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
@@ -10,6 +11,7 @@ import type { Passage } from '../../components/text/passage.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import type { FollowedLogStream, OpenLog } from '../../state/log.ts'
 import type { State } from '../../state/state.ts'
+import { drawWarnings } from '../problems/remedy-lines.ts'
 import { formatLogSource, listLogSources, tasksOfLog } from './log-sources.ts'
 
 /** Why lines are missing, one sentence for each reason, worst first. The rest of the log continues. */
@@ -74,8 +76,15 @@ export function explainEmptyLog(state: State, log: OpenLog): readonly Passage[] 
   const service = cluster.serviceById.get(first.serviceId)?.service
   const isOneService = tasks.every(({ serviceId }) => serviceId === first.serviceId)
   if (service !== undefined && isOneService && discardsLog(service.settings)) {
-    const { instruction, command } = logDriverRemedy(service, cluster)
-    return [{ text: `${instruction}:` }, { command }]
+    return guardRemedies([logDriverRemedy(service, cluster)], cluster).flatMap(remedy =>
+      remedy.command === ''
+        ? [{ text: remedy.instruction }]
+        : [
+            { text: `${remedy.instruction}:` },
+            ...drawWarnings(remedy).map(text => ({ text })),
+            { command: remedy.command },
+          ],
+    )
   }
   const hasNotStarted = (task: Task) => hasFailedToStart(task) || !hasLeftStartup(task)
   if (!tasks.every(hasNotStarted)) return null

@@ -152,7 +152,7 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
   switch (run.phase) {
     case 'proposed':
       return [
-        line('plain', `Ready. ${formatPlan(maintenance)}`),
+        proposalLine(state, maintenance),
         ...unlockKeyLines(state, maintenance.nodes),
         keyLine(
           state,
@@ -185,6 +185,28 @@ function runLines(state: State, run: MaintenanceRun, node: MaintainedNode | null
       return assertNever(run.phase)
   }
 }
+
+/** Says "Ready" only if the checks of all nodes pass. */
+function proposalLine(state: State, maintenance: Maintenance): MaintenanceLine {
+  const { nodes } = maintenance
+  const checks = nodes.slice(0, MAX_CHECKED_NODES).flatMap(node => {
+    const { nodeId, name } = node
+    const entry = state.swarm.reading?.cluster.nodeById.get(nodeId) ?? null
+    return findMaintenanceChecks(state, { nodeId, name, entry, node, lock: null })
+  })
+  const failed = checks.filter(({ verdict }) => verdict === 'bad' || verdict === 'refused').length
+  const where = nodes.length > MAX_CHECKED_NODES ? ` on the first ${MAX_CHECKED_NODES} nodes` : ''
+  if (failed > 0)
+    return line(
+      'warning',
+      `${formatCount(failed, 'check')} failed${where}. The maintenance will go on hold before the drain.`,
+    )
+  const isOpen = where !== '' || checks.some(({ verdict }) => verdict === 'waits')
+  return line('plain', `${isOpen ? 'No check failed so far' : 'Ready'}. ${formatPlan(maintenance)}`)
+}
+
+/** The checks of one node examine all others. */
+const MAX_CHECKED_NODES = 30
 
 function goingLines(state: State, run: MaintenanceRun, node: MaintainedNode | null): readonly MaintenanceLine[] {
   const { maintenance, failedSave } = run

@@ -54,6 +54,6 @@ export function memoryCgroupFacts(
   if (!(isSelf ? snapshot.lacksMemoryCgroup : health?.lacksMemoryCgroup)) return []
   return [
     fact('memory cgroups', span('off: no memory is measured, and limits are not enforced', WARNING)),
-    { id: 'memory cgroups remedy', label: '', parts: [span(ENABLE_MEMORY_CGROUP)] },
+    { id: 'memory cgroups remedy', label: '', parts: [span(`${ENABLE_MEMORY_CGROUP} (use :maintenance)`)] },
   ]
 }

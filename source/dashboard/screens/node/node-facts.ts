@@ -3,6 +3,7 @@ import { formatDockerDuration, formatShortDuration } from '../../../basics/durat
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
+import { explainEngineState } from '../../../operations/remedies/remedies-for-nodes.ts'
 import { isNodeAbsent } from '../../../swarm/cluster/absent-node.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, Quorum } from '../../../swarm/cluster/cluster.ts'
@@ -16,7 +17,6 @@ import { parseConstraints } from '../../../swarm/rules/constraints.ts'
 import { countResourcesOfKind } from '../../../swarm/rules/generic-resources.ts'
 import { holdsResources, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNodeDetails } from '../../../swarm/snapshot/node.ts'
-import { explainEngineState } from '../../../swarm/snapshot/snapshot.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { FactPart } from '../../components/facts/fact.ts'
 import { type Fact, fact, factList, heading, meter } from '../../components/facts/fact.ts'
@@ -152,8 +152,8 @@ function statusFacts(
   ]
 }
 
-function engineStateFact({ isSelf }: ClusterNode, { snapshot }: Cluster): readonly Fact[] {
-  const text = isSelf ? explainEngineState(snapshot) : null
+function engineStateFact({ isSelf }: ClusterNode, cluster: Cluster): readonly Fact[] {
+  const text = isSelf ? explainEngineState(cluster) : null
   return text === null ? [] : [fact('engine state', span(text, WARNING))]
 }
 

@@ -1,7 +1,7 @@
-import { formatDockerCommand } from '../../../operations/operation.ts'
+import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listFixes } from '../../../operations/remedies/remedies-for-failure.ts'
-import { listWaysAroundOldTask } from '../../../operations/remedies/remedies-for-service.ts'
-import type { Advice } from '../../../operations/remedies/remedy.ts'
+import { listWaysAroundOldTask, replaceReferenceRemedy } from '../../../operations/remedies/remedies-for-service.ts'
+import { manualRemedy, operationRemedy, type Proposal } from '../../../operations/remedies/remedy.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   canBeMissingNetwork,
@@ -12,10 +12,11 @@ import {
 import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { findStalledUpdate, isFailingAfterUpdate } from '../../../swarm/cluster/updates.ts'
-import { commandLine, type Fact, type FactLine, factList } from '../../components/facts/fact.ts'
-import { span } from '../../components/text/row.ts'
+import { hasVersionToReturnTo, judgePausedUpdate } from '../../../swarm/cluster/versions.ts'
+import { type Fact, factList } from '../../components/facts/fact.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyName } from '../../state/key-hints.ts'
+import { listRemedyLines } from '../problems/remedy-lines.ts'
 
 /** An operation that finishes an update that Swarm does not finish by itself. */
 export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
@@ -25,10 +26,11 @@ export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
  * object was removed.
  */
 export function findWaysToFinish(entry: ClusterService, cluster: Cluster): readonly WayToFinish[] {
-  const { update, hasPreviousSpec } = entry.service
   if (findRemovedReference(entry) !== null || canBeMissingNetwork(entry)) return []
-  const rollBack = hasPreviousSpec && !update?.state.startsWith('rollback') ? (['roll-back'] as const) : []
-  if (update?.state === 'paused' || update?.state === 'rollback_paused') return [...rollBack, 'resume-update']
+  const rollBack = hasVersionToReturnTo(entry.service) ? (['roll-back'] as const) : []
+  const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
+  if (paused === 'failing') return [...rollBack, 'resume-update']
+  if (paused !== null) return ['resume-update', ...(paused === 'done' ? [] : rollBack)]
   if (isFailingAfterUpdate(entry)) return rollBack
   const stalled = findStalledUpdate(entry, cluster)
   if (stalled === null) return findBlockedSlots(entry, cluster).length > 0 ? rollBack : []
@@ -52,57 +54,50 @@ const OPERATION_NAMES: Readonly<Record<WayToFinish, string>> = {
 export function finishFacts(entry: ClusterService, cluster: Cluster, keys: readonly KeyBinding[]): readonly Fact[] {
   const failed = findPausingFailure(entry)
   const fixes = failed === null ? [] : listFixes(failed, entry.service, cluster)
-  const lines = listFinishSteps(entry, cluster, keys, fixes).flatMap(
-    ({ instruction, command }): readonly FactLine[] => {
-      if (command === '') return [{ name: instruction, parts: [span(instruction)] }]
-      // The service's page does not wrap, so a long instruction would push its command out of sight.
-      return instruction.length <= MAX_INLINE_LENGTH
-        ? [{ name: command, ...commandLine(`${instruction}: `, command) }]
-        : [
-            { name: instruction, parts: [span(instruction)] },
-            { name: command, ...commandLine('', command) },
-          ]
-    },
+  const remedies = guardRemedies(listFinishSteps(entry, cluster, keys, fixes), cluster, entry)
+  // The service's page does not wrap, so a long instruction would push its command out of sight.
+  return factList(
+    'what to do',
+    remedies.flatMap(remedy => listRemedyLines(remedy, { maxInlineLength: MAX_INLINE_LENGTH })),
   )
-  return factList('what to do', lines)
 }
 
 const MAX_INLINE_LENGTH = 30
 
-/** `fixes`: the remedies for the failure that stopped the update, if they are known. They come first. */
+/** `fixes`: the remedies for the failure that stopped the update, if they are known. */
 export function listFinishSteps(
   entry: ClusterService,
   cluster: Cluster,
   keys: readonly KeyBinding[],
-  fixes: readonly Advice[] = [],
-): readonly Advice[] {
+  fixes: readonly Proposal[] = [],
+): readonly Proposal[] {
   const { id: serviceId, name } = entry.service
   const removed = findRemovedReference(entry)
   if (removed !== null) {
     const { next, command } = explainReferenceReplacement(removed, entry.service)
-    return [{ instruction: next, command }]
+    return [replaceReferenceRemedy(next, command, entry.service)]
   }
-  if (canBeMissingNetwork(entry)) return [{ instruction: RECREATE_SERVICE_ADVICE, command: '' }]
+  if (canBeMissingNetwork(entry)) return [manualRemedy(RECREATE_SERVICE_ADVICE)]
   const waysAround = listWaysAroundOldTask(entry, cluster)
   if (waysAround.length > 0) return waysAround
   const ways = findWaysToFinish(entry, cluster)
-  const operations = ways.map(way => {
+  const propose = (way: WayToFinish, words: string): Proposal => {
     const key = findKeyName(keys, way)
-    return {
-      instruction: `${FINISH_LABELS[way]}${key && ` (${key})`}`,
-      command: formatDockerCommand({ kind: way, serviceId, name }, cluster),
-    }
-  })
+    return operationRemedy(`${words}${key && ` (${key})`}`, { kind: way, serviceId, name }, cluster)
+  }
+  const alternatives = (others: readonly WayToFinish[]) => others.map(way => propose(way, ALTERNATIVES[way]))
+  const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
+  if (paused === 'working' || paused === 'done')
+    return [propose('resume-update', 'Resume'), ...alternatives(ways.slice(1))]
   // A forced update is also an update.
-  const needsHint = fixes.length === 0 && !ways.includes('force-update')
-  return [
-    ...fixes,
-    ...(needsHint ? [{ instruction: 'Fix the cause, then update again', command: '' }] : []),
-    ...operations,
-  ]
+  const cure =
+    fixes.length > 0 || ways.includes('force-update') ? fixes : [manualRemedy('Fix the cause, then update again')]
+  return paused === 'failing' && ways[0] === 'roll-back'
+    ? [propose('roll-back', 'Roll back first'), ...cure, ...alternatives(ways.slice(1))]
+    : [...cure, ...alternatives(ways)]
 }
 
-const FINISH_LABELS: Readonly<Record<WayToFinish, string>> = {
+const ALTERNATIVES: Readonly<Record<WayToFinish, string>> = {
   'roll-back': 'Or roll back',
   'resume-update': 'Or resume',
   'force-update': 'Start the update again',

@@ -1,10 +1,11 @@
+import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import {
   remediesForEndedTask,
   remediesForFailure,
   remediesForStuckTask,
 } from '../../../operations/remedies/remedies-for-failure.ts'
 import { remediesForPendingSlot } from '../../../operations/remedies/remedies-for-pending.ts'
-import type { Advice, Remedy } from '../../../operations/remedies/remedy.ts'
+import type { Proposal, Remedy } from '../../../operations/remedies/remedy.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { findPausingFailure } from '../../../swarm/cluster/update-progress.ts'
 import { isInCrashLoop } from '../../../swarm/doctor/check-failures.ts'
@@ -14,6 +15,7 @@ import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Fact, fact, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET, WARNING } from '../../components/theme/theme.ts'
+import { listRemedyLines } from '../problems/remedy-lines.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
 import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
 import type { SlotContext } from './slot-context.ts'
@@ -30,17 +32,13 @@ export function adviceFacts(context: SlotContext): readonly Fact[] {
 }
 
 /** Each step with its command. A step can take several rows, so several steps have bullets. */
-export const remedyFacts = (label: string, steps: readonly Advice[]): readonly Fact[] =>
+export const remedyFacts = (label: string, remedies: readonly Remedy[]): readonly Fact[] =>
   factList(
     label,
-    steps.map(({ instruction, command }) => ({
-      name: instruction,
-      parts: [
-        ...(steps.length > 1 ? [span('· ', QUIET)] : []),
-        span(command === '' ? instruction : `${instruction}: `),
-      ],
-      ...(command !== '' && { command }),
-    })),
+    remedies.flatMap((remedy, index) => {
+      const lines = listRemedyLines(remedy, { bullet: remedies.length > 1 ? [span('· ', QUIET)] : [] })
+      return index > 0 && remedy.risks.length > 0 ? lines.map(line => ({ ...line, isSecondary: true as const })) : lines
+    }),
   )
 
 function findCause(context: SlotContext): string {
@@ -55,15 +53,16 @@ function findCause(context: SlotContext): string {
 }
 
 /** The remedies for the slot, then the ways to finish the update of its service. */
-function listAdvice(context: SlotContext): readonly Advice[] {
+function listAdvice(context: SlotContext): readonly Remedy[] {
   const { service: entry, cluster } = context
   // The page shows the last lines of the log itself.
   const remedies = listSlotRemedies(context).filter(({ keyAction }) => keyAction !== 'logs')
   // Without keys: they work only on the service's page.
-  return isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, [], remedies) : remedies
+  const steps = isUpdateStopped(entry, cluster) ? listFinishSteps(entry, cluster, [], remedies) : remedies
+  return guardRemedies(steps, cluster, entry)
 }
 
-function listSlotRemedies(context: SlotContext): readonly Remedy[] {
+function listSlotRemedies(context: SlotContext): readonly Proposal[] {
   const { service } = context.service
   const { slot, cluster } = context
   const heldUp = findHeldUpTask(context)

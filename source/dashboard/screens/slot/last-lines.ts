@@ -1,3 +1,4 @@
+import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { logDriverRemedy } from '../../../operations/remedies/remedies-for-service.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
@@ -9,7 +10,7 @@ import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import type { LogTail } from '../../../swarm/logs/tail.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
-import { commandLine, type Fact, factList } from '../../components/facts/fact.ts'
+import { type Fact, factList } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET } from '../../components/theme/theme.ts'
 import { keyHint } from '../../state/key-hints.ts'
@@ -19,6 +20,7 @@ import { currentView } from '../../state/screen.ts'
 import { findObservedTasks } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { explainMissingLogs } from '../logs/log-problems.ts'
+import { listRemedyLines } from '../problems/remedy-lines.ts'
 import { findShownService } from '../shown-service.ts'
 import { countFreeRows } from './why-size.ts'
 
@@ -27,7 +29,7 @@ export function insertLastLines(state: State, facts: readonly Fact[]): readonly 
   const failure = findFailure(state, facts)
   if (failure === null) return facts
   const inserted = facts.toSpliced(failure.factIndex + 1, 0, ...logFacts(state, failure, countFreeRows(state, facts)))
-  // The last row is the state of the service, which the summary shows too. No remedy may be pushed out of the panel.
+  // The last row is the state of the service, which the summary shows too. Only a later remedy with a warning may be pushed out of the panel.
   const fits = countFreeRows(state, inserted) >= -1
   return fits ? inserted : [...facts, ...logFacts(state, failure, Number.POSITIVE_INFINITY)]
 }
@@ -101,8 +103,9 @@ const noteFact = (text: string): Fact => ({ id: `${LABEL} 0`, label: LABEL, part
 
 function remedyFacts({ latest, service: { service }, cluster }: Failure): readonly Fact[] {
   if (!discardsLog(latest.task) || !discardsLog(service.settings)) return []
-  const { instruction, command } = logDriverRemedy(service, cluster)
-  return [{ id: `${LABEL} remedy`, label: '', ...commandLine(`${instruction}: `, command) }]
+  return guardRemedies([logDriverRemedy(service, cluster)], cluster)
+    .flatMap(remedy => listRemedyLines(remedy))
+    .map(({ name, ...line }) => ({ id: `${LABEL} ${name}`, label: '', ...line }))
 }
 
 function explainUnreadable({ latest: { task, removedAt }, cluster }: Failure): string | null {

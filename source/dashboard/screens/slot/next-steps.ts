@@ -3,6 +3,7 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
+import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
@@ -52,7 +53,7 @@ function explainNextSteps(
 ): readonly string[] {
   switch (reason.kind) {
     case 'pending':
-      return ['Starts once a node fits']
+      return [explainPendingStart(context)]
     case 'waiting-to-start':
       return explainDelayedStart(context)
     case 'on-down-node':
@@ -66,6 +67,13 @@ function explainNextSteps(
     default:
       return assertNever(reason)
   }
+}
+
+function explainPendingStart({ service: { service }, slot: { liveTask }, cluster }: SlotContext): string {
+  if (liveTask === null || !mayBeDropped(liveTask, service)) return 'Starts once a node fits'
+  return findUnusedNode(liveTask, service, cluster) === null
+    ? 'May need a force update once a node fits: Swarm drops pending tasks when their service changes'
+    : 'Probably never starts by itself: Swarm drops pending tasks when their service changes'
 }
 
 function explainDelayedStart({ service, slot, tasks, cluster, now }: SlotContext): readonly string[] {
@@ -150,7 +158,7 @@ function explainNoRestart(context: SlotContext): string {
     return 'Not restarted: it exited without an error, and the restart condition is on-failure'
   }
   if (settings.restart.maxAttempts > 0) {
-    return `Not restarted: ${formatUsedAttempts(context)}`
+    return `Not restarted: ${formatUsedAttempts(context)} (max_attempts)`
   }
   return slot.liveTask === null ? 'Not replaced' : 'Stopped. What happens next is unknown.'
 }

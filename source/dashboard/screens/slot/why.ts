@@ -1,5 +1,6 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
+import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
 import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, DownReason, IdleReason, Slot } from '../../../swarm/cluster/cluster.ts'
@@ -269,6 +270,6 @@ function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {
   if (missing === null) return []
   return [
     { id: 'data', label: 'data', parts: [span(explainMissingData(missing), WARNING)] },
-    ...remedyFacts('get it back', listDataRecoverySteps(missing, cluster)),
+    ...remedyFacts('get it back', guardRemedies(listDataRecoverySteps(missing, cluster), cluster)),
   ]
 }

@@ -36,7 +36,7 @@ export function explainMissingMemory(state: State, task: Task): readonly Passage
   if (entry === undefined || task.state !== 'running') return []
   if (lacksMemoryCgroup(state, task.nodeId)) {
     const limit = task.limit.memoryBytes === 0 ? '' : ', and the limit is not enforced'
-    const text = `Memory cgroups are off on ${entry.name}: the use is unknown${limit}. There, ${ENABLE_MEMORY_CGROUP}.`
+    const text = `Memory cgroups are off on ${entry.name}: the use is unknown${limit}. There, ${ENABLE_MEMORY_CGROUP} (use :maintenance).`
     return [{ text, look: WARNING }]
   }
   const { nanoCpus, memoryBytes } = findTaskUsage(state, task)

@@ -38,9 +38,12 @@ describe('w on a service whose replicas all run', () => {
     const facts = progressFacts(app.state)
     assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
     assert.deepEqual(textsUnder(facts, 'what to do'), [
+      'Roll back first (u): docker service rollback web',
       'Fix the cause, then update again',
-      'Or roll back (u): docker service rollback web',
-      'Or resume (U): docker service update web',
+      'Or resume (U)',
+      '▲ Resumes the paused update of web: failing tasks may replace those that run',
+      '▲ Loses the way back: no rollback returns web to web:1',
+      'docker service update web',
     ])
   })
 
@@ -66,7 +69,7 @@ describe('w on a service whose replicas all run', () => {
 
   test('names no keys in a read-only session', () => {
     const app = appWith(paused, { isReadOnly: true }, { screen: 'services' }).press('w')
-    assert.equal(textsUnder(progressFacts(app.state), 'what to do')[1], 'Or roll back: docker service rollback web')
+    assert.equal(textsUnder(progressFacts(app.state), 'what to do')[0], 'Roll back first: docker service rollback web')
   })
 
   test('shows when its stalled update last made progress', () => {

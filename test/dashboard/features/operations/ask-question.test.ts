@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { askForSequence } from '../../../../source/dashboard/features/operations/ask-question.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
-import { danger } from '../../../../source/operations/consequences/consequence.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
 import type { Confirmation } from '../../../../source/operations/questions/question.ts'
 import type { Sequence } from '../../../../source/operations/sequence.ts'
@@ -10,6 +9,7 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiNode, apiService, apiTasks, nodeIdOf } from '../../../helpers/api-builders.ts'
 import { type App, appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { danger } from '../../../helpers/risk-builders.ts'
 
 const question = (app: App) => app.state.swarm.operations.question?.question
 

@@ -59,7 +59,7 @@ describe('a plan', () => {
     app.now += 400
     app.press('y').plan(outage)
     assert.deepEqual(app.asked(), [])
-    assert.match(app.remarks, /^Not done yet, this is new: Moves api\.3 .* down for 6 s. Press y again to confirm$/)
+    assert.match(app.remarks, /^Not done yet, this is new: api is down for 6 s. Press y again to confirm$/)
     app.now += 1200
     assert.deepEqual(app.press('y').asked(), ['operate 0'])
   })
@@ -121,18 +121,18 @@ describe('a plan', () => {
   test('that shows a new risk selects No as soon as the risk is reported', () => {
     const pause = () => appWith(wellReading).press('2', 'G', 'b')
     const late = pause().pass(2500).plan(outage)
-    assert.match(late.remarks, /^New while you were reading: Moves api\.3/)
+    assert.match(late.remarks, /^New while you were reading: api is down for 6 s/)
     assert.equal(late.state.swarm.operations.question?.selectedAnswer, 'no')
     const overtaken = pause().plan(outage)
     overtaken.now += 400
-    assert.match(overtaken.press('y').remarks, /^Not done yet, this is new: Moves api\.3/)
+    assert.match(overtaken.press('y').remarks, /^Not done yet, this is new: api is down for 6 s/)
     assert.equal(overtaken.state.swarm.operations.question?.selectedAnswer, 'no')
   })
 
   test('that arrives late with a new risk reports it and needs a new answer', () => {
     const app = askToDrain().pass(2500)
     app.effects = []
-    assert.match(app.plan(outage).remarks, /^New while you were reading: Moves api\.3/)
+    assert.match(app.plan(outage).remarks, /^New while you were reading: api is down for 6 s/)
     assert.deepEqual(app.press('y').asked(), [])
     assert.notEqual(app.state.swarm.operations.question, null)
   })
@@ -192,7 +192,7 @@ describe('the plan on the screen', () => {
 
   test('needs a new answer and selects No if it shows a new risk', () => {
     const app = askToDrain().consider(harmless).pass(2000).answer(changedReading).plan(outage)
-    assert.match(app.remarks, /^New while you were reading: Moves api\.3/)
+    assert.match(app.remarks, /^New while you were reading: api is down for 6 s/)
     app.effects = []
     assert.deepEqual(app.press('y', 'enter').asked(), [])
     assert.equal(app.state.swarm.operations.question, null)
@@ -261,7 +261,7 @@ describe('a question about a service whose tasks keep failing', () => {
       .pass(2000)
       .answer(running(1))
       .plan(planOf({ moves, shortages: [gap('bad', 0, 3, null)] }))
-    assert.match(lasting.remarks, /^New while you were reading: bad: .* 0 of 3 running afterwards/)
+    assert.match(lasting.remarks, /^New while you were reading: bad stays down/)
   })
 })
 

@@ -2,20 +2,21 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { TerminalSize } from '../../../../source/dashboard/state/terminal-size.ts'
-import { type Consequence, danger, info, warning } from '../../../../source/operations/consequences/consequence.ts'
+import { type Consequence, info } from '../../../../source/operations/consequences/consequence.ts'
+import { listConsequences } from '../../../../source/operations/questions/ask-question.ts'
 import type { Question } from '../../../../source/operations/questions/question.ts'
-import { rankRisks } from '../../../../source/operations/questions/summary.ts'
 import { nodeIdOf } from '../../../helpers/api-builders.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { askedOf } from '../../../helpers/question-builders.ts'
 import { questionLines } from '../../../helpers/question-card.ts'
+import { danger, warning } from '../../../helpers/risk-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
 function stateWith(consequences: readonly Consequence[], size: TerminalSize, hasDetails = false) {
   const question: Question = {
     action: { kind: 'drain', nodeId: nodeIdOf('w1'), name: 'w1' },
     title: 'Drain w1?',
-    consequences,
+    ...listConsequences(consequences),
     commands: ['docker node update --availability drain w1'],
     confirmation: { kind: 'default-no' },
   }
@@ -63,7 +64,7 @@ test('the summary cuts dangers to one row before it leaves one out', () => {
 })
 
 test('many dangers of one topic leave room for the other topics, and the rest is counted', () => {
-  const lines = drawRisks(rankRisks([repeat(9, danger, 'data'), [warning('leader'), danger('quorum')]]))
+  const lines = drawRisks([...repeat(9, danger, 'data'), warning('leader'), danger('quorum', 'no-spare-manager')])
   assert.deepEqual(
     lines.map(line => line.slice(2)),
     [

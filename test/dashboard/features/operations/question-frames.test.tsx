@@ -25,7 +25,7 @@ const SIZES = [
 
 const createQuestion = (action: Operation | Sequence, plan?: Plan, reading = wellReading): Question => {
   const question = askQuestion(action, clusterOf(reading))
-  return plan === undefined ? question : addPlanToQuestion(question, plan)
+  return plan === undefined ? question : addPlanToQuestion(question, plan, clusterOf(reading))
 }
 
 function withQuestion(state: State, question: Question, change: Partial<OpenQuestion>): State {

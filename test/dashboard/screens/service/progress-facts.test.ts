@@ -76,21 +76,24 @@ test('a paused update shows the failed task, the error and what to do', () => {
       createdAgoMs,
       stateAgoMs: createdAgoMs - 10 * SECOND,
     })
-  const facts = factsOf({ ...service, PreviousSpec: service.Spec ?? null }, [
+  const facts = factsOf({ ...service, PreviousSpec: apiService({ name: 'api', image: 'api:0' }).Spec }, [
     failed('t1', 40 * SECOND),
     failed('t0', 70 * SECOND),
     apiTask({ service: 'api', slot: 1, node: 'w1', state: 'ready', desired: 'ready', createdAgoMs: SECOND }),
-    oldTask(2),
+    apiTask({ service: 'api', slot: 2, node: 'm1', image: 'api:0' }),
   ])
   assert.deepEqual(textsUnder(facts, 'cause'), [
     'api.1 failed on w1: task: non-zero exit (137), killed (SIGKILL), often out of memory',
     'It has no memory limit, so w1 ran out of memory, or a program killed it',
   ])
   assert.deepEqual(textsUnder(facts, 'what to do'), [
+    'Roll back first (u): docker service rollback api',
     'On w1, check that it ran out of memory',
     "docker inspect --format '{{.State.OOMKilled}}' 0a81c0c9021b",
-    'Or roll back (u): docker service rollback api',
-    'Or resume (U): docker service update api',
+    'Or resume (U)',
+    '▲ Resumes the paused update of api: failing tasks may replace those that run',
+    '▲ Loses the way back: no rollback returns api to api:0',
+    'docker service update api',
   ])
   assert.deepEqual(textsUnder(facts, 'failed'), [
     '2 × task: non-zero exit (137), killed (SIGKILL), often out of memory on w1, last 30 seconds ago',

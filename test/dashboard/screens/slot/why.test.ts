@@ -277,7 +277,10 @@ test('a paused update names the slot whose task failed', () => {
     lines.find(line => line.startsWith('update')) ?? '',
     /^update: paused: api\.1 failed on .*; the other slots keep their old tasks$/,
   )
-  assert.ok(lines.includes(': · Or resume: docker service update api'))
+  assert.deepEqual(lines.slice(lines.indexOf(': · Or resume')).slice(1, 3), [
+    ': ▲ Resumes the paused update of api: failing tasks may replace those that run',
+    ': docker service update api',
+  ])
 })
 
 test('a slot that takes minutes to start shows the usual causes', () => {

@@ -1,0 +1,85 @@
+import { assertNever } from '../../basics/assert-never.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { formatImage } from '../../swarm/cluster/docker-format.ts'
+import { explainStoppedUpdate } from '../../swarm/cluster/update-progress.ts'
+import { findRollbackTarget, isUpdateFailing, judgePausedUpdate } from '../../swarm/cluster/versions.ts'
+import { danger, type Risk, warning } from '../risks/risk.ts'
+
+/** The risks of every `docker service update`, whatever it changes. */
+export const explainAnyUpdate = (entry: ClusterService, cluster: Cluster): readonly Risk[] => [
+  ...explainJobRestart(entry),
+  ...explainRunningUpdate(entry, cluster),
+  ...explainLostRollback(entry, cluster),
+]
+
+/** The same as sentences for a printed command, without the last full stop. */
+export const formatUpdateSideEffects = (entry: ClusterService, cluster: Cluster): string =>
+  explainAnyUpdate(entry, cluster)
+    .map(({ text }) => text)
+    .join('. ')
+
+/** Any update clears the status of the previous one, so it also resumes a paused update. */
+export function explainRunningUpdate(
+  entry: ClusterService,
+  { snapshot }: Cluster,
+  effect: 'Resumes' | 'Replaces' = 'Resumes',
+): readonly Risk[] {
+  const { name, update } = entry.service
+  if (update === null) return []
+  const noun = update.state.startsWith('rollback') ? 'rollback' : 'update'
+  switch (update.state) {
+    case 'updating':
+    case 'rollback_started':
+      return [
+        warning('resumes-update', entry, `Replaces the running ${noun} of ${name}; its old tasks are still replaced`),
+      ]
+    case 'paused':
+    case 'rollback_paused': {
+      const isFailing = effect === 'Resumes' && judgePausedUpdate(entry, snapshot.takenAt) === 'failing'
+      const text = `${effect} the paused ${noun} of ${name}${isFailing ? ': failing tasks may replace those that run' : ''}`
+      const risk = (isFailing ? danger : warning)('resumes-update', entry, text)
+      return [{ ...risk, fullText: `${text} (${explainStoppedUpdate(entry)})` }]
+    }
+    case 'completed':
+    case 'rollback_completed':
+      return []
+    default:
+      return assertNever(update.state)
+  }
+}
+
+/** Whether any change of the service stops more of its tasks, because it resumes a paused update. */
+export const resumesUpdate = ({ service: { update } }: ClusterService): boolean =>
+  update?.state === 'paused' || update?.state === 'rollback_paused'
+
+/**
+ * Every update of a job starts a new iteration, even if it changes nothing.
+ * Source: moby/swarmkit manager/controlapi/service.go (UpdateService), manager/orchestrator/jobs.
+ */
+export function explainJobRestart(entry: ClusterService): readonly Risk[] {
+  if (entry.kind !== 'job') return []
+  const running = entry.slots.filter(({ isRunning }) => isRunning).length
+  const stopped = `Stops and removes ${formatCount(running, 'task')} of the current run`
+  return [
+    {
+      ...danger('runs-again', entry, `Runs the job ${entry.service.name} again from the start`),
+      hasUnplannedTasks: true,
+    },
+    ...(running === 0 ? [] : [warning('stops-run', entry, stopped)]),
+  ]
+}
+
+/**
+ * Every update makes the present spec the previous one, even if it changes nothing.
+ * Source: moby/swarmkit manager/controlapi/service.go (UpdateService)
+ */
+export function explainLostRollback(entry: ClusterService, { snapshot }: Cluster): readonly Risk[] {
+  const previous = findRollbackTarget(entry, snapshot.takenAt)
+  if (previous === null) return []
+  const { name, image } = entry.service
+  const [old, present] = [formatImage(previous.image), formatImage(image)]
+  const target = old === present ? 'its previous settings' : old
+  const create = isUpdateFailing(entry, snapshot.takenAt) ? danger : warning
+  return [create('loses-rollback', entry, `Loses the way back: no rollback returns ${name} to ${target}`)]
+}

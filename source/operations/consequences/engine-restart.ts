@@ -1,0 +1,49 @@
+import { formatNames } from '../../basics/name-lists.ts'
+import type { Cluster, ClusterNode, Quorum } from '../../swarm/cluster/cluster.ts'
+import { findMember, listMissingManagers, listOldEntries } from '../../swarm/cluster/quorum.ts'
+import { explainDataEffects } from '../data/explain-data-effects.ts'
+import { explainLock } from '../maintenance/lock.ts'
+import { danger, isRisk, type Risk, warning } from '../risks/risk.ts'
+import { explainEviction } from './eviction.ts'
+import { tasksOnNode } from './tasks-on-node.ts'
+import { formatTolerance, toleranceWithoutHosts } from './tolerance.ts'
+
+/** A restart of a node's engine or machine, which the user makes there. */
+export type EngineRestart = { readonly kind: 'restart-engine'; readonly nodeId: string; readonly name: string }
+
+/** The tasks of the node stop as in a drain, and a manager does not vote for a while. */
+export function explainEngineRestart({ nodeId, name }: EngineRestart, cluster: Cluster): readonly Risk[] {
+  const entry = cluster.nodeById.get(nodeId)
+  if (entry === undefined) return []
+  const jobs = tasksOnNode(entry, cluster).jobs.map(({ service }) => service)
+  const names = jobs.map(({ service }) => service.name)
+  return [
+    ...explainLock(entry),
+    ...explainMissingVote(entry, cluster),
+    ...explainEviction([entry], cluster, 'restart').filter(isRisk),
+    ...explainDataEffects([{ kind: 'drain', nodeId, name }], cluster),
+    ...(jobs.length === 0 ? [] : [warning('stops-run', jobs, max => `Stops the jobs ${formatNames(names, max)}`)]),
+  ]
+}
+
+/** The risk that the other managers have no quorum while this node is off. */
+export function explainMissingVote(entry: ClusterNode, { quorum }: Cluster): readonly Risk[] {
+  const { node, name } = entry
+  const member = findMember(quorum, node.id)
+  if (member === undefined || !member.canVote) return []
+  if (quorum.members.length === 1)
+    return [
+      danger('quorum-if-off', entry, `${name} is the only manager: while it is off, you can't see or change the swarm`),
+    ]
+  const remaining = toleranceWithoutHosts(quorum, [member])
+  if (remaining.canLose >= 0) return []
+  const text = `Without ${name} you lose the quorum: ${formatTolerance(remaining)}; ${adviseMoreTolerance(quorum)} first`
+  return [danger('quorum-lost', entry, text)]
+}
+
+function adviseMoreTolerance(quorum: Quorum): string {
+  const oldEntries = listOldEntries(quorum).map(({ name }) => name)
+  if (oldEntries.length > 0) return `demote ${formatNames(oldEntries)}`
+  const missing = listMissingManagers(quorum).map(({ name }) => name)
+  return missing.length === 0 ? 'promote another node' : `bring back ${formatNames(missing)}`
+}

@@ -1,0 +1,123 @@
+import { formatNames, formatRepeatedNames } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
+import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
+import { formatNodeName } from '../../swarm/snapshot/task.ts'
+import { dropImpliedRisks } from '../risks/find-new-risks.ts'
+import { type Risk, type RiskCause, warning } from '../risks/risk.ts'
+import {
+  describeFailingSuccessor,
+  describeLastingShortage,
+  describeOutage,
+  explainRestartPolicy,
+  explainTie,
+  findRejection,
+} from '../risks/service-risks.ts'
+import { type Consequence, guess, info } from './consequence.ts'
+import { checkOtherNodes, findRoomElsewhere } from './open-nodes.ts'
+import { hasFailingSuccessor, type TaskOnNode, tasksOnNode } from './tasks-on-node.ts'
+
+/** After a `drain` the nodes take no tasks. After a `restart` they take them again. */
+type Reason = 'drain' | 'restart'
+
+/**
+ * The consequences for the replicated services with tasks on nodes that stop them. Each service is checked alone, as if
+ * no other one needed the same room. The plan shows which node gets which task.
+ */
+export function explainEviction(
+  nodes: readonly ClusterNode[],
+  cluster: Cluster,
+  reason: Reason,
+): readonly Consequence[] {
+  const tasks = nodes.flatMap(node => {
+    const { moving, lost } = tasksOnNode(node, cluster)
+    return [...moving, ...lost]
+  })
+  const closed = new Set(nodes.map(({ node }) => node.id))
+  const outcomes = [...Map.groupBy(tasks, ({ service }) => service)].map(([entry, own]) =>
+    predictOutcome(entry, own, { closed, cluster, reason }),
+  )
+  const moving = outcomes.flatMap(outcome => outcome.moving)
+  const running = moving.filter(({ task }) => task.state === 'running').map(({ service }) => service)
+  const runs = running.filter(({ kind }) => kind !== 'server')
+  const startFirst = running.filter(
+    ({ kind, service }) => kind === 'server' && service.settings.updateConfig.order === 'start-first',
+  )
+  const moved = listNames(moving.map(({ service }) => service))
+  return [
+    ...dropImpliedRisks(outcomes.flatMap(({ risks }) => risks)).map(guess),
+    ...(moved.length === 0
+      ? []
+      : [
+          guess(
+            info(
+              max => `Moves ${formatCount(moved.length, 'task')} to other nodes: ${formatRepeatedNames(moved, max)}`,
+            ),
+          ),
+        ]),
+    ...(runs.length === 0
+      ? []
+      : [
+          warning(
+            'stops-run',
+            runs,
+            max =>
+              `Stops the current run of ${formatNames(listNames(runs), max)}, which starts again from the beginning`,
+          ),
+        ]),
+    ...(startFirst.length === 0
+      ? []
+      : [
+          info(
+            max =>
+              `Stops old tasks before new ones start, despite start-first: ${formatNames(listNames(startFirst), max)}`,
+          ),
+        ]),
+  ]
+}
+
+const listNames = (services: readonly ClusterService[]): readonly string[] =>
+  services.map(({ service }) => service.name)
+
+/** `closed`: the IDs of the nodes. */
+type Eviction = { readonly closed: ReadonlySet<string>; readonly cluster: Cluster; readonly reason: Reason }
+
+/** `moving`: the tasks that get a successor. */
+type Outcome = { readonly moving: readonly TaskOnNode[]; readonly risks: readonly Risk[] }
+
+/**
+ * The old task stops before its successor starts, whatever the service's update order says. A service without tasks on
+ * other nodes is down in between.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go
+ */
+function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], eviction: Eviction): Outcome {
+  const { closed, cluster, reason } = eviction
+  const { service, slots, desired, kind } = entry
+  const staying = slots.filter(slot => slot.isRunning && !closed.has(findCurrentTask(slot)?.nodeId ?? '')).length
+  const replaced = tasks.filter(
+    ({ task }) => service.restartCondition !== 'none' && !hasUsedAllRestarts(task, entry, cluster.snapshot.takenAt),
+  )
+  const { nodes, room } = findRoomElsewhere(service, closed, 'stop-first', cluster)
+  const moving = reason === 'drain' ? replaced.slice(0, room) : replaced
+  const running = staying + moving.length
+  const isDownMeanwhile = kind === 'server' && staying === 0 && moving.some(({ task }) => task.state === 'running')
+  const open = nodes.flatMap(({ node, obstacle }) => (obstacle === null ? node.node.id : []))
+  const cause = replaced.length < tasks.length ? explainRestartPolicy(service) : explainLackOfRoom(entry, eviction)
+  const outdated = moving.filter(task => hasFailingSuccessor(task, cluster))
+  const outdatedOn = formatNames(outdated.map(({ task }) => formatNodeName(task.nodeId, cluster)))
+  return {
+    moving,
+    risks: [
+      ...(moving.length < tasks.length ? [describeLastingShortage(service, { running, desired }, cause)] : []),
+      ...(outdated.length > 0 ? [describeFailingSuccessor(entry, outdatedOn)] : []),
+      ...(isDownMeanwhile && outdated.length === 0 ? [describeOutage(service, 0)] : []),
+      ...(moving.some(({ task }) => task.state === 'running') ? findRejection(entry, open, staying > 0, cluster) : []),
+    ],
+  }
+}
+
+function explainLackOfRoom({ service }: ClusterService, { closed, cluster }: Eviction): RiskCause {
+  if (checkOtherNodes(service, closed, cluster) === 'none') return explainTie(closed.size)
+  return { one: "other nodes don't have room for it", many: "other nodes don't have room for them" }
+}

@@ -1,0 +1,109 @@
+import { memoizePair } from '../../basics/memoize.ts'
+import { formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { explainDataEffects } from '../data/explain-data-effects.ts'
+import { explainLock } from '../maintenance/lock.ts'
+import {
+  definitionOf,
+  findSubject,
+  type Operation,
+  type OperationSubject,
+  targetKeyOf,
+  updatesService,
+} from '../operation.ts'
+import { explainNewerManager } from '../questions/api-version-consequences.ts'
+import { explainGracefulSequence } from '../questions/graceful-drain.ts'
+import { danger, isRisk, listSubjects, type Risk } from '../risks/risk.ts'
+import type { Sequence } from '../sequence.ts'
+import { explainJobRestart, explainLostRollback } from './any-update.ts'
+import { type Consequence, describe, remark } from './consequence.ts'
+import { type EngineRestart, explainEngineRestart } from './engine-restart.ts'
+import { explainServiceUpdate, type ServiceUpdate } from './service-update.ts'
+
+/** Something that swarmtop does to a swarm, or that it advises or plans. */
+export type Change = Operation | Sequence | ServiceUpdate | EngineRestart
+
+/** The consequences of a change, by the last reading. Cached, because a question needs them again for its plan. */
+export const explainChange = memoizePair((change: Change, cluster: Cluster): readonly Consequence[] => {
+  if (change.kind === 'restart-engine') return explainEngineRestart(change, cluster)
+  if (change.kind === 'update-service')
+    return [...explainServiceUpdate(change, cluster), ...explainNewerManager([change], cluster)]
+  const operations = change.kind === 'sequence' ? change.operations : [change]
+  return [
+    ...explainDataEffects(operations, cluster),
+    ...explainNewerManager(operations, cluster),
+    ...(change.kind === 'sequence' ? consequencesOfSequence(change, cluster) : consequencesOf(change, cluster)),
+  ]
+})
+
+function consequencesOf(operation: Operation, cluster: Cluster): readonly Consequence[] {
+  const subject = findSubject(operation, cluster)
+  const { name } = operation
+  if (subject === undefined) {
+    const text = `${name} ${'nodeId' in operation ? 'is no longer in the swarm' : 'no longer exists'}`
+    return [danger('refused', { id: targetKeyOf(operation), name }, text)]
+  }
+  const isUpdated = subject !== null && 'service' in subject && updatesService(operation)
+  return [
+    ...explainLockOf(subject),
+    ...(isUpdated ? explainJobRestart(subject) : []),
+    ...definitionOf(operation).consequences(operation, subject, cluster),
+    ...(isUpdated && operation.kind !== 'roll-back' ? explainLostRollback(subject, cluster) : []),
+  ]
+}
+
+const explainLockOf = (subject: OperationSubject): readonly Consequence[] =>
+  subject !== null && 'node' in subject ? explainLock(subject) : []
+
+/** Returns only the risks of each operation, with its name. The other consequences would be many similar lines. */
+function consequencesOfSequence({ operations, title }: Sequence, cluster: Cluster): readonly Consequence[] {
+  const [first, ...rest] = operations
+  const node = 'nodeId' in first ? cluster.nodeById.get(first.nodeId) : undefined
+  if (title.action === 'drain-gracefully' && node !== undefined) return explainGracefulSequence(node, cluster)
+  if (rest.length === 0) return consequencesOf(first, cluster)
+  const groups = [...Map.groupBy(operations, ({ kind }) => kind).values()].map(alike => ({
+    alike,
+    together: consequencesTogether(alike, cluster),
+  }))
+  const single = new Set(groups.flatMap(({ alike, together }) => (together === null ? alike : [])))
+  const names = operations.map(({ name }) => name)
+  return [
+    ...groups.flatMap(({ together }) => together ?? []),
+    ...nameSubjects(operations.filter(operation => single.has(operation)).flatMap(one => listRisksOf(one, cluster))),
+    remark("One after another. If one fails, the rest don't start; finished ones stay."),
+    // The title and the commands name only the first ones.
+    ...(names.length > MAX_SHOWN_NAMES ? [remark(max => `In this order: ${formatList(names, max)}`)] : []),
+  ]
+}
+
+/** `null` if each operation has its own consequences. */
+function consequencesTogether(alike: readonly Operation[], cluster: Cluster): readonly Consequence[] | null {
+  const [first] = alike
+  const explain = first === undefined ? undefined : definitionOf(first).consequencesTogether
+  const subjects = alike.flatMap(operation => findSubject(operation, cluster) ?? [])
+  return explain === undefined || subjects.length < 2
+    ? null
+    : [...subjects.flatMap(explainLockOf), ...explain(subjects, cluster)]
+}
+
+/** `name`: the node or service of the operation. */
+type NamedRisk = { readonly risk: Risk; readonly name: string }
+
+const listRisksOf = (operation: Operation, cluster: Cluster): readonly NamedRisk[] =>
+  consequencesOf(operation, cluster)
+    .filter(isRisk)
+    .map(risk => ({ risk, name: operation.name }))
+
+/** Equal risks share a line. Texts that contain the name already stay as they are. */
+function nameSubjects(risks: readonly NamedRisk[]): readonly Risk[] {
+  const alike = Map.groupBy(risks, ({ risk }) => `${risk.weight} ${risk.text}`)
+  return [...alike.values()].flatMap(group =>
+    group.slice(0, 1).map(({ risk, name }) => {
+      const names = group.map(one => one.name)
+      const subjects = listSubjects(group.flatMap(one => one.risk.subjects))
+      const format = (max: number): string =>
+        `${formatNames(names, max)}: ${(max > MAX_SHOWN_NAMES && risk.fullText) || risk.text}`
+      return { ...risk, subjects, ...(!risk.text.includes(name) && describe(format)) }
+    }),
+  )
+}

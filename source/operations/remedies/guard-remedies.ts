@@ -1,0 +1,124 @@
+import { memoize } from '../../basics/memoize.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findRemovedReference } from '../../swarm/cluster/removed-references.ts'
+import { findRollbackTarget, isUpdateFailing } from '../../swarm/cluster/versions.ts'
+import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
+import type { Change } from '../consequences/explain-change.ts'
+import { explainLostQuorum, guardOperations } from '../guard-operation.ts'
+import { formatLock, readLock } from '../maintenance/lock.ts'
+import type { Operation } from '../operation.ts'
+import { findRisks } from '../risks/find-risks.ts'
+import type { Risk } from '../risks/risk.ts'
+import type { RiskKind } from '../risks/risk-kinds.ts'
+import { listWarnings, manualRemedy, operationRemedy, type Proposal, type Remedy } from './remedy.ts'
+
+/**
+ * Every remedy passes here before it is shown, and gets the risks that the question of its change would have without a
+ * plan. Changes that the swarm would refuse are left out, and so are improvements that would do harm. If no remedy
+ * remains, the result says what to do first. `broken`: the service whose problem the remedies are for.
+ */
+export function guardRemedies(
+  proposals: readonly Proposal[],
+  cluster: Cluster,
+  broken?: ClusterService,
+): readonly Remedy[] {
+  const ordered = broken === undefined ? proposals : putRollbackFirst(proposals, broken, cluster)
+  const results = ordered.map(proposal => guardRemedy(proposal, cluster))
+  const remedies = results.filter(result => typeof result !== 'string')
+  const [first] = results
+  return remedies.length > 0 || typeof first !== 'string' ? remedies : [{ ...manualRemedy(first), risks: [] }]
+}
+
+/** Any other update resumes a paused one, and overwrites the spec to which a rollback returns. */
+function putRollbackFirst(
+  proposals: readonly Proposal[],
+  entry: ClusterService,
+  cluster: Cluster,
+): readonly Proposal[] {
+  const { id: serviceId, name, update } = entry.service
+  const now = cluster.snapshot.takenAt
+  if (update?.state !== 'paused' || !isUpdateFailing(entry, now) || findRollbackTarget(entry, now) === null)
+    return proposals
+  const rollback =
+    proposals.find(({ keyAction }) => keyAction === 'roll-back') ??
+    operationRemedy(
+      'Roll back first: the update is paused, and its new tasks fail',
+      { kind: 'roll-back', serviceId, name },
+      cluster,
+    )
+  return [rollback, ...proposals.filter(proposal => proposal !== rollback)]
+}
+
+/** Returns the remedy, or the reason why it is left out. */
+function guardRemedy(proposal: Proposal, cluster: Cluster): Remedy | string {
+  const { changes, isOptional } = proposal
+  if (changes.length === 0) return { ...proposal, risks: [] }
+  const refusal = findRefusal(proposal, cluster)
+  if (refusal !== null) return refusal
+  const risks = findWarnings(changes, cluster)
+  const harms = isOptional ? risks.filter(outweighsImprovement) : []
+  return harms.length === 0
+    ? { ...proposal, risks }
+    : `The usual remedy is not safe now. ${listWarnings({ risks: harms })[0]}`
+}
+
+const outweighsImprovement = ({ kind, weight }: Risk): boolean =>
+  weight === 'danger' ? kind !== 'outage' && kind !== 'loses-settings' : DISTURBING_KINDS.includes(kind)
+
+const DISTURBING_KINDS: readonly RiskKind[] = ['rejected', 'failing', 'resumes-update', 'loses-rollback']
+
+function findWarnings(changes: readonly Change[], cluster: Cluster): readonly Risk[] {
+  const key = JSON.stringify(changes)
+  const known = warningsIn(cluster)
+  const risks =
+    known.get(key) ??
+    findRisks(changes, cluster).filter(
+      ({ kind, isOngoing, assumesShutdown }) => !isOngoing && !assumesShutdown && !EVIDENT_KINDS.includes(kind),
+    )
+  known.set(key, risks)
+  return risks
+}
+
+/** Thousands of slots can have the same remedy, and a screen asks for it in each frame. */
+const warningsIn = memoize((_: Cluster) => new Map<string, readonly Risk[]>())
+
+/** The finding or the instruction says these already. */
+const EVIDENT_KINDS: readonly RiskKind[] = ['below-target', 'removal', 'still-no-spare-manager', 'manager-count']
+
+function findRefusal({ changes, replacesReference }: Proposal, cluster: Cluster): string | null {
+  const operations = changes.flatMap(change => {
+    if (change.kind === 'sequence') return change.operations
+    return change.kind === 'update-service' || change.kind === 'restart-engine' ? [] : change
+  })
+  const needsQuorum = changes.some(({ kind }) => kind === 'update-service')
+  return (
+    findMaintenanceObstacle(operations, cluster) ??
+    (replacesReference ? null : findRemovedReferenceObstacle(changes, cluster)) ??
+    (needsQuorum && !cluster.quorum.hasQuorum ? explainLostQuorum(cluster) : null) ??
+    guardOperations(operations, cluster, { isReadOnly: false })
+  )
+}
+
+/**
+ * Returns why a node must not be removed or demoted: it is down for maintenance and will come back. `null` if it may.
+ */
+function findMaintenanceObstacle(operations: readonly Operation[], cluster: Cluster): string | null {
+  for (const operation of operations) {
+    if (operation.kind !== 'remove-node' && operation.kind !== 'demote') continue
+    const node = cluster.nodeById.get(operation.nodeId)?.node
+    const lock = node?.state === 'down' && findRejoinedNode(node.id, cluster) === null ? readLock(node) : null
+    if (lock !== null) return `${operation.name} is in maintenance ${formatLock(lock)}`
+  }
+  return null
+}
+
+/** The swarm refuses changes of a service that uses a removed object. Returns what to do first, or `null`. */
+function findRemovedReferenceObstacle(changes: readonly Change[], cluster: Cluster): string | null {
+  for (const change of changes) {
+    if (!('serviceId' in change) || change.kind === 'remove-service') continue
+    const entry = cluster.serviceById.get(change.serviceId)
+    const removed = entry === undefined ? null : findRemovedReference(entry)
+    if (removed !== null) return `First replace the ${removed.kind} ${removed.name} in ${change.name}: it was removed`
+  }
+  return null
+}

@@ -1,0 +1,33 @@
+import type { Risk } from './risk.ts'
+import { impliesKind } from './risk-kinds.ts'
+
+/**
+ * Returns the risks for which a user who has read `before` is not prepared: those with another kind or subject, a higher
+ * weight or a greater size. Each has only its new subjects.
+ */
+export function findNewRisks(before: readonly Risk[], now: readonly Risk[]): readonly Risk[] {
+  const known = groupBySubject(before)
+  return now.flatMap(risk => {
+    const subjects = risk.subjects.filter(({ id }) => !known.get(id)?.some(old => covers(old, risk)))
+    return risk.isOngoing || subjects.length === 0 ? [] : [{ ...risk, subjects }]
+  })
+}
+
+/** Leaves out the risks that a worse one implies: a service that stays down has no outage of five seconds. */
+export function dropImpliedRisks(risks: readonly Risk[]): readonly Risk[] {
+  const all = groupBySubject(risks)
+  return risks.filter(
+    ({ kind, subjects }) => !subjects.every(({ id }) => all.get(id)?.some(other => impliesKind(other.kind, kind))),
+  )
+}
+
+function covers(old: Risk, risk: Risk): boolean {
+  if (old.kind !== risk.kind) return impliesKind(old.kind, risk.kind)
+  const isHeavier = old.weight === 'warning' && risk.weight === 'danger'
+  return !isHeavier && (risk.size ?? 0) <= (old.size ?? Number.POSITIVE_INFINITY)
+}
+
+function groupBySubject(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {
+  const pairs = risks.flatMap(risk => risk.subjects.map(({ id }) => ({ id, risk })))
+  return new Map([...Map.groupBy(pairs, ({ id }) => id)].map(([id, group]) => [id, group.map(({ risk }) => risk)]))
+}

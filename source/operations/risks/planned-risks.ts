@@ -1,0 +1,81 @@
+import { formatRoughDuration } from '../../basics/durations.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { checkOtherNodes } from '../consequences/open-nodes.ts'
+import { explainPlannedData } from '../data/explain-planned-data.ts'
+import { findDataOfAllServices } from '../data/service-data.ts'
+import { explainLimits, explainObstacles } from '../plan/explain-obstacles.ts'
+import { listHarms } from '../plan/explain-planned-services.ts'
+import type { Plan } from '../plan/plan.ts'
+import { groupByService, type PlannedService, rateShortage } from '../plan/planned-service.ts'
+import { createClauseRisk, isRisk, type Risk, type RiskCause } from './risk.ts'
+import {
+  describeLastingShortage,
+  describeOutage,
+  explainRestartPolicy,
+  explainTie,
+  findRejection,
+} from './service-risks.ts'
+
+/** The risks that a plan shows. `cluster`: the swarm before the change. */
+export function findPlannedRisks(plan: Plan, cluster: Cluster): readonly Risk[] {
+  const drained = new Set(plan.operations.flatMap(operation => (operation.kind === 'drain' ? operation.nodeId : [])))
+  return [
+    ...explainPlannedData(plan, findDataOfAllServices(cluster)),
+    ...explainObstacles(plan).filter(isRisk),
+    ...groupByService(plan).flatMap(service => [
+      ...findShortage(service, drained, cluster),
+      ...listHarms(service).map(({ weight, kind, clause }) => createClauseRisk(weight, kind, service, clause)),
+    ]),
+    ...findPlannedRejections(plan, cluster),
+    ...explainLimits(plan).filter(isRisk),
+  ]
+}
+
+function findShortage(service: PlannedService, drained: ReadonlySet<string>, cluster: Cluster): readonly Risk[] {
+  const { shortage, moves } = service
+  const kind = shortage && rateShortage(shortage)
+  if (shortage === undefined || !kind) return []
+  const { leastRunningAfter: running, mostRunningAfter: mostRunning, desired, lowestRunning, durationMs } = shortage
+  // If all its tasks keep failing, a service is down again and again even without the change.
+  const isOngoing = moves.length > 0 && moves.every(({ fails }) => fails === 'before' || fails === 'always')
+  const outage = { ...describeOutage(service, durationMs), isOngoing }
+  switch (kind) {
+    case 'stays-down':
+    case 'stays-short':
+      return [
+        describeLastingShortage(service, { running, mostRunning, desired }, findCause(service, drained, cluster)),
+        ...(running > 0 && lowestRunning === 0 ? [outage] : []),
+      ]
+    case 'shortage': {
+      const clause = `${lowestRunning} of ${desired} running for ${formatRoughDuration(durationMs)}`
+      return [{ ...createClauseRisk('warning', kind, service, clause), size: desired - lowestRunning, isOngoing }]
+    }
+    default:
+      return [outage]
+  }
+}
+
+/** Why tasks are missing at the end. `null` if another risk says so. */
+function findCause(
+  { id, pending: [pending], moves }: PlannedService,
+  drained: ReadonlySet<string>,
+  cluster: Cluster,
+): RiskCause | null {
+  const service = cluster.serviceById.get(id)?.service
+  if (pending === undefined)
+    return service !== undefined && moves.some(({ change }) => change === 'lost') ? explainRestartPolicy(service) : null
+  const isTied = service !== undefined && drained.size > 0 && checkOtherNodes(service, drained, cluster) === 'none'
+  return isTied ? explainTie(drained.size) : { one: pending.reason, many: pending.reason }
+}
+
+/** Covers tasks that move without an update. The risks of an update are found by the reading. */
+export function findPlannedRejections(plan: Plan, cluster: Cluster): readonly Risk[] {
+  return groupByService(plan).flatMap(({ id, moves, update, shortage }) => {
+    const entry = cluster.serviceById.get(id)
+    if (entry === undefined || update !== undefined || findRejectingNodes(entry).size === 0) return []
+    const working = moves.filter(({ change, fails }) => change === 'moves' && fails === 'never')
+    const nodeIds = new Set(working.flatMap(({ to }) => to?.map(({ nodeId }) => nodeId) ?? []))
+    return findRejection(entry, [...nodeIds], shortage?.lowestRunning !== 0, cluster)
+  })
+}

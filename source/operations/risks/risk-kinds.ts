@@ -1,0 +1,96 @@
+/** What can go wrong. The kinds in `WORST_KINDS` come first in a question, in that order. */
+export type RiskKind = (typeof WORST_KINDS)[number] | TaskRisk | UpdateRisk | DataRisk | NodeRisk | PlanRisk
+
+const WORST_KINDS = [
+  'refused',
+  'quorum-lost',
+  'removal',
+  /** No task of the service runs afterwards. */
+  'stays-down',
+  /** The nodes that remain have rejected this version of the service. */
+  'may-stay-down',
+  /** An anonymous volume is deleted with its task. */
+  'data-deleted',
+  'shared-writes',
+  /** A task starts on a node without its data. */
+  'data-left',
+  'stays-short',
+  'resumes-update',
+  /** The previous spec may be the last one that works, and the update overwrites it. */
+  'loses-rollback',
+  /** The quorum is lost, or has no spare manager, while the node is switched off. */
+  'quorum-if-off',
+  'long-outage',
+  'outage',
+] as const
+
+type TaskRisk =
+  /** Too few tasks for a while. */
+  | 'shortage'
+  | 'below-target'
+  | 'pending'
+  | 'not-replaced'
+  | 'stops-tasks'
+  | 'failing'
+  | 'still-failing'
+  | 'missing-object'
+  /** Some nodes have rejected this version of the service. */
+  | 'rejected'
+  | 'one-replica'
+  | 'runs-again'
+  | 'stops-run'
+  | 'misses-run'
+
+type UpdateRisk =
+  | 'cancels-update'
+  | 'loses-settings'
+  | 'paused-update'
+  | 'update-fails'
+  | 'update-waits'
+  | 'undone-by-swarm'
+  | 'unchangeable'
+  | 'other-image'
+  | 'not-graceful'
+  | 'not-reverted'
+
+type DataRisk = 'data-unused' | 'missing-files' | 'history-deleted' | 'labels-deleted' | 'images-deleted'
+
+type NodeRisk =
+  | 'no-spare-manager'
+  /** The managers could not lose one before, either. */
+  | 'still-no-spare-manager'
+  | 'manager-count'
+  | 'leader-change'
+  | 'stuck-promotion'
+  | 'missing-vote'
+  | 'old-entry'
+  | 'no-open-node'
+  | 'no-manager'
+  | 'node-down'
+  | 'forced-removal'
+  | 'in-maintenance'
+  | 'connected'
+  | 'wrong-machine'
+
+/** Reasons why a change does not go as requested, or why its plan may be wrong. */
+type PlanRisk = 'skipped' | 'blocked' | 'needless' | 'old-api' | 'estimate' | 'unsettled' | 'command'
+
+/** The position of a kind among risks of the same weight. The worst is 0. */
+export function rankKind(kind: RiskKind | undefined): number {
+  const rank = (WORST_KINDS as readonly unknown[]).indexOf(kind)
+  return rank < 0 ? WORST_KINDS.length : rank
+}
+
+/** Whether a user who has read about `kind` is prepared for `other`, with the same subject. */
+export const impliesKind = (kind: RiskKind, other: RiskKind): boolean => IMPLIED_KINDS[kind]?.includes(other) === true
+
+const MISSING_TASKS: readonly RiskKind[] = ['pending', 'not-replaced', 'shortage']
+
+const IMPLIED_KINDS: Readonly<Partial<Record<RiskKind, readonly RiskKind[]>>> = {
+  'stays-down': ['may-stay-down', 'stays-short', 'long-outage', 'outage', ...MISSING_TASKS],
+  'may-stay-down': ['long-outage', 'outage', 'shortage'],
+  'stays-short': MISSING_TASKS,
+  'long-outage': ['outage', 'shortage'],
+  outage: ['shortage'],
+  'no-spare-manager': ['still-no-spare-manager'],
+}

@@ -1,0 +1,67 @@
+import type { ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { type Consequence, describe, type Wording } from '../consequences/consequence.ts'
+import type { RiskKind } from './risk-kinds.ts'
+
+/** A harm that a change may do. Decisions use its kind, subjects, weight and size. The texts are for people only. */
+export type Risk = Consequence & {
+  readonly kind: RiskKind
+  readonly subjects: readonly RiskSubject[]
+  readonly weight: 'warning' | 'danger'
+  /** The extent of the harm, such as the number of missing tasks. Comparable only within a kind. */
+  readonly size?: number
+  /** For an outage. Left out if it is a moment. */
+  readonly durationMs?: number
+  /** The harm happens whichever nodes Swarm chooses. Set only for data. */
+  readonly isCertain?: boolean
+  /** The harm needs a second step: the user switches the drained node off. */
+  readonly assumesShutdown?: true
+  /** The text without its subject, for a line that names the subject elsewhere. */
+  readonly clause?: string
+  /** The reason, as a clause about one subject and about several. */
+  readonly cause?: RiskCause
+}
+
+/** A service, a node or the swarm. `name` is untrusted text. */
+export type RiskSubject = { readonly id: string; readonly name: string }
+
+export type RiskCause = { readonly one: string; readonly many: string }
+
+export const SWARM: RiskSubject = { id: 'swarm', name: 'the swarm' }
+
+type Affected = RiskSubject | ClusterNode | ClusterService
+
+const createRisk =
+  (weight: Risk['weight']) =>
+  (kind: RiskKind, affected: Affected | readonly Affected[], wording: Wording): Risk => ({
+    kind,
+    subjects: listSubjects([affected].flat().map(toSubject)),
+    weight,
+    ...describe(wording),
+  })
+
+export const warning = createRisk('warning')
+export const danger = createRisk('danger')
+
+function toSubject(affected: Affected): RiskSubject {
+  if ('node' in affected) return { id: affected.node.id, name: affected.name }
+  const { id, name } = 'service' in affected ? affected.service : affected
+  return { id, name }
+}
+
+/** Each subject once. */
+export const listSubjects = (subjects: readonly RiskSubject[]): readonly RiskSubject[] => [
+  ...new Map(subjects.map(subject => [subject.id, subject])).values(),
+]
+
+export const isRisk = (consequence: Consequence): consequence is Risk => 'subjects' in consequence
+
+/** A risk whose sentence is the name of its subject and a clause: `api: its update is paused`. */
+export const createClauseRisk = (
+  weight: Risk['weight'],
+  kind: RiskKind,
+  subject: RiskSubject,
+  clause: string,
+): Risk => ({
+  ...createRisk(weight)(kind, subject, `${subject.name}: ${clause}`),
+  clause,
+})

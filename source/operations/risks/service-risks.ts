@@ -1,0 +1,92 @@
+import { formatRoughDuration } from '../../basics/durations.ts'
+import { formatList } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { danger, type Risk, type RiskCause, type RiskSubject, warning } from './risk.ts'
+
+/** The tasks that run afterwards. `mostRunning`: if chance decides. */
+type RemainingTasks = { readonly running: number; readonly mostRunning?: number; readonly desired: number }
+
+/** A service keeps fewer tasks than it should. `cause`: `null` if it is unknown. */
+export function describeLastingShortage(
+  subject: RiskSubject,
+  { running, mostRunning = running, desired }: RemainingTasks,
+  cause: RiskCause | null,
+): Risk {
+  const isDown = running === 0
+  const count = mostRunning > running ? `${running} to ${mostRunning}` : running
+  const result = mostRunning === 0 ? 'stays down' : `stays at ${count} of ${formatCount(desired, 'task')}`
+  return {
+    ...danger(
+      isDown ? 'stays-down' : 'stays-short',
+      subject,
+      `${subject.name} ${result}${cause ? `: ${cause.one}` : ''}`,
+    ),
+    size: desired - running,
+    ...(cause !== null && { cause }),
+  }
+}
+
+/** A service runs no task for a while. `durationMs`: 0 for a moment. */
+export const describeOutage = (subject: RiskSubject, durationMs: number): Risk => ({
+  ...danger(rateOutage(durationMs), subject, `${subject.name} is down for ${formatRoughDuration(durationMs)}`),
+  durationMs,
+})
+
+export const rateOutage = (durationMs: number): 'outage' | 'long-outage' =>
+  durationMs > LONG_SHORTAGE_MS ? 'long-outage' : 'outage'
+
+/** A user who was told of "a moment" is not prepared for more than this. */
+export const LONG_SHORTAGE_MS = 60_000
+
+/** `nodes`: the names of the nodes with old tasks. */
+export const describeFailingSuccessor = (entry: ClusterService, nodes: string): Risk =>
+  danger(
+    'failing',
+    entry,
+    `The working version of ${entry.service.name} on ${nodes} is replaced by the new one, which does not run`,
+  )
+
+/** `nodeCount`: the nodes that the tasks have to leave. */
+export function explainTie(nodeCount: number): RiskCause {
+  const only = `only ${nodeCount === 1 ? 'this node' : 'these nodes'} can run`
+  return { one: `${only} it`, many: `${only} them` }
+}
+
+/** Why Swarm does not replace a task that stops. `null` if the restart policy is no reason. */
+export function explainRestartPolicy({ restartCondition, settings }: Service): RiskCause | null {
+  if (restartCondition === 'none')
+    return { one: 'its restart condition is none', many: 'their restart condition is none' }
+  const { maxAttempts, windowMs } = settings.restart
+  if (maxAttempts === 0) return null
+  const advice = `Every move counts; ${windowMs === 0 ? 'set' : 'shorten'} --restart-window to let old ones expire`
+  return {
+    one: `it has used its ${formatCount(maxAttempts, 'restart')} (max_attempts). ${advice}`,
+    many: `they have used their restarts (max_attempts). ${advice}`,
+  }
+}
+
+/**
+ * The risk that new tasks of a service get a node that has rejected its version before. A plan presumes that they start
+ * there. `nodeIds`: the nodes that they may get. `keepsTask`: another task of the service keeps running.
+ */
+export function findRejection(
+  entry: ClusterService,
+  nodeIds: readonly string[],
+  keepsTask: boolean,
+  cluster: Cluster,
+): readonly Risk[] {
+  const rejecting = findRejectingNodes(entry)
+  const names = nodeIds.flatMap(id => (rejecting.has(id) ? (cluster.nodeById.get(id)?.name ?? []) : []))
+  if (names.length === 0) return []
+  const { name } = entry.service
+  const explain = (result: string) => (max: number) => `${formatList(names, max)} rejected this version: ${result}`
+  if (names.length < nodeIds.length) return [warning('rejected', entry, explain(`new tasks of ${name} may fail there`))]
+  return [
+    keepsTask
+      ? danger('rejected', entry, explain(`${name} may stay below target`))
+      : danger('may-stay-down', entry, explain(`${name} may stay down`)),
+  ]
+}

@@ -1,0 +1,99 @@
+import { formatRoughDuration } from '../../basics/durations.ts'
+import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
+import { capitaliseFirstLetter } from '../../basics/text.ts'
+import { type Consequence, compareBySeverity, describe } from '../consequences/consequence.ts'
+import { dropImpliedRisks } from './find-new-risks.ts'
+import { listSubjects, type Risk, type RiskSubject } from './risk.ts'
+import type { RiskKind } from './risk-kinds.ts'
+
+/**
+ * The risks in few lines, the worst first. Services with the same harm share a line that begins with their number.
+ * Within a weight, the first line of each kind comes before the second of any: many services that lose their data then
+ * do not push the quorum off a short card.
+ */
+export function summariseRisks(risks: readonly Risk[]): readonly Consequence[] {
+  const kinds = Map.groupBy(dropImpliedRisks(risks), ({ kind, weight }) => `${weight} ${headlineKindOf(kind)}`)
+  const lines = [...kinds.values()].flatMap(alike =>
+    (mergeIntoHeadline(alike) ?? mergeEqualTexts(alike)).map((line, position) => ({ line, position })),
+  )
+  return lines
+    .toSorted(
+      (one, other) =>
+        Number(other.line.weight === 'danger') - Number(one.line.weight === 'danger') ||
+        one.position - other.position ||
+        compareBySeverity(one.line, other.line),
+    )
+    .map(({ line }) => line)
+}
+
+/** `9 services stay down`, if several services have the worst of the risks. Otherwise empty. */
+export function countWorstRisks(risks: readonly Risk[]): readonly Consequence[] {
+  const sorted = dropImpliedRisks(risks).toSorted(compareBySeverity)
+  const [worst] = sorted
+  if (worst === undefined) return []
+  const alike = sorted.filter(
+    ({ kind, weight }) => weight === worst.weight && headlineKindOf(kind) === headlineKindOf(worst.kind),
+  )
+  const text = formatHeadline(alike)
+  return text === null ? [] : [{ weight: worst.weight, kind: worst.kind, text }]
+}
+
+const headlineKindOf = (kind: RiskKind): RiskKind => (kind === 'long-outage' ? 'outage' : kind)
+
+/** `least`: fewer services keep their own sentences, which say more. */
+type Headline = { readonly least: number; readonly format: (risks: readonly Risk[]) => string }
+
+const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
+  'stays-down': { least: 2, format: () => 'stay down' },
+  'may-stay-down': { least: 3, format: () => 'may stay down, because the other nodes rejected their versions' },
+  'stays-short': { least: 2, format: () => 'stay below target' },
+  outage: { least: 2, format: formatOutages },
+  'data-left': {
+    least: 3,
+    format: risks => `${risks.every(({ isCertain }) => isCertain) ? 'start' : 'may start'} without their data`,
+  },
+  'data-deleted': { least: 3, format: () => 'lose the data in their anonymous volumes' },
+  'shared-writes': { least: 3, format: () => 'have several tasks that write to the same data at once' },
+}
+
+function formatOutages(risks: readonly Risk[]): string {
+  const longest = risks.reduce((ms, { durationMs = 0 }) => Math.max(ms, durationMs), 0)
+  const span = formatRoughDuration(longest)
+  return `are down for ${span === formatRoughDuration(0) ? span : `up to ${span}`}`
+}
+
+const subjectsOf = (risks: readonly Risk[]): readonly RiskSubject[] =>
+  listSubjects(risks.flatMap(({ subjects }) => subjects))
+
+const listNames = (risks: readonly Risk[]): readonly string[] => subjectsOf(risks).map(({ name }) => name)
+
+/** All `risks` have the same kind. `null` if it has no headline, or too few services have it. */
+function formatHeadline(risks: readonly Risk[]): string | null {
+  const headline = risks[0] && HEADLINES[headlineKindOf(risks[0].kind)]
+  const count = subjectsOf(risks).length
+  return headline === undefined || count < headline.least ? null : `${count} services ${headline.format(risks)}`
+}
+
+function mergeIntoHeadline(risks: readonly Risk[]): readonly Consequence[] | null {
+  const [first] = risks
+  const headline = formatHeadline(risks)
+  if (first === undefined || headline === null) return null
+  const isSameCause = risks.every(({ cause }) => cause?.many === first.cause?.many)
+  const cause = isSameCause && first.cause !== undefined ? `. ${capitaliseFirstLetter(first.cause.many)}` : ''
+  const names = listNames(risks)
+  return [
+    { weight: first.weight, kind: first.kind, ...describe(max => `${headline}: ${formatList(names, max)}${cause}`) },
+  ]
+}
+
+/** `api and db: its update is paused`. A list that is cut begins with its length. */
+function mergeEqualTexts(risks: readonly Risk[]): readonly Consequence[] {
+  return [...Map.groupBy(risks, ({ clause, text }) => clause ?? text).values()].flatMap(alike => {
+    const [first] = alike
+    if (first?.clause === undefined || alike.length === 1) return first ?? []
+    const names = listNames(alike)
+    const count = names.length > MAX_SHOWN_NAMES ? `Each of ${names.length}, ` : ''
+    const wording = (max: number): string => `${count}${formatList(names, max)}: ${first.clause}`
+    return { weight: first.weight, kind: first.kind, ...describe(wording) }
+  })
+}

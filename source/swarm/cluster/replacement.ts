@@ -1,0 +1,35 @@
+import { memoize } from '../../basics/memoize.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { ClusterService } from './cluster.ts'
+import { hasRun } from './local-data.ts'
+import { hasFailedToStart, isSameVersion } from './task-end.ts'
+
+/**
+ * Whether the slot of a task has used all restarts of `max_attempts`, so that Swarm does not replace the task. Swarm
+ * counts every replacement since the last change of the spec, whatever its cause. It also counts those of deleted tasks,
+ * which a reading does not show.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart)
+ */
+export function hasUsedAllRestarts(task: Task, { service, slots }: ClusterService, now: number): boolean {
+  const { maxAttempts, windowMs } = service.settings.restart
+  if (maxAttempts === 0) return false
+  const tasks = slots.find(slot => slot.tasks.includes(task))?.tasks ?? []
+  const replacements = tasks
+    .filter(other => isSameVersion(other, task, service))
+    .toSorted((one, other) => one.createdAt - other.createdAt)
+    .slice(1)
+  return replacements.filter(({ createdAt }) => windowMs === 0 || now - createdAt < windowMs).length >= maxAttempts
+}
+
+/** The IDs of the nodes on which the last task with the present version of a service could not start. */
+export const findRejectingNodes = memoize(({ service, slots }: ClusterService): ReadonlySet<string> => {
+  const tasks = slots.flatMap(slot => slot.tasks)
+  if (!tasks.some(hasFailedToStart)) return new Set()
+  const newest = tasks.reduce((latest, task) => (task.createdAt > latest.createdAt ? task : latest))
+  const attempts = tasks
+    .filter(task => task.image === service.image && isSameVersion(task, newest, service))
+    .filter(task => hasFailedToStart(task) || hasRun(task))
+    .toSorted((one, other) => one.createdAt - other.createdAt)
+  const lastOnNode = new Map(attempts.map(task => [task.nodeId, task]))
+  return new Set([...lastOnNode].flatMap(([nodeId, task]) => (hasFailedToStart(task) ? nodeId : [])))
+})

@@ -1,0 +1,96 @@
+import { memoize } from '../../basics/memoize.ts'
+import type { ApiServiceSpec } from '../api/service.ts'
+import { whyNothingDiffers } from '../snapshot/diff-specs.ts'
+import { asObject } from '../snapshot/read-field.ts'
+import { readService, type Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import type { ClusterService } from './cluster.ts'
+import { hasEndedUnexpectedly } from './service-kind.ts'
+import { findUpdateFailures, findUpdateSlots, isUpdating } from './update-progress.ts'
+
+/** The service with its previous spec. */
+export const readPreviousVersion = memoize(
+  (service: Service): Service => ({
+    ...readService({ ID: service.id, Spec: service.specs.previous as ApiServiceSpec }),
+    ports: service.ports,
+  }),
+)
+
+/** Whether the two versions have the same tasks. In a recording, values that were left out may differ. */
+export const haveSameTasks = (one: Service, other: Service): boolean =>
+  whyNothingDiffers(taskSpecOf(one), taskSpecOf(other)) === 'same'
+
+/** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
+export const hasVersionToReturnTo = (service: Service): boolean =>
+  service.hasPreviousSpec &&
+  service.update?.state.startsWith('rollback') !== true &&
+  !haveSameTasks(readPreviousVersion(service), service)
+
+/** Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty) */
+function taskSpecOf({ specs }: Service): unknown {
+  const { TaskTemplate, EndpointSpec } = asObject(specs.present as ApiServiceSpec)
+  return { TaskTemplate, EndpointSpec }
+}
+
+/**
+ * How the new version of a paused update does. `failing`: its tasks fail, or have not shown that they work. `working`:
+ * they have run for a while, and some slots have old tasks. `done`: all slots run it.
+ */
+export type PausedUpdate = 'failing' | 'working' | 'done'
+
+/** `null` without a paused update. */
+export function judgePausedUpdate(entry: ClusterService, now: number): PausedUpdate | null {
+  const state = entry.service.update?.state
+  if (state !== 'paused' && state !== 'rollback_paused') return null
+  const slots = findUpdateSlots(entry)
+  const renewed = slots.filter(({ stage }) => stage !== 'old')
+  const failures = findUpdateFailures(entry)
+  const works = renewed.length > 0 && renewed.every(one => one.stage === 'new' && isProven(one.task, failures, now))
+  if (!works) return 'failing'
+  return renewed.length === slots.length ? 'done' : 'working'
+}
+
+/** Whether the last update has brought tasks that fail, and none that has worked. A rollback is then the way out. */
+export function isUpdateFailing(entry: ClusterService, now: number): boolean {
+  const { update } = entry.service
+  if (update === null || update.state.startsWith('rollback')) return false
+  if (update.state === 'paused') return judgePausedUpdate(entry, now) === 'failing'
+  const tasks = listTasksSince(entry, update.startedAt ?? 0)
+  const failures = tasks.filter(task => hasEndedUnexpectedly(task, entry.kind))
+  const hasCompleted = entry.kind !== 'server' && tasks.some(({ state }) => state === 'complete')
+  return failures.length > 0 && !hasCompleted && !tasks.some(task => isProven(task, failures, now))
+}
+
+/**
+ * The previous version of a service, while a rollback to it may be needed: the update has not finished, or none of its
+ * tasks has worked. Otherwise `null`.
+ */
+export function findRollbackTarget(entry: ClusterService, now: number): Service | null {
+  const { service, kind, running, desired } = entry
+  if (kind === 'job' || !hasVersionToReturnTo(service)) return null
+  const isUnfinished = isUpdating(service) && judgePausedUpdate(entry, now) !== 'done'
+  const hasNeverRun = kind === 'server' && running === 0 && desired > 0 && !hasWorked(entry)
+  return isUnfinished || hasNeverRun || isUpdateFailing(entry, now) ? readPreviousVersion(service) : null
+}
+
+function hasWorked(entry: ClusterService): boolean {
+  const { update, updatedAt } = entry.service
+  const tasks = listTasksSince(entry, update?.startedAt ?? updatedAt)
+  return update?.state === 'completed' && tasks.some(task => task.state === 'running' || lifetimeOf(task) >= PROOF_MS)
+}
+
+const listTasksSince = ({ slots }: ClusterService, since: number): readonly Task[] =>
+  slots.flatMap(({ tasks }) => tasks.filter(({ createdAt }) => createdAt >= since))
+
+/** Whether a task has run for a while, and clearly longer than the tasks that failed by their version. */
+function isProven(task: Task, failures: readonly Task[], now: number): boolean {
+  if (task.state !== 'running') return task.state !== 'pending' && lifetimeOf(task) >= LONG_RUN_MS
+  const longestMs = failures.reduce((ms, failed) => Math.max(ms, lifetimeOf(failed)), 0)
+  return now - task.stateAt >= Math.min(LONG_RUN_MS, Math.max(PROOF_MS, 2 * longestMs))
+}
+
+const lifetimeOf = ({ stateAt, createdAt }: Task): number => stateAt - createdAt
+
+const PROOF_MS = 5 * 60_000
+/** A task that fails after this time does not fail because of its update. */
+const LONG_RUN_MS = 60 * 60_000
