@@ -118,21 +118,23 @@ function explainDataOfScaled(replicas: number, entry: ClusterService, cluster: C
   const before = service.mode.kind === 'replicated' ? service.mode.replicas : 0
   const { name, persistentMounts, nodes } = data
   const present = nodes.filter(({ tasks }) => tasks > 0)
-  const names = formatList((before === 0 ? nodes : present).map(node => node.name))
-  const places = formatMounts(persistentMounts)
-  if (names === '' || replicas === before) return {}
+  const names = (before === 0 ? nodes : present).map(node => node.name)
+  const places = (max: number): string => formatMounts(persistentMounts, max)
+  if (names.length === 0 || replicas === before) return {}
   if (persistentMounts.length === 0) return replicas < before ? { updatedServices: [data] } : {}
   const isAlone = checkOtherNodes(service, new Set(nodes.map(({ nodeId }) => nodeId)), cluster) === 'none'
   const isTied = isAlone && nodes.length === 1
   if (replicas < before) return { updatedServices: [data], otherRisks: isTied ? [] : explainUnusedData(replicas, data) }
   if (before === 0) {
     if (isTied) return {}
-    const text = `${name} may start on a node without its data: the data is on ${names} (${places})`
+    const text = (max: number): string =>
+      `${name} may start on a node without its data: the data is on ${formatList(names, max)} (${places(max)})`
     return { otherRisks: [guess({ ...danger('data-left', entry, text), ...startWithDataRemedy(data) })] }
   }
-  const text = isAlone
-    ? `All replicas of ${name} write to the same data on ${names} at the same time (${places})`
-    : `New replicas of ${name} start empty on other nodes: they don't share the data on ${names} (${places})`
+  const text = (max: number): string =>
+    isAlone
+      ? `All replicas of ${name} write to the same data on ${formatList(names, max)} at the same time (${places(max)})`
+      : `New replicas of ${name} start empty on other nodes: they don't share the data on ${formatList(names, max)} (${places(max)})`
   return { otherRisks: [guess(danger(isAlone ? 'shared-writes' : 'data-left', entry, text))] }
 }
 
@@ -146,8 +148,9 @@ function explainUnusedData(replicas: number, data: ServiceData): readonly Risk[]
       ? []
       : [guess(danger('data-unused', data, `The data of stopped replicas stays on their nodes (${places})`))]
   }
-  const where = formatList(present.map(node => node.name))
-  const text = `The data of ${name} stays on ${where} (${places}): scaled up again, ${name} may start elsewhere without it`
+  const names = present.map(node => node.name)
+  const text = (max: number): string =>
+    `The data of ${name} stays on ${formatList(names, max)} (${places}): scaled up again, ${name} may start elsewhere without it`
   return [{ ...danger('data-unused', data, text), ...startWithDataRemedy(data) }]
 }
 

@@ -13,8 +13,10 @@ const CHARTS = /CPU in use by node[\s\S]*[\u2801-\u28ff]/
 describe('the trends screen', () => {
   test('does not change the modes of the terminal at any size', async t => {
     const terminal = openProgram(t, ['--simulate', 'crash-loop'])
-    // The mouse is enabled after the first frame.
-    await terminal.waitForScreen(screen => LIVE.test(screen) && terminal.mouseTracking() !== 'none')
+    // The mouse and bracketed paste are enabled after the first frame.
+    await terminal.waitForScreen(
+      screen => LIVE.test(screen) && terminal.mouseTracking() !== 'none' && terminal.isBracketedPaste(),
+    )
     const before = modesOf(terminal)
     const lengthBefore = terminal.rawOutput().length
     terminal.press('9')

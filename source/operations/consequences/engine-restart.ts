@@ -1,7 +1,8 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterNode, Quorum } from '../../swarm/cluster/cluster.ts'
 import { findMember, listMissingManagers, listOldEntries } from '../../swarm/cluster/quorum.ts'
-import { explainDataEffects } from '../data/explain-data-effects.ts'
+import { type DataEffect, findDataLeftBehind } from '../data/data-effect.ts'
+import { explainDataEffect } from '../data/explain-data-effects.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import { danger, isRisk, type Risk, warning } from '../risks/risk.ts'
 import { explainEviction } from './eviction.ts'
@@ -12,7 +13,7 @@ import { formatTolerance, toleranceWithoutHosts } from './tolerance.ts'
 export type EngineRestart = { readonly kind: 'restart-engine'; readonly nodeId: string; readonly name: string }
 
 /** The tasks of the node stop as in a drain, and a manager does not vote for a while. */
-export function explainEngineRestart({ nodeId, name }: EngineRestart, cluster: Cluster): readonly Risk[] {
+export function explainEngineRestart({ nodeId }: EngineRestart, cluster: Cluster): readonly Risk[] {
   const entry = cluster.nodeById.get(nodeId)
   if (entry === undefined) return []
   const jobs = tasksOnNode(entry, cluster).jobs.map(({ service }) => service)
@@ -21,9 +22,16 @@ export function explainEngineRestart({ nodeId, name }: EngineRestart, cluster: C
     ...explainLock(entry),
     ...explainMissingVote(entry, cluster),
     ...explainEviction([entry], cluster, 'restart').filter(isRisk),
-    ...explainDataEffects([{ kind: 'drain', nodeId, name }], cluster),
+    ...explainDataEffect([findDataEffectOfRestart(entry, cluster)]),
     ...(jobs.length === 0 ? [] : [warning('stops-run', jobs, max => `Stops the jobs ${formatNames(names, max)}`)]),
   ]
+}
+
+/** After a quick restart, the scheduler may choose the same node again. */
+function findDataEffectOfRestart(entry: ClusterNode, cluster: Cluster): DataEffect {
+  const { moving, global } = tasksOnNode(entry, cluster)
+  const effect = findDataLeftBehind([...moving, ...global], entry, 'waits', { closed: new Set(), cluster })
+  return { ...effect, tasksLeaving: effect.tasksLeaving?.map(group => ({ ...group, isCertain: false })) ?? [] }
 }
 
 /** The risk that the other managers have no quorum while this node is off. */

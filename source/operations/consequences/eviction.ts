@@ -1,7 +1,7 @@
 import { formatNames, formatRepeatedNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../../swarm/cluster/cluster.ts'
-import { hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
+import { findRejectingNodes, hasUsedAllRestarts } from '../../swarm/cluster/replacement.ts'
 import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
 import { formatNodeName } from '../../swarm/snapshot/task.ts'
 import { dropImpliedRisks } from '../risks/find-new-risks.ts'
@@ -10,8 +10,10 @@ import {
   describeFailingSuccessor,
   describeLastingShortage,
   describeOutage,
+  describeOutageWithNodes,
   explainRestartPolicy,
   explainTie,
+  FAILING_TASKS,
   findRejection,
 } from '../risks/service-risks.ts'
 import { type Consequence, guess, info } from './consequence.ts'
@@ -22,7 +24,7 @@ import { hasFailingSuccessor, type TaskOnNode, tasksOnNode } from './tasks-on-no
 type Reason = 'drain' | 'restart'
 
 /**
- * The consequences for the replicated services with tasks on nodes that stop them. Each service is checked alone, as if
+ * The consequences for the services with tasks on nodes that stop them. Each service is checked alone, as if
  * no other one needed the same room. The plan shows which node gets which task.
  */
 export function explainEviction(
@@ -39,7 +41,7 @@ export function explainEviction(
     predictOutcome(entry, own, { closed, cluster, reason }),
   )
   const moving = outcomes.flatMap(outcome => outcome.moving)
-  const running = moving.filter(({ task }) => task.state === 'running').map(({ service }) => service)
+  const running = moving.filter(isRunning).map(({ service }) => service)
   const runs = running.filter(({ kind }) => kind !== 'server')
   const startFirst = running.filter(
     ({ kind, service }) => kind === 'server' && service.settings.updateConfig.order === 'start-first',
@@ -47,6 +49,7 @@ export function explainEviction(
   const moved = listNames(moving.map(({ service }) => service))
   return [
     ...dropImpliedRisks(outcomes.flatMap(({ risks }) => risks)).map(guess),
+    ...explainGlobalOutages(nodes, cluster, reason),
     ...(moved.length === 0
       ? []
       : [
@@ -80,6 +83,23 @@ export function explainEviction(
 const listNames = (services: readonly ClusterService[]): readonly string[] =>
   services.map(({ service }) => service.name)
 
+/** Covers global services that run only on these nodes. In a plan, their tasks end as intended. */
+function explainGlobalOutages(nodes: readonly ClusterNode[], cluster: Cluster, reason: Reason): readonly Risk[] {
+  const running = nodes.flatMap(node => tasksOnNode(node, cluster).global).filter(isRunning)
+  return [...Map.groupBy(running, ({ service }) => service)].flatMap(([entry, tasks]) => {
+    if (entry.kind !== 'server' || tasks.length < entry.running) return []
+    if (reason === 'restart') return describeOutageWithNodes(entry, listNodeNames(tasks, cluster))
+    const cause = tasks.length < entry.desired ? null : explainTie(nodes.length)
+    return describeLastingShortage(entry.service, { running: 0, desired: entry.desired }, cause)
+  })
+}
+
+const isRunning = ({ task }: TaskOnNode): boolean => task.state === 'running'
+
+const listNodeNames = (tasks: readonly TaskOnNode[], cluster: Cluster): readonly string[] => [
+  ...new Set(tasks.map(({ task }) => formatNodeName(task.nodeId, cluster))),
+]
+
 /** `closed`: the IDs of the nodes. */
 type Eviction = { readonly closed: ReadonlySet<string>; readonly cluster: Cluster; readonly reason: Reason }
 
@@ -98,23 +118,42 @@ function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], evi
   const replaced = tasks.filter(
     ({ task }) => service.restartCondition !== 'none' && !hasUsedAllRestarts(task, entry, cluster.snapshot.takenAt),
   )
-  const { nodes, room } = findRoomElsewhere(service, closed, 'stop-first', cluster)
-  const moving = reason === 'drain' ? replaced.slice(0, room) : replaced
-  const running = staying + moving.length
-  const isDownMeanwhile = kind === 'server' && staying === 0 && moving.some(({ task }) => task.state === 'running')
-  const open = nodes.flatMap(({ node, obstacle }) => (obstacle === null ? node.node.id : []))
-  const cause = replaced.length < tasks.length ? explainRestartPolicy(service) : explainLackOfRoom(entry, eviction)
+  const moving =
+    reason === 'drain' ? replaced.slice(0, findRoomElsewhere(service, closed, 'stop-first', cluster).room) : replaced
   const outdated = moving.filter(task => hasFailingSuccessor(task, cluster))
-  const outdatedOn = formatNames(outdated.map(({ task }) => formatNodeName(task.nodeId, cluster)))
-  return {
-    moving,
-    risks: [
-      ...(moving.length < tasks.length ? [describeLastingShortage(service, { running, desired }, cause)] : []),
-      ...(outdated.length > 0 ? [describeFailingSuccessor(entry, outdatedOn)] : []),
-      ...(isDownMeanwhile && outdated.length === 0 ? [describeOutage(service, 0)] : []),
-      ...(moving.some(({ task }) => task.state === 'running') ? findRejection(entry, open, staying > 0, cluster) : []),
-    ],
+  const risks: Risk[] = []
+  if (moving.length < tasks.length) {
+    const cause = replaced.length < tasks.length ? explainRestartPolicy(service) : explainLackOfRoom(entry, eviction)
+    risks.push(describeLastingShortage(service, { running: staying + moving.length, desired }, cause))
   }
+  if (outdated.length > 0) risks.push(describeFailingSuccessor(entry, listNodeNames(outdated, cluster)))
+  if (!moving.some(isRunning)) return { moving, risks }
+  if (kind === 'server' && staying === 0) {
+    risks.push(
+      outdated.length > 0
+        ? describeLastingShortage(service, { running: 0, desired }, FAILING_TASKS)
+        : describeGap(entry, moving, eviction),
+    )
+  }
+  return { moving, risks: [...risks, ...findRejectionElsewhere(entry, staying > 0, eviction)] }
+}
+
+/** The time until the successors of the last running tasks run. */
+function describeGap(entry: ClusterService, tasks: readonly TaskOnNode[], { closed, cluster, reason }: Eviction): Risk {
+  const waitsForNode = reason === 'restart' && checkOtherNodes(entry.service, closed, cluster) !== 'open'
+  return waitsForNode ? describeOutageWithNodes(entry, listNodeNames(tasks, cluster)) : describeOutage(entry.service, 0)
+}
+
+function findRejectionElsewhere(
+  entry: ClusterService,
+  keepsTask: boolean,
+  { closed, cluster }: Eviction,
+): readonly Risk[] {
+  // Remedies ask this for each service of hundreds of nodes, and the answer examines all nodes.
+  if (findRejectingNodes(entry).size === 0) return []
+  const { nodes } = findRoomElsewhere(entry.service, closed, 'stop-first', cluster)
+  const open = nodes.flatMap(({ node, obstacle }) => (obstacle === null ? node.node.id : []))
+  return findRejection(entry, open, keepsTask, cluster)
 }
 
 function explainLackOfRoom({ service }: ClusterService, { closed, cluster }: Eviction): RiskCause {

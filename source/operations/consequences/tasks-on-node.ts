@@ -97,7 +97,9 @@ export function explainExpelled(changed: Node, entry: ClusterNode, cluster: Clus
     `Stops tasks of ${formatNames(names, max)} on ${entry.name}: it no longer meets their constraints`
   return [
     ...(services.length === 0 ? [] : [warning('stops-tasks', services, explain)]),
-    ...findRenewedByChange(changed, entry, cluster).map(({ service }) => describeFailingSuccessor(service, entry.name)),
+    ...findRenewedByChange(changed, entry, cluster).map(({ service }) =>
+      describeFailingSuccessor(service, [entry.name]),
+    ),
   ].map(guess)
 }
 

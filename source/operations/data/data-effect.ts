@@ -68,7 +68,9 @@ function explainAdmitted(changed: Node, entry: ClusterNode, cluster: Cluster): r
     if (data === null || !data.isReplicated || data.persistentMounts.length === 0 || data.nodes.length === 0) return []
     if (data.nodes.some(({ nodeId }) => nodeId === entry.node.id)) return []
     const names = findAdmitted(changed, entry, service, cluster).map(({ name }) => name)
-    return names.length === 0 ? [] : [guess(explainEmptyStart(`${formatList(names)} may start`, entry.name, data))]
+    return names.length === 0
+      ? []
+      : [guess(explainEmptyStart(max => `${formatList(names, max)} may start`, entry.name, data))]
   })
 }
 
@@ -94,7 +96,7 @@ function explainRestartElsewhere(service: Service, data: ServiceData, cluster: C
   const ids = new Set(data.nodes.map(({ nodeId }) => nodeId))
   const hasData = data.isReplicated && data.desiredTasks > 0 && data.persistentMounts.length > 0 && ids.size > 0
   return hasData && checkOtherNodes(service, ids, cluster) === 'open'
-    ? [guess(explainEmptyStart(`${data.name} may start`, 'another node', data))]
+    ? [guess(explainEmptyStart(() => `${data.name} may start`, 'another node', data))]
     : []
 }
 

@@ -1,4 +1,4 @@
-import { formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
+import { ALL_NAMES, formatAlternatives, formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { formatMountName } from '../../swarm/cluster/local-data.ts'
@@ -28,11 +28,11 @@ export type TasksLeavingData = {
 export type ResultWhenTied = 'stays' | 'waits' | 'lost'
 
 /** `start`: `db.1 starts`. */
-export function explainEmptyStart(start: string, where: string, data: ServiceData): Risk {
+export function explainEmptyStart(start: (max: number) => string, where: string, data: ServiceData): Risk {
   const { name, persistentMounts, nodes } = data
   const names = nodes.map(node => node.name)
   const explain = (max: number): string =>
-    `${start} empty on ${where}: the data of ${name} is on ${formatList(names, max)} (${formatMounts(persistentMounts, max)})`
+    `${start(max)} empty on ${where}: the data of ${name} is on ${formatList(names, max)} (${formatMounts(persistentMounts, max)})`
   const isDown = nodes.every(({ tasks }) => tasks === 0)
   return { ...danger('data-left', data, explain), ...(isDown ? startWithDataRemedy(data) : {}) }
 }
@@ -63,6 +63,7 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
     ...danger('data-left', data, explain),
     clause: `${isAbandoned ? 'starts' : 'may start'} without its data: ${formatStay(data.persistentMounts, from)}`,
     isCertain: isAbandoned,
+    size: tasks,
     ...remedyToTie(group),
   }
 }
@@ -70,7 +71,7 @@ function explainLeavingTasks(group: TasksLeavingData): Risk {
 /** `its volume db stays on w1`. */
 export function formatStay(mounts: readonly Mount[], nodes: readonly string[]): string {
   const isVolume = mounts.length === 1 && mounts[0]?.dataAfterMove === 'volume'
-  return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts)} stays on ${formatList(nodes)}`
+  return `its ${isVolume ? 'volume' : 'data in'} ${formatMounts(mounts, ALL_NAMES)} stays on ${formatList(nodes, ALL_NAMES)}`
 }
 
 /** Assumes that nodes on which the service has run have the files. */
@@ -120,6 +121,6 @@ export const explainAnonymousVolumes = (services: readonly ServiceData[]): reado
     const targets = data.anonymousVolumes.map(({ target }) => target)
     const explain = (max: number): string =>
       `${data.name} loses its data at ${formatNames(targets, max)}: an anonymous volume is deleted with its task`
-    const clause = `its data at ${formatNames(targets)} is deleted with the tasks`
+    const clause = `its data at ${formatNames(targets, ALL_NAMES)} is deleted with the tasks`
     return targets.length === 0 ? [] : { ...danger('data-deleted', data, explain), clause }
   })

@@ -1,4 +1,4 @@
-import { formatAlternatives, formatList } from '../../basics/name-lists.ts'
+import { ALL_NAMES, formatAlternatives, formatList } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import type { Plan, PlannedMove } from '../plan/plan.ts'
@@ -83,13 +83,12 @@ function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): read
   const isNew = ({ nodeId }: NodeIdentity) => !tasksAt.has(nodeId)
   const empty = starts.filter(({ to }) => to.some(isNew))
   const sharing = starts.filter(({ to }) => to.every(({ nodeId }) => (tasksAt.get(nodeId) ?? 0) > 0))
-  const places = formatMounts(persistentMounts)
   const consequences: Risk[] = []
   if (empty.length > 0) {
     const isCertain = empty.every(({ to }) => to.every(isNew))
     const verb = isCertain ? (empty.length === 1 ? 'starts' : 'start') : 'may start'
     const where = formatAlternatives([...new Set(empty.flatMap(({ to }) => to.filter(isNew)).map(node => node.name))])
-    const risk = explainEmptyStart(`${formatList(empty.map(({ task }) => task))} ${verb}`, where, data)
+    const risk = explainEmptyStart(max => `${formatList(listTasks(empty), max)} ${verb}`, where, data)
     // New replicas beside running ones have no data to lose.
     const isDown = nodes.every(({ tasks }) => tasks === 0)
     const stay = formatStay(
@@ -100,17 +99,16 @@ function explainNewTasks(data: ServiceData, moves: readonly PlannedMove[]): read
     consequences.push(isDown ? { ...risk, isCertain, clause } : risk)
   }
   if (sharing.length > 0) {
-    const tasks = formatList(sharing.map(({ task }) => task))
-    consequences.push(
-      danger(
-        'shared-writes',
-        data,
-        `${tasks} and other tasks of ${name} write to the same data at the same time (${places})`,
-      ),
-    )
+    const write = (max: number): string =>
+      `write to the same data at the same time (${formatMounts(persistentMounts, max)})`
+    const explain = (max: number): string =>
+      `${formatList(listTasks(sharing), max)} and other tasks of ${name} ${write(max)}`
+    consequences.push({ ...danger('shared-writes', data, explain), clause: `several tasks ${write(ALL_NAMES)}` })
   }
   return consequences
 }
+
+const listTasks = (moves: readonly { readonly task: string }[]): readonly string[] => moves.map(({ task }) => task)
 
 /** Covers replicas that a scale down removes, unless other replicas on the node still use the data. */
 function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
@@ -121,12 +119,12 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
   const lines = [...Map.groupBy(certain, ({ from }) => from[0].nodeId)].flatMap(([nodeId, group]) => {
     const before = nodes.find(node => node.nodeId === nodeId)
     if (before === undefined || before.tasks > group.length) return []
-    const tasks = formatList(group.map(({ task }) => task))
     return [
       danger(
         'data-unused',
         data,
-        `The data of ${tasks} stays on ${before.name}, unused (${formatMounts(persistentMounts)})`,
+        max =>
+          `The data of ${formatList(listTasks(group), max)} stays on ${before.name}, unused (${formatMounts(persistentMounts, max)})`,
       ),
     ]
   })

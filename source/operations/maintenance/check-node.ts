@@ -105,7 +105,7 @@ function checkRisks(entry: ClusterNode, cluster: Cluster, plan: NodePlan['plan']
 }
 
 const CHECKED_RISKS: Readonly<Record<'room' | 'data', readonly RiskKind[]>> = {
-  room: ['stays-down', 'may-stay-down', 'stays-short', 'pending'],
+  room: ['stays-down', 'may-stay-down', 'stays-short', 'pending', 'failing', 'missing-object'],
   data: ['data-left', 'data-deleted', 'data-unused', 'shared-writes', 'missing-files'],
 }
 

@@ -71,12 +71,16 @@ const TITLES: Readonly<Record<MachineAction, string>> = {
 /** `startable`: managers that are down and can be started instead. */
 export function askBeforeNewCluster(action: NewCluster, cluster: Cluster, startable: readonly string[]): Question {
   const { otherManagers, command } = planRecovery(cluster, { survivorId: action.nodeId })
-  const names = formatNames(otherManagers.map(({ name }) => name))
+  const names = otherManagers.map(({ name }) => name)
   return {
     action,
     title: `Force a new cluster on ${action.name}?`,
     ...listConsequences([
-      danger('removal', SWARM, `${action.name} becomes the only manager. Changes that only ${names} had are lost.`),
+      danger(
+        'removal',
+        SWARM,
+        max => `${action.name} becomes the only manager. Changes that only ${formatNames(names, max)} had are lost.`,
+      ),
       ...(startable.length === 0
         ? []
         : [warning('needless', SWARM, `Starting ${formatAlternatives(startable)} is enough, and safer`)]),

@@ -14,8 +14,8 @@ import { listWarnings, manualRemedy, operationRemedy, type Proposal, type Remedy
 
 /**
  * Every remedy passes here before it is shown, and gets the risks that the question of its change would have without a
- * plan. Changes that the swarm would refuse are left out, and so are improvements that would do harm. If no remedy
- * remains, the result says what to do first. `broken`: the service whose problem the remedies are for.
+ * plan. Changes that the swarm would refuse are left out, and so are improvements that would do harm. If no change
+ * remains, the first one gives way to its reason. `broken`: the service whose problem the remedies are for.
  */
 export function guardRemedies(
   proposals: readonly Proposal[],
@@ -24,9 +24,12 @@ export function guardRemedies(
 ): readonly Remedy[] {
   const ordered = broken === undefined ? proposals : putRollbackFirst(proposals, broken, cluster)
   const results = ordered.map(proposal => guardRemedy(proposal, cluster))
-  const remedies = results.filter(result => typeof result !== 'string')
-  const [first] = results
-  return remedies.length > 0 || typeof first !== 'string' ? remedies : [{ ...manualRemedy(first), risks: [] }]
+  const hasChange = results.some(result => typeof result !== 'string' && result.changes.length > 0)
+  const explained = hasChange ? -1 : results.findIndex(result => typeof result === 'string')
+  return results.flatMap((result, index) => {
+    if (typeof result !== 'string') return result
+    return index === explained ? { ...manualRemedy(result), risks: [] } : []
+  })
 }
 
 /** Any other update resumes a paused one, and overwrites the spec to which a rollback returns. */

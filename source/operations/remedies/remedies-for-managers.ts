@@ -137,10 +137,9 @@ export function remediesForZone(zone: string, cluster: Cluster): readonly Propos
     return [manualRemedy('Add a machine in another zone as a manager', 'docker swarm join-token manager')]
   }
   const { promoted, demoted } = advice.move
-  return [
-    operationRemedy(`Promote ${promoted.name}, which is in another zone`, { kind: 'promote', ...promoted }, cluster),
-    manualRemedy(`Then demote ${demoted.name} in ${zone} with :demote ${demoted.name}`),
-  ]
+  // One remedy, so that the demotion is not advised without the promotion.
+  const instruction = `Promote ${promoted.name}, which is in another zone. Then use :demote ${demoted.name} in ${zone}`
+  return [operationRemedy(instruction, { kind: 'promote', ...promoted }, cluster)]
 }
 
 function changeRoles(

@@ -4,6 +4,7 @@ import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
 import type { Cluster, ClusterNode, NodeIdentity } from '../../swarm/cluster/cluster.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
+import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { canBePromoted } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -205,6 +206,15 @@ export function remediesForEngineVersion(node: NodeIdentity, version: string, us
   return [{ ...upgrade, changes: [{ kind: 'restart-engine', ...node }] }]
 }
 
+/** The steps for a node without memory cgroups, with their warnings. Untrusted text. */
+export const adviseMemoryCgroup = ({ node, name }: ClusterNode, cluster: Cluster): string =>
+  adviseRestart(ENABLE_MEMORY_CGROUP, { nodeId: node.id, name }, cluster)
+
+const adviseRestart = (instruction: string, node: NodeIdentity, cluster: Cluster): string =>
+  guardRemedies([restartRemedy(instruction, node, cluster)], cluster)
+    .map(formatRemedy)
+    .join()
+
 /**
  * For a manager that answers although its state is `error`; otherwise `null`. Docker sets this state when the swarm
  * component fails, and clears it only when the whole engine is restarted.
@@ -212,6 +222,6 @@ export function remediesForEngineVersion(node: NodeIdentity, version: string, us
 export function explainEngineState(cluster: Cluster): string | null {
   const { nodeId, name, state } = cluster.snapshot.self
   if (state !== 'error') return null
-  const remedies = guardRemedies([restartRemedy('restart its engine', { nodeId, name }, cluster)], cluster)
-  return `${name} reports the swarm state "error": ${remedies.map(formatRemedy).join()}. Until then it may refuse tasks on overlay networks`
+  const advice = adviseRestart('restart its engine', { nodeId, name }, cluster)
+  return `${name} reports the swarm state "error": ${advice}. Until then it may refuse tasks on overlay networks`
 }

@@ -7,7 +7,12 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { formatOsAndArchitecture, formatPlugin, formatTopologies } from '../../swarm/cluster/format-obstacle.ts'
 import { findNodeLocalMounts } from '../../swarm/cluster/local-data.ts'
-import { findUnusedNode, listRejectedNodes, type RejectedNode } from '../../swarm/cluster/pending-tasks.ts'
+import {
+  findUnusedNode,
+  listRejectedNodes,
+  mayBeDropped,
+  type RejectedNode,
+} from '../../swarm/cluster/pending-tasks.ts'
 import { evaluatePlacement, findHeadroom } from '../../swarm/cluster/placement.ts'
 import { readTaskNeeds, viewCluster } from '../../swarm/cluster/scheduler-view.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
@@ -47,7 +52,8 @@ const findRemediesOnce = memoizeLast((entry: ClusterService, cluster: Cluster, e
     liveTask?.state === 'pending' && liveTask.error === error ? [liveTask] : [],
   )
   const { id: serviceId, name } = entry.service
-  if (tasks.some(task => findUnusedNode(task, entry.service, cluster) !== null))
+  const dropped = tasks.find(task => mayBeDropped(task, entry.service))
+  if (dropped !== undefined && findUnusedNode(dropped, entry.service, cluster) !== null)
     return [
       operationRemedy(
         'Force an update: Swarm then schedules a new task',

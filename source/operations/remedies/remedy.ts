@@ -56,8 +56,8 @@ export const operationRemedy = (instruction: string, operation: Operation, clust
   changes: [operation],
 })
 
-/** `tasks`: what the flags do to the tasks of the service. */
-export type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: ServiceUpdate['tasks'] }
+/** `tasks`: the effect of the flags on the tasks of the service. */
+type UpdateFlags = { readonly flags: readonly ShellWord[]; readonly tasks: ServiceUpdate['tasks'] }
 
 /** A remedy that is a `docker service update`. */
 export const updateRemedy = (

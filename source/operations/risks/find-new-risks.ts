@@ -3,7 +3,7 @@ import { impliesKind } from './risk-kinds.ts'
 
 /**
  * Returns the risks for which a user who has read `before` is not prepared: those with another kind or subject, a higher
- * weight or a greater size. Each has only its new subjects.
+ * weight, a greater size or more certainty. Each has only its new subjects.
  */
 export function findNewRisks(before: readonly Risk[], now: readonly Risk[]): readonly Risk[] {
   const known = groupBySubject(before)
@@ -24,7 +24,9 @@ export function dropImpliedRisks(risks: readonly Risk[]): readonly Risk[] {
 function covers(old: Risk, risk: Risk): boolean {
   if (old.kind !== risk.kind) return impliesKind(old.kind, risk.kind)
   const isHeavier = old.weight === 'warning' && risk.weight === 'danger'
-  return !isHeavier && (risk.size ?? 0) <= (old.size ?? Number.POSITIVE_INFINITY)
+  // A plan that confirms a guess tells nothing new.
+  const isSurer = old.isCertain === false && risk.isCertain === true && old.isGuess === risk.isGuess
+  return !isHeavier && !isSurer && (risk.size ?? 0) <= (old.size ?? Number.POSITIVE_INFINITY)
 }
 
 function groupBySubject(risks: readonly Risk[]): ReadonlyMap<string, readonly Risk[]> {

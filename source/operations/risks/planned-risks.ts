@@ -14,6 +14,7 @@ import {
   describeOutage,
   explainRestartPolicy,
   explainTie,
+  FAILING_TASKS,
   findRejection,
 } from './service-risks.ts'
 
@@ -63,8 +64,10 @@ function findCause(
   cluster: Cluster,
 ): RiskCause | null {
   const service = cluster.serviceById.get(id)?.service
-  if (pending === undefined)
-    return service !== undefined && moves.some(({ change }) => change === 'lost') ? explainRestartPolicy(service) : null
+  if (pending === undefined) {
+    if (service !== undefined && moves.some(({ change }) => change === 'lost')) return explainRestartPolicy(service)
+    return moves.some(({ fails }) => fails !== 'never') ? FAILING_TASKS : null
+  }
   const isTied = service !== undefined && drained.size > 0 && checkOtherNodes(service, drained, cluster) === 'none'
   return isTied ? explainTie(drained.size) : { one: pending.reason, many: pending.reason }
 }

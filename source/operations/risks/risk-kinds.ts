@@ -1,4 +1,4 @@
-/** What can go wrong. The kinds in `WORST_KINDS` come first in a question, in that order. */
+/** The harm of a risk. The kinds in `WORST_KINDS` come first in a question, in that order. */
 export type RiskKind = (typeof WORST_KINDS)[number] | TaskRisk | UpdateRisk | DataRisk | NodeRisk | PlanRisk
 
 const WORST_KINDS = [
@@ -15,11 +15,17 @@ const WORST_KINDS = [
   /** A task starts on a node without its data. */
   'data-left',
   'stays-short',
+  /** No task of the service runs while the node is off. */
+  'down-with-node',
   'resumes-update',
   /** The previous spec may be the last one that works, and the update overwrites it. */
   'loses-rollback',
   /** The quorum is lost, or has no spare manager, while the node is switched off. */
   'quorum-if-off',
+  'missing-object',
+  /** Working tasks are replaced by tasks that fail. */
+  'failing',
+  'no-open-node',
   'long-outage',
   'outage',
 ] as const
@@ -31,9 +37,7 @@ type TaskRisk =
   | 'pending'
   | 'not-replaced'
   | 'stops-tasks'
-  | 'failing'
   | 'still-failing'
-  | 'missing-object'
   /** Some nodes have rejected this version of the service. */
   | 'rejected'
   | 'one-replica'
@@ -64,7 +68,6 @@ type NodeRisk =
   | 'stuck-promotion'
   | 'missing-vote'
   | 'old-entry'
-  | 'no-open-node'
   | 'no-manager'
   | 'node-down'
   | 'forced-removal'

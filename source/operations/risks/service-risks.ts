@@ -1,5 +1,5 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
-import { formatList } from '../../basics/name-lists.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
@@ -35,6 +35,14 @@ export const describeOutage = (subject: RiskSubject, durationMs: number): Risk =
   durationMs,
 })
 
+/** `nodes`: the names of the only nodes on which the service runs. */
+export const describeOutageWithNodes = (entry: ClusterService, nodes: readonly string[]): Risk =>
+  danger(
+    'down-with-node',
+    entry,
+    max => `${entry.service.name} is down until ${formatList(nodes, max)} ${nodes.length === 1 ? 'is' : 'are'} back`,
+  )
+
 export const rateOutage = (durationMs: number): 'outage' | 'long-outage' =>
   durationMs > LONG_SHORTAGE_MS ? 'long-outage' : 'outage'
 
@@ -42,12 +50,15 @@ export const rateOutage = (durationMs: number): 'outage' | 'long-outage' =>
 export const LONG_SHORTAGE_MS = 60_000
 
 /** `nodes`: the names of the nodes with old tasks. */
-export const describeFailingSuccessor = (entry: ClusterService, nodes: string): Risk =>
+export const describeFailingSuccessor = (entry: ClusterService, nodes: readonly string[]): Risk =>
   danger(
     'failing',
     entry,
-    `The working version of ${entry.service.name} on ${nodes} is replaced by the new one, which does not run`,
+    max =>
+      `The working version of ${entry.service.name} on ${formatNames(nodes, max)} is replaced by the new one, which does not run`,
   )
+
+export const FAILING_TASKS: RiskCause = { one: 'its new tasks fail', many: 'their new tasks fail' }
 
 /** `nodeCount`: the nodes that the tasks have to leave. */
 export function explainTie(nodeCount: number): RiskCause {

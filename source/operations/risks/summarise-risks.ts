@@ -47,6 +47,7 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
   'stays-down': { least: 2, format: () => 'stay down' },
   'may-stay-down': { least: 3, format: () => 'may stay down, because the other nodes rejected their versions' },
   'stays-short': { least: 2, format: () => 'stay below target' },
+  'down-with-node': { least: 2, format: () => 'are down until their node is back' },
   outage: { least: 2, format: formatOutages },
   'data-left': {
     least: 3,
@@ -92,8 +93,9 @@ function mergeEqualTexts(risks: readonly Risk[]): readonly Consequence[] {
     const [first] = alike
     if (first?.clause === undefined || alike.length === 1) return first ?? []
     const names = listNames(alike)
-    const count = names.length > MAX_SHOWN_NAMES ? `Each of ${names.length}, ` : ''
-    const wording = (max: number): string => `${count}${formatList(names, max)}: ${first.clause}`
+    const format = (list: string): string =>
+      names.length > MAX_SHOWN_NAMES ? `${names.length} services (${list})` : list
+    const wording = (max: number): string => `${format(formatList(names, max))}: ${first.clause}`
     return { weight: first.weight, kind: first.kind, ...describe(wording) }
   })
 }

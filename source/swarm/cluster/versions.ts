@@ -33,7 +33,7 @@ function taskSpecOf({ specs }: Service): unknown {
 }
 
 /**
- * How the new version of a paused update does. `failing`: its tasks fail, or have not shown that they work. `working`:
+ * The state of the new version in a paused update. `failing`: its tasks fail, or have not shown that they work. `working`:
  * they have run for a while, and some slots have old tasks. `done`: all slots run it.
  */
 export type PausedUpdate = 'failing' | 'working' | 'done'

@@ -98,7 +98,10 @@ function setLogOption({ service }: Failure, instruction: string, option: string,
   if (driver === null) return advise(instruction)
   const kept = Object.entries(driver.options)
     .filter(([name]) => name !== option)
-    .map(([name, text]): ShellWord => (hasSecretPart(name, text) ? { maskedAfter: `${name}=` } : `${name}=${text}`))
+    .map(
+      ([name, text]): ShellWord =>
+        hasSecretPart(name, text) || URL_WITH_PATH.test(text) ? { maskedAfter: `${name}=` } : `${name}=${text}`,
+    )
   const added = value === null ? [] : [typeof value === 'string' ? `${option}=${value}` : value]
   return updateService(
     instruction,
@@ -107,3 +110,6 @@ function setLogOption({ service }: Failure, instruction: string, option: string,
     ...[...kept, ...added].flatMap(word => ['--log-opt', word]),
   )
 }
+
+/** Some collectors take their token in the path or the query. */
+const URL_WITH_PATH = /^https?:\/\/[^/?]+[/?]./i

@@ -141,7 +141,7 @@ describe('the advice to restart the engine of a manager', () => {
     for (const text of [printStatus(lastSpare), explainSlot(lastSpare, serviceIdOf('api')), doctor])
       assert.match(
         text,
-        /\(use :maintenance m2\).*Without m2 you lose the quorum.*bring back m3 first.*db starts empty/s,
+        /\(use :maintenance m2\).*Without m2 you lose the quorum.*bring back m3 first.*db may start empty/s,
       )
   })
 
@@ -298,6 +298,10 @@ describe('the command for a log option', () => {
     assert.equal(
       commandFor('splunk: splunk-url is expected', 'splunk', { 'splunk-token': 'hunter2hunter2' }),
       `--log-driver splunk --log-opt splunk-token=${MASKED} --log-opt splunk-url=${MASKED} api`,
+    )
+    assert.equal(
+      commandFor("invalid size: 'lots'", 'sumo', { 'sumo-url': 'https://logs.example/v1/abc', 'max-size': 'lots' }),
+      `--log-driver sumo --log-opt sumo-url=${MASKED} --log-opt max-size=10m api`,
     )
   })
 })

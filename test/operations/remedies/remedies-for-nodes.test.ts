@@ -105,5 +105,6 @@ test('a manager with a new address is not demoted while the quorum is lost', () 
   }
   assert.deepEqual(listRemedies('manager-moved', { nodes: [...managers(1), moved] }), [
     'Give m3 its old address again; it can keep 10.0.0.53 as well: ',
+    'Nothing can be changed without a quorum: bring back m3 (1 of 2 managers can be reached): ',
   ])
 })

@@ -5,6 +5,7 @@ import { danger, warning } from '../../../source/operations/risks/risk.ts'
 
 const [api, db] = ['api', 'db'].map(name => ({ id: name, name }))
 const short = (size: number) => ({ ...danger('stays-short', api, 'text'), size })
+const data = (isCertain: boolean, fields = {}) => ({ ...danger('data-left', db, 'text'), isCertain, ...fields })
 
 const CASES = [
   ['other words', danger('outage', api, 'one'), danger('outage', api, 'other'), false],
@@ -16,6 +17,8 @@ const CASES = [
   ['more missing tasks', short(1), short(2), true],
   ['as many missing tasks', short(2), short(2), false],
   ['fewer missing tasks', short(2), short(1), false],
+  ['a possible loss that becomes certain', data(false), data(true), true],
+  ['a guess that the plan confirms', data(false, { isGuess: true }), data(true), false],
   ['a kind that the old one implies', danger('stays-down', api, 'text'), danger('pending', api, 'text'), false],
   ['a kind that implies the old one', danger('outage', api, 'text'), danger('stays-down', api, 'text'), true],
   ['a moment that becomes minutes', danger('outage', api, 'text'), danger('long-outage', api, 'text'), true],

@@ -7,6 +7,7 @@ import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
 import { summariseQuestion } from '../../../source/operations/questions/summary.ts'
 import { findNewRisks } from '../../../source/operations/risks/find-new-risks.ts'
+import { findRisks } from '../../../source/operations/risks/find-risks.ts'
 import { planOperations } from '../../../source/planning/plan-operations.ts'
 import {
   apiManager,
@@ -18,7 +19,7 @@ import {
   HOUR,
   timeAgo,
 } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, reportAdvice } from '../../helpers/cluster-builders.ts'
+import { clusterOf, nodeNamed, reportAdvice, serviceNamed } from '../../helpers/cluster-builders.ts'
 import { planRequests, printPlan, withContainer } from '../../helpers/command-plans.ts'
 import { bind, readOnly, volume } from '../../helpers/mounts.ts'
 import { forceUpdate, onNode } from '../../helpers/operation-builders.ts'
@@ -231,4 +232,69 @@ test('two promotions are judged by their result, not by the step in between', ()
   const operations = [onNode('promote', 'w1'), onNode('promote', 'w2')]
   const sequence = { kind: 'sequence', title: { action: 'promote', names: [], isUndo: false }, operations, undo: [] }
   assert.deepEqual(askQuestion(sequence, clusterOf({ nodes })).risks, [])
+})
+
+test('more tasks that leave their data, or that a removal stops, are a new risk', () => {
+  const clusterWith = (replicas: number) =>
+    clusterOf({
+      nodes,
+      services: [apiService({ name: 'db', replicas, mounts: [volume('data')] })],
+      tasks: apiTasks('db', Array(replicas).fill('w1')),
+    })
+  const removal = { ...forceUpdate('db'), kind: 'remove-service' }
+  for (const [operation, kind] of [
+    [onNode('drain', 'w1'), 'data-left'],
+    [removal, 'stops-tasks'],
+  ]) {
+    const [one, three] = [1, 3].map(replicas => askQuestion(operation, clusterWith(replicas)).risks)
+    assert.deepEqual(
+      findNewRisks(one, three).map(risk => risk.kind),
+      [kind],
+    )
+    assert.deepEqual(findNewRisks(three, one), [])
+  }
+})
+
+test('a drain that stops the last working version begins with that, not with a short outage', () => {
+  const swarm = simulatedSwarm({ managers: 1, workers: 1, images: { 'api:2': { isMissing: true } } })
+  swarm.create(serviceSpec('api', { replicas: 2, image: 'api:1' }))
+  swarm.pass(60_000)
+  swarm.changeService('api', withContainer({ Image: 'api:2' }))
+  swarm.pass(60_000)
+  const cluster = clusterOf(readingOf(swarm))
+  const { nodeId } = serviceNamed(cluster, 'api').slots.find(({ isRunning }) => isRunning).liveTask
+  for (const question of ask({ kind: 'drain', nodeId, name: 'node' }, readingOf(swarm)))
+    assert.equal(listLines(question)[0], 'api stays down: its new tasks fail')
+})
+
+describe('a service that runs only on w1', () => {
+  const constraints = ['node.hostname==w1']
+  const global = (places: readonly string[]) => ({
+    nodes,
+    services: [
+      apiService({ name: 'proxy', mode: { Global: {} }, constraints: places.length === 1 ? constraints : [] }),
+    ],
+    tasks: places.map(node => apiTask({ service: 'proxy', node })),
+  })
+  const restart = fields => findRisks([onNode('restart-engine', 'w1')], clusterOf(fields)).map(({ text }) => text)
+
+  test('is down until the node is back if it is global', () => {
+    for (const question of ask(onNode('drain', 'w1'), global(['w1'])))
+      assert.equal(listLines(question)[0], 'proxy stays down: only this node can run it')
+    assert.deepEqual(restart(global(['w1'])), ['proxy is down until w1 is back'])
+    assert.deepEqual(restart(global(['m1', 'w1', 'w2'])), [])
+  })
+
+  test('waits for a restarted node if it is tied to it, and may leave its data if not', () => {
+    const db = fields => ({
+      nodes,
+      services: [apiService({ name: 'db', mounts: [volume('data')], ...fields })],
+      tasks: apiTasks('db', ['w1']),
+    })
+    assert.deepEqual(restart(db({ constraints })), ['db is down until w1 is back'])
+    assert.deepEqual(restart(db({})), [
+      'db may start empty on another node: the data stays on w1 (data)',
+      'db is down for a moment',
+    ])
+  })
 })

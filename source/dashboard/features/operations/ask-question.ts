@@ -224,7 +224,7 @@ export function confirmIfDue(state: State): Step {
 const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
   isPlanAwaited(state) || waitForSwarmUntil(state, openQuestion) !== null
 
-/** `changes`: what is new apart from the risks. `isRead`: the user may have read the earlier text. */
+/** `changes`: the news apart from the risks. `isRead`: the user may have read the earlier text. */
 type News = { readonly changes: readonly string[]; readonly isRead: boolean }
 
 /** Updates the question. New risks withdraw a yes that was given or selected before. */

@@ -1,5 +1,5 @@
+import { adviseMemoryCgroup } from '../../../operations/remedies/remedies-for-nodes.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { ENABLE_MEMORY_CGROUP } from '../../../swarm/cluster/memory-cgroup.ts'
 import {
   formatClockComparison,
   formatDiskSpace,
@@ -47,13 +47,13 @@ export function healthFacts(
 }
 
 export function memoryCgroupFacts(
-  { isSelf }: ClusterNode,
-  { snapshot }: Cluster,
+  entry: ClusterNode,
+  cluster: Cluster,
   health: NodeHealth | undefined,
 ): readonly Fact[] {
-  if (!(isSelf ? snapshot.lacksMemoryCgroup : health?.lacksMemoryCgroup)) return []
+  if (!(entry.isSelf ? cluster.snapshot.lacksMemoryCgroup : health?.lacksMemoryCgroup)) return []
   return [
     fact('memory cgroups', span('off: no memory is measured, and limits are not enforced', WARNING)),
-    { id: 'memory cgroups remedy', label: '', parts: [span(`${ENABLE_MEMORY_CGROUP} (use :maintenance)`)] },
+    { id: 'memory cgroups remedy', label: '', parts: [span(adviseMemoryCgroup(entry, cluster))] },
   ]
 }

@@ -1,6 +1,6 @@
 import { formatMemory } from '../../../basics/amounts.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { ENABLE_MEMORY_CGROUP } from '../../../swarm/cluster/memory-cgroup.ts'
+import { adviseMemoryCgroup } from '../../../operations/remedies/remedies-for-nodes.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { formatBars } from '../../components/chart/bars.ts'
@@ -32,11 +32,12 @@ export function drawTaskUsage(state: State, task: Task, name: keyof Usage): Span
 
 /** Says why a running task has no number for its memory. A node's cgroups are known only after its health was read. */
 export function explainMissingMemory(state: State, task: Task): readonly Passage[] {
-  const entry = state.swarm.reading?.cluster.nodeById.get(task.nodeId)
-  if (entry === undefined || task.state !== 'running') return []
+  const cluster = state.swarm.reading?.cluster
+  const entry = cluster?.nodeById.get(task.nodeId)
+  if (cluster === undefined || entry === undefined || task.state !== 'running') return []
   if (lacksMemoryCgroup(state, task.nodeId)) {
     const limit = task.limit.memoryBytes === 0 ? '' : ', and the limit is not enforced'
-    const text = `Memory cgroups are off on ${entry.name}: the use is unknown${limit}. There, ${ENABLE_MEMORY_CGROUP} (use :maintenance).`
+    const text = `Memory cgroups are off on ${entry.name}: the use is unknown${limit}. There, ${adviseMemoryCgroup(entry, cluster)}.`
     return [{ text, look: WARNING }]
   }
   const { nanoCpus, memoryBytes } = findTaskUsage(state, task)
