@@ -202,7 +202,8 @@ function proposeForAmount(
   pending: PendingService,
 ): readonly Proposal[] {
   const { noun, step, least, format } = AMOUNTS[kind]
-  const steps = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
+  const fitting = findLargest(Math.floor(wanted / step), count => hasRoomFor(kind, count * step, nodes, pending))
+  const steps = Math.floor(spareManagers(kind, fitting * step, nodes, pending.cluster) / step)
   const flags = [`--reserve-${kind}`, format(steps)]
   return [
     ...(steps < least ? [] : [proposeUpdate(`Reserve less ${noun}, if that is enough for its tasks`, flags, pending)]),
@@ -240,6 +241,22 @@ function hasRoomFor(
   )
   const spare = running > 0 && service.settings.updateConfig.order === 'start-first' ? 1 : 0
   return isBound ? rooms.every(room => room > 0) : sum(rooms) >= tasks.length + spare
+}
+
+/** Lowers an amount that is meant for a worker, if the scheduler could fill a manager with it. */
+function spareManagers(
+  kind: 'cpu' | 'memory',
+  amount: number,
+  nodes: readonly ClusterNode[],
+  cluster: Cluster,
+): number {
+  const { freeNanoCpusOf, freeMemoryBytesOf } = viewCluster(cluster)
+  const freeOn = kind === 'cpu' ? freeNanoCpusOf : freeMemoryBytesOf
+  return nodes
+    .filter(({ node }) => node.role === 'manager')
+    .map(entry => ({ free: freeOn(entry), headroom: findHeadroom(entry.node)[AMOUNTS[kind].need] }))
+    .toSorted((one, other) => other.free - one.free)
+    .reduce((most, { free, headroom }) => (most > free ? most : Math.min(most, free - headroom)), amount)
 }
 
 /** Returns the largest number up to `max` that passes, or 0. All numbers below one that passes must pass. */

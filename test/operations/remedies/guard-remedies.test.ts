@@ -253,15 +253,16 @@ test('a pending task that Swarm has dropped starts after the advised force updat
 })
 
 test('a lower reservation leaves a quarter of a manager free, and a tenth of a worker', () => {
-  const reserveOn = (role: string) => {
+  const reserveOn = (constraint: string) => {
     const swarm = simulatedSwarm({ managers: 1, workers: 1, memoryBytes: 1000 * 2 ** 20 })
-    swarm.create(serviceSpec('big', { memoryBytes: 2 ** 31, constraints: [`node.role==${role}`] }))
+    swarm.create(serviceSpec('big', { memoryBytes: 2 ** 31, constraints: [constraint] }))
     swarm.pass(MINUTE)
     return adviceFor('pending', readingOf(swarm)).commands.find(changesSwarm)
   }
-  assert.deepEqual(['manager', 'worker'].map(reserveOn), [
+  assert.deepEqual(['node.role==manager', 'node.role==worker', 'node.platform.os==linux'].map(reserveOn), [
     'docker service update --reserve-memory 750M big',
     'docker service update --reserve-memory 900M big',
+    'docker service update --reserve-memory 750M big',
   ])
 })
 
