@@ -15,7 +15,8 @@ import { listWarnings, manualRemedy, operationRemedy, type Proposal, type Remedy
 /**
  * Every remedy passes here before it is shown, and gets the risks that the question of its change would have without a
  * plan. Changes that the swarm would refuse are left out, and so are improvements that would do harm. If no change
- * remains, the first one gives way to its reason. `broken`: the service whose problem the remedies are for.
+ * remains, the result says why the first one was left out.
+ * `broken`: the service whose problem the remedies are for.
  */
 export function guardRemedies(
   proposals: readonly Proposal[],
