@@ -42,6 +42,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'snapshot',
     'nodes',
     'logs',
+    'life',
     'cluster',
     'errors',
     'doctor',

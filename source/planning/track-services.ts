@@ -10,7 +10,7 @@ import {
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
-import { hasEndedByItself } from '../swarm/cluster/task-life.ts'
+import { hasEndedByItself } from '../swarm/life/outcome.ts'
 import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 
 /** The number of failures of tasks with the same spec version, by `slotKey`. */

@@ -12,7 +12,7 @@ export function formatEvents(facts: ReportFacts, time: TimeFormat): readonly str
   const all = [
     ...createOutageLines(facts),
     ...createChangeLines(facts),
-    ...createFailureLines(facts),
+    ...createFailureLines(facts, time),
     ...createCommandLines(facts),
   ]
   if (all.length === 0) return []
@@ -64,17 +64,18 @@ function createChangeLines({ changes }: ReportFacts): readonly Line[] {
   return [...lines.values()]
 }
 
-function createFailureLines({ failures }: ReportFacts): readonly Line[] {
+function createFailureLines({ failures }: ReportFacts, time: TimeFormat): readonly Line[] {
   return failures.flatMap(({ service, groups }) =>
     groups.map(group => {
-      const { count, slots, firstAt, lastAt, state } = group
+      const { count, slots, firstAt, lastAt, state, reportedAt } = group
       const subject = slots.length === 1 ? slots[0] : `${service} (${formatCount(slots.length, 'slot')})`
       const duration = firstAt === lastAt ? '' : ` in ${formatRoundedDuration(lastAt - firstAt)}`
       const frequency = count === 1 ? '' : ` (${count} times${duration})`
+      const late = reportedAt === null ? '' : `, ${count === 1 ? '' : 'first '}reported at ${time.format(reportedAt)}`
       return {
         at: firstAt,
         weight: 'danger',
-        text: `${subject} ${formatEndState(state)}: ${formatFailureReason(group)}${frequency}`,
+        text: `${subject} ${formatEndState(state)}: ${formatFailureReason(group)}${frequency}${late}`,
       } as const
     }),
   )

@@ -65,6 +65,8 @@ export type ServiceFailures = {
 
 /** The failures of one service that have the same cause. `slots`: their names. */
 export type FailureGroup = EndedTaskGroup & {
+  /** When the first failure was reported, if its node had been away; otherwise `null`. */
+  readonly reportedAt: number | null
   readonly slots: readonly string[]
   readonly recovery: {
     /** The number of failures before which another task was already running. */

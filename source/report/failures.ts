@@ -6,8 +6,9 @@ import { diffTasks } from '../swarm/cluster/build-cluster.ts'
 import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/cluster.ts'
 import { createFailureKey, formatFailureTiming, groupEndedTasks } from '../swarm/cluster/failures.ts'
 import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
+import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
 import { formatFailureReason } from '../swarm/cluster/task-end.ts'
-import type { ObservedTask } from '../swarm/cluster/task-life.ts'
+import { SLACK_MS } from '../swarm/life/node-times.ts'
 import type { TaskState } from '../swarm/rules/task-states.ts'
 import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
 import type { FailureGroup, ReportFacts, ServiceFailures } from './facts.ts'
@@ -31,10 +32,11 @@ export function trackFailures() {
     add(diff: ClusterDiff, at: number, readAt: number | null): void {
       for (const { node, name } of diff.after.nodes) names.set(node.id, { name })
       for (const { task, previous } of readAt === null ? [] : findNewFailures(diff)) {
-        const failure = createFailure(task, previous, diff.after, { at, readAt: readAt ?? at })
+        const failure = createFailure(task, diff.after, { at, readAt: readAt ?? at })
         failures.push(failure)
-        if (previous !== null && isAlreadyReplaced(failure, diff.before)) failure.ranAgainAt = failure.at
-        else addOpenFailure(open, failure)
+        const successor = previous === null ? null : findRunningSuccessor(failure, diff.before)
+        if (successor === null) addOpenFailure(open, failure)
+        else failure.ranAgainAt = failure.at + Math.max(0, successor.stateAt - task.stateAt)
       }
       for (const { service } of [...diff.before.services, ...diff.after.services]) {
         const slots = open.get(service.id)
@@ -55,12 +57,15 @@ export function trackFailures() {
 }
 
 type Failure = {
-  readonly observed: ObservedTask
+  /** Its `stateAt` is by the clock of the report. */
+  readonly task: Task
   readonly serviceId: string
   readonly service: string
   readonly slotKey: string
   readonly slot: string
   readonly at: number
+  /** When a node that had been away reported the failure; `null` if it was reported at once. */
+  readonly reportedAt: number | null
   /** When the slot ran again. Equal to `at` if another task was already running there; `null` until the slot runs. */
   ranAgainAt: number | null
   /** No other task will follow: the service or the slot was removed, or the job is complete. */
@@ -91,42 +96,39 @@ function findNewFailures({
 }
 
 /**
- * Converts the time of the failure from the engine's clock to the clock of the report. The failure is never earlier
- * than the previous reading, which did not show it.
+ * Converts the time of the failure from the engine's clock to the clock of the report. The failure is no earlier than the
+ * previous reading, unless its node reported it late.
  */
 function createFailure(
   task: Task,
-  previous: Task | null,
   cluster: ComparableCluster,
   reading: { readonly at: number; readonly readAt: number },
 ): Failure {
   const offsetMs = reading.at - cluster.snapshot.takenAt
-  const at = Math.min(reading.at, Math.max(reading.readAt, task.stateAt + offsetMs))
-  const runtimeMs = previous?.state === 'running' ? Math.max(0, task.stateAt - previous.stateAt) : null
+  const inReading = (time: number) => Math.min(reading.at, Math.max(reading.readAt, time + offsetMs))
+  const failedAt = task.stateAt + offsetMs
+  const isLate = task.sighting.releasedAt !== null && failedAt < reading.readAt - SLACK_MS
+  const at = isLate ? failedAt : inReading(task.stateAt)
   return {
-    observed: {
-      task: { ...task, stateAt: at },
-      earlierStates: runtimeMs === null ? [] : [{ state: 'running', at: at - runtimeMs }],
-      removedAt: null,
-      nodeLostAt: null,
-    },
+    task: { ...task, stateAt: at },
     serviceId: task.serviceId,
     service: cluster.serviceById.get(task.serviceId)?.service.name || task.serviceId,
     slotKey: slotKeyOf(task, cluster),
     slot: formatTaskName(task, cluster),
     at,
+    reportedAt: isLate ? inReading(task.sighting.at) : null,
     ranAgainAt: null,
     isFinal: false,
   }
 }
 
 /**
- * Checks if another task was running in the slot before the failure was reported. Tasks on a node that was down are
- * reported as failed only when the node is back.
+ * The task that was running in the slot before the failure was reported. Tasks on a node that was down are reported as
+ * failed only when the node is back.
  */
-function isAlreadyReplaced({ observed, serviceId, slotKey }: Failure, before: ComparableCluster): boolean {
+function findRunningSuccessor({ task, serviceId, slotKey }: Failure, before: ComparableCluster): Task | null {
   const slot = before.serviceById.get(serviceId)?.slots.find(({ key }) => key === slotKey)
-  return slot?.isRunning === true && slot.liveTask?.id !== observed.task.id
+  return slot?.isRunning === true && slot.liveTask?.id !== task.id ? findCurrentTask(slot) : null
 }
 
 /** Closes the failures whose slot runs again or needs no other task. */
@@ -149,16 +151,17 @@ const needsNoTask = ({ liveTask, downReason, isRunning }: Slot): boolean =>
   !isRunning && (liveTask === null ? downReason === null : liveTask.state === 'complete')
 
 function groupByCause(failures: readonly Failure[], names: ReadonlyMap<string, { readonly name: string }>) {
-  const byKey = Map.groupBy(failures, ({ observed }) => createFailureKey(observed))
+  const byKey = Map.groupBy(failures, ({ task }) => createFailureKey(task))
   const groups = groupEndedTasks(
-    failures.map(({ observed }) => observed),
+    failures.map(({ task }) => task),
     { nodeById: names },
   )
   return groups
     .map((group): FailureGroup => {
       const members = byKey.get(group.key) ?? []
       const slots = new Set(members.map(({ slot }) => slot))
-      return { ...group, slots: [...slots].toSorted(compareNaturally), recovery: measureRecovery(members) }
+      const reportedAt = members.find(({ at }) => at === group.firstAt)?.reportedAt ?? null
+      return { ...group, reportedAt, slots: [...slots].toSorted(compareNaturally), recovery: measureRecovery(members) }
     })
     .toSorted((one, other) => other.count - one.count || one.firstAt - other.firstAt)
 }

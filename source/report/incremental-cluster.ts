@@ -1,4 +1,6 @@
 import { isJsonObject } from '../basics/objects.ts'
+import { changedItem } from '../basics/sorted-lists.ts'
+import { runToEnd } from '../basics/steps.ts'
 import { compareTexts } from '../basics/text.ts'
 import { RecordedCollection } from '../dashboard/features/history/replay/recorded-collection.ts'
 import {
@@ -16,9 +18,11 @@ import { buildCluster, compareServices, createNodeLookup } from '../swarm/cluste
 import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isTroubled } from '../swarm/cluster/troubled.ts'
+import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
 import { readService, type Service } from '../swarm/snapshot/service.ts'
 import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
+import { followTask } from '../swarm/snapshot/task.ts'
 
 /**
  * The cluster before and after one or more readings. Only nodes, services and tasks that may have changed are listed.
@@ -53,6 +57,8 @@ export class IncrementalCluster {
   #troubledList: readonly ClusterService[] | null = null
   /** At the last `takeDiff`. */
   #swarmInfo = readSwarmInfo({})
+  /** The time of the last reading, with or without changes, at the last `takeDiff`. */
+  #readAt = 0
 
   /** The numbers at the last `takeDiff`. */
   get size(): { readonly nodes: number; readonly services: number } {
@@ -86,6 +92,8 @@ export class IncrementalCluster {
   takeDiff(): ClusterDiff | null {
     const { nodes, services, tasks } = this.#touched
     const swarmInfo = readSwarmInfo(this.#info)
+    const lastReadAt = this.#readAt
+    this.#readAt = swarmInfo.takenAt
     for (const entry of this.#clockDependent)
       if (hasOutdatedKind(entry, swarmInfo.takenAt)) services.add(entry.service.id)
     if (nodes.size + services.size + tasks.size === 0) return null
@@ -96,8 +104,10 @@ export class IncrementalCluster {
     if (hasChangedNodes) this.#ofNodes = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
     const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
     for (const key of services) this.#updateService(key, affectedServiceIds)
-    const changedTasks = Array.from(tasks, key => this.#updateTask(key, affectedServiceIds))
+    const changedTasks = Array.from(tasks, key => this.#updateTask(key, lastReadAt, affectedServiceIds))
+    this.#dateTasks(changedTasks.flatMap(({ before, after }) => after ?? before ?? []))
     const servicesBefore = this.#buildServices(affectedServiceIds)
+    const tasksAfter = sortById(Array.from(tasks, key => this.#tasks.get(key) ?? null))
     for (const keys of [nodes, services, tasks]) keys.clear()
     return {
       before: {
@@ -113,7 +123,7 @@ export class IncrementalCluster {
         nodes: hasChangedNodes ? this.#ofNodes.nodes : [],
         nodeById: this.#ofNodes.nodeById,
         quorum: this.#ofNodes.quorum,
-        snapshot: { ...this.#swarmInfo, tasks: sortById(changedTasks.map(({ after }) => after)) },
+        snapshot: { ...this.#swarmInfo, tasks: tasksAfter },
       },
     }
   }
@@ -136,12 +146,14 @@ export class IncrementalCluster {
 
   #updateTask(
     key: string,
+    lastReadAt: number,
     affectedServiceIds: Set<string>,
   ): { readonly before: Task | null; readonly after: Task | null } {
     const before = this.#tasks.get(key) ?? null
     const recorded = this.#recorded.tasks.get(key)
     const task = isJsonObject(recorded) ? readRecordedTask(recorded, this.#findSpec) : null
-    const after = task?.id === key && key !== '' ? task : null
+    const read = task?.id === key && key !== '' ? task : null
+    const after = read === null || before === null ? read : followTask(before, read, lastReadAt)
     if (before !== null) {
       this.#tasks.delete(key)
       this.#tasksByService.get(before.serviceId)?.delete(key)
@@ -154,6 +166,19 @@ export class IncrementalCluster {
       affectedServiceIds.add(after.serviceId)
     }
     return { before, after }
+  }
+
+  /** Dates the slots of these tasks. The other tasks of their nodes are not used: a report has seen each change. */
+  #dateTasks(changed: readonly Task[]): void {
+    const serviceIds = new Set(changed.map(({ serviceId }) => serviceId))
+    const tasksByService = new Map(
+      Array.from(serviceIds, id => [id, [...(this.#tasksByService.get(id)?.values() ?? [])]]),
+    )
+    const dating = dateSlotsOf(changed, id => this.#services.get(id), { tasksByService, tasksByNode: new Map() })
+    for (const task of runToEnd(dating).map(changedItem)) {
+      this.#tasks.set(task.id, task)
+      this.#tasksByService.get(task.serviceId)?.set(task.id, task)
+    }
   }
 
   readonly #findSpec: FindSpec = key => this.#recorded.specs.get(key)

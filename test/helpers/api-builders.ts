@@ -201,6 +201,8 @@ type TaskFields = {
 /** By default a task that has been running for an hour. */
 export function apiTask(fields: TaskFields): ApiTask {
   const { service, slot = 0, node, state = 'running', createdAgoMs = HOUR } = fields
+  // An ended task with the exit code −1 had a container, and shows no code.
+  const exitCode = fields.exitCode ?? (node !== undefined && HAS_RUN.has(state) ? -1 : undefined)
   const place = slot === 0 ? (node ?? '0') : slot
   return {
     ID: fields.id ?? `task-${service}.${place}-${state}-${createdAgoMs}`,
@@ -220,11 +222,9 @@ export function apiTask(fields: TaskFields): ApiTask {
     Status: {
       Timestamp: timeAgo(fields.stateAgoMs ?? createdAgoMs),
       State: state,
-      Message: fields.message ?? (state === 'running' ? 'started' : state),
+      Message: fields.message ?? (state === 'running' || state === 'failed' ? 'started' : state),
       ...(fields.error === undefined ? {} : { Err: fields.error }),
-      ...(fields.exitCode === undefined
-        ? {}
-        : { ContainerStatus: { ContainerID: '0a81c0c9021b', PID: 0, ExitCode: fields.exitCode } }),
+      ...(exitCode !== undefined && { ContainerStatus: { ContainerID: '0a81c0c9021b', PID: 0, ExitCode: exitCode } }),
       PortStatus: {},
     },
     DesiredState: fields.desired ?? (ENDED.has(state) ? 'shutdown' : 'running'),
@@ -232,6 +232,7 @@ export function apiTask(fields: TaskFields): ApiTask {
   }
 }
 
+const HAS_RUN: ReadonlySet<string> = new Set(['shutdown', 'failed', 'complete', 'orphaned'])
 const ENDED: ReadonlySet<string> = new Set(['shutdown', 'failed', 'rejected', 'orphaned'])
 
 /** Returns one running task for each node, in slots 1, 2, …: `apiTasks('api', ['w1', 'w2'])`. */

@@ -13,6 +13,7 @@ import { readDockerCommand } from './read-docker-command.ts'
 
 /** Commands that match none of swarmtop's operations, and the reason why they do no harm in any swarm. */
 const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
+  [/^sudo timedatectl set-ntp true$/, 'sets only the clock'],
   [/^docker service (ps|logs) /, 'only shows something'],
   [/^docker node ps /, 'only shows something'],
   [/^docker swarm join-token (?:manager|worker)$/, 'only shows the command for another machine'],

@@ -1,29 +1,48 @@
-import { drawTimeLine, type TaskOwner, type TimeLineMoment } from '../../source/dashboard/components/slots/time-line.ts'
+import assert from 'node:assert/strict'
+import { drawTimeLine, type TimeLineMoment } from '../../source/dashboard/components/slots/time-line.ts'
 import { createScale } from '../../source/dashboard/components/slots/time-scale.ts'
+import { findObservedTasks, findSlotLives } from '../../source/dashboard/state/slot-tasks.ts'
+import type { State } from '../../source/dashboard/state/state.ts'
+import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { type ObservedTask, toObservedTask } from '../../source/swarm/cluster/task-life.ts'
-import { MINUTE, NOW } from './api-builders.ts'
-import { clusterOf, wellReading } from './cluster-builders.ts'
+import type { ServiceKind } from '../../source/swarm/cluster/service-kind.ts'
+import type { ObservedTask, TaskLife } from '../../source/swarm/life/task-life.ts'
+import { apiService, MINUTE, NOW } from './api-builders.ts'
+import { clusterOf, serviceNamed, wellReading } from './cluster-builders.ts'
+import { stateOf } from './state-builders.ts'
 
 /** Tasks as they are known after the first reading. */
 export const observeTasks = (tasks: readonly ApiTask[]): readonly ObservedTask[] =>
-  clusterOf({ ...wellReading, tasks }).snapshot.tasks.map(toObservedTask)
+  clusterOf({ ...wellReading, tasks }).snapshot.tasks.map(task => ({ task, removedAt: null, nodeLostAt: null }))
 
-/** Draws 15 cells of one minute each. The last one has just begun. */
+/** The lives of the tasks in the first slot of `api`, as a dashboard sees them after its first reading. */
+export function livesOf(tasks: readonly ApiTask[], more: Partial<ApiReading> = {}): readonly TaskLife[] {
+  return findApiLives(stateOf({ reading: { ...wellReading, services: [apiService({ name: 'api' })], tasks, ...more } }))
+}
+
+export function findApiLives(state: State, slot = '1'): readonly TaskLife[] {
+  assert.ok(state.swarm.reading)
+  const service = serviceNamed(state.swarm.reading.cluster, 'api')
+  return findSlotLives(state, service, findObservedTasks(state, service, slot))
+}
+
+/** By default draws 15 cells of one minute each. The last one has just begun. */
 export const drawMoments = (
-  tasks: readonly ObservedTask[],
-  owner: TaskOwner = { kind: 'job', runDelayMs: 0 },
+  lives: readonly TaskLife[],
+  kind: ServiceKind = 'job',
+  scale = createScale(15, NOW, 15 * MINUTE),
 ): string =>
-  drawTimeLine(tasks, createScale(15, NOW, 15 * MINUTE), owner)
+  drawTimeLine(lives, scale, kind)
     .map(({ moment }) => SIGNS[moment])
     .join('')
 
-const SIGNS: Readonly<Record<TimeLineMoment, string>> = {
+export const SIGNS: Readonly<Record<TimeLineMoment, string>> = {
   nothing: ' ',
   waiting: '.',
   starting: '+',
   running: '#',
   lost: '?',
+  unknown: '~',
   failed: 'x',
   done: 'o',
   stopped: '|',

@@ -261,7 +261,7 @@ describe('every moment is as the dashboard had it', () => {
     for (const kind of TO_HAPPEN) assert.ok(kinds.has(kind), `${kind} is not among ${[...kinds]}`)
     const links = new Set<string>(all.map(({ swarm: { polling } }) => polling.link.kind))
     assert.deepEqual([...links].toSorted(), ['failed', 'late', 'live', 'no-leader'])
-    assert.ok(all.some(({ swarm: { taskHistory } }) => taskHistory.taskCount > 0 && taskHistory.earlierStates.size > 0))
+    assert.ok(all.some(({ swarm: { taskHistory } }) => taskHistory.taskCount > 0 && taskHistory.sightings.size > 0))
     assert.ok(all.some(({ swarm: { trends } }) => trends.some(({ failures }) => failures > 0)))
   })
 

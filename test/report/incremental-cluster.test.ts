@@ -49,7 +49,8 @@ suite('an incremental cluster', () => {
         for (const { service } of diff?.before.services ?? []) services.delete(service.id)
         for (const entry of diff?.after.services ?? []) services.set(entry.service.id, entry)
         const systemTime = line?.kind === 'full' || line?.kind === 'difference' ? new Date(line.at).toISOString() : ''
-        const after = buildCluster(readSnapshot({ ...reading, info: { ...reading.info, SystemTime: systemTime } }))
+        const api = { ...reading, info: { ...reading.info, SystemTime: systemTime } }
+        const after: Cluster = buildCluster(readSnapshot(api, before?.snapshot))
         const complete = after.services.map(withoutPrevious)
         assert.deepEqual(complete.toSorted(byId), [...services.values()].map(withoutPrevious).toSorted(byId))
         if (before !== null && diff !== null) {

@@ -17,9 +17,9 @@ import {
   apiService,
   apiTask,
   apiTasks,
-  MINUTE,
   NOW,
   SECOND,
+  timeAgo,
 } from '../helpers/api-builders.ts'
 import { withoutCode } from '../helpers/markdown.ts'
 import { recordingOf } from '../helpers/timed-recording.ts'
@@ -57,7 +57,7 @@ const NODES = [
 /** Creation and state times, in seconds after `NOW`. */
 const later = (seconds: number) => ({ createdAgoMs: -seconds * SECOND, stateAgoMs: -seconds * SECOND })
 
-const crash = (id: string, node: string, seconds: number, code = 137) =>
+const crash = (id: string, node: string, seconds: number, code = 137, createdAt = seconds) =>
   apiTask({
     id,
     service: 'api',
@@ -66,7 +66,7 @@ const crash = (id: string, node: string, seconds: number, code = 137) =>
     state: 'failed',
     error: `task: non-zero exit (${code})`,
     exitCode: code,
-    createdAgoMs: MINUTE,
+    createdAgoMs: -createdAt * SECOND,
     stateAgoMs: -seconds * SECOND,
   })
 
@@ -95,11 +95,11 @@ function recordIncident(): readonly RecordedLine[] {
   const crashed = [one, crash('t1', 'w1', 30), three, ...steady]
   read(30, { tasks: crashed })
   read(35, { tasks: [...crashed, apiTask({ id: 't2', service: 'api', slot: 2, node: 'w2', ...later(35) })] })
-  read(42, { tasks: [...crashed, crash('t2', 'w2', 41.5)] })
+  read(42, { tasks: [...crashed, crash('t2', 'w2', 41.5, 137, 35)] })
   readEverySecond(43, 49)
   const restarted = [
     ...crashed,
-    crash('t2', 'w2', 41.5),
+    crash('t2', 'w2', 41.5, 137, 35),
     apiTask({ id: 't3', service: 'api', slot: 2, node: 'w2', ...later(48) }),
   ]
   read(50, { tasks: restarted })
@@ -380,9 +380,9 @@ suite('a report', () => {
     const { lines, begin, read } = recordingOf()
     const [old] = apiTasks('api', ['w1'])
     assert.ok(old)
-    const stopped = { ...old, DesiredState: 'shutdown' }
+    const stopped = { ...old, DesiredState: 'shutdown', UpdatedAt: timeAgo(-10 * SECOND) }
     const replacement = apiTask({ id: 'new', service: 'api', slot: 1, node: 'w2', ...later(10) })
-    const failed = { ...old, ...crash('gone', 'w1', 35), ID: old.ID, Slot: 1, DesiredState: 'shutdown' }
+    const failed = { ...old, ...crash('gone', 'w1', 35), ID: old.ID, CreatedAt: old.CreatedAt, Slot: 1 }
     begin(0)
     read(0, { nodes: NODES, services: [apiService({ name: 'api' })], tasks: [old] })
     read(10, { tasks: [stopped, replacement] })
@@ -392,6 +392,7 @@ suite('a report', () => {
     const markdown = await reportOf(lines)
     assert.match(markdown, /^ {2}- another task was already running$/m)
     assert.doesNotMatch(markdown, /running again/)
+    assert.match(markdown, /^12:00:10 {2}api\.1 failed: .*, reported at 12:00:35$/m)
   })
 
   test('shows apart how often another task was already running and how often a slot ran again', async () => {
@@ -399,10 +400,15 @@ suite('a report', () => {
     const [old] = apiTasks('api', ['w1'])
     assert.ok(old)
     const next = apiTask({ id: 'new', service: 'api', slot: 1, node: 'w1', ...later(10) })
-    const failed = (task: typeof old, seconds: number) => ({ ...task, ...crash(task.ID, 'w1', seconds), Slot: 1 })
+    const failed = (task: typeof old, seconds: number) => ({
+      ...task,
+      ...crash(task.ID, 'w1', seconds),
+      CreatedAt: task.CreatedAt,
+      Slot: 1,
+    })
     begin(0)
     read(0, { nodes: NODES, services: [apiService({ name: 'api' })], tasks: [old] })
-    read(10, { tasks: [{ ...old, DesiredState: 'shutdown' }, next] })
+    read(10, { tasks: [{ ...old, DesiredState: 'shutdown', UpdatedAt: timeAgo(-10 * SECOND) }, next] })
     read(20, { tasks: [failed(old, 20), next] })
     read(30, { tasks: [failed(old, 20), failed(next, 30)] })
     read(35, { tasks: [apiTask({ id: 'last', service: 'api', slot: 1, node: 'w1', ...later(35) })] })

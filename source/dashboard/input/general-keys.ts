@@ -1,4 +1,4 @@
-import { hasFailedOrWasLost } from '../../swarm/cluster/task-life.ts'
+import { hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
 import { openSelectedContext } from '../features/connection/contexts.ts'
 import { fetchNow } from '../features/connection/fetch-resources.ts'
 import { readNow } from '../features/connection/polling.ts'

@@ -15,7 +15,7 @@ export function isStale({ now, swarm: { polling } }: State): boolean {
 
 const MAX_PING_MS = 5000
 
-/** The time until which the states of tasks are known, by the swarm's clock. Their ages and time lines end there. */
+/** The time until which the states of tasks are known, by the swarm's clock. Their ages end there. */
 export const findKnownUntil = (state: State): number =>
   (isStale(state) && state.swarm.reading?.cluster.snapshot.takenAt) || swarmNow(state)
 

@@ -1,19 +1,22 @@
 import type { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { isAwaitingFirstReport } from '../../swarm/cluster/absent-node.ts'
-import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
+import { mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
+import { MISSED_HEARTBEATS_MS } from '../../swarm/life/task-times.ts'
+import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 
 /** The absences of each node by its ID, oldest first. Every node in a reading has an entry. */
 export type NodeAbsences = ReadonlyMap<string, readonly Absence[]>
 
-/** A period in which Swarm could not reach a node. `since`: by the managers' clocks. */
+/** A period in which Swarm could not reach a node. Times are by the managers' clocks. */
 type Absence = {
   /** `doubted`: a new leader waits for the node's first report. `down`: Swarm has replaced the node's tasks. */
   readonly kind: 'doubted' | 'unreached' | 'down'
   readonly since: number
-  readonly isOver: boolean
+  /** `null` while the node is away. */
+  readonly until: number | null
 }
 
 type NodeStatus = Pick<Node, 'id' | 'state' | 'stateMessage' | 'manager' | 'updatedAt'>
@@ -52,7 +55,7 @@ const compareWithNodes = memoizeLast((nodes: readonly NodeStatus[], known: NodeA
   const present = new Set(nodes.map(({ id }) => id))
   return {
     unsettled: nodes.filter(
-      ({ id, state }) => state !== 'ready' || !known.has(id) || known.get(id)?.at(-1)?.isOver === false,
+      ({ id, state }) => state !== 'ready' || !known.has(id) || known.get(id)?.at(-1)?.until === null,
     ),
     removed: [...known.keys()].filter(id => !present.has(id)),
   }
@@ -67,25 +70,26 @@ const MAX_ABSENCES_PER_NODE = 20
 function updateAbsences(known: readonly Absence[], node: NodeStatus, takenAt: number): readonly Absence[] {
   if (node.state !== 'ready') {
     const kind = node.state === 'down' ? 'down' : isAwaitingFirstReport(node, takenAt) ? 'doubted' : 'unreached'
-    return addAbsence(known, kind, node.updatedAt)
+    const hasMissedLeader = kind === 'down' && node.stateMessage.includes('"unknown" state') && node.updatedAt > 0
+    return addAbsence(known, kind, node.updatedAt - (hasMissedLeader ? FIRST_REPORT_MS : 0))
   }
   const last = known.at(-1)
-  if (last === undefined || last.isOver) return known
-  // Swarm replaces the tasks of a node only when it is down. Before that, the node still has them when it reports again.
-  const others = known.slice(0, -1)
-  return last.kind === 'down' ? [...others, { ...last, isOver: true }] : others
+  return last?.until === null ? known.with(-1, { ...last, until: Math.max(takenAt, node.updatedAt) }) : known
 }
+
+/** A new leader waits this long for a node, and says so when it marks the node as down. */
+const FIRST_REPORT_MS = 30_000
 
 function addAbsence(known: readonly Absence[], kind: Absence['kind'], since: number): readonly Absence[] {
   const last = known.at(-1)
-  if (last === undefined || last.isOver) return [...known, { kind, since, isOver: false }].slice(-MAX_ABSENCES_PER_NODE)
+  if (last?.until !== null) return [...known, { kind, since, until: null }].slice(-MAX_ABSENCES_PER_NODE)
   return last.kind === kind || last.kind === 'down' ? known : [...known.slice(0, -1), { ...last, kind }]
 }
 
 /** The start of a node's present absence; `null` if it is present or the time is unknown. */
 export function absentSince(absences: NodeAbsences, nodeId: string): number | null {
   const last = absences.get(nodeId)?.at(-1)
-  return last === undefined || last.isOver || last.since === 0 ? null : last.since
+  return last?.until !== null || last.since === 0 ? null : last.since
 }
 
 /**
@@ -99,9 +103,19 @@ export function nodeLostAt(absences: NodeAbsences, task: Task): number | null {
   return ofNode.find(absence => wasLostIn(absence, task))?.since ?? null
 }
 
-function wasLostIn({ kind, since, isOver }: Absence, task: Task): boolean {
-  if (kind === 'doubted') return false
-  // The agent reports the end of a lost task after the return of the node, with the time of this report.
-  if (isTerminal(task.state)) return task.state !== 'complete' && task.createdAt < since && task.stateAt >= since
-  return !isOver || (task.createdAt < since && !isLive(task.desired))
+function wasLostIn({ kind, since, until }: Absence, task: Task): boolean {
+  const { state, createdAt, sighting } = task
+  if (!isTerminal(state) && until === null) return kind !== 'doubted'
+  const isEndSeen = isTerminal(state) && state !== 'complete' && sighting.earlier !== null
+  if (createdAt >= since || (isTerminal(state) && (!isEndSeen || sighting.storedAt < since))) return false
+  // A node reports the ends of its tasks just after its return.
+  const lastAt = until === null ? Number.POSITIVE_INFINITY : until + REPORT_MS
+  const hasEnded = isEndSeen && sighting.storedAt <= lastAt
+  // Swarm replaces the tasks of a node only when it is down. Before that, the node may still have them when it is back.
+  if (hasEnded && (kind === 'down' || mayHaveEndedWithEngine(task))) return true
+  // A node can be marked as down, and be back, between two readings.
+  const mayHaveBeenDown = kind === 'down' || (until !== null && until - since >= MISSED_HEARTBEATS_MS)
+  return mayHaveBeenDown && sighting.releasedAt !== null && sighting.releasedAt <= (until ?? lastAt)
 }
+
+const REPORT_MS = 3_000

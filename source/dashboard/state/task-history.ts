@@ -1,27 +1,32 @@
 import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
-import { diffTasks } from '../../swarm/cluster/build-cluster.ts'
+import { type Change, diffLists } from '../../basics/sorted-lists.ts'
+import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import type { ObservedTask, TaskStateChange } from '../../swarm/cluster/task-life.ts'
+import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { ServiceMode } from '../../swarm/snapshot/service.ts'
-import type { Snapshot } from '../../swarm/snapshot/snapshot.ts'
+import { addSighting, type Sighting } from '../../swarm/snapshot/sighting.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
+import { withSighting } from '../../swarm/snapshot/task.ts'
 import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absences.ts'
 
-/** Observed data about tasks that Swarm does not keep: deleted tasks, and earlier states of existing ones. */
+/** Observed data about tasks that Swarm does not keep: deleted tasks, earlier states, and times without answers. */
 export type TaskHistory = {
   readonly clusterId: string
   /** By service ID. */
   readonly services: ReadonlyMap<string, ServiceHistory>
-  /** The earlier states of the tasks that Swarm still lists, by service ID and task ID. */
-  readonly earlierStates: ReadonlyMap<string, StatesOfTasks>
+  /**
+   * The sightings of the listed tasks that have changed, by service ID and task ID. A moment of the past gets them from
+   * here, because it does not follow from the reading before.
+   */
+  readonly sightings: ReadonlyMap<string, ReadonlyMap<string, Sighting>>
   /** How many deleted tasks are stored for all services together. */
   readonly taskCount: number
   readonly nodeAbsences: NodeAbsences
+  /** The periods in which the managers did not answer, oldest first. */
+  readonly gaps: readonly Period[]
 }
-
-type StatesOfTasks = ReadonlyMap<string, readonly TaskStateChange[]>
 
 /** The deleted tasks of each slot by `Slot.key`, in the order of their deletion. */
 type ServiceHistory = {
@@ -36,9 +41,10 @@ type ServiceHistory = {
 export const NO_TASK_HISTORY: TaskHistory = {
   clusterId: '',
   services: new Map(),
-  earlierStates: new Map(),
+  sightings: new Map(),
   taskCount: 0,
   nodeAbsences: new Map(),
+  gaps: [],
 }
 
 export type TaskHistoryLimits = {
@@ -63,11 +69,32 @@ export function updateTaskHistory(
     history,
     before,
     after,
-    () => (before === null ? NO_DIFFERENCE : compareTasks(before.snapshot, after.snapshot)),
+    () =>
+      before === null
+        ? NO_DIFFERENCE
+        : toTaskDifference(diffLists(before.snapshot.reportedTasks, after.snapshot.reportedTasks, ({ id }) => id)),
     { limits },
   )
   return addNodeAbsences(updated, after.snapshot.nodes, after.snapshot.takenAt)
 }
+
+/** Adds the time between two readings as a gap, if the connection had this status meanwhile. */
+export function addGap(
+  history: TaskHistory,
+  { link, roundTripMs }: { readonly link: ConnectionStatus; readonly roundTripMs: number },
+  before: ReadingContext | null,
+  after: ReadingContext,
+): TaskHistory {
+  if (before?.snapshot.clusterId !== after.snapshot.clusterId) return history
+  // An engine tells its time at once, and the tasks only when it has a leader.
+  const [from, to] = [before.snapshot.takenAt, after.snapshot.takenAt + roundTripMs]
+  const isGap = (link.kind === 'no-leader' || link.kind === 'failed') && to - from >= MIN_GAP_MS
+  return isGap ? { ...history, gaps: [...history.gaps, { from, to }].slice(-MAX_GAPS) } : history
+}
+
+/** A change to another manager takes less. */
+const MIN_GAP_MS = 5_000
+const MAX_GAPS = 100
 
 /** Updates the absences of nodes, which show whose tasks Swarm cannot reach. */
 export function addNodeAbsences(
@@ -85,14 +112,11 @@ export type ReadingContext = ServiceModes & {
   readonly snapshot: { readonly clusterId: string; readonly takenAt: number }
 }
 
-/**
- * `changed`: the tasks as they were before their state changed or was reported again. Each list is in the order of task
- * IDs.
- */
+/** Each list is in the order of task IDs. */
 export type TaskDifference = {
   readonly removed: readonly Task[]
   readonly added: readonly Task[]
-  readonly changed: readonly Task[]
+  readonly changed: readonly { readonly before: Task; readonly after: Task }[]
 }
 
 const NO_DIFFERENCE: TaskDifference = { removed: [], added: [], changed: [] }
@@ -119,20 +143,21 @@ export function addTaskDifference(
   return enforceLimits(dropRemovedServices(updated, after), limits)
 }
 
-function compareTasks(before: Snapshot, after: Snapshot): TaskDifference {
+/** Sorts the changes of tasks by their kind. */
+export function toTaskDifference(changes: readonly Change<Task>[]): TaskDifference {
   const removed: Task[] = []
   const added: Task[] = []
-  const changed: Task[] = []
-  for (const { before: was, after: is } of diffTasks(before, after)) {
-    if (was === null) added.push(is)
-    else if (is === null) removed.push(was)
-    else if (hasStateChanged(was, is)) changed.push(was)
+  const changed: TaskDifference['changed'][number][] = []
+  for (const { before, after } of changes) {
+    if (before === null) added.push(after)
+    else if (after === null) removed.push(before)
+    else if (isUpdated(before, after)) changed.push({ before, after })
   }
   return { removed, added, changed }
 }
 
-/** Whether the state of a task changed or was reported again. */
-export const hasStateChanged = (was: Task, is: Task): boolean => was.state !== is.state || was.stateAt !== is.stateAt
+const isUpdated = (before: Task, after: Task): boolean =>
+  before.updatedAt !== after.updatedAt || before.state !== after.state || before.desired !== after.desired
 
 type DifferenceInput = {
   readonly before: ReadingContext
@@ -147,7 +172,10 @@ function applyDifference(
   { before, after, limits, copies }: DifferenceInput,
 ): TaskHistory {
   if (removed.length + addedTasks.length + changed.length === 0) return history
-  const deleted = removed.map(task => ({ ...withObservedHistory(history, task), removedAt: after.snapshot.takenAt }))
+  const deleted = removed.map(task => ({
+    ...withObservedHistory(history, recallTask(history, task)),
+    removedAt: after.snapshot.takenAt,
+  }))
   const services = copies.mutableMap(history.services)
   let { taskCount } = history
   const replace = (id: string, known: ServiceHistory, next: ServiceHistory) => {
@@ -165,48 +193,44 @@ function applyDifference(
   return {
     ...history,
     services,
-    earlierStates: updateEarlierStates(history.earlierStates, changed, removed, copies),
+    sightings: updateSightings(history.sightings, { changed, removed }, before.snapshot.takenAt, copies),
     taskCount,
   }
 }
 
 /** Copies only the maps of services with changed tasks: one reading changes few. */
-function updateEarlierStates(
-  known: TaskHistory['earlierStates'],
-  changed: readonly Task[],
-  removed: readonly Task[],
+function updateSightings(
+  known: TaskHistory['sightings'],
+  { changed, removed }: Pick<TaskDifference, 'changed' | 'removed'>,
+  lastReadAt: number,
   copies: CopyOnWrite,
-): TaskHistory['earlierStates'] {
+): TaskHistory['sightings'] {
   if (changed.length + removed.length === 0) return known
-  const earlierStates = copies.mutableMap(known)
-  for (const { id, serviceId, state, stateAt } of changed) {
-    const ofTasks = earlierStates.get(serviceId)
-    const before = ofTasks?.get(id) ?? []
-    // If the same state is reported again, its first report counts.
-    if (before.at(-1)?.state === state) continue
-    earlierStates.set(
-      serviceId,
-      copies.mutableMap(ofTasks).set(id, [...before, { state, at: stateAt }].slice(-MAX_EARLIER_STATES)),
-    )
+  const sightings = copies.mutableMap(known)
+  for (const { before, after } of changed) {
+    const { id, serviceId, sighting } = after
+    const ofTasks = sightings.get(serviceId)
+    const next = addSighting(ofTasks?.get(id) ?? before.sighting, sighting, lastReadAt)
+    sightings.set(serviceId, copies.mutableMap(ofTasks).set(id, next))
   }
   for (const { id, serviceId } of removed) {
-    const ofTasks = earlierStates.get(serviceId)
+    const ofTasks = sightings.get(serviceId)
     if (ofTasks?.has(id) !== true) continue
     const left = copies.mutableMap(ofTasks)
     left.delete(id)
-    if (left.size === 0) earlierStates.delete(serviceId)
-    else earlierStates.set(serviceId, left)
+    if (left.size === 0) sightings.delete(serviceId)
+    else sightings.set(serviceId, left)
   }
-  return earlierStates
+  return sightings
 }
 
-/** More than a normal task has. Limits the memory for a task that an engine reports in alternating states. */
-const MAX_EARLIER_STATES = 20
+/** Gives a task from a recording the sightings that it had in the live dashboard. */
+export const recallTask = ({ sightings }: TaskHistory, task: Task): Task =>
+  withSighting(task, sightings.get(task.serviceId)?.get(task.id) ?? task.sighting)
 
 /** Adds the observed history to a task that Swarm still lists. */
-export const withObservedHistory = ({ earlierStates, nodeAbsences }: TaskHistory, task: Task): ObservedTask => ({
+export const withObservedHistory = ({ nodeAbsences }: TaskHistory, task: Task): ObservedTask => ({
   task,
-  earlierStates: earlierStates.get(task.serviceId)?.get(task.id) ?? [],
   removedAt: null,
   nodeLostAt: nodeLostAt(nodeAbsences, task),
 })

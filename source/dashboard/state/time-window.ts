@@ -14,7 +14,7 @@ export function formatTimeWindow(state: State): string {
 }
 
 export const formatHoursOrMinutes = (ms: number): string =>
-  ms < HOUR_MS
+  ms < 2 * HOUR_MS && ms !== HOUR_MS
     ? `${ms / MINUTE_MS} min`
     : ms < 48 * HOUR_MS
       ? `${Math.floor(ms / HOUR_MS)} h`

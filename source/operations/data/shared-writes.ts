@@ -1,6 +1,6 @@
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findPlacementObstacle } from '../../swarm/cluster/placement.ts'
-import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
+import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import type { Mount } from '../../swarm/snapshot/mount.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { danger, type Risk } from '../risks/risk.ts'

@@ -11,7 +11,7 @@ import {
   RECREATE_SERVICE_ADVICE,
 } from '../../swarm/cluster/removed-references.ts'
 import { findBlockedSlots } from '../../swarm/cluster/shortage.ts'
-import { findCurrentTask } from '../../swarm/cluster/task-life.ts'
+import { findCurrentTask } from '../../swarm/cluster/slot-task.ts'
 import { hasVersionToReturnTo } from '../../swarm/cluster/versions.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'

@@ -12,10 +12,17 @@ import type { Change, Swarm } from '../state/swarm.ts'
 import { setTimer } from '../state/timers.ts'
 import { machineOfNode, swarmOf, type World } from '../state/world.ts'
 import { behaviourOfCommand, NO_OUTPUT } from './behaviour.ts'
-import { createContainer, endContainer, removeContainer, startContainer, stopExitCode } from './containers.ts'
+import {
+  containerOf,
+  createContainer,
+  endContainer,
+  removeContainer,
+  startContainer,
+  stopExitCode,
+} from './containers.ts'
 import { killExecs } from './exec.ts'
-import { repeatReport } from './reports.ts'
-import { cancelStep } from './task-status.ts'
+import { repeatReport, reportToLeader } from './reports.ts'
+import { cancelStep, nodeTime, reportInterruptedWait } from './task-status.ts'
 import { applyDesiredState, continueTask, resumeAttachedTasks, waitForMissingContainer } from './task-steps.ts'
 
 /**
@@ -40,15 +47,17 @@ export function applyAssignment(world: World, machine: Machine, taskId: string, 
   }
 }
 
-/** Applies the complete list of assignments that begins a session. Tasks that are not in the list were deleted. */
+/** Applies the complete list of assignments that begins a session. Tasks that are not in the list were deleted. A task with networks differs from the agent's copy of it, which interrupts the wait for its container. */
 export function applyAllAssignments(world: World, machine: Machine, tasks: readonly Task[]): void {
   const assigned = new Set(tasks.map(({ id }) => id))
   for (const taskId of Object.keys(machine.tasks)) {
     if (!assigned.has(taskId)) applyAssignment(world, machine, taskId, null)
   }
   for (const task of tasks) applyAssignment(world, machine, task.id, task)
-  for (const task of Object.values(machine.tasks))
+  for (const task of Object.values(machine.tasks)) {
     if (task.step?.kind === 'container-missing') waitForMissingContainer(world, machine, task)
+    if (task.step?.kind === 'run' && task.hasNetwork) reportInterruptedWait(world, machine, task)
+  }
 }
 
 /**
@@ -105,9 +114,18 @@ export function endAllContainers(world: World, machine: Machine, how: 'killed' |
  */
 export function resumeAgent(world: World, machine: Machine): void {
   for (const task of Object.values(machine.tasks)) {
+    if (isTerminal(task.status.state)) dateAgainIfPruned(world, machine, task)
     if (task.step === null) continueTask(world, machine, task)
   }
   updateAllLoads(world)
+}
+
+/** The first start of the engine after the container of an ended task was removed gives its status a new time. */
+function dateAgainIfPruned(world: World, machine: Machine, task: AgentTask): void {
+  if (task.containerId === '' || containerOf(machine, task) !== undefined) return
+  task.containerId = ''
+  task.status = { ...task.status, at: nodeTime(world, machine) }
+  if (!task.isDeleted) reportToLeader(world, machine, task.taskId, task.status)
 }
 
 /** Lets a machine's engine answer calls, beginning with those that it accepted during the boot. */

@@ -29,14 +29,14 @@ export function repeatReport(world: World, machine: Machine, taskId: string, sta
 
 /**
  * Reports the status of all tasks to a leader with which the agent begins a session. The leader may have missed earlier
- * reports.
+ * reports. It stores each of them, which renews the `UpdatedAt` of the task.
  */
 export function reportAllTasks(world: World, swarm: Swarm, machine: Machine): void {
   for (const { taskId, status } of Object.values(machine.tasks)) {
     if (stateRank(status.state) > stateRank('assigned')) machine.pendingReports[taskId] ??= status
   }
   for (const [taskId, status] of Object.entries(machine.pendingReports))
-    submitReport(world, swarm, { taskId, machine: machine.name, status, isRepeated: false })
+    submitReport(world, swarm, { taskId, machine: machine.name, status, isRepeated: true })
 }
 
 /**

@@ -26,7 +26,7 @@ export function reportTaskStatus(
   const latest = container ?? task.status.container
   const includesContainer = stateRank(state) >= FIRST_STATE_WITH_CONTAINER
   const status = {
-    at: world.now,
+    at: nodeTime(world, machine),
     state,
     message,
     error: details.error ?? '',
@@ -44,6 +44,21 @@ export function reportTaskStatus(
   task.status = missingObjectId === undefined ? status : { ...status, missingObjectId }
   updateBackend(world, task.assigned.serviceName, task.taskId)
   if (!task.isDeleted) reportToLeader(world, machine, task.taskId, task.status)
+}
+
+/** An agent dates the states of its tasks by its own clock. */
+export const nodeTime = (world: World, machine: Machine): number => world.now + (machine.clockOffsetMs ?? 0)
+
+/**
+ * Reports that the agent has stopped waiting for a running container. The exit code becomes −1, so the status gets a new
+ * time. A second report would be equal, and is left out.
+ *
+ * Source: moby/swarmkit agent/exec/controller.go (Do)
+ */
+export function reportInterruptedWait(world: World, machine: Machine, task: AgentTask): void {
+  const { state, container } = task.status
+  if (state === 'running' && container?.exitCode !== -1)
+    reportTaskStatus(world, machine, task, 'running', 'started', { exitCode: -1 })
 }
 
 /** Begins a step that ends after `durationMs`. With null, no timer is set and another event has to end the step. */

@@ -17,7 +17,7 @@ import {
   sendStopSignal,
   shutDownTask,
 } from './stop-task.ts'
-import { beginStep, cancelStep, reportTaskStatus } from './task-status.ts'
+import { beginStep, cancelStep, reportInterruptedWait, reportTaskStatus } from './task-status.ts'
 
 const RETRY_MS = 1_000
 /** Limit for the wait until the task's node has an address in each network of the task. */
@@ -98,9 +98,7 @@ export function applyDesiredState(world: World, machine: Machine, task: AgentTas
     case 'start':
     case 'run':
     case 'container-missing':
-      if (task.status.state === 'running') {
-        reportTaskStatus(world, machine, task, 'running', 'started', { exitCode: -1 })
-      }
+      reportInterruptedWait(world, machine, task)
       beginStep(world, machine, task, { kind: 'retry' }, RETRY_MS)
       return
     case 'leave-load-balancer':

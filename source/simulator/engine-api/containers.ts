@@ -85,6 +85,18 @@ export function deleteContainer(call: Call): RouteResult {
 }
 
 /**
+ * Removes all containers that do not run.
+ * Source: moby/moby daemon/prune.go
+ * Leaves out: filters, and the space that containers take.
+ */
+export function pruneContainers({ world, machine, query }: Call): RouteResult {
+  if (!['', '{}'].includes(query.get('filters') ?? '')) return errorResult(501, 'Filters of a prune are not simulated')
+  const stopped = Object.values(machine.containers).filter(({ state }) => state !== 'running')
+  for (const container of stopped) destroyContainer(world, machine, container)
+  return jsonResult({ ContainersDeleted: stopped.length === 0 ? null : stopped.map(({ id }) => id), SpaceReclaimed: 0 })
+}
+
+/**
  * Finds a container by whole ID, then by name with or without its slash, then by the start of its ID.
  * Source: moby/moby daemon/container.go
  */

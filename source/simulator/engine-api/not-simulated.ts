@@ -9,7 +9,6 @@ export const NOT_SIMULATED: readonly (readonly [method: string, path: string])[]
   ['POST', '/build/prune'],
   ['POST', '/commit'],
   ['POST', '/containers/create'],
-  ['POST', '/containers/prune'],
   ['GET', '/containers/{id}/archive'],
   ['HEAD', '/containers/{id}/archive'],
   ['PUT', '/containers/{id}/archive'],

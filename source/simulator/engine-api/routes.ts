@@ -8,6 +8,7 @@ import {
   listContainers,
   postContainerKill,
   postContainerStop,
+  pruneContainers,
 } from './containers.ts'
 import { postNetworkCreate } from './create-network.ts'
 import { streamEvents } from './events.ts'
@@ -62,6 +63,7 @@ export const ROUTES: readonly Route[] = [
   route('GET', '/containers/{id}/logs', streamContainerLogs),
   route('GET', '/containers/{id}/top', listContainerProcesses),
   route('GET', '/containers/{id}/stats', readContainerStats),
+  route('POST', '/containers/prune', pruneContainers),
   route('POST', '/containers/{id}/kill', postContainerKill),
   route('POST', '/containers/{id}/stop', postContainerStop),
   route('DELETE', '/containers/{id}', deleteContainer),

@@ -65,7 +65,7 @@ export type MachineHealth = {
   readonly diskBytes?: number
   /** The space that is taken apart from images. */
   readonly diskUsedBytes?: number
-  /** The time by which the machine's clock is ahead. Only `/info` and `date` show it. */
+  /** The time by which the machine's clock is ahead. `/info`, `date` and the agent's reports of tasks show it. The times that a leader sets do not. */
   readonly clockOffsetMs?: number
 }
 

@@ -1,12 +1,12 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
+import type { ObservedTask } from '../life/task-life.ts'
 import { removePort } from '../rules/subnets.ts'
 import { isTerminal } from '../rules/task-states.ts'
 import type { Node, NodeState } from '../snapshot/node.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterNode } from './cluster.ts'
-import type { ObservedTask } from './task-life.ts'
 
 /** The state of a node that does not report to Swarm. */
 type AbsentState = Exclude<NodeState, 'ready'> | 'removed'

@@ -1,8 +1,16 @@
 import { sum } from '../../basics/amounts.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
-import { type Change, changedItem, diffLists, type Groups, updateGroups } from '../../basics/sorted-lists.ts'
+import {
+  applyChanges,
+  type Change,
+  changedItem,
+  diffLists,
+  type Groups,
+  updateGroups,
+} from '../../basics/sorted-lists.ts'
 import { runToEnd } from '../../basics/steps.ts'
 import { compareNaturally, compareTexts } from '../../basics/text.ts'
+import { affectsTimes, dateSlotsOf, listDependentOnNode, listDependentOnService } from '../life/date-tasks.ts'
 import { createNodeNames, type Node } from '../snapshot/node.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
@@ -20,7 +28,7 @@ import { assessQuorum } from './quorum.ts'
 export type ClusterOptions = { readonly zoneLabel?: string; readonly previous?: Cluster | null }
 
 /**
- * Links the nodes, services and tasks of a snapshot. Only the nodes and services that a change
+ * Links the nodes, services and tasks of a snapshot, and dates its tasks. Only the nodes and services that a change
  * since `previous` affects are built. All other parts, lists included, stay the same objects. `previous` has no other
  * effect on the result.
  */
@@ -39,7 +47,7 @@ export function* buildClusterInSteps(
   const services = yield* updateServices(before, snapshot, changes, createNodeLookup(nodes, nodeById))
   const quorum = assessQuorumOnce(nodes, zoneLabel)
   return {
-    snapshot,
+    snapshot: changes.tasks === snapshot.tasks ? snapshot : { ...snapshot, tasks: changes.tasks },
     nodes,
     services,
     quorum,
@@ -50,11 +58,11 @@ export function* buildClusterInSteps(
   }
 }
 
-type Previous = JoinedParts & { readonly snapshot: Pick<Snapshot, 'nodes' | 'services' | 'tasks'> }
+type Previous = JoinedParts & { readonly snapshot: Pick<Snapshot, 'nodes' | 'services' | 'tasks' | 'reportedTasks'> }
 
 /** The first reading is a change of an empty swarm. */
 const NOTHING_JOINED: Previous = {
-  snapshot: { nodes: [], services: [], tasks: [] },
+  snapshot: { nodes: [], services: [], tasks: [], reportedTasks: [] },
   nodes: [],
   services: [],
   nodeById: new Map(),
@@ -68,20 +76,56 @@ type ChangedGroups = { readonly groups: Groups<Task>; readonly changedKeys: read
 type Changes = {
   readonly nodes: readonly Change<Node>[]
   readonly services: readonly Change<Service>[]
-  readonly byNode: ChangedGroups
-  readonly byService: ChangedGroups
-}
+  /** All tasks, dated. */
+  readonly tasks: readonly Task[]
+} & TaskGroups
+
+type TaskGroups = { readonly byNode: ChangedGroups; readonly byService: ChangedGroups }
 
 function* findChanges(before: Previous, after: Snapshot): Generator<undefined, Changes> {
-  const tasks = diffTasks(before.snapshot, after)
-  yield
-  const byNode = updateGroups(before.tasksByNode, tasks, task => task.nodeId, idOf)
-  yield
-  const byService = updateGroups(before.tasksByService, tasks, task => task.serviceId, idOf)
-  yield
   const nodes = diffLists(before.snapshot.nodes, after.nodes, idOf)
-  return { nodes, services: diffLists(before.snapshot.services, after.services, idOf), byNode, byService }
+  const services = diffLists(before.snapshot.services, after.services, idOf)
+  const reported = diffLists(before.snapshot.reportedTasks, after.reportedTasks, idOf)
+  yield
+  const unchanged = (groups: Groups<Task>) => ({ groups, changedKeys: [] })
+  const start = { byNode: unchanged(before.tasksByNode), byService: unchanged(before.tasksByService) }
+  const grouped = yield* regroup(start, reported)
+  const outdated = [...reported.map(changedItem), ...listAffectedTasks(before, grouped, services)]
+  const groups = { tasksByNode: grouped.byNode.groups, tasksByService: grouped.byService.groups }
+  const dated = yield* dateSlotsOf(outdated, id => indexServices(after.services).get(id), groups)
+  const wasDated = before.snapshot.tasks !== before.snapshot.reportedTasks
+  const tasks = wasDated ? applyChanges(before.snapshot.tasks, reported, idOf) : after.reportedTasks
+  return { nodes, services, tasks: applyChanges(tasks, dated, idOf), ...(yield* regroup(grouped, dated)) }
 }
+
+function* regroup(before: TaskGroups, changes: readonly Change<Task>[]): Generator<undefined, TaskGroups> {
+  const update = (known: ChangedGroups, keyOf: (task: Task) => string): ChangedGroups => {
+    const { groups, changedKeys } = updateGroups(known.groups, changes, keyOf, idOf)
+    return { groups, changedKeys: [...known.changedKeys, ...changedKeys] }
+  }
+  const byNode = update(before.byNode, task => task.nodeId)
+  yield
+  const byService = update(before.byService, task => task.serviceId)
+  yield
+  return { byNode, byService }
+}
+
+/** The unchanged tasks whose times depend on something that has changed. */
+function listAffectedTasks(
+  before: Previous,
+  { byNode, byService }: TaskGroups,
+  services: readonly Change<Service>[],
+): readonly Task[] {
+  const listGroups = (old: Groups<Task>, { groups, changedKeys }: ChangedGroups) =>
+    changedKeys.flatMap(key => [old.get(key), groups.get(key)]).filter(group => group !== undefined)
+  return [
+    ...listGroups(before.tasksByNode, byNode).flatMap(listDependentOnNode),
+    ...listGroups(before.tasksByService, byService).flatMap(listDependentOnService),
+    ...services.filter(affectsTimes).flatMap(change => before.tasksByService.get(idOfChange(change)) ?? []),
+  ]
+}
+
+const indexServices = memoize((services: readonly Service[]) => new Map(services.map(one => [one.id, one])))
 
 /** The tasks that were added, changed or removed between two readings, in the order of their IDs. */
 export const diffTasks = (before: Pick<Snapshot, 'tasks'>, after: Pick<Snapshot, 'tasks'>): readonly Change<Task>[] =>

@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { hasEndedByItself, hasFailed } from '../life/outcome.ts'
 import { isLive } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -6,7 +7,6 @@ import type { DownReason, IdleReason, Slot, SlotOwner } from './cluster.ts'
 import type { GetDownSince } from './down-reason.ts'
 import { createEndedReason, findDownReason } from './down-reason.ts'
 import { findEligibleNodes } from './placement.ts'
-import { hasEndedByItself, hasFailed } from './task-life.ts'
 
 /** The nodes in display order, and since when each has been down. */
 export type NodeLookup = {
@@ -162,7 +162,7 @@ function explainEndedSlot({ service, kind }: SlotOwner, slot: Slot): Slot {
 }
 
 /** A slot that should have a task but has never had one. */
-const createEmptySlot = (key: string, name: string, number: number): Slot => ({
+export const createEmptySlot = (key: string, name: string, number: number): Slot => ({
   key,
   name,
   number,

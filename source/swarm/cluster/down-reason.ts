@@ -7,7 +7,8 @@ import type { Task } from '../snapshot/task.ts'
 import type { DownReason, Slot, SlotOwner, StartupState } from './cluster.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
 import type { TaskEnd } from './task-end.ts'
-import { describeTaskEnd, formatFailureReason, isSameVersion } from './task-end.ts'
+import { describeTaskEnd, formatFailureReason } from './task-end.ts'
+import { isSameVersion } from './task-version.ts'
 
 /** Returns since when a node has been down, 0 for a removed node, or `null` for a node that is not down. */
 export type GetDownSince = (nodeId: string) => number | null

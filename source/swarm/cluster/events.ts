@@ -1,4 +1,5 @@
 import { compareNaturally } from '../../basics/text.ts'
+import { hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive, isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Node } from '../snapshot/node.ts'
 import type { Service, ServiceUpdate } from '../snapshot/service.ts'
@@ -7,7 +8,6 @@ import { diffTasks } from './build-cluster.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, QuorumMember, SwarmEvent } from './cluster.ts'
 import { findDataLeftEvents } from './local-data.ts'
 import { countsAsFailure, type ServiceKind } from './service-kind.ts'
-import { hasFailedOrWasLost } from './task-life.ts'
 import { findUpdateStop, readUpdateMessage } from './update-progress.ts'
 import { isFailingAfterUpdate } from './updates.ts'
 

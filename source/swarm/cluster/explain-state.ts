@@ -1,9 +1,9 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { hasFailedToStart } from '../life/outcome.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isRollingBackWithNetworks, RECREATE_SERVICE_ADVICE } from './removed-references.ts'
-import { hasFailedToStart } from './task-end.ts'
 
 /**
  * Explains the state of a task: its meaning, its usual causes, and what to do next, each without a full stop. `''` if

@@ -1,13 +1,14 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
+import { hasFailedOrWasLost } from '../life/outcome.ts'
+import { measureSeenRuntime } from '../life/task-life.ts'
 import type { TaskState } from '../rules/task-states.ts'
-import { formatNodeName, type NameLookup } from '../snapshot/task.ts'
-import { hasFailedOrWasLost, measureRuntime, type ObservedTask } from './task-life.ts'
+import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 
 /**
- * Failed tasks with the same error, or all completed tasks. Times are milliseconds since 1970, as the tasks report
- * them.
+ * Failed tasks with the same error, or all completed tasks. Times are milliseconds since 1970, by the swarm's
+ * clock.
  */
 export type EndedTaskGroup = {
   /** Unique among the groups. */
@@ -29,19 +30,13 @@ export type EndedTaskGroup = {
 }
 
 /** Groups failed tasks by their errors. The group with the latest failure comes first. */
-export function groupFailures(
-  tasks: readonly ObservedTask[],
-  names: Pick<NameLookup, 'nodeById'>,
-): readonly EndedTaskGroup[] {
-  return groupEndedTasks(
-    tasks.filter(({ task }) => hasFailedOrWasLost(task)),
-    names,
-  )
+export function groupFailures(tasks: readonly Task[], names: Pick<NameLookup, 'nodeById'>): readonly EndedTaskGroup[] {
+  return groupEndedTasks(tasks.filter(hasFailedOrWasLost), names)
 }
 
 /** Like `groupFailures`, but for tasks in any state. */
 export function groupEndedTasks(
-  tasks: readonly ObservedTask[],
+  tasks: readonly Task[],
   names: Pick<NameLookup, 'nodeById'>,
 ): readonly EndedTaskGroup[] {
   const groups = Map.groupBy(tasks, createFailureKey)
@@ -50,44 +45,35 @@ export function groupEndedTasks(
 
 /** Puts all completed tasks into one group; `null` if there are none. */
 export function groupCompletedTasks(
-  tasks: readonly ObservedTask[],
+  tasks: readonly Task[],
   names: Pick<NameLookup, 'nodeById'>,
 ): EndedTaskGroup | null {
-  const ended = tasks.filter(({ task }) => task.state === 'complete')
+  const ended = tasks.filter(task => task.state === 'complete')
   return ended.length === 0 ? null : describeGroup('complete', ended, names)
 }
 
 /** Failures with the same key belong to one group. */
-export const createFailureKey = ({ task: { state, exitCode, error } }: ObservedTask): string =>
+export const createFailureKey = ({ state, exitCode, error }: Task): string =>
   JSON.stringify([state, exitCode, normaliseError(error)])
 
-function describeGroup(
-  key: string,
-  members: readonly ObservedTask[],
-  names: Pick<NameLookup, 'nodeById'>,
-): EndedTaskGroup {
-  const newestFirst = members.toSorted((a, b) => b.task.stateAt - a.task.stateAt)
-  const times = newestFirst.map(({ task }) => task.stateAt)
+function describeGroup(key: string, members: readonly Task[], names: Pick<NameLookup, 'nodeById'>): EndedTaskGroup {
+  const newestFirst = members.toSorted((a, b) => b.stateAt - a.stateAt)
+  const times = newestFirst.map(task => task.stateAt)
   const [latest] = newestFirst
   if (latest === undefined) throw new Error('A group of failures is never empty')
-  const nodes = new Set(members.flatMap(({ task }) => (task.nodeId === '' ? [] : [formatNodeName(task.nodeId, names)])))
+  const nodes = new Set(members.flatMap(task => (task.nodeId === '' ? [] : [formatNodeName(task.nodeId, names)])))
   return {
     key,
-    state: latest.task.state,
-    error: latest.task.error,
-    exitCode: latest.task.exitCode,
+    state: latest.state,
+    error: latest.error,
+    exitCode: latest.exitCode,
     count: members.length,
     nodes: [...nodes].toSorted(compareNaturally),
-    images: [...new Set(newestFirst.map(({ task }) => task.image))],
-    firstAt: times.at(-1) ?? latest.task.stateAt,
-    lastAt: latest.task.stateAt,
+    images: [...new Set(newestFirst.map(task => task.image))],
+    firstAt: times.at(-1) ?? latest.stateAt,
+    lastAt: latest.stateAt,
     typicalIntervalMs: median(times.slice(1).map((at, index) => (times[index] ?? at) - at)),
-    typicalRuntimeMs: median(
-      members.flatMap(seen => {
-        const ran = measureRuntime(seen)
-        return ran?.precision === 'exact' ? [ran.ms] : []
-      }),
-    ),
+    typicalRuntimeMs: median(members.flatMap(task => measureSeenRuntime(task) ?? [])),
   }
 }
 

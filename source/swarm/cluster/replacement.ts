@@ -1,8 +1,9 @@
 import { memoize } from '../../basics/memoize.ts'
+import { hasFailedToStart } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasRun } from './local-data.ts'
-import { hasFailedToStart, isSameVersion } from './task-end.ts'
+import { isSameVersion } from './task-version.ts'
 
 /**
  * Whether the slot of a task has used all restarts of `max_attempts`, so that Swarm does not replace the task. Swarm

@@ -1,8 +1,8 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Service } from '../snapshot/service.ts'
+import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { ClusterService, Slot, StartupState } from './cluster.ts'
 import { findCurrentDownReason } from './down-reason.ts'
-import { longestHealthCheckMs } from './task-end.ts'
 
 /** A slot whose task stays in one startup state. */
 export type StuckSlot = Slot & { readonly downReason: Extract<Slot['downReason'], { readonly kind: 'under-way' }> }

@@ -1,5 +1,6 @@
+import { isStartError } from '../life/outcome.ts'
 import type { Service } from '../snapshot/service.ts'
-import type { HealthCheck } from '../snapshot/service-settings.ts'
+import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { Task } from '../snapshot/task.ts'
 import { hasHealthCheck } from './service-kind.ts'
 
@@ -11,19 +12,6 @@ export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd =>
   exitCode: task.state === 'complete' ? 0 : task.exitCode,
   ...(service !== null && hasProbablyFailedHealthCheck(task, service) && { isProbablyUnhealthy: true }),
 })
-
-/**
- * Whether the container never ran, so that it has no log. The managers also reject running tasks, with two errors.
- * Source: moby/swarmkit manager/orchestrator/constraintenforcer, volumeenforcer
- */
-export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
-  state === 'rejected' ? !/^assigned node no longer meets|^attached to volume/.test(error) : isStartError(error)
-
-/** Whether the managers rejected the task because its node or its volume changed. */
-export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
-  task.state === 'rejected' && !hasFailedToStart(task)
-
-export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
 
 /** Removes the names of the layers through which the error of a start has passed, for a line that has little room. */
 export const shortenStartError = (error: string): string => error.replace(START_LAYERS, "can't start: ")
@@ -45,27 +33,6 @@ function hasProbablyFailedHealthCheck({ state, createdAt, stateAt }: Task, servi
 }
 
 const USUAL_PULL_MS = 10 * 60_000
-
-/**
- * The longest time from the start of a container until its health check has passed or failed.
- * Source: moby/moby daemon/health.go
- */
-export function longestHealthCheckMs(check: HealthCheck | null): number {
-  if (check === null || check.test[0] === 'NONE') return 0
-  const { startPeriodMs, intervalMs, timeoutMs, retries } = check
-  return startPeriodMs + (retries || 3) * ((intervalMs || 30_000) + (timeoutMs || 30_000))
-}
-
-/**
- * Whether two tasks were created from the same spec. The API does not report the version of a task, but an update
- * creates its tasks after its start.
- */
-export function isSameVersion(one: Task, other: Task, { update }: Service): boolean {
-  if (one.image !== other.image || one.forceUpdate !== other.forceUpdate) return false
-  if (one.jobIteration !== other.jobIteration) return false
-  const startedAt = update?.startedAt ?? 0
-  return one.createdAt < startedAt === other.createdAt < startedAt
-}
 
 /**
  * Formats an error and the meaning of its exit code: `task: non-zero exit (137), killed, often out of memory`.

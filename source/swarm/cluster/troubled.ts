@@ -1,11 +1,11 @@
 import { memoize } from '../../basics/memoize.ts'
+import { hasFailedOrWasLost } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterNode, ClusterService, JoinedParts, Slot } from './cluster.ts'
 import { findReplacementBlocker } from './down-reason.ts'
 import { hasMovedWithData } from './local-data.ts'
 import { countsAsFailure } from './service-kind.ts'
 import { isAgentProbablyStopped } from './stopped-agent.ts'
-import { hasFailedOrWasLost } from './task-life.ts'
 
 /**
  * The services that can have a problem, now or when time has passed. Checks that depend on the clock run for every

@@ -1,9 +1,10 @@
 import { memoize } from '../../basics/memoize.ts'
+import { hasEndedByItself, hasFailedOrWasLost } from '../life/outcome.ts'
 import { isLive } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
-import { hasEndedByItself, hasFailedOrWasLost } from './task-life.ts'
+import { findWantedVersion } from './task-version.ts'
 
 /**
  * The progress of a slot in an update or a rollback. `task`: the task to which `stage` refers. `failed`: the new task
@@ -61,18 +62,18 @@ export const isUpdateRunning = ({ update }: Service): boolean =>
   update?.state === 'updating' || update?.state === 'rollback_started'
 
 /**
- * The API does not report the version of a task. The updater creates new tasks after the start time of the update. An
- * automatic rollback keeps the start time of the failed update, so there the image and the `ForceUpdate` counter are
- * compared instead.
+ * The updater creates new tasks after the start time of the update. An automatic rollback keeps the start time of the
+ * failed update, and the tasks that it did not reach, so there the specs are compared instead.
  */
 function createNewTaskFilter({ service, slots }: ClusterService): (task: Task) => boolean {
   const startedAt = service.update?.startedAt ?? Number.POSITIVE_INFINITY
   const isRecent = (task: Task) => task.createdAt >= startedAt
   const isRollback = service.update?.state.startsWith('rollback') ?? false
   if (!isRollback) return isRecent
-  const hasCurrentSpec = (task: Task) => task.image === service.image && task.forceUpdate === service.forceUpdate
-  const areVersionsDistinct = slots.some(({ tasks }) => tasks.some(task => !hasCurrentSpec(task)))
-  return areVersionsDistinct ? hasCurrentSpec : isRecent
+  const tasks = slots.flatMap(slot => slot.tasks)
+  const wanted = findWantedVersion(service, tasks)
+  const isWanted = (task: Task) => task.template.version === wanted
+  return tasks.every(isWanted) ? isRecent : isWanted
 }
 
 function findSlotProgress(slot: Slot, isNew: (task: Task) => boolean): SlotProgress {
@@ -151,14 +152,16 @@ function findTaskThatCausedRollback({
   const { startedAt = null, completedAt = null } = service.update ?? {}
   if (startedAt === null || isJob(service)) return null
   const isOfUpdate = (task: Task) => task.createdAt >= startedAt && task.stateAt <= (completedAt ?? task.stateAt)
-  const hasPreviousSpec = ({ image, forceUpdate }: Task) =>
-    image === service.image && forceUpdate === service.forceUpdate
+  const wanted = findWantedVersion(
+    service,
+    slots.flatMap(({ tasks }) => tasks),
+  )
   const ended = slots
     .flatMap(({ name, tasks }) => tasks.filter(isOfUpdate).map(task => ({ name, task })))
     .filter(({ task }) => hasEndedByItself(task))
     .toSorted((one, other) => one.task.stateAt - other.task.stateAt)
-  // If an update changes only other settings, the image and the counter stay the same.
-  return ended.find(({ task }) => !hasPreviousSpec(task)) ?? ended[0] ?? null
+  // If an update changes only ports, the specs of the tasks stay the same.
+  return ended.find(({ task }) => task.template.version !== wanted) ?? ended[0] ?? null
 }
 
 /** Returns Swarm's message about an update, without the ID of a task. Swarm deletes tasks, so IDs can't be looked up. */

@@ -4,12 +4,12 @@ import { formatCount } from '../../basics/text.ts'
 import { isLive, isTerminal } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { UpdateSettings } from '../snapshot/service-settings.ts'
+import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { Cluster, ClusterService } from './cluster.ts'
 import { formatUpdateState } from './docker-format.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
 import { findBlockedSlots } from './shortage.ts'
-import { longestHealthCheckMs } from './task-end.ts'
 import { countUpdatedSlots, findUpdateSlots, isUpdateRunning, type SlotProgress } from './update-progress.ts'
 
 /** The update of a service as shown in a list: `updating 1/4`, `stalled 1/4`, `completed 0/4`. */

@@ -1,36 +1,15 @@
-import { memoize } from '../../basics/memoize.ts'
-import type { ApiServiceSpec } from '../api/service.ts'
-import { whyNothingDiffers } from '../snapshot/diff-specs.ts'
-import { asObject } from '../snapshot/read-field.ts'
-import { readService, type Service } from '../snapshot/service.ts'
+import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
+import { haveSameTasks, readPreviousVersion } from './task-version.ts'
 import { findUpdateFailures, findUpdateSlots, isUpdating } from './update-progress.ts'
-
-/** The service with its previous spec. */
-export const readPreviousVersion = memoize(
-  (service: Service): Service => ({
-    ...readService({ ID: service.id, Spec: service.specs.previous as ApiServiceSpec }),
-    ports: service.ports,
-  }),
-)
-
-/** Whether the two versions have the same tasks. In a recording, values that were left out may differ. */
-export const haveSameTasks = (one: Service, other: Service): boolean =>
-  whyNothingDiffers(taskSpecOf(one), taskSpecOf(other)) === 'same'
 
 /** Whether a rollback leads to another version than the present one, and not to one that was rolled back. */
 export const hasVersionToReturnTo = (service: Service): boolean =>
   service.hasPreviousSpec &&
   service.update?.state.startsWith('rollback') !== true &&
   !haveSameTasks(readPreviousVersion(service), service)
-
-/** Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty) */
-function taskSpecOf({ specs }: Service): unknown {
-  const { TaskTemplate, EndpointSpec } = asObject(specs.present as ApiServiceSpec)
-  return { TaskTemplate, EndpointSpec }
-}
 
 /**
  * The state of the new version in a paused update. `failing`: its tasks fail, or have not shown that they work. `working`:

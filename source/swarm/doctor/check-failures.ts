@@ -4,11 +4,13 @@ import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { createFailureKey } from '../cluster/failures.ts'
 import { hasEndedUnexpectedly } from '../cluster/service-kind.ts'
+import { findCurrentTask } from '../cluster/slot-task.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
-import { describeTaskEnd, formatFailureReason, hasFailedToStart, isSameVersion } from '../cluster/task-end.ts'
-import { findCurrentTask, toObservedTask } from '../cluster/task-life.ts'
+import { describeTaskEnd, formatFailureReason } from '../cluster/task-end.ts'
+import { isSameVersion } from '../cluster/task-version.ts'
 import { findTroubledSlots } from '../cluster/troubled.ts'
 import { explainError } from '../errors/explain-error.ts'
+import { hasFailedToStart } from '../life/outcome.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { CheckResult, Explanations } from './finding.ts'
@@ -31,12 +33,10 @@ export const isInCrashLoop = (entry: ClusterService, { key }: Slot, now: number)
 
 /** The slots that had a failure a moment ago, whether they run again or not. */
 export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
-  listFailingSlots(entry).flatMap(({ slot, failures }) => (now - failures[0].at < JUST_FAILED_MS ? [slot] : []))
+  listFailingSlots(entry).flatMap(({ slot, failures }) => (now - failures[0].stateAt < JUST_FAILED_MS ? [slot] : []))
 
-/** `at`: when the task failed. A node that returns reports its old tasks as failed, long after they were replaced. */
-type Failure = { readonly task: Task; readonly at: number }
 /** The latest failure comes first. */
-type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Failure, ...Failure[]] }
+type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
 
 /** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
 const MIN_LOOP_FAILURES = 3
@@ -54,16 +54,12 @@ const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[]
     const counts = (task: Task) =>
       hasEndedUnexpectedly(task, kind) &&
       isSameVersion(task, liveTask, service) &&
-      !isOfFailedUpdate(task, slot, service) &&
       !(slot.isRunning && hasRecycledItself(task, service))
-    const failures = tasks
-      .map((task, index) => ({ task, at: Math.min(task.stateAt, tasks[index - 1]?.createdAt ?? task.stateAt) }))
-      .filter(({ task }) => counts(task))
-    return toFailingSlot(slot, failures) ?? []
+    return toFailingSlot(slot, tasks.filter(counts)) ?? []
   })
 })
 
-function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Failure[]): FailingSlot | null {
+function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): FailingSlot | null {
   return latest === undefined ? null : { slot, failures: [latest, ...earlier] }
 }
 
@@ -83,19 +79,13 @@ function keepRecentFailures(failing: FailingSlot, now: number): FailingSlot | nu
   ) {
     return toFailingSlot(
       slot,
-      failures.filter(({ task }) => failureKeyOf(task) === failureKeyOf(latest.task)),
+      failures.filter(task => createFailureKey(task) === createFailureKey(latest)),
     )
   }
-  if (now - latest.at > LOOP_LATEST_MS) return null
-  const isRecent = ({ at }: Failure) => now - at <= LOOP_WITHIN_MS
+  if (now - latest.stateAt > LOOP_LATEST_MS) return null
+  const isRecent = ({ stateAt }: Task) => now - stateAt <= LOOP_WITHIN_MS
   return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
 }
-
-const failureKeyOf = (task: Task): string => createFailureKey(toObservedTask(task))
-
-/** Swarm's own rollback keeps the start time of the failed update, so that time does not separate the two versions. */
-const isOfFailedUpdate = ({ stateAt }: Task, { isRunning }: Slot, { update }: Service): boolean =>
-  isRunning && update?.state === 'rollback_completed' && stateAt <= (update.completedAt ?? 0)
 
 /** Many workers exit with 0 after some minutes, to be restarted with fresh memory. */
 const hasRecycledItself = (task: Task, service: Service): boolean =>
@@ -110,9 +100,9 @@ function isLooping({ slot, failures }: FailingSlot, now: number): boolean {
   if (failures.length < MIN_LOOP_FAILURES) return false
   if (!slot.isRunning) return slot.downReason?.kind === 'failing'
   const last = failures.slice(0, 2)
-  if (last.every(({ task }) => hasFailedToStart(task))) return false
-  const lifetimeMs = Math.max(...last.map(({ task, at }) => at - task.createdAt))
-  return now - failures[0].at < Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs))
+  if (last.every(task => hasFailedToStart(task))) return false
+  const lifetimeMs = Math.max(...last.map(task => task.stateAt - task.createdAt))
+  return now - failures[0].stateAt < Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs))
 }
 
 const MAX_PROOF_MS = 2 * 60_000
@@ -134,10 +124,10 @@ function reportCrashLoop(
     severity: rateShortage(entry),
     service: service.name,
     times: all.length,
-    withinMs: latest.at - (all.at(-1) ?? latest).at,
-    end: describeTaskEnd(latest.task, service),
-    cause: explainError(latest.task, cluster).cause,
-    task: latest.task,
+    withinMs: latest.stateAt - (all.at(-1) ?? latest).stateAt,
+    end: describeTaskEnd(latest, service),
+    cause: explainError(latest, cluster).cause,
+    task: latest,
     spec: service,
   })
 }
@@ -147,7 +137,7 @@ function reportRecovery(entry: ClusterService, failing: readonly FailingSlot[], 
   const { service } = entry
   const recovered = failing.filter(
     ({ slot, failures }) =>
-      slot.isRunning && (failures.length >= MIN_LOOP_FAILURES || now - failures[0].at < JUST_FAILED_MS),
+      slot.isRunning && (failures.length >= MIN_LOOP_FAILURES || now - failures[0].stateAt < JUST_FAILED_MS),
   )
   const all = listFailures(recovered)
   const [latest] = all
@@ -156,16 +146,16 @@ function reportRecovery(entry: ClusterService, failing: readonly FailingSlot[], 
     id: `recovered ${service.id}`,
     kind: 'recovered',
     severity: 'advice',
-    ...(now - latest.at < JUST_FAILED_MS && { phase: 'just-ended' as const }),
+    ...(now - latest.stateAt < JUST_FAILED_MS && { phase: 'just-ended' as const }),
     service: service.name,
     times: all.length,
-    end: describeTaskEnd(latest.task, service),
+    end: describeTaskEnd(latest, service),
     since: recovered.reduce((last, { slot }) => Math.max(last, findCurrentTask(slot)?.stateAt ?? 0), 0),
   })
 }
 
-const listFailures = (slots: readonly FailingSlot[]): readonly Failure[] =>
-  slots.flatMap(({ failures }) => failures).toSorted((one, other) => other.at - one.at)
+const listFailures = (slots: readonly FailingSlot[]): readonly Task[] =>
+  slots.flatMap(({ failures }) => failures).toSorted((one, other) => other.stateAt - one.stateAt)
 
 const listSubjects = (entry: ClusterService, slots: readonly FailingSlot[]): readonly Subject[] =>
   slots.map(({ slot, failures }) => slotSubject(entry, slot, { count: failures.length }))

@@ -1,5 +1,7 @@
+import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findNodesWithoutMemoryCgroup } from '../cluster/memory-cgroup.ts'
+import { findNodeClock } from '../life/node-times.ts'
 import {
   formatClockOffset,
   formatDiskSpace,
@@ -25,7 +27,10 @@ export function checkHealth(cluster: Cluster, context: DiagnosisContext): readon
       { kind: 'low-disk', severity: 'degraded' },
     ),
     ...groupIntoFinding(
-      findSubjects(({ clock }) => clock !== null && isClockOff(clock) && formatClockOffset(clock)),
+      [
+        ...findSubjects(({ clock }) => clock !== null && isClockOff(clock) && formatClockOffset(clock)),
+        ...findMisdatingNodes(cluster, context),
+      ],
       { kind: 'clock-off', severity: 'advice' },
     ),
     ...groupIntoFinding(
@@ -39,6 +44,24 @@ export function checkHealth(cluster: Cluster, context: DiagnosisContext): readon
   ]
 }
 
+/** The tasks of a node show its clock without a login. A measurement is newer, so it takes precedence. */
+const findMisdatingNodes = (cluster: Cluster, { health }: DiagnosisContext): readonly Subject[] =>
+  listWrongClocks(cluster).flatMap(({ entry, clock: { minMs, maxMs, provenAt } }) => {
+    if (health.get(entry.node.id)?.clock != null || cluster.snapshot.takenAt - provenAt > MAX_PROOF_AGE_MS) return []
+    const offset = formatClockOffset({ offsetMs: minMs > 0 ? minMs : maxMs, errorMs: 0 })
+    return [nodeSubject(entry, { detail: minMs === maxMs ? offset : `at least ${offset}` })]
+  })
+
+const listWrongClocks = memoizeUntilChanged(({ nodes, tasksByNode }) =>
+  nodes.flatMap(entry => {
+    const clock = findNodeClock(tasksByNode.get(entry.node.id) ?? [])
+    return clock === null ? [] : [{ entry, clock }]
+  }),
+)
+
+/** The clock may have been set since the node last started a task. */
+const MAX_PROOF_AGE_MS = 24 * 3_600_000
+
 export const HEALTH_EXPLANATIONS = {
   'low-disk': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `is low on disk: ${subjects[0].detail}`, 'are low on disk'),
@@ -46,7 +69,7 @@ export const HEALTH_EXPLANATIONS = {
   }),
   'clock-off': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `has a clock that is ${subjects[0].detail}`, 'have clocks that are off'),
-    why: 'Its clock differs from that of the connected manager. Times of tasks and log lines are then wrong, and a node whose clock is behind rejects new certificates',
+    why: 'Its clock differs from that of the managers. Its times in docker service ps and in logs are then wrong, and a node whose clock is behind rejects new certificates',
   }),
   'unused-images': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `has ${subjects[0].detail}`, 'have many unused images'),

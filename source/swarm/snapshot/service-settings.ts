@@ -61,6 +61,16 @@ export type HealthCheck = {
   readonly retries: number
 }
 
+/**
+ * The longest time from the start of a container until its health check has passed or failed.
+ * Source: moby/moby daemon/health.go
+ */
+export function longestHealthCheckMs(check: HealthCheck | null): number {
+  if (check === null || check.test[0] === 'NONE') return 0
+  const { startPeriodMs, intervalMs, timeoutMs, retries } = check
+  return startPeriodMs + (retries || 3) * ((intervalMs || 30_000) + (timeoutMs || 30_000))
+}
+
 type RestartSettings = {
   readonly delayMs: number
   /** 0: no limit. */

@@ -6,6 +6,7 @@ import { type Mount, readMounts } from './mount.ts'
 import { type Resources, readResources } from './node.ts'
 import { asCount, asLabels, asList, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 import { readServiceSettings, type ServiceSettings } from './service-settings.ts'
+import { readTaskTemplate, type TaskTemplate } from './task-template.ts'
 
 /** A service of the swarm. All fields have a value, even if the API left them out. */
 export type Service = {
@@ -26,6 +27,7 @@ export type Service = {
   readonly hasPreviousSpec: boolean
   /** The unchanged specs, for comparison. They contain environment variables, so show them only through `diffSpecs`. */
   readonly specs: { readonly present: unknown; readonly previous: unknown }
+  readonly template: TaskTemplate
   /** The counter that `docker service update --force` increases. Each task has the value at its creation. */
   readonly forceUpdate: Integer
   readonly jobIteration: number
@@ -96,6 +98,7 @@ export function readService(raw: ApiService): Service {
     update: readUpdate(service.UpdateStatus),
     hasPreviousSpec: isObject(service.PreviousSpec),
     specs: { present: service.Spec, previous: service.PreviousSpec },
+    template: readTaskTemplate(spec.TaskTemplate),
     forceUpdate: asUint64(template.ForceUpdate),
     jobIteration: asCount(asObject(asObject(service.JobStatus).JobIteration).Index),
     status: readStatus(service.ServiceStatus),

@@ -7,7 +7,7 @@ import { holdsResources } from '../rules/task-states.ts'
 import { type Node, readNode } from './node.ts'
 import { asCount, asList, asObject, asText, asTexts } from './read-field.ts'
 import { readService, type Service } from './service.ts'
-import { readTask, type Task } from './task.ts'
+import { followTask, readTask, type Task } from './task.ts'
 import { readClusterVolume } from './volume.ts'
 
 /** The state of the whole swarm at `takenAt`, as one manager reported it. */
@@ -40,6 +40,8 @@ export type Snapshot = {
   readonly nodes: readonly Node[]
   readonly services: readonly Service[]
   readonly tasks: readonly Task[]
+  /** The tasks with the times that their nodes reported. In a cluster, `tasks` has the corrected times. */
+  readonly reportedTasks: readonly Task[]
   /** `null` if they are not known. */
   readonly clusterVolumes: readonly ClusterVolume[] | null
 }
@@ -48,17 +50,25 @@ export type Snapshot = {
  * Converts the answers of an engine to a snapshot. All defaults of optional fields are set here. Never throws, even if
  * the answers are invalid: a field of the wrong type gets its default, and objects without an ID or with a duplicate ID
  * are left out. Objects that are identical to those in the reading of `previous` are not converted again.
+ * Tasks keep the sightings of `previous`. If that is not the reading before this one, `recall` has to supply them.
  */
-export const readSnapshot = (reading: ApiReading, previous?: Snapshot): Snapshot =>
-  runToEnd(readSnapshotInSteps(reading, previous))
+export const readSnapshot = (reading: ApiReading, previous?: Snapshot, recall?: (task: Task) => Task): Snapshot =>
+  runToEnd(readSnapshotInSteps(reading, previous, recall))
 
 /** Like `readSnapshot`, in steps for `runInSteps`. */
-export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): Generator<undefined, Snapshot> {
+export function* readSnapshotInSteps(
+  reading: ApiReading,
+  previous?: Snapshot,
+  recall?: (task: Task) => Task,
+): Generator<undefined, Snapshot> {
   const info = asObject(reading.info)
   const version = asObject(reading.version)
   const swarm = asObject(info.Swarm)
   const cluster = asObject(swarm.Cluster)
-  const tasks = yield* readTasks(asList(reading.tasks), previous?.tasks)
+  const tasks = yield* readTasks(asList(reading.tasks), previous?.reportedTasks, (task, last) => {
+    if (recall !== undefined) return recall(task)
+    return last === undefined ? task : followTask(last, task, previous?.takenAt ?? 0)
+  })
   return {
     takenAt: parseTime(asText(info.SystemTime)),
     clusterId: asText(cluster.ID),
@@ -85,6 +95,7 @@ export function* readSnapshotInSteps(reading: ApiReading, previous?: Snapshot): 
     nodes: yield* readNodes(asList(reading.nodes), previous?.nodes),
     services: yield* readServices(asList(reading.services), previous?.services),
     tasks,
+    reportedTasks: tasks,
     clusterVolumes: readClusterVolumes(reading.clusterVolumes, tasks),
   }
 }
@@ -102,12 +113,20 @@ const readNodes = createListReader(readNode)
 const readServices = createListReader(readService)
 const readTasks = createListReader(readTask)
 
-/** Creates a reader for lists. It stores for each result the list from which it was made. */
+/**
+ * Creates a reader for lists. It stores for each result the list from which it was made. `complete` gets each new item,
+ * and the one that had its ID before.
+ */
 function createListReader<Raw extends { readonly ID: string }, Item>(read: (raw: Raw) => Item) {
-  const conversion = { idOf: (raw: Raw) => asText(asObject(raw).ID), convert: read }
+  const idOf = (raw: Raw) => asText(asObject(raw).ID)
   const origins = new WeakMap<readonly Item[], ConvertedList<Raw, Item>>()
-  return function* (list: readonly Raw[], previous: readonly Item[] = []): Generator<undefined, readonly Item[]> {
-    const converted = yield* convertList<Raw, Item>(origins.get(previous) ?? NOTHING_CONVERTED, list, conversion)
+  return function* (
+    list: readonly Raw[],
+    previous: readonly Item[] = [],
+    complete = (item: Item, _last: Item | undefined): Item => item,
+  ): Generator<undefined, readonly Item[]> {
+    const convert = (raw: Raw, last: Item | undefined) => complete(read(raw), last)
+    const converted = yield* convertList<Raw, Item>(origins.get(previous) ?? NOTHING_CONVERTED, list, { idOf, convert })
     origins.set(converted.results, converted)
     return converted.results
   }

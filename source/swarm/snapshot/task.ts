@@ -8,6 +8,8 @@ import { type Resources, readGenericResources, readResources } from './node.ts'
 import { asCount, asList, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 import { readLogDriver, type ServiceSettings } from './service-settings.ts'
+import { addSighting, readSighting, type Sighting } from './sighting.ts'
+import { readTaskTemplate, type TaskTemplate } from './task-template.ts'
 
 /** A task of the swarm. Swarm never restarts or moves a task: a new task replaces it in its slot. */
 export type Task = {
@@ -20,10 +22,12 @@ export type Task = {
   readonly state: TaskState
   readonly desired: TaskState
   /**
-   * The time of the last change of `state`: milliseconds since 1970, by the clock of the node or manager that reported
-   * it.
+   * When the task entered `state`, in milliseconds since 1970. In a cluster, `life/` has decided it: by the leader's
+   * clock, the earliest possible start of a running task, and the latest possible end of an ended one.
    */
   readonly stateAt: number
+  readonly sighting: Sighting
+  readonly template: TaskTemplate
   readonly message: string
   readonly error: string
   /** `null` if the task has no container that has ended. */
@@ -48,6 +52,8 @@ export type Task = {
   /** The cluster volumes that the scheduler chose for the task. */
   readonly volumes: readonly { readonly id: string; readonly isReadOnly: boolean }[]
   readonly createdAt: number
+  /** Any change renews it, also a report that repeats the state. */
+  readonly updatedAt: number
 }
 
 export function readTask(raw: ApiTask): Task {
@@ -56,6 +62,8 @@ export function readTask(raw: ApiTask): Task {
   const status = asObject(task.Status)
   const container = asObject(status.ContainerStatus)
   const state = asOneOf(status.State, TASK_STATES)
+  const desired = asOneOf(task.DesiredState, TASK_STATES)
+  const sighting = readSighting(task, state, desired)
   const reservations = asObject(asObject(spec.Resources).Reservations)
   return {
     id: asText(task.ID),
@@ -63,8 +71,10 @@ export function readTask(raw: ApiTask): Task {
     slot: asCount(task.Slot),
     nodeId: asText(task.NodeID),
     state,
-    desired: asOneOf(task.DesiredState, TASK_STATES),
-    stateAt: parseTime(asText(status.Timestamp)),
+    desired,
+    stateAt: sighting.at,
+    sighting,
+    template: readTaskTemplate(task.Spec),
     message: asText(status.Message),
     error: maskQuotedValues(asText(status.Err)),
     exitCode: readExitCode(state, container),
@@ -81,8 +91,17 @@ export function readTask(raw: ApiTask): Task {
     networkDrivers: readNetworkDrivers(task.NetworksAttachments),
     volumes: task.Volumes ? readTaskVolumes(task) : NONE,
     createdAt: parseTime(asText(task.CreatedAt)),
+    updatedAt: sighting.storedAt,
   }
 }
+
+/** Replaces the sighting of a task, for example by one that includes earlier readings. */
+export const withSighting = (task: Task, sighting: Sighting): Task =>
+  sighting === task.sighting ? task : { ...task, sighting, stateAt: sighting.at }
+
+/** The next version of a task, with the sightings of the last one. `lastReadAt`: the time of the reading that had it. */
+export const followTask = (last: Task, next: Task, lastReadAt: number): Task =>
+  withSighting(next, addSighting(last.sighting, next.sighting, lastReadAt))
 
 /** Local networks of the node, such as `host`, have no address here and are left out. */
 function readNetworkIds(raw: ApiTask['NetworksAttachments']): readonly string[] {

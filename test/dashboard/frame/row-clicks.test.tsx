@@ -87,7 +87,7 @@ test('in the history, the lanes are rows, but the legend, the time axis and the 
   assert.equal(click(/› +1 +w1/), '1')
   assert.equal(click(/› +1 +w1/, 1), '1')
   assert.equal(click(/┴/, -2), '4')
-  assert.equal(click(/current +── old/), 'panel')
+  assert.equal(click(/current +─ old/), 'panel')
   assert.equal(click(/┴/), 'panel')
   assert.equal(click(/Running 60 min on w1/), 'panel')
 })

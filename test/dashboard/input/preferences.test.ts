@@ -23,14 +23,8 @@ const FOLLOWS = 'follows the latest events'
 for (const [shown, reading, screen, keys, spans] of [
   ['the last 5 min', troubledReading, '1', '>>', ['last 15 min', 'last 30 min']],
   ['the last 5 min', troubledReading, '1', '<<>', ['last 1 min', FOLLOWS, 'last 15 min']],
-  [
-    '1 min that ended 59 min ago',
-    wellReading,
-    '1',
-    '>>>>>',
-    ['last 3 h', 'last 6 h', 'last 12 h', 'last 24 h', 'all data'],
-  ],
-  ['1 min that ended 59 min ago', wellReading, '1', '<<', ['last 1 min', FOLLOWS]],
+  ['the last hour', wellReading, '1', '>>>>>', ['last 3 h', 'last 6 h', 'last 12 h', 'last 24 h', 'all data']],
+  ['the last hour', wellReading, '1', '<<', ['last 30 min', 'last 15 min']],
   ['no slots', wellReading, '2', '<<<', ['last 5 min', 'last 1 min', FOLLOWS]],
   ['no slots', wellReading, '2', '><', ['last 30 min', 'last 15 min']],
 ] as const) {

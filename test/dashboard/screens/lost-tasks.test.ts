@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { findObservedTasks } from '../../../source/dashboard/state/slot-tasks.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
@@ -16,8 +15,8 @@ import {
   timeAgo,
 } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
-import { serviceNamed, wellReading } from '../../helpers/cluster-builders.ts'
-import { drawMoments } from '../../helpers/slot-pictures.ts'
+import { wellReading } from '../../helpers/cluster-builders.ts'
+import { drawMoments, findApiLives } from '../../helpers/slot-pictures.ts'
 
 const LEADERSHIP_CHANGE = 'Node moved to "unknown" state due to leadership change in cluster'
 
@@ -32,15 +31,13 @@ const reading = (agoMs: number, w1: ApiNode | null, tasks: readonly ApiTask[], m
 const w1 = (state: 'ready' | 'down' | 'unknown', updatedAgoMs: number, message = ''): ApiNode =>
   apiNode({ name: 'w1', state, message, updatedAgoMs })
 
-function draw(app: App, slot = '1'): string {
-  const cluster = app.state.swarm.reading?.cluster
-  assert.ok(cluster)
-  const tasks = findObservedTasks(app.state, serviceNamed(cluster, 'api'), slot)
-  return drawMoments(tasks)
-}
+const draw = (app: App, slot = '1'): string => drawMoments(findApiLives(app.state, slot))
 
-const oldTask = (fields: Partial<Parameters<typeof apiTask>[0]> = {}) =>
-  apiTask({ service: 'api', slot: 1, node: 'w1', id: 'old', ...fields })
+const oldTask = (fields: Partial<Parameters<typeof apiTask>[0]> = {}) => ({
+  ...apiTask({ service: 'api', slot: 1, node: 'w1', id: 'old', ...fields }),
+  // The leader gives the task up when its node is down.
+  ...(fields.desired === 'shutdown' && { UpdatedAt: timeAgo(8 * MINUTE) }),
+})
 const nextTask = (fields: Partial<Parameters<typeof apiTask>[0]> = {}) =>
   apiTask({ service: 'api', slot: 1, node: 'w2', id: 'next', createdAgoMs: 8 * MINUTE, ...fields })
 
@@ -82,7 +79,10 @@ describe('the time line of a slot whose node goes down', () => {
   })
 
   test('has a gap from the last state change on if the node was removed before the first reading', () => {
-    assert.equal(draw(appWith(reading(0, null, [oldTask({ stateAgoMs: 5 * MINUTE })]))), '#########??????')
+    assert.equal(
+      draw(appWith(reading(0, null, [oldTask({ createdAgoMs: 7 * MINUTE, stateAgoMs: 5 * MINUTE })]))),
+      '       ++??????',
+    )
   })
 })
 

@@ -23,6 +23,7 @@ import {
 } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
 import { clusterOf, serviceNamed, wellReading } from '../../helpers/cluster-builders.ts'
+import { findApiLives } from '../../helpers/slot-pictures.ts'
 
 const services = [apiService({ name: 'api' })]
 const withTasks = (tasks: readonly ApiTask[], agoMs = 0, more: Partial<ApiReading> = {}) => ({
@@ -62,24 +63,21 @@ describe('the task history', () => {
     app.readNext(withTasks([inSlot('t', { createdAgoMs: 20_000, stateAgoMs: 15_000 })]))
     app.readNext(withTasks([inSlot('t', { state: 'failed', createdAgoMs: 20_000, stateAgoMs: 3_000 })]))
     const steps = () => {
-      const cluster = app.state.swarm.reading?.cluster
-      assert.ok(cluster)
-      return findObservedTasks(app.state, serviceNamed(cluster, 'api'), '1')[0]?.earlierStates.map(({ state }) => state)
+      return findApiLives(app.state)[0]?.states.map(({ state }) => state)
     }
-    assert.deepEqual(steps(), ['preparing', 'running'])
+    assert.deepEqual(steps(), ['preparing', 'running', 'failed'])
     app.readNext(withTasks([]))
     assert.deepEqual(listKnownTasks(app), ['t (gone)'])
-    assert.deepEqual(steps(), ['preparing', 'running'])
-    assert.equal(app.state.swarm.taskHistory.earlierStates.size, 0)
+    assert.deepEqual(steps(), ['preparing', 'running', 'failed'])
+    assert.equal(app.state.swarm.taskHistory.sightings.size, 0)
   })
 
   test('dates a state by its first report', () => {
     const runs = (stateAgoMs: number) => inSlot('t', { createdAgoMs: HOUR, stateAgoMs })
     const app = appWith(withTasks([runs(30 * MINUTE)])).readNext(withTasks([runs(MINUTE)]))
     app.readNext(withTasks([runs(SECOND)]))
-    assert.deepEqual(app.state.swarm.taskHistory.earlierStates.get(serviceIdOf('api'))?.get('t'), [
-      { state: 'running', at: NOW - 30 * MINUTE },
-    ])
+    assert.equal(app.state.swarm.reading?.cluster.snapshot.tasks[0]?.stateAt, NOW - 30 * MINUTE)
+    assert.equal(app.state.swarm.taskHistory.sightings.get(serviceIdOf('api'))?.get('t')?.at, NOW - 30 * MINUTE)
   })
 
   test('drops a deleted task that Swarm lists again', () => {
@@ -179,7 +177,7 @@ test('the task history is limited, has the right count, and has no duplicates or
       assert.equal(history.taskCount, ids.length)
       assert.equal(new Set(ids).size, ids.length)
       assert.ok(ids.every(id => !present.has(id)))
-      assert.ok([...history.earlierStates.values()].every(ofTasks => [...ofTasks.keys()].every(id => present.has(id))))
+      assert.ok([...history.sightings.values()].every(ofTasks => [...ofTasks.keys()].every(id => present.has(id))))
     }),
     { seed: 1 },
   )

@@ -96,7 +96,13 @@ test('a changing round trip causes no frames', () => {
 test('a change appears with its reading on a still screen, and its age in seconds then counts every second', () => {
   const { swarm, pass, shown } = runOnQuietSwarm()
   pass(20_500)
-  const restart = (task: ApiTask) => ({ ...task, Status: { ...task.Status, Timestamp: timeAgo(-20_000) } })
+  const restart = (task: ApiTask) => ({
+    ...task,
+    ID: `${task.ID}-next`,
+    CreatedAt: timeAgo(-20_000),
+    UpdatedAt: timeAgo(-20_000),
+    Status: { ...task.Status, Timestamp: timeAgo(-20_000) },
+  })
   swarm.reading = { ...swarm.reading, tasks: swarm.reading.tasks.map(restart) }
   pass(10_000)
   const ages = [...new Set(shown.map(frame => /Running (\d+) s/.exec(frame)?.[1]))]

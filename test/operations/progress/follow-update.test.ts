@@ -99,7 +99,13 @@ describe('an update has failed', () => {
 describe('a completed update with a failed task', () => {
   /** The second task failed, and Swarm is starting another one. */
   const followRetry = (completedAgoMs: number, failedAgoMs: number) => {
-    const failed = newTask(2, { id: 'bad', state: 'failed', error: 'oops', stateAgoMs: failedAgoMs })
+    const failed = newTask(2, {
+      id: 'bad',
+      state: 'failed',
+      error: 'oops',
+      createdAgoMs: 20 * SECOND,
+      stateAgoMs: failedAgoMs,
+    })
     const retry = newTask(2, { state: 'ready', createdAgoMs: 0 })
     const update = { State: 'completed', Message: 'update completed', CompletedAt: timeAgo(completedAgoMs) }
     return follow('completed', [newTask(1), retry, failed], { update })

@@ -2,14 +2,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatFailureTiming, groupFailures, normaliseError } from '../../../source/swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../source/swarm/cluster/task-end.ts'
-import { type ObservedTask, toObservedTask } from '../../../source/swarm/cluster/task-life.ts'
+import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { apiTask, MINUTE, NOW, SECOND } from '../../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
 
 const cluster = clusterOf(wellReading)
 
 /** A task in slot 1 that failed `agoMs` ago, after running for two seconds. */
-function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]> = {}): ObservedTask {
+function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]> = {}): Task {
   const wire = apiTask({
     service: 'api',
     slot: 1,
@@ -23,7 +23,8 @@ function failure(agoMs: number, overrides: Partial<Parameters<typeof apiTask>[0]
   })
   const [task] = clusterOf({ ...wellReading, tasks: [wire] }).snapshot.tasks
   assert.ok(task)
-  return { ...toObservedTask(task), earlierStates: [{ state: 'running', at: task.stateAt - 2 * SECOND }] }
+  const earlier = { ...task.sighting, state: 'running', at: task.stateAt - 2 * SECOND } as const
+  return { ...task, sighting: { ...task.sighting, earlier } }
 }
 
 test('equal errors form one group with their count, nodes, times, interval and runtime', () => {
@@ -63,7 +64,7 @@ test('different exit codes, errors and states form different groups, the latest 
 })
 
 test('a single failure has no interval, and a task without an observed start has no runtime', () => {
-  const [group] = groupFailures([{ ...failure(0), earlierStates: [] }], cluster)
+  const [group] = groupFailures([{ ...failure(0), sighting: { ...failure(0).sighting, earlier: null } }], cluster)
   assert.deepEqual([group?.typicalIntervalMs, group?.typicalRuntimeMs], [null, null])
 })
 

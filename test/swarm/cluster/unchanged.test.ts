@@ -9,7 +9,17 @@ import { findBrokenObjects } from '../../../source/swarm/doctor/broken-objects.t
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { type ProcessedReading, processReading } from '../../../source/swarm/process-reading.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { apiManager, apiNode, apiReading, apiService, apiTask, timeAgo } from '../../helpers/api-builders.ts'
+import { type Task, withSighting } from '../../../source/swarm/snapshot/task.ts'
+import {
+  apiManager,
+  apiNode,
+  apiReading,
+  apiService,
+  apiTask,
+  HOUR,
+  MINUTE,
+  timeAgo,
+} from '../../helpers/api-builders.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 const SERVICES = [apiService({ name: 'api', replicas: 2 }), apiService({ name: 'db' })]
@@ -62,7 +72,24 @@ test('the earlier cluster does not affect the result', () => {
   const tasks = ['api', 'db', 'gone'].flatMap(service =>
     [1, 2].flatMap(slot =>
       ['w1', 'w2', 'w3'].flatMap(node =>
-        states.map(state => apiTask({ service, slot, node, state, id: `${service}${slot}${node === 'w1'}` })),
+        states.flatMap(state =>
+          // A late end, a time that another task has too, and a wrong clock.
+          [10 * MINUTE, 2 * HOUR].map(stateAgoMs => {
+            const id = `${service}${slot}${node === 'w1'}`
+            return {
+              ...apiTask({
+                service,
+                slot,
+                node,
+                state,
+                id,
+                createdAgoMs: node === 'w1' ? HOUR : 30 * MINUTE,
+                stateAgoMs,
+              }),
+              UpdatedAt: timeAgo(0),
+            }
+          }),
+        ),
       ),
     ),
   )
@@ -99,7 +126,13 @@ test('the earlier cluster does not affect the result', () => {
       for (const overrides of changes) {
         reading = { ...reading, ...overrides }
         const { cluster }: ProcessedReading = runToEnd(processReading(reading, { previous }))
-        assert.deepEqual(listResults(cluster), listResults(buildCluster(readSnapshot(structuredClone(reading)))))
+        // Only the sightings of tasks come from earlier readings.
+        const recall = (task: Task) =>
+          withSighting(task, cluster.snapshot.tasks.find(({ id }) => id === task.id)?.sighting ?? task.sighting)
+        assert.deepEqual(
+          listResults(cluster),
+          listResults(buildCluster(readSnapshot(structuredClone(reading), undefined, recall))),
+        )
         previous = cluster
       }
     }),

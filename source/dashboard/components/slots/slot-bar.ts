@@ -1,5 +1,6 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { memoize } from '../../../basics/memoize.ts'
+import { hasRunningPhase, type TaskLife } from '../../../swarm/life/task-life.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { textWidth } from '../text/cells.ts'
 import type { Row, Span } from '../text/row.ts'
@@ -7,8 +8,7 @@ import { mergeSpans, span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
 import type { Look } from '../theme/theme.ts'
 import { DANGER, GOOD, KEY, OLD_VERSIONS, QUIET, WARNING } from '../theme/theme.ts'
-import type { TaskLife, TimeLineCell } from './time-line.ts'
-import { hasRun } from './time-line.ts'
+import type { TimeLineCell } from './time-line.ts'
 
 /** A version of a service. `name`: its tag. `age`: 0 for the version in the spec, 1 for the one before. */
 export type Version = { readonly name: string; readonly age: number }
@@ -30,12 +30,15 @@ export function slotBarRow(cells: readonly TimeLineCell[], names: BarNames, node
   const plain = cells.map(draw)
   const signs = [...plain]
   const named: Version[] = []
+  const started = new Set<TaskLife>()
   for (const { from, to, life, kind } of findSegments(cells)) {
     const { look } = signs[from] ?? span('')
     const version = names.versionOf(life.task)
-    const isStart = kind === 'running' && from > 0
+    // Unknown time, and the failures of a start-first update, interrupt the line of a task.
+    const isStart = kind === 'running' && !started.has(life) && from > 0 && cells[from]?.hasEarlierRun !== true
+    if (kind === 'running') started.add(life)
     if (isStart) signs[from] = span(hasMoved(life) ? glyphs.slot.moved : glyphs.slot.start, look)
-    if (kind === 'waiting' && hasRun(life)) continue
+    if (kind === 'waiting' && hasRunningPhase(life)) continue
     const node = names.nodeName(life.task.nodeId)
     const labels =
       kind === 'lost'
@@ -108,7 +111,9 @@ function drawCell({ moment, life, failures }: TimeLineCell, { versionOf }: BarNa
     case 'waiting':
       return span(glyphs.waiting, WARNING)
     case 'starting':
-      return span(glyphs.slot.starting, life !== null && hasRun(life) ? QUIET : WARNING)
+      return span(glyphs.slot.starting, life !== null && hasRunningPhase(life) ? QUIET : WARNING)
+    case 'unknown':
+      return span(glyphs.slot.unknown, QUIET)
     case 'lost':
       return span(glyphs.slot.lost, WARNING)
     case 'running': {

@@ -49,14 +49,15 @@ export const measureBeforeBar = ({ service, number, node }: Omit<SlotColumns, 'b
 /** The signs of a time line with their meanings. */
 export function slotLegend({ slot, waiting, cross }: Glyphs): readonly Row[] {
   const entries: readonly (readonly [sign: string, look: Look, text: string])[] = [
-    [slot.start, GOOD, 'new task'],
+    [slot.start, GOOD, 'new'],
     [slot.moved, GOOD, 'moved'],
     [cross, DANGER, 'failed'],
-    [waiting.repeat(2), WARNING, 'waiting'],
-    [slot.starting.repeat(2), QUIET, 'starting'],
-    [slot.lost.repeat(2), WARNING, 'node down'],
-    [slot.current.repeat(2), GOOD, 'current'],
-    [slot.old.repeat(2), OLD_VERSIONS[0], 'old'],
+    [waiting, WARNING, 'waiting'],
+    [slot.starting, QUIET, 'starting'],
+    [slot.lost, WARNING, 'node down'],
+    [slot.unknown, QUIET, 'unknown'],
+    [slot.current, GOOD, 'current'],
+    [slot.old, OLD_VERSIONS[0], 'old'],
     [slot.stopped, QUIET, 'stopped'],
   ]
   return entries.map(([sign, look, text]) => [span(sign, look), span(` ${text}`, QUIET)])

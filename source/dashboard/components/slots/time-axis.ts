@@ -3,7 +3,7 @@ import { span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
 import { QUIET } from '../theme/theme.ts'
 import type { TimeScale } from './time-scale.ts'
-import { hasStopped, scaleStart } from './time-scale.ts'
+import { scaleStart } from './time-scale.ts'
 
 type AxisOptions = {
   /** By the swarm's clock. */
@@ -20,7 +20,7 @@ type AxisOptions = {
   readonly line: Span
 }
 
-/** Round times below a time line: `┴12:03─────┴12:04────now`. Dots before `now` stand for a time without changes. */
+/** Round times below a time line: `┴12:03─────┴12:04────now`. Times of other days have their date. Dots before `now` stand for time that is left out. */
 export function axisRow(
   scale: TimeScale,
   { now, nowLabel = 'now', isDense = false, formatTime, formatDay, glyphs, line }: AxisOptions,
@@ -28,13 +28,15 @@ export function axisRow(
   const start = scaleStart(scale)
   const minCells = (ms: number) => (isDense && ms >= MINUTE_MS && ms < DAY_MS ? MIN_DENSE_CELLS : MIN_CELLS_BETWEEN)
   const stepMs = STEPS_MS.find(ms => ms / scale.cellMs >= minCells(ms)) ?? MAX_STEP_MS
-  const end = hasStopped(scale, now) ? ` ${glyphs.waiting.repeat(3)} ${nowLabel}` : ` ${nowLabel}`
+  const end = scale.isPast ? ` ${glyphs.waiting.repeat(3)} ${nowLabel}` : ` ${nowLabel}`
+  const today = formatDay(now)
   const row: Span[] = []
   let used = 0
   for (let at = Math.ceil(start / stepMs) * stepMs; at < scale.endsAt; at += stepMs) {
     const cell = Math.floor((at - start) / scale.cellMs)
-    const time =
-      stepMs >= DAY_MS ? formatDay(at) : formatTime(at).slice(0, stepMs < MINUTE_MS ? undefined : -':00'.length)
+    const day = formatDay(at)
+    const clockTime = formatTime(at).slice(0, stepMs < MINUTE_MS ? undefined : -':00'.length)
+    const time = stepMs >= DAY_MS ? day : day === today ? clockTime : `${day.slice('2026-'.length)} ${clockTime}`
     if (cell < used || cell + time.length + 2 > scale.cells - end.length) continue
     row.push(span(line.text.repeat(cell - used) + glyphs.tick, line.look), span(`${time} `, QUIET))
     used = cell + time.length + 2

@@ -1,49 +1,33 @@
 import { memoize } from '../../../basics/memoize.ts'
-import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
-import type { ObservedTask, TaskPhase } from '../../../swarm/cluster/task-life.ts'
-import { findTaskEnd, findTaskPhases } from '../../../swarm/cluster/task-life.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
-import type { Task } from '../../../swarm/snapshot/task.ts'
-import type { TimeScale } from './time-scale.ts'
-import { scaleStart } from './time-scale.ts'
+import { countsAsFailure, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import type { TaskLife, TaskPhase } from '../../../swarm/life/task-life.ts'
+import { scaleStart, type TimeScale } from './time-scale.ts'
 
 /**
- * The activity of a slot in one cell of its time line. `nothing`: it has no known task. `lost`: the node was down.
- * `done`, `stopped`: a task has completed, or was shut down without a successor.
+ * The activity of a slot in one cell of its time line. `nothing`: it has no known task. `done`, `stopped`: a task has
+ * completed, or was shut down without a successor.
  */
 export type TimeLineMoment = 'nothing' | TaskPhase['doing'] | 'failed' | 'done' | 'stopped'
 
-/** `life`: the task in this cell. `failures`: the number of tasks that failed in it. */
+/** `life`: the task in this cell. `failures`: the number of tasks that failed in it. `hasEarlierRun`: the task ran before the first cell. */
 export type TimeLineCell = {
   readonly moment: TimeLineMoment
   readonly life: TaskLife | null
   readonly failures: number
+  readonly hasEarlierRun?: boolean
 }
 
-/** A task with its phases. `before`: the last task that ran in the slot. */
-export type TaskLife = ObservedTask & {
-  readonly phases: readonly TaskPhase[]
-  readonly before: Task | null
-  readonly isLast: boolean
-}
-
-/** The activity of a slot in each cell, oldest first. `tasks`: all observed tasks of the slot. */
-export function drawTimeLine(
-  tasks: readonly ObservedTask[],
-  scale: TimeScale,
-  { kind, runDelayMs }: TaskOwner,
-): readonly TimeLineCell[] {
+/** The activity of a slot in each cell, oldest first. `all`: the lives of its tasks, oldest first. */
+export function drawTimeLine(all: readonly TaskLife[], scale: TimeScale, kind: ServiceKind): readonly TimeLineCell[] {
   const start = scaleStart(scale)
-  // The clock of a node can be ahead, so later times count as the last cell.
+  const end = scale.isPast ? scale.endsAt : Number.POSITIVE_INFINITY
+  // Tasks are read after the swarm's clock, so later times count as the last cell.
   const cellAt = (at: number) => Math.min(scale.cells - 1, Math.floor((at - start) / scale.cellMs))
   const cells: TimeLineCell[] = Array<TimeLineCell>(scale.cells).fill(EMPTY)
-  const lives = findLives(tasks)
-    .map(life => withRunDelay(life, runDelayMs))
-    .filter(({ phases, task }) => Math.max(phases.at(-1)?.to ?? 0, task.stateAt) > start)
+  const lives = all.filter(({ endsAt, task }) => endsAt > start && task.createdAt < end)
   for (const life of lives) {
-    for (const { doing, from, to } of life.phases) {
-      const cell = { moment: doing, life, failures: 0 }
+    for (const { doing, from, to } of life.phases.filter(phase => phase.from < end)) {
+      const cell = { moment: doing, life, failures: 0, hasEarlierRun: (life.start?.latest ?? start) < start }
       // A phase that ends at the edge of a cell is not part of the next cell.
       const last = cellAt(to - 1)
       for (let index = Math.max(0, cellAt(from)); index <= last; index++) {
@@ -58,8 +42,8 @@ export function drawTimeLine(
     }
   }
   for (const life of lives) {
-    const end = findEndMoment(life, kind)
-    if (end !== null) mark(cellAt(findTaskEnd(life, null)), end, life)
+    const moment = findEndMoment(life, kind)
+    if (moment !== null && life.endsAt < end) mark(cellAt(life.endsAt), moment, life)
   }
   for (const { life, doing, from } of findWaits(lives)) {
     const index = cellAt(from) + Number(cells[cellAt(from)]?.moment === 'failed')
@@ -69,71 +53,49 @@ export function drawTimeLine(
   return cells
 }
 
-/** `runDelayMs`: the time between two runs of a timer; 0 for other services. */
-export type TaskOwner = { readonly kind: ServiceKind; readonly runDelayMs: number }
-
-/** An unobserved task counts as running from its creation. The task of a timer first waits for the restart delay. */
-function withRunDelay(life: TaskLife, delayMs: number): TaskLife {
-  const { task, earlierStates, phases } = life
-  const startsAt = task.createdAt + delayMs
-  const hasWaited = task.stateAt >= startsAt || task.state === 'shutdown'
-  if (delayMs === 0 || !hasWaited || earlierStates.some(({ state }) => state === 'running')) return life
-  const waiting = { doing: 'waiting', from: task.createdAt, to: Math.min(startsAt, task.stateAt) } as const
-  const later = phases.flatMap(phase =>
-    phase.to > waiting.to ? { ...phase, from: Math.max(phase.from, waiting.to) } : [],
-  )
-  return { ...life, phases: [waiting, ...later] }
-}
-
 const EMPTY: TimeLineCell = { moment: 'nothing', life: null, failures: 0 }
 
 /** The later activity is shown if a cell has several. In a start-first update, the old task runs while the new one starts. */
-const PRIORITY: readonly TimeLineMoment[] = ['nothing', 'waiting', 'starting', 'running', 'lost']
+const PRIORITY: readonly TimeLineMoment[] = ['nothing', 'waiting', 'starting', 'unknown', 'running', 'lost']
 
-function findEndMoment({ task, nodeLostAt, removedAt, isLast }: TaskLife, kind: ServiceKind): TimeLineMoment | null {
+function findEndMoment(life: TaskLife, kind: ServiceKind): TimeLineMoment | null {
+  const { task, ending, lostAt, removedAt, isLast } = life
   // A task on a lost node is reported as failed when the node comes back. Its slot has a new task by then.
-  if (nodeLostAt !== null) return null
-  if (!isTerminal(task.state)) return isLast && removedAt !== null ? 'stopped' : null
+  if (lostAt !== null) return null
+  if (ending === null) return isLast && removedAt !== null ? 'stopped' : null
   if (countsAsFailure(task, kind)) return 'failed'
   return task.state === 'complete' ? 'done' : isLast ? 'stopped' : null
 }
 
 type Wait = Pick<TaskPhase, 'doing' | 'from'> & { readonly life: TaskLife }
 
-/** The times between two running tasks. Each gets a cell, however short it is. */
+/** The times in which no task can have run, between two that did. Each gets a cell, however short it is. */
 function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
-  const runs = lives.flatMap(life =>
-    life.phases.flatMap(phase => (phase.doing === 'running' ? { life, ...phase } : [])),
-  )
-  return runs.flatMap(({ life, from }, index) => {
-    const stoppedAt = runs[index - 1]?.to ?? from
-    const doing = life.phases.some(phase => phase.doing === 'waiting' && phase.to - stoppedAt > MIN_WAIT_MS)
-      ? 'waiting'
-      : 'starting'
-    return from - stoppedAt > MIN_WAIT_MS ? { life, doing, from: stoppedAt } : []
-  })
+  const waits: Wait[] = []
+  let stoppedAt: number | null = null
+  for (const life of lives) {
+    const { start, phases, lostAt, endsAt } = life
+    if (start === null) continue
+    const from = stoppedAt ?? start.earliest
+    if (start.earliest - from > MIN_WAIT_MS) {
+      const hasWaited = phases.some(({ doing, to }) => doing === 'waiting' && to - from > MIN_WAIT_MS)
+      waits.push({ life, doing: hasWaited ? 'waiting' : 'starting', from })
+    }
+    stoppedAt = Math.max(stoppedAt ?? 0, lostAt ?? endsAt)
+  }
+  return waits
 }
 
 /** The clocks of two nodes can differ by this much. */
 const MIN_WAIT_MS = 250
 
-/** Oldest first. */
-const findLives = memoize((tasks: readonly ObservedTask[]): readonly TaskLife[] => {
-  const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
-  let before: Task | null = null
-  return oldestFirst.map((observed, index) => {
-    const next = oldestFirst[index + 1]?.task ?? null
-    const life = { ...observed, phases: findTaskPhases(observed, next), before, isLast: next === null }
-    if (hasRun(life)) before = observed.task
-    return life
-  })
-})
-
-export const hasRun = ({ phases }: TaskLife): boolean => phases.some(({ doing }) => doing === 'running')
-
 /** The times at which the time line of a slot changes. */
-export const listChangeTimes = memoize((tasks: readonly ObservedTask[]): readonly number[] =>
-  findLives(tasks)
+export const listChangeTimes = memoize((lives: readonly TaskLife[]): readonly number[] =>
+  lives
     .flatMap(({ task, phases }) => [task.createdAt, ...phases.flatMap(({ from, to }) => [from, to])])
     .filter(at => at > 0 && Number.isFinite(at)),
 )
+
+/** Whether a slot has had one task, which has run without a break since its start. */
+export const hasOnlyStarted = ([first, ...others]: readonly TaskLife[]): boolean =>
+  others.length === 0 && first?.phases.find(({ doing }) => doing === 'running')?.to === Number.POSITIVE_INFINITY

@@ -1,8 +1,13 @@
 /**
- * The scale of all time lines in a panel, by the swarm's clock. `endsAt`: the end of the last cell. It lies in the past
- * if nothing has happened since, so the last cell always shows the present state.
+ * The scale of all time lines in a panel, by the swarm's clock. `endsAt`: the end of the last cell, which contains the
+ * present unless `isPast` is set.
  */
-export type TimeScale = { readonly cells: number; readonly cellMs: number; readonly endsAt: number }
+export type TimeScale = {
+  readonly cells: number
+  readonly cellMs: number
+  readonly endsAt: number
+  readonly isPast?: true
+}
 
 export const scaleStart = ({ cells, cellMs, endsAt }: TimeScale): number => endsAt - cells * cellMs
 
@@ -18,41 +23,68 @@ export type Changes = {
   readonly updateStartedAt: number
   /** Infinite while the update runs. */
   readonly updateEndedAt: number
+  /** Nothing has happened but the first starts. */
+  readonly isUneventful: boolean
 }
 
 /**
- * The scale for the latest burst of changes. It stops when they are in its middle. So an update stays readable hours
- * later, and the picture of a still swarm costs no bytes. `services`: the selected one first.
+ * The scale from the latest burst of changes to the present. It grows with their age, so the picture of a still swarm
+ * changes less and less often. `services`: the selected one first.
  */
 export function followChanges(services: readonly Changes[], cells: number, now: number): TimeScale {
   const limitMs = roundSpan(cells * MAX_CELL_MS)
-  const bursts = services.flatMap(changes => findLastBurst(changes, limitMs, now) ?? [])
+  const all = services.flatMap(changes => {
+    const burst = findLastBurst(changes, limitMs, now)
+    return burst === null ? [] : [{ ...burst, isCalm: changes.isUneventful && now - burst.to >= CALM_MS }]
+  })
+  const bursts = all.filter(burst => !burst.isCalm)
+  if (all.length === 0) return moveInSteps(cells, now, roundSpan(0))
+  if (bursts.length === 0) return moveInSteps(cells, now, findSpanWithin(now - Math.max(...all.map(({ to }) => to))))
   const last = Math.max(...bursts.map(({ to }) => to))
-  if (bursts.length === 0) return createScale(cells, now, roundSpan(0))
-  const [selected] = services.slice(0, 1).map(changes => findLastBurst(changes, limitMs, now))
+  const selected = services[0]?.isUneventful === false ? findLastBurst(services[0], limitMs, now) : null
   const starts = [
     ...bursts.filter(({ from, to }) => to >= last - MAX_PAUSE_MS || from >= last - limitMs).map(({ from }) => from),
-    ...(selected != null && selected.from >= last - SELECTED_REACH * limitMs ? [selected.from] : []),
+    ...(selected !== null && selected.from >= last - SELECTED_REACH * limitMs ? [selected.from] : []),
   ]
-  const burstMs = last - Math.min(...starts)
-  const spanMs = roundSpan(burstMs / (1 - 2 * MARGIN_SHARE))
-  const [quietMs, stepMs] = [now - last, spanMs * STEP_SHARE]
-  // Each move rewrites all time lines, so a pause moves them only in steps.
-  const shownQuietMs = Math.max(Math.min(quietMs, SMOOTH_MS), Math.floor(quietMs / stepMs) * stepMs)
-  return createScale(cells, last + Math.min(shownQuietMs, (spanMs - burstMs) / 2), spanMs)
+  return moveInSteps(cells, now, findSpanSince(Math.min(now, ...starts), now))
 }
 
-/** Whether the scale ends well before the present. */
-export const hasStopped = ({ cells, cellMs, endsAt }: TimeScale, now: number): boolean =>
-  now - endsAt > cells * cellMs * STEP_SHARE
+/** The first start of a service is news for this long. Then its lines are whole, and reach back as far as they can. */
+const CALM_MS = 5 * 60_000
 
-const STEP_SHARE = 1 / 6
-/** Most tasks start within this time. */
-const SMOOTH_MS = 4_000
+/** Each move rewrites all time lines, so the scale moves in steps, a little ahead of the present. */
+function moveInSteps(cells: number, now: number, spanMs: number): TimeScale {
+  const scale = createScale(cells, now, spanMs)
+  const stepMs = scale.cellMs * Math.max(1, Math.round(Math.min(spanMs * STEP_SHARE, MAX_LEAD_MS) / scale.cellMs))
+  return { ...scale, endsAt: Math.ceil((now + 1) / stepMs) * stepMs }
+}
+
+const STEP_SHARE = 1 / 10
+const MAX_LEAD_MS = 30_000
+
+/** The start of the shortest scale that `followChanges` gives for this last change, whatever its number of cells. */
+export const findLatestStart = (lastChange: number, now: number): number =>
+  Math.min(lastChange - MAX_PAUSE_MS, now - findSpanSince(lastChange, now))
+
+const findSpanSince = (at: number, now: number): number => roundSpan((now - at) / (1 - MARGIN_SHARE))
+
+/** The scale with the burst around a time in its middle, so that an old update can be read. `null` if that is recent. */
+export function focusOnChanges(changes: Changes, at: number, cells: number, now: number): TimeScale | null {
+  const limitMs = roundSpan(cells * MAX_CELL_MS)
+  const isInUpdate = at >= changes.updateStartedAt && at <= changes.updateEndedAt
+  const until = isInUpdate ? changes.updateEndedAt : at + limitMs / 2
+  const times = changes.times.filter(time => time <= until)
+  const updateStartedAt = isInUpdate ? changes.updateStartedAt : 0
+  const { from, to } = findLastBurst({ ...changes, times, updateStartedAt }, limitMs, now) ?? { from: at, to: at }
+  const burstMs = to - Math.min(from, at)
+  const spanMs = roundSpan(burstMs / (1 - 2 * MARGIN_SHARE))
+  const end = to + (spanMs - burstMs) / 2
+  return now - end > spanMs ? { ...createScale(cells, end, spanMs), isPast: true } : null
+}
 
 /** A scale with the same end that includes an earlier time. */
 export const extendScale = ({ cells, endsAt }: TimeScale, at: number): TimeScale =>
-  createScale(cells, endsAt - 1, roundSpan((endsAt - at) / (1 - MARGIN_SHARE)))
+  createScale(cells, endsAt - 1, findSpanSince(at, endsAt))
 
 /** The steps of an update are a few seconds apart, and each needs a cell of its own. */
 const MAX_CELL_MS = 1_500
@@ -60,14 +92,13 @@ const MAX_CELL_MS = 1_500
 const MAX_PAUSE_MS = 120_000
 /** The span grows by up to this factor to include the last burst of the selected service. */
 const SELECTED_REACH = 3
-/** At each end of a burst, for the names of the versions. */
+/** Before a burst, for the names of the versions. */
 const MARGIN_SHARE = 1 / 6
 
 type Burst = { readonly from: number; readonly to: number }
 
 /** A whole update is one burst, however long it takes. Other bursts are cut to `limitMs`. */
 function findLastBurst({ times, updateStartedAt, updateEndedAt }: Changes, limitMs: number, now: number): Burst | null {
-  // The clock of a node can be ahead.
   const latestFirst = times.map(at => Math.min(at, now)).sort((one, other) => other - one)
   const [to] = latestFirst
   if (to === undefined) return null
@@ -80,7 +111,11 @@ function findLastBurst({ times, updateStartedAt, updateEndedAt }: Changes, limit
   return { from, to }
 }
 
-const SPAN_MINUTES = [1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440]
+const SPAN_MINUTES = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30, 45, 60, 90, 120, 180, 240, 360, 480, 720, 1080, 1440, 2160]
+
+/** The longest round span that is not longer than `ms`, up to a day. */
+const findSpanWithin = (ms: number): number =>
+  (SPAN_MINUTES.findLast(count => count <= 1440 && count * 60_000 <= ms) ?? 1) * 60_000
 
 function roundSpan(ms: number): number {
   const minutes = SPAN_MINUTES.find(count => count * 60_000 >= ms) ?? Math.ceil(ms / 86_400_000) * 1440

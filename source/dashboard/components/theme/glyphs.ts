@@ -47,7 +47,9 @@ export type Glyphs = {
   /** The filled and the empty part of a meter. */
   readonly meter: { readonly full: string; readonly empty: string }
   /** The time line of a slot. `start`, `moved`: a task begins to run, on the same node as before or on another one. */
-  readonly slot: Readonly<Record<'current' | 'old' | 'start' | 'moved' | 'starting' | 'stopped' | 'lost', string>>
+  readonly slot: Readonly<
+    Record<'current' | 'old' | 'start' | 'moved' | 'starting' | 'stopped' | 'lost' | 'unknown', string>
+  >
   /** The states of a task. From New to Running, the blocks get taller. */
   readonly states: Readonly<Record<TaskState, string>>
 }
@@ -87,7 +89,7 @@ const UNICODE_GLYPHS: Glyphs = {
   line: '─',
   dotted: '·',
   meter: { full: '■', empty: '·' },
-  slot: { current: '━', old: '─', start: '●', moved: '◆', starting: '┄', stopped: '■', lost: '░' },
+  slot: { current: '━', old: '─', start: '●', moved: '◆', starting: '┄', stopped: '■', lost: '░', unknown: '~' },
   states: {
     new: '·',
     allocated: '▁',
@@ -173,7 +175,7 @@ const ASCII_GLYPHS: Glyphs = {
   line: '-',
   dotted: '.',
   meter: { full: '#', empty: '.' },
-  slot: { current: '=', old: '-', start: '*', moved: '>', starting: '+', stopped: '|', lost: '?' },
+  slot: { current: '=', old: '-', start: '*', moved: '>', starting: '+', stopped: '|', lost: '?', unknown: '~' },
   states: {
     ...NUMBERED_STATES,
     running: '#',

@@ -16,6 +16,7 @@ import type { PastMoment, PastOutline, Reading, Resource, SeekTarget } from '../
 import { NO_OPERATIONS } from '../../state/operations.ts'
 import type { View } from '../../state/screen.ts'
 import type { PastState, PendingSeek, SeekRequest, State, SwarmState } from '../../state/state.ts'
+import { recallTask, type TaskHistory } from '../../state/task-history.ts'
 import { returnToNow } from './present.ts'
 
 /** Starts to look at the past. The live state is still updated in the background. */
@@ -238,10 +239,10 @@ export function withPast(state: State, change: Partial<PastState>): State {
 }
 
 /** The last reading before or at the moment; `null` before the first. */
-function restoreReading(state: State, { reading }: PastMoment): Reading | null {
+function restoreReading(state: State, { reading, taskHistory }: PastMoment): Reading | null {
   if (reading === null) return null
   const { api, receivedAt, roundTripMs, host, pace } = reading
-  const cluster = buildMomentCluster(api, state)
+  const cluster = buildMomentCluster(api, taskHistory, state)
   const { takenAt } = cluster.snapshot
   return {
     cluster,
@@ -253,11 +254,14 @@ function restoreReading(state: State, { reading }: PastMoment): Reading | null {
   }
 }
 
-function buildMomentCluster(api: ApiReading, state: State): Cluster {
+function buildMomentCluster(api: ApiReading, history: TaskHistory, state: State): Cluster {
   const { zoneLabel } = state.ui.preferences
   const previous = state.swarm.reading?.cluster ?? null
   const cache = clusterCacheOf(api, zoneLabel)
-  cache.cluster ??= buildCluster(readSnapshot(api, previous?.snapshot), { zoneLabel, previous })
+  cache.cluster ??= buildCluster(
+    readSnapshot(api, previous?.snapshot, task => recallTask(history, task)),
+    { zoneLabel, previous },
+  )
   return cache.cluster
 }
 

@@ -1,4 +1,4 @@
-import { findTaskEnd, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { Lane } from '../../screens/lanes/lane-rows.ts'
 import { findTaskInLane } from '../../screens/lanes/lanes.tsx'
 import { problemsOf } from '../../screens/problems/problems.ts'
@@ -10,6 +10,7 @@ import { notify, withView } from '../../state/change-state.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { keyHint } from '../../state/key-hints.ts'
 import { currentView, type ScreenRef } from '../../state/screen.ts'
+import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import { formatTimeWindow } from '../../state/time-window.ts'
@@ -66,5 +67,8 @@ function tasksInWindow(state: State, { tasks }: Lane): readonly ObservedTask[] {
   const { windowMs } = state.ui.preferences
   if (typeof windowMs !== 'number') return tasks
   const start = swarmNow(state) - windowMs
-  return tasks.filter((observed, index) => findTaskEnd(observed, tasks[index - 1]?.task ?? null) >= start)
+  const service = findShownService(state)
+  const lives = service === null ? [] : findSlotLives(state, service, tasks)
+  const visible = new Set(lives.flatMap(({ task, endsAt }) => (endsAt >= start ? task : [])))
+  return tasks.filter(({ task }) => visible.has(task))
 }

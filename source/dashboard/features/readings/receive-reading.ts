@@ -15,7 +15,7 @@ import type { Reading } from '../../state/observations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { updateStatusTimes } from '../../state/status-times.ts'
-import { updateTaskHistory } from '../../state/task-history.ts'
+import { addGap, updateTaskHistory } from '../../state/task-history.ts'
 import { addReadingToTrends } from '../../state/trends.ts'
 import { withoutEarlyReading } from '../connection/early-reading.ts'
 import { hostName } from '../connection/explain-failure.ts'
@@ -55,21 +55,31 @@ export function onReadingReceived(before: State, received: ReceivedReading): Ste
     clockOffsetMs: snapshot.takenAt === 0 ? 0 : state.now - snapshot.takenAt,
     host: received.host,
   }
-  const events = state.swarm.reading === null ? [] : findSwarmEvents(state.swarm.reading.cluster, cluster)
+  const previous = state.swarm.reading?.cluster ?? null
+  const events = previous === null ? [] : findSwarmEvents(previous, cluster)
   const updated: State = withSwarm(addChangesToJournal(state, reading, events), {
     reading,
     trends: addReadingToTrends(state, reading, events),
     taskHistory:
       state.settings.hasHistory === false
         ? state.swarm.taskHistory
-        : updateTaskHistory(state.swarm.taskHistory, state.swarm.reading?.cluster ?? null, cluster),
+        : updateTaskHistory(
+            addGap(
+              state.swarm.taskHistory,
+              { link: state.swarm.polling.link, roundTripMs: received.roundTripMs },
+              previous,
+              cluster,
+            ),
+            previous,
+            cluster,
+          ),
     statusTimes: updateStatusTimes(state.swarm.statusTimes, cluster, displayNow(withSwarm(state, { reading }))),
     simulation: detectSimulation(state, received.host, snapshot.scenario !== ''),
   })
   const finished = events.some(concernsAllTasks)
     ? withPolling(finishReading(updated), { needsAllTasks: true })
     : finishReading(updated)
-  const recovered = updateRecovery(finished, state.swarm.reading?.cluster ?? null, cluster)
+  const recovered = updateRecovery(finished, previous, cluster)
   const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), state.swarm.operations.running)
   const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
   return andThen(

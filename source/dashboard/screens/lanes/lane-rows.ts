@@ -1,7 +1,7 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { countsAsFailure } from '../../../swarm/cluster/service-kind.ts'
-import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'

@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { findMostRelevantTask, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { Area } from '../../components/area.ts'
@@ -12,12 +13,14 @@ import { taskCaptionsRow } from '../../components/slots/slot-bar.ts'
 import { measureBeforeBar, SlotRow, slotLegend } from '../../components/slots/slots.tsx'
 import { drawTimeLine } from '../../components/slots/time-line.ts'
 import type { TimeScale } from '../../components/slots/time-scale.ts'
-import { extendScale, scaleStart } from '../../components/slots/time-scale.ts'
+import { extendScale, focusOnChanges, scaleStart } from '../../components/slots/time-scale.ts'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
 import { span } from '../../components/text/row.ts'
 import { QUIET } from '../../components/theme/theme.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
+import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail } from '../details/details.tsx'
 import type { PanelDefinition, PanelPlace, PaneProps, ScreenDefinition } from '../panels/panel.ts'
@@ -27,8 +30,15 @@ import { useList } from '../panels/use-list.ts'
 import { listOpenSettings } from '../service/service-details.ts'
 import { findShownService, hasService } from '../shown-service.ts'
 import { orderSlots } from '../slots/slot-order.ts'
-import type { SlotPicture } from '../slots/slot-picture.ts'
-import { drawAxisCaption, drawSlot, findBarNames, formatScale, ownerOf, planPicture } from '../slots/slot-picture.ts'
+import type { ShownSlot, SlotPicture } from '../slots/slot-picture.ts'
+import {
+  drawAxisCaption,
+  drawSlot,
+  findBarNames,
+  formatScale,
+  listChanges,
+  planPicture,
+} from '../slots/slot-picture.ts'
 import { type Lane, laneFields, listLanes } from './lane-rows.ts'
 import { TaskPanel } from './task-panel.tsx'
 
@@ -100,7 +110,7 @@ function Lanes(pane: PaneProps): ReactNode {
   const indent = span(' '.repeat(MARKER_COLUMNS + measureBeforeBar(picture.columns)))
   const names = findBarNames(state, service, picture.columns)
   const drawLane = (lane: Lane) => {
-    const cells = drawTimeLine(lane.tasks, picture.scale, ownerOf(service))
+    const cells = drawTimeLine(findSlotLives(state, service, lane.tasks), picture.scale, service.kind)
     const captions = taskCaptionsRow(cells, names, lane === selected ? (task?.task.id ?? null) : null, glyphs)
     return (
       <Box flexDirection="column" height={rowHeight}>
@@ -159,14 +169,19 @@ function planLanes(state: State, area: Area): LanesPlan {
   const picture = planPicture(state, slots, area, 0)
   const task = selected === null ? null : findTaskInLane(state, selected)
   return {
-    picture: task === null ? picture : { ...picture, scale: includeTask(state, picture.scale, task.task) },
+    picture: task === null ? picture : { ...picture, scale: includeTask(state, picture.scale, task.task, slots) },
     rowHeight,
     taskHeight: area.height - BORDER_ROWS - LEGEND_ROWS - slots.length * rowHeight,
   }
 }
 
-/** A span that follows events grows back to the end of the selected task. */
-function includeTask(state: State, scale: TimeScale, { state: taskState, stateAt }: Task): TimeScale {
-  const isHidden = state.ui.preferences.windowMs === 'latest' && isTerminal(taskState) && stateAt < scaleStart(scale)
-  return isHidden ? extendScale(scale, stateAt) : scale
+/** A span that follows events moves to an old task that the user has selected. Otherwise it grows back to its end. */
+function includeTask(state: State, scale: TimeScale, task: Task, slots: readonly ShownSlot[]): TimeScale {
+  const service = slots[0]?.service
+  if (state.ui.preferences.windowMs !== 'latest' || !isTerminal(task.state) || service === undefined) return scale
+  const moved =
+    currentView(state).selectedParts.lanes === task.id
+      ? focusOnChanges(listChanges(state, service, slots), task.stateAt, scale.cells, swarmNow(state))
+      : null
+  return moved ?? (task.stateAt < scaleStart(scale) ? extendScale(scale, task.stateAt) : scale)
 }

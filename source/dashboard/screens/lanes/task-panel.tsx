@@ -10,7 +10,8 @@ import {
   formatFailureTiming,
 } from '../../../swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
-import { hasFailedOrWasLost, measureRuntime, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
+import { measureRuntime, type ObservedTask, type Runtime, type TaskLife } from '../../../swarm/life/task-life.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { BORDER_COLUMNS } from '../../components/area.ts'
@@ -22,9 +23,10 @@ import type { Passage } from '../../components/text/passage.ts'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { DANGER, KEY, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../components/theme/theme.ts'
-import { formatClockTime } from '../../state/calendar.ts'
+import { formatClockTime, formatDate, formatDateTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
 import { formatLastKnownState } from '../../state/last-known.ts'
+import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 import { groupRecentFailures } from '../tasks/failure-groups.ts'
@@ -45,7 +47,8 @@ export function TaskPanel({ height, lane, observed }: TaskPanelProps): ReactNode
   const { fitDomain } = useTypesetter()
   const width = useWidth()
   const service = findShownService(state)
-  if (service === null || observed === null) {
+  const life = service && findSlotLives(state, service, lane.tasks).find(({ task }) => task.id === observed?.task.id)
+  if (service === null || observed === null || !life) {
     return (
       <Panel width={width} height={height} title="Task">
         <Line look={QUIET}>No tasks in this slot yet</Line>
@@ -58,8 +61,8 @@ export function TaskPanel({ height, lane, observed }: TaskPanelProps): ReactNode
   ]
   return (
     <Panel width={width} height={height} title={title}>
-      <Line>{fitDomain(statusRow(observed, state), width - BORDER_COLUMNS)}</Line>
-      <Line>{historyRow(observed, state)}</Line>
+      <Line>{fitDomain(statusRow(life, state), width - BORDER_COLUMNS)}</Line>
+      <Line>{historyRow(life, state)}</Line>
       <Passages passages={describeFailures(observed, groupRecentFailures(state, service))} maxRows={height} />
       {lane.tasks.length > 1 && height >= MIN_HEIGHT_WITH_TASKS && (
         <Lines rows={[[], ...listTaskRows(state, lane, observed, height)]} />
@@ -79,7 +82,7 @@ function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, cou
     .slice(first, first + count)
     .map(({ task }) => [
       span(task === selected.task ? `${pointer} ` : '  ', KEY),
-      span(`${formatClockTime(task.createdAt, state.ui.preferences.timeZone)}  `, QUIET),
+      span(`${formatTime(task.createdAt, state)}  `, QUIET),
       ...joinRows([
         [span(formatStateAndNode(task, state), taskStateLook(task.state))],
         [span(formatShortImage(task.image))],
@@ -91,7 +94,7 @@ function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, cou
 function describeFailures(observed: ObservedTask, groups: readonly EndedTaskGroup[]): readonly Passage[] {
   const { task } = observed
   const hasFailed = hasFailedOrWasLost(task)
-  const same = hasFailed ? groups.find(({ key }) => key === createFailureKey(observed)) : undefined
+  const same = hasFailed ? groups.find(({ key }) => key === createFailureKey(task)) : undefined
   const hasError = task.error !== '' || task.exitCode !== null
   return [
     ...(hasError ? [{ text: formatFailureReason(task), look: hasFailed ? DANGER : WARNING }] : []),
@@ -106,12 +109,12 @@ function describeFailures(observed: ObservedTask, groups: readonly EndedTaskGrou
 }
 
 /** `Failed 12 s ago on w2 · ran 2 s · api:1.9 · 8ub2k…`. */
-function statusRow(observed: ObservedTask, state: State): Row {
-  const { task, removedAt } = observed
+function statusRow(life: TaskLife, state: State): Row {
+  const { task, removedAt } = life
   const isStopping = !isTerminal(task.state) && (task.desired === 'shutdown' || task.desired === 'remove')
-  const runtime = measureRuntime(observed)
+  const runtime = measureRuntime(life)
   const cluster = state.swarm.reading?.cluster
-  const absence = cluster === undefined ? null : explainAbsence(observed, cluster, swarmNow(state))
+  const absence = cluster === undefined ? null : explainAbsence(life, cluster, swarmNow(state))
   return joinRows([
     ...(absence === null
       ? [
@@ -126,7 +129,7 @@ function statusRow(observed: ObservedTask, state: State): Row {
   ])
 }
 
-const formatRuntime = ({ precision, ms }: NonNullable<ReturnType<typeof measureRuntime>>): string =>
+const formatRuntime = ({ precision, ms }: Runtime): string =>
   `ran ${precision === 'exact' ? '' : `${precision} `}${formatShortDuration(ms)}`
 
 function formatStateAndNode(task: Task, state: State): string {
@@ -138,20 +141,23 @@ function formatStateAndNode(task: Task, state: State): string {
   return `${capitalise(task.state)} ${age}${isTerminal(task.state) ? ' ago' : ''}${node}`
 }
 
-/** `created 12:03:11 · running 12:03:13 · node lost 12:04:10 · failed 12:09:40`. */
-function historyRow({ task, earlierStates, nodeLostAt }: ObservedTask, { ui: { preferences } }: State): Row {
-  const time = (at: number) => span(formatClockTime(at, preferences.timeZone), QUIET)
-  const observed = earlierStates.filter(({ state }) => state !== 'new')
-  const isCurrentKnown = observed.at(-1)?.state === task.state
-  const states = isCurrentKnown ? observed : [...observed, { state: task.state, at: task.stateAt }]
-  const nodeLoss = nodeLostAt === null || nodeLostAt === 0 ? [] : [{ state: 'node lost', at: nodeLostAt }]
-  const steps = isTerminal(task.state)
-    ? [...states.slice(0, -1), ...nodeLoss, ...states.slice(-1)]
-    : [...states, ...nodeLoss]
-  return joinRows([
-    [span('created '), time(task.createdAt)],
-    ...steps.map(({ state, at }) => [span(`${state} `), time(at)]),
-  ])
+/** `created 12:03:11 · running 12:03:13 · node lost 12:04:10 · failed`. A state has no time if that is unknown. */
+function historyRow({ task, states, lostAt }: TaskLife, dashboard: State): Row {
+  const seen = states.filter(({ state }) => state !== 'new' || task.state === 'new')
+  const nodeLoss = lostAt === null ? [] : [{ state: 'node lost', at: lostAt }]
+  const steps = isTerminal(task.state) ? [...seen.slice(0, -1), ...nodeLoss, ...seen.slice(-1)] : [...seen, ...nodeLoss]
+  return joinRows(
+    [{ state: 'created', at: task.createdAt }, ...steps].map(({ state, at }) =>
+      at === null ? [span(state)] : [span(`${state} `), span(formatTime(at, dashboard), QUIET)],
+    ),
+  )
+}
+
+/** Other days have their date. */
+function formatTime(at: number, state: State): string {
+  const { timeZone } = state.ui.preferences
+  const isToday = formatDate(at, timeZone) === formatDate(swarmNow(state), timeZone)
+  return isToday ? formatClockTime(at, timeZone) : formatDateTime(at, timeZone)
 }
 
 function sameFailureRow(group: EndedTaskGroup): Row {

@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { Slot } from '../../../swarm/cluster/cluster.ts'
-import { findMostRelevantTask } from '../../../swarm/cluster/task-life.ts'
+import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'

@@ -4,11 +4,12 @@ import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
+import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
-import { findWorstSlot, type ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -125,13 +126,14 @@ function isFirstFailure(task: Task, tasks: readonly Task[], service: Service): b
 
 const FIRST_TASK_WITHIN_MS = 5_000
 
-/** The latest failures of one image in a row, newest first. A task that ran for long before it failed began the series. */
+/** The latest failures of one version in a row, newest first. A task that ran for long before it failed began the series. */
 function findFailureSeries(tasks: readonly Task[], kind: ServiceKind): readonly Task[] {
   const ended = tasks.filter((task, index) => index > 0 || isTerminal(task.state))
   const end = ended.findIndex((task, index) => {
     const newer = ended[index - 1]
     const isConnected =
-      newer === undefined || (newer.image === task.image && newer.stateAt - task.stateAt < MAX_FAILURE_GAP_MS)
+      newer === undefined ||
+      (newer.template.version === task.template.version && newer.stateAt - task.stateAt < MAX_FAILURE_GAP_MS)
     return !hasEndedUnexpectedly(task, kind) || !isConnected
   })
   return end < 0 ? ended : ended.slice(0, end)

@@ -5,7 +5,6 @@ import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/clust
 import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
-import { hasFailed } from '../../../swarm/cluster/task-life.ts'
 import {
   explainStoppedUpdate,
   findPausingFailure,
@@ -22,6 +21,7 @@ import {
   type StalledUpdate,
 } from '../../../swarm/cluster/updates.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
+import { hasFailed } from '../../../swarm/life/outcome.ts'
 import { stateRank } from '../../../swarm/rules/task-states.ts'
 import { isJob, type Service, type ServiceUpdate } from '../../../swarm/snapshot/service.ts'
 import type { UpdateSettings } from '../../../swarm/snapshot/service-settings.ts'

@@ -1,6 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
-import { findCurrentTask } from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
 import { findUpdateSlots } from '../../../swarm/cluster/update-progress.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { TaskCounts } from '../../components/task-signs.ts'

@@ -21,9 +21,10 @@ import type { SlotContext } from './slot-context.ts'
 /** The slot's failures, equal errors in one group. Hides old failures if the slot is running. */
 export function failureFacts(context: SlotContext): readonly Fact[] {
   const { service, slot, tasks, cluster, now } = context
-  const groups = groupFailures(tasks, cluster).filter(
-    ({ lastAt }) => slot.downReason !== null || now - lastAt < MAX_FAILURE_AGE_MS,
-  )
+  const groups = groupFailures(
+    tasks.map(({ task }) => task),
+    cluster,
+  ).filter(({ lastAt }) => slot.downReason !== null || now - lastAt < MAX_FAILURE_AGE_MS)
   return groups.slice(0, MAX_FAILURE_GROUPS).flatMap((group, index) => {
     const timing = formatFailureTiming(group)
     const look = slot.downReason !== null && index === 0 ? DANGER : WARNING
@@ -55,7 +56,10 @@ export function completedTaskFacts({
   cluster,
   now,
 }: SlotContext): readonly Fact[] {
-  const group = groupCompletedTasks(tasks, cluster)
+  const group = groupCompletedTasks(
+    tasks.map(({ task }) => task),
+    cluster,
+  )
   if (group === null || kind !== 'server') return []
   if (slot.downReason === null && now - group.lastAt >= MAX_FAILURE_AGE_MS) return []
   const timing = formatFailureTiming(group)
@@ -82,7 +86,7 @@ const MAX_FAILURE_GROUPS = 3
 
 /** For a missing image: its name, and the images that the service's running tasks use, by node. */
 function imageFacts(group: EndedTaskGroup, { service, tasks, cluster }: SlotContext): readonly Fact[] {
-  const latest = tasks.find(observed => createFailureKey(observed) === group.key)?.task
+  const latest = tasks.find(({ task }) => createFailureKey(task) === group.key)?.task
   if (latest === undefined || explainError(latest, cluster).step !== 'pull') return []
   const running = service.slots.flatMap(({ liveTask, isRunning }) => (isRunning && liveTask !== null ? [liveTask] : []))
   const byImage = [...Map.groupBy(running, ({ image }) => image)]

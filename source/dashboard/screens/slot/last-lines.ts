@@ -5,9 +5,9 @@ import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { createFailureKey } from '../../../swarm/cluster/failures.ts'
 import { discardsLog, explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
 import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
-import { hasFailedToStart } from '../../../swarm/cluster/task-end.ts'
-import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
+import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { LogTail } from '../../../swarm/logs/tail.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { type Fact, factList } from '../../components/facts/fact.ts'
@@ -60,7 +60,7 @@ function findFailure(state: State, facts: readonly Fact[]): Failure | null {
   )
   const [latest] = failed
   if (latest === undefined) return null
-  const factId = latest.task.state === 'complete' ? 'ended' : `failed-${createFailureKey(latest)}`
+  const factId = latest.task.state === 'complete' ? 'ended' : `failed-${createFailureKey(latest.task)}`
   const factIndex = facts.findIndex(({ id }) => id === factId)
   return factIndex < 0 ? null : { latest, tasks: failed.map(({ task }) => task), factIndex, service, cluster }
 }

@@ -1,5 +1,5 @@
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 
 /** A slot with everything that its explanation depends on. `now` is by the swarm's clock. */

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { findMostRelevantTask } from '../../../swarm/cluster/task-life.ts'
+import { findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState, useGlyphs, useTypesetter } from '../../components/contexts.ts'
 import type { Fact } from '../../components/facts/fact.ts'

@@ -14,13 +14,9 @@ import {
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/local-data.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { countsAsFailure, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
-import { isStartError } from '../../../swarm/cluster/task-end.ts'
-import {
-  findCurrentTask,
-  findMostRelevantTask,
-  type ObservedTask,
-  rateSlotUrgency,
-} from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
+import { isStartError } from '../../../swarm/life/outcome.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'

@@ -1,12 +1,12 @@
 import { sum } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { rateSlotUrgency } from '../../../swarm/cluster/task-life.ts'
+import { rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import type { State } from '../../state/state.ts'
 import { putProblemsFirst } from '../problems/problems.ts'
 import { idOfService } from '../services/services.tsx'
-import { findLastChange, findNewsStart, findSlotChange, orderSlots } from './slot-order.ts'
+import { findLastChange, findNewsStart, findRemovedSlots, findSlotChange, listShownSlots } from './slot-order.ts'
 import type { ShownSlot } from './slot-picture.ts'
 import { showSlot } from './slot-picture.ts'
 
@@ -21,11 +21,14 @@ export function chooseOtherSlots(state: State, selected: ClusterService | null, 
   const ordered = areAllShown ? services : putProblemsFirst(sortByLastChange(services), idOfService, state)
   const others = ordered.filter(service => service !== selected).slice(0, areAllShown ? undefined : room)
   const counts = shareRows(state, others, room)
+  let spare = room - sum(counts)
   return others.flatMap((service, index) => {
-    const chosen = new Set(rankSlots(service).slice(0, counts[index]))
+    const removed = spare === 0 ? [] : findRemovedSlots(state, service).slice(0, spare)
+    spare -= removed.length
+    const chosen = new Set([...rankSlots(service).slice(0, counts[index]), ...removed])
     return chosen.size === 0
       ? []
-      : orderSlots(state, service).flatMap(slot => (chosen.has(slot) ? showSlot(state, service, slot) : []))
+      : listShownSlots(state, service).flatMap(slot => (chosen.has(slot) ? showSlot(state, service, slot) : []))
   })
 }
 

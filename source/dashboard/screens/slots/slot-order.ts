@@ -1,14 +1,16 @@
-import { memoize, memoizePair } from '../../../basics/memoize.ts'
+import { memoize, memoizeLast, memoizePair } from '../../../basics/memoize.ts'
 import { isSameList } from '../../../basics/objects.ts'
+import { createEmptySlot } from '../../../swarm/cluster/build-slots.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
+import { findLatestStart } from '../../components/slots/time-scale.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { MINUTE_MS } from '../../state/time-window.ts'
-import { specKey } from './versions.ts'
 
 /**
  * The slots of a service as the picture lists them. Swarm updates slots in random order. While an update is the latest
@@ -18,8 +20,61 @@ export function orderSlots(state: State, entry: ClusterService): readonly Slot[]
   const { service, slots } = entry
   if (isJob(service)) return slots
   const { sorted, lastTurn } = sortByUpdate(entry, observedTasksBySlot(state.swarm.taskHistory)(entry))
-  return isUpdating(service) || lastTurn > findNewsStart(state, entry) ? sorted : slots
+  return isUpdating(service) || lastTurn > Math.max(findNewsStart(state, entry), swarmNow(state) - STAIRCASE_MS)
+    ? sorted
+    : slots
 }
+
+/** In a longer time span, the steps of an update share a few cells. */
+const STAIRCASE_MS = 30 * MINUTE_MS
+
+/** The present slots in their order, then those that a scale has removed, while their tasks are in the time span. */
+export const listShownSlots = (state: State, entry: ClusterService): readonly Slot[] =>
+  appendSlots(orderSlots(state, entry), findRemovedSlots(state, entry))
+
+const appendSlots = memoizePair((present: readonly Slot[], removed: readonly Slot[]) =>
+  removed.length === 0 ? present : [...present, ...removed],
+)
+
+export function findRemovedSlots(state: State, entry: ClusterService): readonly Slot[] {
+  const removed = listRemovedSlots(entry, observedTasksBySlot(state.swarm.taskHistory)(entry))
+  if (removed.length === 0) return NO_SLOTS
+  const { windowMs } = state.ui.preferences
+  const now = swarmNow(state)
+  const lastChange = removed.reduce((last, { at }) => Math.max(last, at), findNewsStart(state, entry) + NEWS_MS)
+  const since = windowMs === 'latest' ? findLatestStart(lastChange, now) : now - (windowMs ?? now)
+  return takeLatest(removed, removed.filter(({ at }) => at >= since).length)
+}
+
+const NO_SLOTS: readonly Slot[] = []
+
+/** `at`: when the last task of the slot was deleted. */
+type RemovedSlot = { readonly slot: Slot; readonly at: number }
+
+/** The latest first. */
+const listRemovedSlots = memoizePair(
+  (
+    { service, slots }: ClusterService,
+    bySlot: ReadonlyMap<string, readonly ObservedTask[]>,
+  ): readonly RemovedSlot[] => {
+    if (bySlot.size === slots.length || service.mode.kind !== 'replicated') return []
+    const present = new Set(slots.map(({ key }) => key))
+    return [...bySlot]
+      .filter(([key]) => !present.has(key))
+      .map(([key, tasks]) => ({
+        slot: { ...createEmptySlot(key, `${service.name}.${key}`, Number(key)), downReason: null },
+        at: tasks.reduce((last, { removedAt }) => Math.max(last, removedAt ?? 0), 0),
+      }))
+      .sort((one, other) => other.at - one.at)
+  },
+)
+
+const takeLatest = memoizeLast((removed: readonly RemovedSlot[], count: number): readonly Slot[] =>
+  removed
+    .slice(0, count)
+    .map(({ slot }) => slot)
+    .sort((one, other) => one.number - other.number),
+)
 
 /** Later changes are likely to be in a time span that follows the changes on this screen. */
 export function findNewsStart(state: State, entry: ClusterService): number {
@@ -48,11 +103,13 @@ const NOT_YET = Number.MAX_SAFE_INTEGER
 
 /**
  * When the last update reached a slot. `tasks`: newest first. Swarm drops the start time with any later change of the
- * service, such as a scale. Then only another image or counter shows the update.
+ * service, such as a scale. Then only another spec shows the update.
  */
 function findTurn(tasks: readonly ObservedTask[], startedAt: number | null): number | null {
   if (startedAt !== null) return tasks.findLast(({ task }) => task.createdAt >= startedAt)?.task.createdAt ?? null
-  const first = tasks.find(({ task }, index) => specKey(task) !== specKey(tasks[index + 1]?.task ?? task))
+  const first = tasks.find(
+    ({ task }, index) => task.template.version !== (tasks[index + 1]?.task ?? task).template.version,
+  )
   return first?.task.createdAt ?? null
 }
 

@@ -1,20 +1,18 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
-import { findCurrentTask } from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
-import type { Service } from '../../../swarm/snapshot/service.ts'
+import type { ObservedTask, TaskLife } from '../../../swarm/life/task-life.ts'
 import type { Area } from '../../components/area.ts'
 import type { BarNames } from '../../components/slots/slot-bar.ts'
 import { slotBarRow } from '../../components/slots/slot-bar.ts'
 import type { SlotColumns, SlotParts } from '../../components/slots/slots.tsx'
 import { measureBeforeBar, placeSlotColumns } from '../../components/slots/slots.tsx'
 import { axisRow } from '../../components/slots/time-axis.ts'
-import type { TaskOwner } from '../../components/slots/time-line.ts'
-import { drawTimeLine, listChangeTimes } from '../../components/slots/time-line.ts'
-import type { TimeScale } from '../../components/slots/time-scale.ts'
-import { createScale, followChanges, hasStopped } from '../../components/slots/time-scale.ts'
+import { drawTimeLine, hasOnlyStarted, listChangeTimes } from '../../components/slots/time-line.ts'
+import type { Changes, TimeScale } from '../../components/slots/time-scale.ts'
+import { createScale, followChanges } from '../../components/slots/time-scale.ts'
 import { listWidth, MARKER_COLUMNS } from '../../components/table/list-size.ts'
 import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
@@ -24,8 +22,8 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { Glyphs } from '../../components/theme/glyphs.ts'
 import { borderLook, QUIET } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
-import { findKnownUntil, isStale } from '../../state/last-known.ts'
-import { findObservedTasks, observedTasksBySlot } from '../../state/slot-tasks.ts'
+import { swarmNow } from '../../state/clock.ts'
+import { findObservedTasks, findSlotLives, observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { formatHoursOrMinutes, formatTimeWindow, MINUTE_MS } from '../../state/time-window.ts'
 import { slotStatusRow } from './slot-status.ts'
@@ -96,18 +94,25 @@ function chooseScale(
   byService: ReadonlyMap<ClusterService, readonly ShownSlot[]>,
   cells: number,
 ): TimeScale {
-  const now = findKnownUntil(state)
+  const now = swarmNow(state)
   const { windowMs } = state.ui.preferences
   if (typeof windowMs === 'number') return createScale(cells, now, windowMs)
-  const changes = [...byService].map(([{ service }, slots]) => ({
-    times: slots.flatMap(({ tasks }) => listChangeTimes(tasks)),
-    updateStartedAt: service.update?.startedAt ?? 0,
-    updateEndedAt: isUpdateRunning(service) ? Number.POSITIVE_INFINITY : (service.update?.completedAt ?? 0),
-  }))
+  const changes = [...byService].map(([service, slots]) => listChanges(state, service, slots))
   if (windowMs === 'latest') return followChanges(changes, cells, now)
   const earliest = changes.flatMap(({ times }) => times).reduce((one, other) => Math.min(one, other), now - MINUTE_MS)
   // The scale ends up to a cell after the present.
   return createScale(cells, now, ((now - earliest) * cells) / Math.max(1, cells - 2))
+}
+
+export function listChanges(state: State, entry: ClusterService, slots: readonly ShownSlot[]): Changes {
+  const { service } = entry
+  const lives = slots.map(({ tasks }) => findSlotLives(state, entry, tasks))
+  return {
+    times: lives.flatMap(listChangeTimes),
+    updateStartedAt: service.update?.startedAt ?? 0,
+    updateEndedAt: isUpdateRunning(service) ? Number.POSITIVE_INFINITY : (service.update?.completedAt ?? 0),
+    isUneventful: lives.every(hasOnlyStarted),
+  }
 }
 
 /** The row of a slot, without the name of its service. */
@@ -125,14 +130,15 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
     number: formatNumber(shown),
     node: nodeId === '' ? '-' : names.nodeName(nodeId),
     bar: drawBar(
-      tasks,
-      ownerOf(shown.service),
+      findSlotLives(state, shown.service, tasks),
+      shown.service.kind,
       names,
       nodeId,
       typesetterOf(state).glyphs,
       scale.cells,
       scale.cellMs,
       scale.endsAt,
+      scale.isPast === true,
     ),
     status:
       isRemoved || cluster === undefined
@@ -141,28 +147,20 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   }
 }
 
-/** The same object until the service changes, so that its bars stay cached. */
-export const ownerOf = ({ service, kind }: ClusterService): TaskOwner => createOwner(service, kind)
-
-const createOwner = memoizeLast(
-  ({ settings }: Service, kind: ServiceKind): TaskOwner => ({
-    kind,
-    runDelayMs: kind === 'timer' ? settings.restart.delayMs : 0,
-  }),
-)
-
 /** Most keys move the bars, but change none. */
 const drawBar = memoizeLast(
   (
-    tasks: readonly ObservedTask[],
-    owner: TaskOwner,
+    lives: readonly TaskLife[],
+    kind: ServiceKind,
     names: BarNames,
     nodeId: string,
     glyphs: Glyphs,
     cells: number,
     cellMs: number,
     endsAt: number,
-  ): Row => slotBarRow(drawTimeLine(tasks, { cells, cellMs, endsAt }, owner), names, nodeId, glyphs),
+    isPast: boolean,
+  ): Row =>
+    slotBarRow(drawTimeLine(lives, { cells, cellMs, endsAt, ...(isPast && { isPast }) }, kind), names, nodeId, glyphs),
 )
 
 export function findBarNames(state: State, service: ClusterService, columns: SlotColumns): BarNames {
@@ -210,8 +208,7 @@ export function drawAxisCaption(state: State, { columns, scale }: SlotPicture, i
   const { timeZone } = state.ui.preferences
   const line = span((isFocused ? glyphs.focusedBorder : glyphs.border).bottom, borderLook(isFocused))
   const axis = axisRow(scale, {
-    now: findKnownUntil(state),
-    nowLabel: isStale(state) ? 'last data' : 'now',
+    now: swarmNow(state),
     formatTime: at => formatClockTime(at, timeZone),
     formatDay: at => formatDate(at, timeZone),
     glyphs,
@@ -220,12 +217,10 @@ export function drawAxisCaption(state: State, { columns, scale }: SlotPicture, i
   return [span(line.text.repeat(MARKER_COLUMNS + measureBeforeBar(columns)), line.look), ...axis]
 }
 
-/** `last 2 min`, or `2 min, then no change for 3 h`. */
+/** `last 2 min`, or `2 min, 3 h ago`. */
 export function formatScale(state: State, scale: TimeScale): string {
   if (state.ui.preferences.windowMs !== 'latest') return formatTimeWindow(state)
-  const length = formatHoursOrMinutes(Math.round((scale.cells * scale.cellMs) / MINUTE_MS) * MINUTE_MS)
-  const stillMs = Math.floor((findKnownUntil(state) - scale.endsAt) / MINUTE_MS) * MINUTE_MS
-  if (isStale(state)) return length
-  if (!hasStopped(scale, findKnownUntil(state))) return `last ${length}`
-  return `${length}, then no change${stillMs === 0 ? '' : ` for ${formatHoursOrMinutes(stillMs)}`}`
+  const format = (ms: number) => formatHoursOrMinutes(Math.round(ms / MINUTE_MS) * MINUTE_MS)
+  const length = format(scale.cells * scale.cellMs)
+  return scale.isPast ? `${length}, ${format(swarmNow(state) - scale.endsAt)} ago` : `last ${length}`
 }

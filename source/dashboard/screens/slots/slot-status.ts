@@ -10,16 +10,18 @@ import {
   findDownReasonFromHistory,
   findReplacementBlocker,
 } from '../../../swarm/cluster/down-reason.ts'
-import type { ObservedTask } from '../../../swarm/cluster/task-life.ts'
-import { findCurrentTask, hasFailedOrWasLost } from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
+import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
-import { formatNodeName } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { downReasonLook, PLAIN, QUIET, taskStateLook, WARNING } from '../../components/theme/theme.ts'
 import { findKnownUntil, findStoppedNodes, formatLastKnownState } from '../../state/last-known.ts'
+import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 
 type ObservedSlot = { readonly service: ClusterService; readonly slot: Slot; readonly tasks: readonly ObservedTask[] }
@@ -31,7 +33,7 @@ export function slotStatusRow(
   { service, slot, tasks }: ObservedSlot,
   width: number,
 ): Row {
-  const { back, cross } = typesetterOf(state).glyphs
+  const { back, cross, slot: signs } = typesetterOf(state).glyphs
   const now = findKnownUntil(state)
   const isNarrow = width < MIN_WIDTH_WITH_REASON
   const downReason = findDownReasonFromHistory(
@@ -87,8 +89,11 @@ export function slotStatusRow(
   )
   const isStopping = slot.liveTask === null && !isTerminal(task.state)
   if (isStopping && isNarrow) return [span('Stopping', WARNING)]
-  const formatEarlier = (observed: ObservedTask) =>
-    isNarrow ? ` ${cross} ${formatAge(observed.task.stateAt, now)}` : ` ${back} ${formatFailure(observed, cluster)}`
+  const formatEarlier = ({ task: failed }: ObservedTask) => {
+    const isLost = findSlotLives(state, service, tasks).some(life => life.task === failed && life.lostAt !== null)
+    if (isNarrow) return ` ${isLost ? signs.lost : cross} ${formatAge(failed.stateAt, now)}`
+    return ` ${back} ${isLost ? `Node ${formatNodeName(failed.nodeId, cluster)} was down` : formatFailure(failed, cluster)}`
+  }
   const failureLook = failure !== undefined && now - failure.task.stateAt < LOUD_MS ? WARNING : QUIET
   return [
     span(
@@ -137,8 +142,7 @@ const RECENT_MS = 3_600_000
 /** Older failures of a slot that runs again are grey. */
 const LOUD_MS = 5 * 60_000
 
-function formatFailure({ task, nodeLostAt }: ObservedTask, cluster: Cluster): string {
-  if (nodeLostAt !== null) return `Node ${formatNodeName(task.nodeId, cluster)} was down`
+function formatFailure(task: Task, cluster: Cluster): string {
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
   const error = task.error === '' ? '' : `: ${task.error}`
   return `${capitalise(task.state)}${where}${error}`

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/task-life.ts'
+import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
@@ -25,7 +25,7 @@ import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
 import { chooseOtherSlots, countSlots, rankSlots } from './other-slots.ts'
-import { orderSlots } from './slot-order.ts'
+import { listShownSlots, orderSlots } from './slot-order.ts'
 import type { ShownSlot, SlotPicture } from './slot-picture.ts'
 import { drawAxisCaption, drawSlot, formatScale, planPicture, showSlot } from './slot-picture.ts'
 import { MIN_WIDTH_WITH_FAILURE } from './slot-status.ts'
@@ -42,7 +42,7 @@ export const SLOTS: PanelDefinition<Slot, 'slots'> = {
   keys: ['service', 'task'],
   rows: state => {
     const service = findShownService(state)
-    return service === null ? NONE : orderSlots(state, service)
+    return service === null ? NONE : listShownSlots(state, service)
   },
   idOf: ({ key }) => key,
   fieldsOf: (slot, state) => ({

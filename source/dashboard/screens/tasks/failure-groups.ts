@@ -1,7 +1,7 @@
 import { memoize } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { type EndedTaskGroup, groupFailures } from '../../../swarm/cluster/failures.ts'
-import { hasFailedOrWasLost } from '../../../swarm/cluster/task-life.ts'
+import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
@@ -21,7 +21,7 @@ export function groupRecentFailures(state: State, service: ClusterService): read
   if (found !== undefined) return found
   const since = windowMs === null ? 0 : cluster.snapshot.takenAt - windowMs
   const failures = [...observedTasksBySlot(state.swarm.taskHistory)(service).values()].flatMap(tasks =>
-    tasks.filter(({ task }) => hasFailedOrWasLost(task) && task.stateAt >= since),
+    tasks.map(({ task }) => task).filter(task => hasFailedOrWasLost(task) && task.stateAt >= since),
   )
   const groups = groupFailures(failures, cluster)
   cached.set(key, groups)

@@ -6,8 +6,8 @@ import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
-import { hasFailedOrWasLost, toObservedTask } from '../../../swarm/cluster/task-life.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
+import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
@@ -67,7 +67,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const cluster = state.swarm.reading?.cluster
   const service = cluster?.serviceById.get(task.serviceId)
   if (cluster === undefined) return []
-  const key = createFailureKey(toObservedTask(task))
+  const key = createFailureKey(task)
   const group =
     service && hasFailedOrWasLost(task)
       ? groupRecentFailures(state, service).find(other => other.key === key)

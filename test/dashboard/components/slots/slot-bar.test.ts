@@ -10,9 +10,19 @@ import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
 import { versionsOf } from '../../../../source/dashboard/screens/slots/versions.ts'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
 import { TASK_STATES } from '../../../../source/swarm/rules/task-states.ts'
-import { apiService, apiTask, HOUR, MINUTE, NOW, nodeIdOf, SECOND, timeAgo } from '../../../helpers/api-builders.ts'
+import {
+  apiNode,
+  apiService,
+  apiTask,
+  HOUR,
+  MINUTE,
+  NOW,
+  nodeIdOf,
+  SECOND,
+  timeAgo,
+} from '../../../helpers/api-builders.ts'
 import { clusterOf, serviceNamed } from '../../../helpers/cluster-builders.ts'
-import { observeTasks } from '../../../helpers/slot-pictures.ts'
+import { livesOf } from '../../../helpers/slot-pictures.ts'
 
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>
 type Options = {
@@ -26,11 +36,11 @@ type Options = {
 /** Draws 30 cells of a minute each. The last one has just begun. */
 function draw(tasks: readonly ApiTask[], options: Options = {}) {
   const { node = 'w1', nodeName = id => id.replace('node-', '') } = options
-  const cluster = clusterOf({ services: [apiService({ name: 'api', image: 'api:1.9', ...options.service })] })
-  const observed = observeTasks(tasks)
-  const { versionOf } = versionsOf(serviceNamed(cluster, 'api').service, new Map([['1', observed]]))
+  const services = [apiService({ name: 'api', image: 'api:1.9', ...options.service })]
+  const observed = livesOf(tasks, { services })
+  const { versionOf } = versionsOf(serviceNamed(clusterOf({ services }), 'api').service, new Map([['1', observed]]))
   const names = { versionOf, versionName: (name: string) => name, nodeName }
-  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE), { kind: 'job', runDelayMs: 0 })
+  const cells = drawTimeLine(observed, createScale(30, NOW, 30 * MINUTE), 'job')
   const glyphs = options.isAscii ? GLYPHS.ascii : GLYPHS.unicode
   const row = slotBarRow(cells, names, nodeIdOf(node), glyphs)
   const captions = (selectedId: string | null) => textOfRow(taskCaptionsRow(cells, names, selectedId, glyphs)).trimEnd()
@@ -39,6 +49,10 @@ function draw(tasks: readonly ApiTask[], options: Options = {}) {
 
 const task = (id: string, fields: TaskFields = {}) =>
   apiTask({ service: 'api', slot: 1, node: 'w1', image: 'api:1.9', id, ...fields })
+const withVariable = (one: ApiTask): ApiTask => ({
+  ...one,
+  Spec: { ...one.Spec, ContainerSpec: { ...one.Spec?.ContainerSpec, Env: ['MODE=old'] } },
+})
 const failed = (id: string, agoMs: number) =>
   task(id, { state: 'failed', createdAgoMs: agoMs + 5 * SECOND, stateAgoMs: agoMs })
 
@@ -50,9 +64,6 @@ const replaced = (cells: number, old: TaskFields = {}, next: TaskFields = {}) =>
 
 describe('a bar shows', () => {
   const forced = { service: { forceUpdate: 1 } }
-  const updated = {
-    service: { update: { State: 'completed', StartedAt: timeAgo(21 * MINUTE), CompletedAt: timeAgo(0) } },
-  }
   const digest = (start: string) => `api:1@sha256:${start.repeat(16)}`
   const stopped = task('a', { state: 'shutdown', createdAgoMs: 20 * MINUTE, stateAgoMs: 10 * MINUTE })
   const table: readonly (readonly [name: string, bar: string, tasks: readonly ApiTask[], options?: Options])[] = [
@@ -82,7 +93,25 @@ describe('a bar shows', () => {
       '─ 1.8 ─────────────── 1.9: ┄✗ ',
       [task('old', { image: 'api:1.8', state: 'shutdown', stateAgoMs: 80 * SECOND }), failed('new', 50 * SECOND)],
     ],
-    ['an update of other settings', '─ 1.9 ────● 1.9 updated ━━━━━━', replaced(20), updated],
+    [
+      'an update of other settings',
+      '─ 1.9 ────● 1.9 updated ━━━━━━',
+      replaced(20).map((one, index) => (index === 0 ? withVariable(one) : one)),
+    ],
+    [
+      'a failed start-first update beside the old task',
+      '━ 1.9 ━━━━━━━━━━ 2.0: ✗━━━━━━━',
+      [
+        task('old'),
+        task('new', {
+          image: 'api:2.0',
+          state: 'failed',
+          message: 'starting',
+          createdAgoMs: 7 * MINUTE,
+          stateAgoMs: 6.5 * MINUTE,
+        }),
+      ],
+    ],
     ['a move', '━ 1.9 on w2 ━━━◆ moved to w1 ━', replaced(15, { node: 'w2' })],
     ['a move in little room', '━ 1.9 on w2 ━━━━━◆ w1 ━━━━━━━━', replaced(13, { node: 'w2' })],
     ['a move in an update', '─ 1.8 on w2 ───◆ 1.9 ━━━━━━━━━', replaced(15, { node: 'w2', image: 'api:1.8' })],
@@ -114,10 +143,16 @@ describe('a bar shows', () => {
 })
 
 test('the time on a lost node is hatched', () => {
-  const [old] = observeTasks([task('old', { desired: 'shutdown' })])
-  const [next] = observeTasks([task('new', { node: 'w2', createdAgoMs: 2 * MINUTE })])
+  const nodes = [apiNode({ name: 'w1', state: 'down', updatedAgoMs: 4.5 * MINUTE }), apiNode({ name: 'w2' })]
+  const tasks = [
+    task('old', { desired: 'shutdown', createdAgoMs: HOUR }),
+    task('new', { node: 'w2', createdAgoMs: 2 * MINUTE }),
+  ]
   const cells = drawTimeLine(
-    [{ ...old, nodeLostAt: NOW - 4.5 * MINUTE }, next],
+    livesOf(
+      tasks.map(one => ({ ...one, UpdatedAt: timeAgo(2 * MINUTE) })),
+      { nodes },
+    ),
     createScale(12, NOW, 12 * MINUTE),
     'job',
   )
@@ -143,7 +178,7 @@ test('neighbouring versions have different colours', () => {
 
 test('a cell has the number of its failures, or ! from ten on', () => {
   const signOf = (length: number) =>
-    draw(Array.from({ length }, (_, index) => failed(`t${index}`, 70 * SECOND + index * SECOND)))
+    draw(Array.from({ length }, (_, index) => failed(`t${index}`, 61 * SECOND + index * 5 * SECOND)))
       .bar.trim()
       .at(-1)
   assert.deepEqual([1, 2, 9, 10].map(signOf), ['✗', '2', '9', '!'])
@@ -172,8 +207,8 @@ test('a bar has its full width and shows recent failures, whatever its tasks are
       const { row, bar } = draw(cases.map((fields, index) => task(`t${index}`, fields)))
       assert.equal(textWidth(bar), 30)
       const visibleFailures = cases.filter(
-        ({ state, stateAgoMs }) =>
-          ['failed', 'rejected', 'orphaned'].includes(state) && stateAgoMs >= 0 && stateAgoMs < 29 * MINUTE,
+        ({ state, createdAgoMs, stateAgoMs }) =>
+          ['failed', 'rejected'].includes(state) && createdAgoMs < 29 * MINUTE && stateAgoMs < 29 * MINUTE,
       )
       if (visibleFailures.length > 0)
         assert.match(textOfRow(row.filter(({ look }) => look.role === 'danger')), /[✗2-9!]/)

@@ -9,7 +9,7 @@ import { HOUR, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
 const draw = (cellMs: number, now = NOW - 1, glyphs = GLYPHS.unicode) =>
   textOfRow(
     axisRow(
-      { cells: 45, cellMs, endsAt: NOW },
+      { cells: 45, cellMs, endsAt: NOW, ...(now > NOW && { isPast: true }) },
       {
         now,
         glyphs,
@@ -27,8 +27,12 @@ test('the axis has round times, in seconds, minutes or days', () => {
 })
 
 test('dots stand before "now" if the scale ends in the past, and a time gives way to them', () => {
-  assert.doesNotMatch(draw(SECOND, NOW + 7 * SECOND), /···/)
   assert.equal(draw(SECOND, NOW + 8 * SECOND), '┴11:59:15 ─────┴11:59:30 ──────────── ··· now ')
+})
+
+test('the times of other days have their date', () => {
+  assert.equal(draw(24 * MINUTE), '┴11-20 18:00 ──┴00:00 ────────┴06:00 ──── now ')
+  assert.equal(draw(MINUTE, NOW + 48 * HOUR), '┴11-21 11:15 ──┴11-21 11:30 ───────── ··· now ')
 })
 
 test('the axis can be drawn in ASCII', () => {

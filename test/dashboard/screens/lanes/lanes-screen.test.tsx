@@ -13,10 +13,7 @@ const lanes = (name: string, fields: StateFields = {}) =>
   stateOn({ kind: 'lanes', ref: { kind: 'service', id: serviceIdOf(name) } }, fields)
 
 test('the panel of the selected task takes its rows from the lanes, but never the last lane', () => {
-  const borders = (position: string) => [
-    `┏━ History of api ━ 1 min, then no change for 59 min ${position}━┓`,
-    '┌─ Task api.1 ─┐',
-  ]
+  const borders = (position: string) => [`┏━ History of api ━ last 1 h ${position}━┓`, '┌─ Task api.1 ─┐']
   assert.deepEqual(upperBorders(renderScreen(lanes('api'), 15)), borders(''))
   assert.deepEqual(upperBorders(renderScreen(lanes('api'), 14)), borders('1-2 of 3 '))
   assert.deepEqual(upperBorders(renderScreen(lanes('api'), 10)), borders('1-1 of 3 '))
@@ -29,8 +26,8 @@ test('the lanes have blank rows between them if there is room', () => {
 
 test('the legend and the time axis are at the bottom of the lanes', () => {
   const [legend, axis] = renderScreen(lanes('api'), 15).slice(7)
-  assert.equal(legend, '┃ ● new task ◆ moved ✗ failed ·· waiting ┄┄ starting ░░ node down ━ current ─ old ┃')
-  assert.equal(axis, '┗━┴10:59:45 ━┴11:00:00 ━┴11:00:15 ━ ··· now ━┛')
+  assert.equal(legend, '┃ ● new ◆ moved ✗ failed · waiting ┄ starting ░ node down ~ unknown ━ current ─ old ┃')
+  assert.equal(axis, '┗━┴11:15 ━┴11:30 ━┴11:45 ━ now ━┛')
 })
 
 test('the pointers and the panel of the task follow the selected lane', () => {
@@ -38,16 +35,16 @@ test('the pointers and the panel of the task follow the selected lane', () => {
   app.state = lanes('api')
   const lines = renderScreen(app.press('down').state, 15)
   assert.deepEqual(lines.slice(1, 5), [
-    '┃ 1 m1 ● 1 ━ Running 60 min ┃',
+    '┃ 1 m1 ━ 1 ━ Running 60 min ┃',
     '┃ m1 ┃',
-    '┃ › 2 w1 ● 1 ━ Running 60 min ┃',
+    '┃ › 2 w1 ━ 1 ━ Running 60 min ┃',
     '┃ ↑ w1 ┃',
   ])
   assert.equal(lines[9], '┌─ Task api.2 ─┐')
   assert.match(lines[10], /^│ Running 60 min on w1 · api:1 /)
 })
 
-test('the cursor moves to earlier tasks with their details, and the span grows to include them', () => {
+test('the cursor moves to earlier tasks with their details, and the span moves to them', () => {
   const slot = { service: 'api', slot: 1 }
   const crash = { state: 'failed', error: 'task: non-zero exit (137)', exitCode: 137 }
   const tasks = [
@@ -57,10 +54,11 @@ test('the cursor moves to earlier tasks with their details, and the span grows t
   ]
   const app = appWith({ ...wellReading, tasks }).press('t', 'home')
   const before = frameOf(app.state)
-  assert.match(readPanel(before, 'History').heading, / 1 min, then no change$/)
+  assert.match(readPanel(before, 'History').heading, / last 2 min$/)
   assert.doesNotMatch(readRows(before, 'History')[0], /✗/)
   const frame = frameOf(app.press('left', 'left').state)
-  assert.match(readRows(frame, 'History')[0], /on w2 ━+✗◆ moved to w1 ━+●/)
+  assert.match(readRows(frame, 'History')[0], /on w2 ━+✗.*◆ moved to w1 ━+/)
+  assert.match(readPanel(frame, 'History').heading, / 1 min, 39 min ago$/)
   assert.equal(readRows(frame, 'History')[1], '↑ w2 w1')
   const details = readRows(frame, 'Task api.1')
   assert.match(details[0], /^Failed 40 min ago on w2 /)

@@ -284,8 +284,8 @@ test('marks are hidden while keys ignore them', () => {
   assert.match(readRows(frameOf(app.press('tab').state), 'Nodes')[1], /^m1/)
 })
 
-test('the slots end with the last data while the swarm has no leader', () => {
-  assert.match(frameOf(appWith(wellReading).refuse(30).state), / last data ─/)
+test('the slots are unknown from the last data on while the swarm has no leader', () => {
+  assert.match(frameOf(appWith(wellReading).refuse(30).state), /━{20}~{20,} +Was running/)
 })
 
 describe('other swarms', () => {

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { versionsOf } from '../../../../source/dashboard/screens/slots/versions.ts'
+import type { ApiService } from '../../../../source/swarm/api/service.ts'
+import type { ApiTaskSpec } from '../../../../source/swarm/api/task.ts'
 import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/api-builders.ts'
 import { clusterOf, serviceNamed } from '../../../helpers/cluster-builders.ts'
 import { observeTasks } from '../../../helpers/slot-pictures.ts'
@@ -42,22 +44,59 @@ test('a force update is a new version with the same name', () => {
   assert.deepEqual(listVersions({ forceUpdate: 1 }, { forceUpdate: 1 }, {}), ['1 (0)', '1 (1)'])
 })
 
-describe('in an update of other settings', () => {
-  const StartedAt = timeAgo(5 * MINUTE)
-  const completed = { update: { State: 'completed', StartedAt, CompletedAt: timeAgo(4 * MINUTE) } }
-
-  test('the tasks from before its start are old', () => {
-    const tasks = [{ createdAgoMs: 5 * MINUTE }, { createdAgoMs: 5 * MINUTE + 1 }]
-    assert.deepEqual(listVersions({ update: { State: 'updating', StartedAt } }, ...tasks), ['1 (0)', '1 (1)'])
+describe('the versions come from the specs', () => {
+  const withSpec = (spec: ApiTaskSpec | undefined, Env: readonly string[], more: ApiTaskSpec = {}): ApiTaskSpec => ({
+    ...spec,
+    ContainerSpec: { ...spec?.ContainerSpec, Env },
+    ...more,
   })
 
-  test('a task that outlives the update is current', () => {
-    const tasks = [{}, { state: 'failed', stateAgoMs: MINUTE }, { state: 'shutdown', stateAgoMs: 4 * MINUTE }]
-    assert.deepEqual(listVersions(completed, ...tasks), ['1 (0)', '1 (0)', '1 (1)'])
+  /** The ages of the versions of tasks with these specs, each an hour older than the one before. */
+  function listAges(
+    service: (plain: ApiService) => ApiService,
+    ...specs: readonly (readonly [readonly string[], ApiTaskSpec?])[]
+  ) {
+    const entry = serviceNamed(clusterOf({ services: [service(apiService({ name: 'api' }))] }), 'api')
+    const observed = specs.flatMap(([Env, more], index) => {
+      const task = apiTask({ service: 'api', slot: index + 1, createdAgoMs: (index + 1) * HOUR })
+      return observeTasks([{ ...task, Spec: withSpec(task.Spec, Env, more) }])
+    })
+    const { versionOf } = versionsOf(entry.service, new Map([['1', observed]]))
+    return observed.map(({ task }) => versionOf(task).age)
+  }
+  const wanting =
+    (Env: readonly string[], more: Partial<ApiService> = {}) =>
+    (plain: ApiService): ApiService => ({
+      ...plain,
+      Spec: { ...plain.Spec, TaskTemplate: withSpec(plain.Spec?.TaskTemplate, Env, { Runtime: 'container' }) },
+      ...more,
+    })
+
+  test('after a scale has removed the status of the update', () => {
+    assert.deepEqual(listAges(wanting(['A=2']), [['A=2']], [['A=1']]), [0, 1])
   })
 
-  test('the tasks that a paused update has not replaced are old', () => {
-    const tasks = [{ createdAgoMs: 4 * MINUTE }, {}]
-    assert.deepEqual(listVersions({ update: { State: 'paused', StartedAt } }, ...tasks), ['1 (0)', '1 (1)'])
+  test('after an automatic rollback, whose failed tasks are the newer ones', () => {
+    const UpdateStatus = { State: 'rollback_completed', StartedAt: timeAgo(HOUR), CompletedAt: timeAgo(MINUTE) }
+    assert.deepEqual(listAges(wanting(['A=1'], { UpdateStatus }), [['A=bad']], [['A=1']]), [1, 0])
+  })
+
+  test('without their placement, their empty fields and the order of fields', () => {
+    const more = { Placement: { Constraints: ['node.role==worker'] }, Networks: [], LogDriver: {} }
+    assert.deepEqual(listAges(wanting(['A=1']), [['A=1']], [['A=1'], more]), [0, 0])
+  })
+
+  test('and the newest task stands for a service that has a field which tasks never have', () => {
+    assert.deepEqual(listAges(wanting(['ONLY_HERE=1']), [['A=2']], [['A=1']]), [0, 1])
+  })
+
+  test('or from the start of an update that has changed only ports', () => {
+    const withPorts = (plain: ApiService): ApiService => ({
+      ...plain,
+      Spec: { ...plain.Spec, EndpointSpec: { Ports: [{ TargetPort: 80 }] } },
+      PreviousSpec: plain.Spec ?? {},
+      UpdateStatus: { State: 'completed', StartedAt: timeAgo(90 * MINUTE) },
+    })
+    assert.deepEqual(listAges(withPorts, [[]], [[]]), [0, 1])
   })
 })

@@ -22,7 +22,6 @@ describe('after a service is scaled down or removed', () => {
     const names = () => rowsOf(app.state, 'tasks').map(({ name }) => name)
     assert.deepEqual(names(), ['api.1', 'api.2'])
     assert.equal(allIds(app.state, 'tasks').size, 2)
-    assert.equal(rowsOf(app.state, 'slots').length, 2)
     app.press('4')
     assert.deepEqual(names(), ['api.1', 'api.2'])
     app.press(':').type('history api').press('enter')

@@ -1,5 +1,6 @@
 import { memoize } from '../../../../basics/memoize.ts'
 import { isJsonObject } from '../../../../basics/objects.ts'
+import type { Change } from '../../../../basics/sorted-lists.ts'
 import type { RecordedService, RecordedServiceSpec, RecordedState, RecordedTask } from '../../../../recording/line.ts'
 import { applyPatch, type Patch } from '../../../../recording/patch.ts'
 import { EMPTY_RECORDED_STATE, RECORDED_RESOURCES, type RecordedResource } from '../../../../recording/record-state.ts'
@@ -12,7 +13,7 @@ import { readService } from '../../../../swarm/snapshot/service.ts'
 import { readSnapshot, type Snapshot } from '../../../../swarm/snapshot/snapshot.ts'
 import { readTask, type Task } from '../../../../swarm/snapshot/task.ts'
 import { isClusterVolume } from '../../../../swarm/snapshot/volume.ts'
-import { hasStateChanged, type ReadingContext, type TaskDifference } from '../../../state/task-history.ts'
+import { type ReadingContext, type TaskDifference, toTaskDifference } from '../../../state/task-history.ts'
 import { RecordedCollection } from './recorded-collection.ts'
 
 /** The changes made by a patch. `haveNodesChanged` is also true if a node was added or removed. */
@@ -171,18 +172,13 @@ const readServiceCached = memoize(readService)
 
 const patchesByField = (patch: Patch): Readonly<Record<string, Patch>> => ('is' in patch ? {} : (patch.set ?? {}))
 
-function compareTasks(before: readonly (Task | null)[], after: readonly (Task | null)[]): TaskDifference {
-  const removed: Task[] = []
-  const added: Task[] = []
-  const changed: Task[] = []
-  for (const [index, was] of before.entries()) {
-    const is = after[index] ?? null
-    if (was === null && is !== null) added.push(is)
-    if (was !== null && is === null) removed.push(was)
-    if (was !== null && is !== null && hasStateChanged(was, is)) changed.push(was)
-  }
-  return { removed, added, changed }
-}
+const compareTasks = (before: readonly (Task | null)[], after: readonly (Task | null)[]): TaskDifference =>
+  toTaskDifference(
+    before.flatMap((was, index): Change<Task> | [] => {
+      const is = after[index] ?? null
+      return was !== null ? { before: was, after: is } : is === null ? [] : { before: null, after: is }
+    }),
+  )
 
 /** Returns the task template with this key. */
 export type FindSpec = (key: string) => ApiTaskSpec | undefined

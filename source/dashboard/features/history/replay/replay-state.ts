@@ -11,6 +11,7 @@ import type { PastMoment, PastReading, TrendSample } from '../../../state/observ
 import type { SwarmState } from '../../../state/state.ts'
 import { type ClusterStatus, updateStatusTimes } from '../../../state/status-times.ts'
 import {
+  addGap,
   addNodeAbsences,
   addTaskDifference,
   NO_TASK_HISTORY,
@@ -232,9 +233,15 @@ export class ReplayState {
     const { takenAt, clusterId } = after.snapshot
     const at = after.isSimulated && takenAt !== 0 ? takenAt : this.at
     const { running, desired, roundTripMs } = facts
-    const history = addTaskDifference(derived.taskHistory, before, after, () => tasks, {
-      copies: this.#ownCollections,
-    })
+    const history = addTaskDifference(
+      addGap(derived.taskHistory, { link: derived.link, roundTripMs }, before, after),
+      before,
+      after,
+      () => tasks,
+      {
+        copies: this.#ownCollections,
+      },
+    )
     const nodes = haveNodesChanged ? swarm.nodes() : null
     this.#setDerived({
       link: { kind: 'live' },

@@ -6,7 +6,7 @@ import {
 } from '../../../../../source/dashboard/features/history/replay/timeline.ts'
 import { describeEntry } from '../../../../../source/dashboard/state/journal-text.ts'
 import type { PastMoment, SeekTarget } from '../../../../../source/dashboard/state/observations.ts'
-import { withObservedHistory } from '../../../../../source/dashboard/state/task-history.ts'
+import { recallTask, withObservedHistory } from '../../../../../source/dashboard/state/task-history.ts'
 import type { RecordedEntry, RecordedLine } from '../../../../../source/recording/line.ts'
 import type { ApiReading } from '../../../../../source/swarm/api/info.ts'
 import { readSnapshot } from '../../../../../source/swarm/snapshot/snapshot.ts'
@@ -129,9 +129,9 @@ describe('a moment', () => {
     )
     const steps = gone
       .momentAt(NOW + SECOND)
-      .taskHistory.earlierStates.get('service-api')
+      .taskHistory.sightings.get('service-api')
       ?.get('a')
-    assert.deepEqual(steps, [{ state: 'starting', at: NOW - 5 * SECOND }])
+    assert.deepEqual([steps?.earlier?.state, steps?.earlier?.at], ['starting', NOW - 5 * SECOND])
     const [seen] =
       gone
         .momentAt(NOW + 2 * SECOND)
@@ -159,7 +159,7 @@ describe('a moment', () => {
     const lostAt = (at: number) => {
       const { reading, taskHistory } = timeline.momentAt(at)
       const [task] = reading === null ? [] : readSnapshot(reading.api).tasks
-      return task === undefined ? undefined : withObservedHistory(taskHistory, task).nodeLostAt
+      return task === undefined ? undefined : withObservedHistory(taskHistory, recallTask(taskHistory, task)).nodeLostAt
     }
     assert.deepEqual([NOW, NOW + MINUTE, NOW + 2 * MINUTE].map(lostAt), [null, NOW, NOW])
   })

@@ -1,0 +1,64 @@
+import { memoize } from '../../basics/memoize.ts'
+import type { ApiServiceSpec } from '../api/service.ts'
+import { whyNothingDiffers } from '../snapshot/diff-specs.ts'
+import { asObject } from '../snapshot/read-field.ts'
+import { isJob, readService, type Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+
+/** The version of a task: equal for tasks with the same spec, whatever their placement. Never show or store it. */
+export const findVersion = ({ template, createdAt }: Task, service: Service): string =>
+  createdAt < findHiddenUpdate(service) ? `${template.version} before` : template.version
+
+/** Whether two tasks were created from the same spec, placement included, and for the same run of a job. */
+export const isSameVersion = (one: Task, other: Task, service: Service): boolean =>
+  findVersion(one, service) === findVersion(other, service) &&
+  one.template.placement === other.template.placement &&
+  one.jobIteration === other.jobIteration
+
+/**
+ * The version that the service asks for. Some engines report fields in a service that they leave out in its tasks. The
+ * newest task then stands for the service, unless it is known to be older.
+ */
+export function findWantedVersion(service: Service, tasks: readonly Task[]): string {
+  const { template, image, forceUpdate, update, hasPreviousSpec } = service
+  const isKnown = tasks.some(task => task.template.version === template.version)
+  if (isKnown || update?.state === 'rollback_started') return template.version
+  const since = update?.state === 'updating' ? (update.startedAt ?? 0) : 0
+  const previous = hasPreviousSpec ? readPreviousVersion(service).template.version : ''
+  const [newest] = tasks
+    .filter(task => task.image === image && task.forceUpdate === forceUpdate)
+    .filter(task => task.createdAt >= since && task.template.version !== previous)
+    .sort((one, other) => other.createdAt - one.createdAt)
+  return (newest ?? service).template.version
+}
+
+/**
+ * When an update began that the specs of its tasks do not show; otherwise 0. They have no ports, and old recordings do
+ * not show whether two variables differ.
+ */
+const findHiddenUpdate = memoize((service: Service): number => {
+  const { update, hasPreviousSpec, template } = service
+  if (update === null || !hasPreviousSpec || isJob(service)) return 0
+  const previous = readPreviousVersion(service)
+  const looksEqual =
+    previous.template.version === template.version && previous.template.placement === template.placement
+  return looksEqual && !haveSameTasks(previous, service) ? (update.startedAt ?? 0) : 0
+})
+
+/** The service with its previous spec. */
+export const readPreviousVersion = memoize(
+  (service: Service): Service => ({
+    ...readService({ ID: service.id, Spec: service.specs.previous as ApiServiceSpec }),
+    ports: service.ports,
+  }),
+)
+
+/** Whether the two versions have the same tasks. In a recording, values that were left out may differ. */
+export const haveSameTasks = (one: Service, other: Service): boolean =>
+  whyNothingDiffers(taskSpecOf(one), taskSpecOf(other)) === 'same'
+
+/** Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty) */
+function taskSpecOf({ specs }: Service): unknown {
+  const { TaskTemplate, EndpointSpec } = asObject(specs.present as ApiServiceSpec)
+  return { TaskTemplate, EndpointSpec }
+}

@@ -1,0 +1,76 @@
+import type { Change, Groups } from '../../basics/sorted-lists.ts'
+import { compareTexts } from '../../basics/text.ts'
+import { readService, type Service } from '../snapshot/service.ts'
+import type { Task } from '../snapshot/task.ts'
+import { findDatedTogetherInService, findDatedTogetherOnNode, findNodeClock } from './node-times.ts'
+import { dateState, findEnding, findStart, type PlacedTask, type Surroundings } from './task-times.ts'
+
+/** Sets `stateAt` of the tasks of one slot. They keep their order, and stay the same objects if their time is right. */
+export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): readonly Task[] {
+  const slot = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
+  const dated = new Map<Task, Task>()
+  for (const [index, task] of slot.entries()) {
+    const stateAt = findStateTime({ ...surroundings, task, slot, index })
+    if (stateAt !== task.stateAt) dated.set(task, { ...task, stateAt })
+  }
+  return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
+}
+
+function findStateTime(placed: PlacedTask): number {
+  const { task } = placed
+  if (task.state === 'running') return findStart(placed, null)?.earliest ?? task.createdAt
+  return (findEnding(placed) ?? dateState(placed, task.sighting)).latest
+}
+
+/** The tasks of a reading, grouped by node and by service. */
+type GroupedTasks = { readonly tasksByNode: Groups<Task>; readonly tasksByService: Groups<Task> }
+
+/** Dates the slots of the tasks in `outdated`. Returns the tasks whose time changes, in the order of their IDs. Yields between small steps. */
+export function* dateSlotsOf(
+  outdated: Iterable<Task>,
+  findService: (id: string) => Service | undefined,
+  { tasksByNode, tasksByService }: GroupedTasks,
+): Generator<undefined, readonly Change<Task>[]> {
+  const changes: { readonly before: Task; readonly after: Task }[] = []
+  let count = 0
+  for (const [id, ofService] of Map.groupBy(outdated, ({ serviceId }) => serviceId)) {
+    const [service, tasksOfService] = [findService(id), tasksByService.get(id)]
+    if (tasksOfService === undefined) continue
+    const isPerNode = service?.mode.kind === 'global' || service?.mode.kind === 'global-job'
+    const slotOf = (task: Task) => (service === undefined ? task.id : isPerNode ? task.nodeId : task.slot)
+    const keys = new Set(ofService.map(slotOf))
+    const surroundings = { service: service ?? REMOVED_SERVICE, tasksOfService, tasksByNode }
+    const affected = tasksOfService.filter(task => keys.has(slotOf(task)))
+    for (const slot of Map.groupBy(affected, slotOf).values()) {
+      for (const [index, after] of dateSlot(slot, surroundings).entries()) {
+        if (after !== slot[index]) changes.push({ before: slot[index] as Task, after })
+      }
+      if (++count % SLOTS_PER_STEP === 0) yield
+    }
+  }
+  return changes.sort((one, other) => compareTexts(one.after.id, other.after.id))
+}
+
+const SLOTS_PER_STEP = 200
+const REMOVED_SERVICE = readService({ ID: '' })
+
+/** The tasks of a node whose times depend on the node's other tasks. */
+export function listDependentOnNode(tasks: readonly Task[]): readonly Task[] {
+  return findNodeClock(tasks) === null ? selectRunning(tasks, findDatedTogetherOnNode(tasks)) : tasks
+}
+
+/** The tasks of a service whose times depend on its other slots. */
+export const listDependentOnService = (tasks: readonly Task[]): readonly Task[] =>
+  selectRunning(tasks, findDatedTogetherInService(tasks))
+
+const selectRunning = (tasks: readonly Task[], ids: ReadonlySet<string>): readonly Task[] =>
+  ids.size === 0 ? [] : tasks.filter(({ id, state }) => state === 'running' && ids.has(id))
+
+/** Whether a change of a service affects the times of its tasks. */
+export const affectsTimes = ({ before, after }: Change<Service>): boolean =>
+  before === null ||
+  after === null ||
+  before.createdAt !== after.createdAt ||
+  before.mode.kind !== after.mode.kind ||
+  before.settings.updateConfig.order !== after.settings.updateConfig.order ||
+  before.settings.rollbackConfig.order !== after.settings.rollbackConfig.order

@@ -1,0 +1,112 @@
+import { memoize } from '../../basics/memoize.ts'
+import { isTerminal, stateRank } from '../rules/task-states.ts'
+import type { Sighting } from '../snapshot/sighting.ts'
+import type { Task } from '../snapshot/task.ts'
+import { isEvicted } from './outcome.ts'
+
+/** A time by the leader's clock, in milliseconds since 1970. Both limits are equal if the time is known. */
+export type Bounds = { readonly earliest: number; readonly latest: number }
+
+export const exactly = (at: number): Bounds => ({ earliest: at, latest: at })
+
+/** The clocks of a healthy swarm, and an event and its report, can differ by this much. */
+export const SLACK_MS = 2_000
+
+/** A node reports late while it looks for a new leader. */
+export const MAX_REPORT_DELAY_MS = 60_000
+
+/** A node's clock minus the leader's is between `minMs` and `maxMs`. `provenAt`: when its newest task was created. */
+export type NodeClock = { readonly minMs: number; readonly maxMs: number; readonly provenAt: number }
+
+/**
+ * Converts the time of a state to the leader's clock. A state begins after the task was created, after the last reading
+ * that did not show it, and before the leader stored it. A time outside of that is of no use.
+ */
+export function dateSighting(task: Task, sighting: Sighting, clock: NodeClock | null): Bounds {
+  const { at, storedAt, unseenSince, earlier } = sighting
+  if (storedAt === 0 || at === 0) return exactly(at)
+  const earliest = Math.max(task.createdAt, Math.min(unseenSince, storedAt))
+  const latest = Math.max(earliest, storedAt)
+  // Only a known clock tells a late report from a wrong time.
+  const isClockKnown = clock !== null || (earlier !== null && Math.abs(earlier.at - earlier.storedAt) <= SLACK_MS)
+  const floor = Math.max(task.createdAt, earliest - (isClockKnown ? MAX_REPORT_DELAY_MS : 0))
+  const clamp = (time: number) => Math.min(latest, Math.max(floor, time))
+  const isPossible = (from: number, to: number) => to >= floor - SLACK_MS && from <= latest + SLACK_MS
+  if (clock !== null && isDatedByNode(task, sighting) && isPossible(at - clock.maxMs, at - clock.minMs))
+    return { earliest: clamp(at - clock.maxMs), latest: clamp(at - clock.minMs) }
+  return isPossible(at, at) ? exactly(at) : { earliest, latest }
+}
+
+/** The managers date a task until its node has accepted it, and when they take it from the node. */
+const isDatedByNode = (task: Task, { state, storedAt }: Sighting): boolean =>
+  storedAt !== 0 &&
+  stateRank(state) > stateRank('assigned') &&
+  state !== 'orphaned' &&
+  !isEvicted({ state, error: task.error })
+
+/**
+ * Finds a wrong clock from all tasks of one node: a time before the creation of its task, or after the leader stored it,
+ * proves one. The newest tasks count, because the clock may have been set since. `null` if nothing is proven.
+ */
+export const findNodeClock = memoize((tasks: readonly Task[]): NodeClock | null => {
+  if (!tasks.some(task => isWrong(measureClock(task)))) return null
+  const [newest, ...older] = tasks.flatMap(task => measureClock(task) ?? []).sort((a, b) => b.provenAt - a.provenAt)
+  if (newest === undefined) return null
+  let { minMs, maxMs } = newest
+  for (const other of older) {
+    if (other.minMs > maxMs + SLACK_MS || other.maxMs < minMs - SLACK_MS) break
+    minMs = Math.max(minMs, other.minMs)
+    maxMs = Math.min(maxMs, other.maxMs)
+  }
+  // The leader stores most states at once, so the lower limit is the better one.
+  const clock = { ...newest, minMs, maxMs: maxMs - minMs <= MAX_CLOCK_ERROR_MS ? minMs : maxMs }
+  return isWrong({ ...newest, minMs, maxMs }) ? clock : null
+})
+
+const MAX_CLOCK_ERROR_MS = 10_000
+
+function measureClock(task: Task): NodeClock | null {
+  const { sighting, createdAt, nodeId } = task
+  if (nodeId === '' || sighting.at === 0 || createdAt === 0 || !isDatedByNode(task, sighting)) return null
+  return { minMs: sighting.at - sighting.storedAt, maxMs: sighting.at - createdAt, provenAt: createdAt }
+}
+
+const isWrong = (clock: NodeClock | null): boolean =>
+  clock !== null && (clock.minMs > SLACK_MS || clock.maxMs < -SLACK_MS)
+
+/**
+ * The IDs of the tasks that got their time in the same instant, when their node reconnected or restarted. Tasks of one
+ * age start and end together by chance, but not hours after their creation.
+ */
+function findDatedTogether(tasks: readonly Task[], maxGapMs: number): ReadonlySet<string> {
+  const byTime = tasks.filter(isUnwatched).sort((a, b) => a.sighting.at - b.sighting.at)
+  const ids = byTime.flatMap((task, index) => {
+    const before = byTime[index - 1]
+    if (before === undefined || task.sighting.at - before.sighting.at > maxGapMs) return []
+    const isChance = Math.abs(task.createdAt - before.createdAt) <= SLACK_MS && ageOf(task) < LONG_WAIT_MS
+    return isChance || isTerminal(task.state) !== isTerminal(before.state) ? [] : [before.id, task.id]
+  })
+  return new Set(ids)
+}
+
+const isUnwatched = (task: Task): boolean =>
+  task.sighting.earlier === null &&
+  stateRank(task.state) >= stateRank('running') &&
+  ageOf(task) > SHORT_LIFE_MS &&
+  isDatedByNode(task, task.sighting)
+
+const ageOf = ({ sighting, createdAt }: Task): number => sighting.at - createdAt
+
+const SHORT_LIFE_MS = 30_000
+const LONG_WAIT_MS = 3_600_000
+
+/** An engine dates all its tasks within about two milliseconds. */
+export const findDatedTogetherOnNode = memoize((tasks: readonly Task[]) => findDatedTogether(tasks, 3))
+
+/** After an election, all nodes reconnect. */
+export const findDatedTogetherInService = memoize((tasks: readonly Task[]) =>
+  findDatedTogether(
+    tasks.filter(({ state }) => state === 'running'),
+    0,
+  ),
+)

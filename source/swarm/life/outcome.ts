@@ -1,0 +1,41 @@
+import { isUnassigned } from '../rules/task-states.ts'
+import type { Task } from '../snapshot/task.ts'
+
+/** Whether the task ended with an error. An orphaned task had none: it was lost with its node. */
+export const hasFailed = ({ state }: Pick<Task, 'state'>): boolean => state === 'failed' || state === 'rejected'
+
+/** Whether the task ended without being stopped by Swarm. */
+export const hasEndedByItself = (task: Pick<Task, 'state'>): boolean => hasFailed(task) || task.state === 'complete'
+
+/** Whether the task failed or was lost. */
+export const hasFailedOrWasLost = <T extends Pick<Task, 'state'>>(
+  task: T,
+): task is T & { readonly state: 'failed' | 'rejected' | 'orphaned' } => hasFailed(task) || task.state === 'orphaned'
+
+/** Whether the task waits for a node or, after a failure, for the restart delay. */
+export const isWaiting = ({ state, desired }: Task): boolean =>
+  isUnassigned(state) || (state === 'ready' && desired === 'ready')
+
+/**
+ * Whether the container never ran, so that it has no log. The managers also reject running tasks, with two errors.
+ * Source: moby/swarmkit manager/orchestrator/constraintenforcer, volumeenforcer
+ */
+export const hasFailedToStart = ({ state, error }: Pick<Task, 'state' | 'error'>): boolean =>
+  state === 'rejected' ? !/^assigned node no longer meets|^attached to volume/.test(error) : isStartError(error)
+
+/** Whether the managers rejected the task because its node or its volume changed. */
+export const isEvicted = (task: Pick<Task, 'state' | 'error'>): boolean =>
+  task.state === 'rejected' && !hasFailedToStart(task)
+
+export const isStartError = (error: string): boolean => /^starting container failed|^failed to create task/i.test(error)
+
+/** Whether an engine that started again found the container of the task gone. It removes them in an orderly stop. */
+export const hasLostContainer = ({ state, error }: Task): boolean =>
+  state === 'failed' && error.startsWith('No such container')
+
+/**
+ * Whether the task may have ended with its engine. An engine gives the exit code 255 to containers that ended while it
+ * did not run, but programs use that code too.
+ */
+export const mayHaveEndedWithEngine = (task: Task): boolean =>
+  hasLostContainer(task) || (task.state === 'failed' && task.exitCode === 255)

@@ -1,0 +1,205 @@
+import { isLive, isTerminal, isUnassigned, stateRank, type TaskState } from '../rules/task-states.ts'
+import { listSightings } from '../snapshot/sighting.ts'
+import type { Task } from '../snapshot/task.ts'
+import { type Bounds, SLACK_MS } from './node-times.ts'
+import { isWaiting, mayHaveEndedWithEngine } from './outcome.ts'
+import {
+  dateState,
+  findEnding,
+  findRelease,
+  findStart,
+  findSuccessor,
+  findTurn,
+  MISSED_HEARTBEATS_MS,
+  type PlacedTask,
+  type Surroundings,
+  type TaskEnding,
+} from './task-times.ts'
+
+/** A task with the facts about it that only a watcher has. Times are by the swarm's clock, in milliseconds since 1970. */
+export type ObservedTask = {
+  readonly task: Task
+  /** When Swarm no longer listed the task. `null` if it is still listed. */
+  readonly removedAt: number | null
+  /** When Swarm lost contact with the task's node, or 0 if the time is unknown. `null` if no loss was seen. */
+  readonly nodeLostAt: number | null
+}
+
+/** What a task did from its creation to its end. Each time is seen, bounded by other facts, or unknown. */
+export type TaskLife = ObservedTask & {
+  /** `null` if the task has not run. */
+  readonly start: Bounds | null
+  /** `null` if the task has not ended. */
+  readonly ending: TaskEnding | null
+  /** The last time at which the task's node is known to have answered, if the task was lost with it. */
+  readonly lostAt: number | null
+  /** The observed states, oldest first. `at`: `null` if the time is unknown. */
+  readonly states: readonly { readonly state: TaskState; readonly at: number | null }[]
+  readonly phases: readonly TaskPhase[]
+  /** The end of the last phase. */
+  readonly endsAt: number
+  /** The last earlier task of the slot that has run. */
+  readonly before: Task | null
+  /** No other task of the slot has outlived this one. */
+  readonly isLast: boolean
+}
+
+/** A period in which a task did the same thing. `to` is infinite while the period lasts. */
+export type TaskPhase = Period & { readonly doing: Activity }
+export type Period = { readonly from: number; readonly to: number }
+
+/**
+ * `waiting`: for a node, for the restart delay or for the old task to stop. `lost`: on a node that does not report to
+ * Swarm. `unknown`: the task may have run or not.
+ */
+type Activity = 'waiting' | 'starting' | 'running' | 'lost' | 'unknown'
+
+/**
+ * Decides the lives of all known tasks of a slot, oldest first. `gaps`: the periods in which the managers did not
+ * answer, oldest first.
+ */
+export function findLives(
+  tasks: readonly ObservedTask[],
+  surroundings: Surroundings,
+  gaps: readonly Period[] = [],
+): readonly TaskLife[] {
+  const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
+  const slot = oldestFirst.map(({ task }) => task)
+  const lives = oldestFirst.map((observed, index) =>
+    findLife(observed, { ...surroundings, task: observed.task, slot, index }),
+  )
+  const last = lives.reduce((one, other) => (other.endsAt >= (one?.endsAt ?? 0) ? other : one), lives[0])
+  let before: Task | null = null
+  return lives.map(life => {
+    const result = { ...life, phases: gaps.reduce(hideGap, life.phases), before, isLast: life === last }
+    if (life.phases.some(({ doing }) => doing === 'running')) before = life.task
+    return result
+  })
+}
+
+function findLife(observed: ObservedTask, placed: PlacedTask): Omit<TaskLife, 'before' | 'isLast'> {
+  const { task, removedAt } = observed
+  const ending = findEnding(placed)
+  const start = findStart(placed, ending)
+  const lostAt = findLoss(observed, placed, ending)
+  const lastAt = lostAt === null ? ending?.latest : findEndOfLoss(placed)
+  const endsAt = Math.min(lastAt ?? NEVER, removedAt ?? NEVER)
+  const steps: Step[] = [...listStartupSteps(placed)]
+  if (start !== null) steps.push({ doing: 'unknown', at: start.earliest }, { doing: 'running', at: start.latest })
+  if (lostAt !== null) steps.push({ doing: 'lost', at: lostAt })
+  else if (start !== null && ending !== null && ending.latest - ending.earliest > SLACK_MS)
+    steps.push({ doing: 'unknown', at: Math.max(start.earliest, ending.earliest) })
+  const states = listSightings(task.sighting).map(sighting => {
+    const { state } = sighting
+    const time = isTerminal(state) ? ending : state === 'running' ? start : dateState(placed, sighting)
+    const isKnown = time !== null && isExact(time) && !(isTerminal(state) && lostAt !== null)
+    return { state, at: isKnown ? time.latest : null }
+  })
+  return { ...observed, start, ending, lostAt, states, endsAt, phases: toPhases(steps, task.createdAt, endsAt) }
+}
+
+const NEVER = Number.POSITIVE_INFINITY
+
+const isExact = ({ earliest, latest }: Bounds): boolean => latest - earliest <= SLACK_MS
+
+type Step = { readonly doing: Activity; readonly at: number }
+
+/** The steps before a task runs. If none was seen, the task waited for its turn, and then started. */
+function listStartupSteps(placed: PlacedTask): readonly Step[] {
+  const { task } = placed
+  const seen = listSightings(task.sighting).filter(({ state }) => stateRank(state) < stateRank('running'))
+  const steps = seen.map((sighting): Step => {
+    const { state } = sighting
+    const waits = isUnassigned(state) || state === 'ready' || (sighting === task.sighting && isWaiting(task))
+    return { doing: waits ? 'waiting' : 'starting', at: dateState(placed, sighting).latest }
+  })
+  const [first] = steps
+  if (first !== undefined && seen[0]?.state !== 'starting') return [{ ...first, at: task.createdAt }, ...steps]
+  const waiting = { doing: 'waiting', at: task.createdAt } as const
+  return task.nodeId === '' ? [waiting] : [waiting, { doing: 'starting', at: findTurn(placed).earliest }, ...steps]
+}
+
+/** A later step takes precedence: it ends all earlier ones. */
+function toPhases(steps: readonly Step[], createdAt: number, endsAt: number): readonly TaskPhase[] {
+  const phases: TaskPhase[] = []
+  let to = endsAt
+  for (const { doing, at } of steps.toReversed()) {
+    const from = Math.max(at, createdAt)
+    if (from >= to) continue
+    const [next] = phases
+    if (next?.doing === doing) phases[0] = { ...next, from }
+    else phases.unshift({ doing, from, to })
+    to = from
+  }
+  return phases
+}
+
+/** A node is lost before Swarm notices it, but not before its last report. */
+function findLoss({ nodeLostAt }: ObservedTask, placed: PlacedTask, ending: TaskEnding | null): number | null {
+  const { task } = placed
+  const inferredAt = ending?.isLost ? ending.latest : findLossOfNeighbours(placed)
+  if (nodeLostAt === null && inferredAt === null) return null
+  const last = isTerminal(task.state) ? task.sighting.earlier : task.sighting
+  const reportedAt = last === null ? task.createdAt : dateState(placed, last).latest
+  const releasedAt = isLive(task.desired) ? null : findRelease(placed)
+  const noticedAt = Math.min(nodeLostAt || NEVER, inferredAt ?? NEVER, releasedAt ?? NEVER)
+  return noticedAt === NEVER ? reportedAt : Math.max(reportedAt, noticedAt - MISSED_HEARTBEATS_MS)
+}
+
+/**
+ * Swarm does not replace the task of a global service while its node is down. The node reports it together with tasks
+ * that Swarm has replaced, and their times show when the node was lost.
+ */
+function findLossOfNeighbours({ task, tasksByNode }: PlacedTask): number | null {
+  const { at, earlier } = task.sighting
+  if (earlier !== null || !mayHaveEndedWithEngine(task)) return null
+  const lost = (tasksByNode.get(task.nodeId) ?? []).filter(
+    other =>
+      other.exitCode === 255 &&
+      Math.abs(other.sighting.at - at) <= SLACK_MS &&
+      other.stateAt > task.createdAt &&
+      other.stateAt < task.stateAt - SLACK_MS,
+  )
+  return lost.length === 0 ? null : lost.reduce((first, { stateAt }) => Math.min(first, stateAt), NEVER)
+}
+
+/** A lost task has its slot until another task takes it, or until the node is back. */
+function findEndOfLoss(placed: PlacedTask): number {
+  const { task } = placed
+  const isReported = isTerminal(task.state) && task.state !== 'orphaned'
+  const reportedAt = isReported ? dateState(placed, task.sighting).latest : NEVER
+  const successor = isLive(task.desired) ? null : findSuccessor(placed)
+  return Math.min(reportedAt, successor === null ? NEVER : Math.max(successor.createdAt, findRelease(placed) ?? 0))
+}
+
+function hideGap(phases: readonly TaskPhase[], gap: Period): readonly TaskPhase[] {
+  if (gap.to <= (phases[0]?.from ?? NEVER) || gap.from >= (phases.at(-1)?.to ?? 0)) return phases
+  return phases.flatMap((phase): readonly TaskPhase[] => {
+    const [from, to] = [Math.max(phase.from, gap.from), Math.min(phase.to, gap.to)]
+    if (from >= to || phase.doing === 'lost') return [phase]
+    const parts = [{ ...phase, to: from }, { doing: 'unknown', from, to } as const, { ...phase, from: to }]
+    return parts.filter(part => part.to > part.from)
+  })
+}
+
+/** Whether the task is known to have run. */
+export const hasRunningPhase = ({ phases }: TaskLife): boolean => phases.some(({ doing }) => doing === 'running')
+
+export type Runtime = { readonly ms: number; readonly precision: 'exact' | 'at most' | 'at least' }
+
+/** How long a task ran. `null` if it has not ended, never ran, or if nothing is known. */
+export function measureRuntime({ start, ending, lostAt }: TaskLife): Runtime | null {
+  if (start === null || ending === null) return null
+  if (lostAt !== null) return lostAt > start.latest ? { ms: lostAt - start.latest, precision: 'at least' } : null
+  return isExact(start) && isExact(ending)
+    ? { ms: Math.max(0, ending.latest - start.latest), precision: 'exact' }
+    : { ms: Math.max(0, ending.latest - start.earliest), precision: 'at most' }
+}
+
+/** The runtime of a task whose start and end were both seen. It needs no other facts. */
+export function measureSeenRuntime(task: Task): number | null {
+  const { earlier, releasedAt, at } = task.sighting
+  const isSeen = earlier?.state === 'running' && !earlier.isDatedAgain && releasedAt === null
+  // Both times are by the same clock.
+  return isSeen && task.state !== 'rejected' && task.state !== 'orphaned' ? Math.max(0, at - earlier.at) : null
+}

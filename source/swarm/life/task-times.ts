@@ -1,0 +1,265 @@
+import type { Groups } from '../../basics/sorted-lists.ts'
+import { isTerminal, stateRank } from '../rules/task-states.ts'
+import type { Service } from '../snapshot/service.ts'
+import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
+import { listSightings, type Sighting } from '../snapshot/sighting.ts'
+import type { Task } from '../snapshot/task.ts'
+import {
+  type Bounds,
+  dateSighting,
+  exactly,
+  findDatedTogetherInService,
+  findDatedTogetherOnNode,
+  findNodeClock,
+  MAX_REPORT_DELAY_MS,
+  SLACK_MS,
+} from './node-times.ts'
+import { hasEndedByItself, hasFailedToStart, hasLostContainer, mayHaveEndedWithEngine } from './outcome.ts'
+
+/** The facts outside of a slot that say something about its tasks. */
+export type Surroundings = {
+  readonly service: Pick<Service, 'createdAt' | 'settings' | 'mode'>
+  readonly tasksOfService: readonly Task[]
+  readonly tasksByNode: Groups<Task>
+}
+
+/** A task in its slot. `slot`: all known tasks of the slot, oldest first. */
+export type PlacedTask = Surroundings & { readonly task: Task; readonly slot: readonly Task[]; readonly index: number }
+
+/** `isLost`: the task ended while its node did not report, so the time is that at which Swarm gave the task up. */
+export type TaskEnding = Bounds & { readonly isLost: boolean }
+
+/** When a task ended; `null` if it has not. */
+export function findEnding(placed: PlacedTask): TaskEnding | null {
+  const { task } = placed
+  if (!isTerminal(task.state)) return null
+  const releasedAt = findRelease(placed)
+  // The managers keep the time of the last report.
+  if (task.state === 'orphaned') return { ...exactly(releasedAt ?? task.sighting.storedAt), isLost: true }
+  const reported = dateState(placed, task.sighting)
+  const late = releasedAt === null ? null : boundLateReport(placed, reported, releasedAt)
+  return late ?? { earliest: findLastSignOfLife(placed, reported), latest: reported.latest, isLost: false }
+}
+
+/** A node reports an end late when it returns, and dates it again when it finds the container gone. */
+function boundLateReport(placed: PlacedTask, reported: Bounds, releasedAt: number): TaskEnding | null {
+  const { task } = placed
+  const isRestarted = hasSameSpec(task, findSuccessor(placed))
+  // The next task of a global service may be from the return of the node, long after the end of this one.
+  const isReleaseKnown = placed.service.mode.kind !== 'global' || !isRestarted || task.sighting.releasedAt !== null
+  if (!hasEndedByItself(task)) {
+    const latest = releasedAt + task.template.stopGraceMs + STOP_OVERHEAD_MS
+    if (task.sighting.earlier !== null || reported.latest <= latest) return null
+    // Without an update, the node was drained or lost.
+    const earliest = isReleaseKnown ? releasedAt - (isRestarted ? MISSED_HEARTBEATS_MS : 0) : task.createdAt
+    return { earliest, latest, isLost: false }
+  }
+  if (reported.earliest <= releasedAt + SLACK_MS) {
+    const isUncertain = reported.earliest < reported.latest && reported.latest >= releasedAt - SLACK_MS
+    return isUncertain && isRestarted ? { ...exactly(releasedAt), isLost: false } : null
+  }
+  const isLost =
+    task.state !== 'rejected' && (task.sighting.releasedAt !== null || (task.exitCode === 255 && isReleaseKnown))
+  if (isLost) return { ...exactly(releasedAt), isLost }
+  const earliest = !isRestarted
+    ? task.createdAt
+    : mayHaveEndedWithEngine(task)
+      ? releasedAt - USUAL_REBOOT_MS
+      : releasedAt
+  return { earliest, latest: releasedAt, isLost }
+}
+
+/** The time of an unwatched end may be that of an engine's start. Swarm keeps no trace of how long the engine was off. */
+function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
+  const { task, service } = placed
+  if (task.sighting.earlier !== null) return reported.earliest
+  const successor = findSuccessor(placed)
+  const gapMs = (successor?.createdAt ?? Number.POSITIVE_INFINITY) - reported.latest
+  const isFollowed = gapMs <= SLACK_MS
+  const isPerNode = service.mode.kind === 'global'
+  const hasRestarted = mayHaveEndedWithEngine(task)
+    ? hasLostContainer(task) || isPerNode || !isFollowed || isDatedTogether(placed)
+    : isPerNode && task.state === 'shutdown' && isFollowed && !isStoppedFor(placed, successor)
+  if (hasRestarted) return reported.earliest - USUAL_REBOOT_MS
+  return !isFollowed && isDatedTogether(placed) ? task.createdAt : reported.earliest
+}
+
+/** Whether a task ended as in an update: before a task with another spec began to run. */
+function isStoppedFor(placed: PlacedTask, successor: Task | null): boolean {
+  const { task } = placed
+  const startedAt = (successor && findRunning(successor))?.at ?? Number.POSITIVE_INFINITY
+  return !hasSameSpec(task, successor) && (startsFirst(placed) || startedAt >= task.sighting.at)
+}
+
+/** When Swarm told a task to stop, or replaced it; `null` if it has not, or if that is unknown. */
+export function findRelease(placed: PlacedTask): number | null {
+  const { releasedAt } = placed.task.sighting
+  const successor = findSuccessor(placed)
+  if (successor === null) return releasedAt
+  if (!isOverlap(placed, successor)) return Math.min(successor.createdAt, releasedAt ?? successor.createdAt)
+  if (releasedAt !== null) return releasedAt
+  const running = findRunning(successor)
+  return running === null || running.isDatedAgain
+    ? successor.createdAt + usualStartMs(successor)
+    : dateState({ ...placed, task: successor }, running).latest
+}
+
+/** The task that took over the slot. In a start-first update, new tasks that never run take over nothing. */
+export function findSuccessor(placed: PlacedTask): Task | null {
+  const { slot, index } = placed
+  if (!startsFirst(placed)) return slot[index + 1] ?? null
+  const later = slot.slice(index + 1)
+  const takesOver = (other: Task, place: number) => !isOverlap(placed, other) || hasWorked(other, later[place + 1])
+  return findReplacement(placed, later) ?? later.find(takesOver) ?? null
+}
+
+/** The task that was created because this one ended. A slot can have an old and a new version that are both restarted. */
+function findReplacement(placed: PlacedTask, later: readonly Task[]): Task | undefined {
+  const { task } = placed
+  if (!isTerminal(task.state) || (mayHaveEndedWithEngine(task) && hasSameSpec(task, later[0] ?? null))) return undefined
+  const endedAt = dateState(placed, task.sighting).latest
+  const isStopped = !hasEndedByItself(task)
+  const since = endedAt - (isStopped ? task.template.stopGraceMs + STOP_OVERHEAD_MS : SLACK_MS)
+  const found = later.find(other => other.createdAt >= since && (!isStopped || hasSameSpec(task, other)))
+  return found !== undefined && found.createdAt <= endedAt + SLACK_MS && !isDatedTogether(placed) ? found : undefined
+}
+
+/** A task that Swarm has stopped does not show whether it ran, except by its age. */
+function hasWorked(task: Task, next: Task | undefined): boolean {
+  const ageMs = Math.min(next?.createdAt ?? task.sighting.at, task.sighting.at) - task.createdAt
+  const hasLasted = task.state === 'shutdown' && ageMs > usualStartMs(task) + task.template.restartDelayMs
+  return hasCertainlyRun(task) || (hasLasted && mayHaveRun(task))
+}
+
+const startsFirst = ({ service: { settings } }: PlacedTask): boolean =>
+  settings.updateConfig.order === 'start-first' || settings.rollbackConfig.order === 'start-first'
+
+/** Whether Swarm starts the later task before it stops this one. */
+function isOverlap(placed: PlacedTask, later: Task): boolean {
+  const { task } = placed
+  const isKept = task.state === 'running' && task.sighting.releasedAt === null
+  return startsFirst(placed) && (isKept || !hasSameSpec(task, later))
+}
+
+const hasSameSpec = (one: Task, other: Task | null): boolean =>
+  one.template.version === other?.template.version && one.jobIteration === other.jobIteration
+
+/** When a task began to run; `null` if it never did. `ending`: its own. */
+export function findStart(placed: PlacedTask, ending: TaskEnding | null): Bounds | null {
+  const { task } = placed
+  const running = findRunning(task)
+  if (running !== null) {
+    const reported = dateState(placed, running)
+    const isStart = !running.isDatedAgain && !(task.state === 'running' && isDatedTogether(placed))
+    if (isStart && reported.latest - reported.earliest <= SLACK_MS) return exactly(reported.latest)
+    const { earliest, latest } = boundStart(placed, running)
+    const from = Math.min(Math.max(earliest, isStart ? reported.earliest : 0), reported.latest)
+    return { earliest: from, latest: Math.min(Math.max(from, latest), reported.latest) }
+  }
+  if (ending === null || !mayHaveRun(task)) return null
+  const { earliest, latest } = boundStart(placed, task.sighting)
+  if (hasCertainlyRun(task)) {
+    const lastMoment = Math.max(earliest, ending.latest - SHORTEST_RUN_MS)
+    return { earliest: Math.min(earliest, ending.latest), latest: Math.min(latest, lastMoment, ending.latest) }
+  }
+  const stoppedAt = task.state === 'complete' ? ending.latest : (findRelease(placed) ?? ending.latest)
+  return stoppedAt <= earliest ? null : { earliest, latest: Math.min(latest, ending.latest) }
+}
+
+/** Bounds a start that was not seen. `sighting`: the first one after it. */
+function boundStart(placed: PlacedTask, sighting: Sighting): Bounds {
+  const turn = findTurn(placed)
+  const lastSeenAt = Math.min(sighting.unseenSince, sighting.storedAt)
+  return {
+    earliest: Math.max(turn.earliest, lastSeenAt),
+    latest: Math.max(turn.latest, lastSeenAt) + usualStartMs(placed.task),
+  }
+}
+
+/** When Swarm let a task start: after the restart delay, after the old task had stopped, and when its node was back. */
+export function findTurn(placed: PlacedTask): Bounds {
+  const { task, slot, index, service } = placed
+  const { createdAt } = task
+  const before = slot[index - 1]
+  if (before === undefined) {
+    // Swarm may have deleted the task that this one replaced.
+    const isFirst = createdAt - service.createdAt <= SLACK_MS
+    return { earliest: createdAt, latest: createdAt + (isFirst ? 0 : task.template.restartDelayMs) }
+  }
+  const old = { ...placed, task: before, index: index - 1 }
+  if (isOverlap(old, task)) return exactly(createdAt)
+  const ending = findEnding(old)
+  const afterDelay = createdAt + before.template.restartDelayMs
+  const isRestart = hasSameSpec(before, task) && (ending?.latest ?? createdAt) >= createdAt - MAX_REPORT_DELAY_MS
+  if (ending === null) return { earliest: createdAt, latest: afterDelay }
+  const isSameNode = before.nodeId === task.nodeId
+  const reportedAt = dateState(old, before.sighting).latest
+  if (ending.isLost) {
+    const turnAt = isRestart ? afterDelay : createdAt
+    if (!isSameNode || before.state !== 'failed') return exactly(turnAt)
+    // The old task was reported when the node returned, unless it has been dated again since.
+    const isReturn = reportedAt <= (findRelease(placed) ?? reportedAt)
+    return isReturn ? exactly(Math.max(turnAt, reportedAt)) : { earliest: turnAt, latest: Number.POSITIVE_INFINITY }
+  }
+  // A task that stays on a node which its predecessor had to leave has waited until the node was usable again.
+  const hadToLeave = isSameNode && isRestart && service.mode.kind !== 'global' && wasTakenFromNode(before)
+  const waitMs = hadToLeave ? Number.POSITIVE_INFINITY : 0
+  if (!hasEndedByItself(before)) {
+    const stoppedAt = (at: number) => Math.min(Math.max(at, createdAt), createdAt + OLD_TASK_TIMEOUT_MS)
+    const latest = Math.max(stoppedAt(ending.latest), isRestart ? afterDelay : 0)
+    return { earliest: isRestart ? createdAt : stoppedAt(ending.earliest), latest: latest + waitMs }
+  }
+  // The task for a node that is back is no restart.
+  const isCertain = isRestart && !(service.mode.kind === 'global' && mayHaveEndedWithEngine(before))
+  return { earliest: isCertain ? afterDelay : createdAt, latest: (isRestart ? afterDelay : createdAt) + waitMs }
+}
+
+const wasTakenFromNode = (task: Task): boolean =>
+  task.state === 'shutdown' ? task.containerId !== '' : task.state === 'rejected' && !hasFailedToStart(task)
+
+/** A task with a health check runs when its first check has passed. One that never passes can end as Complete. */
+function usualStartMs({ template: { healthCheck }, state }: Task): number {
+  if (healthCheck === null) return USUAL_START_MS
+  return USUAL_START_MS + (state === 'complete' ? longestHealthCheckMs(healthCheck) : healthCheck.intervalMs || 30_000)
+}
+
+const findRunning = ({ sighting }: Task): Sighting | null =>
+  sighting.state === 'running' ? sighting : (listSightings(sighting).find(({ state }) => state === 'running') ?? null)
+
+/** A failed task keeps the message of its last state. */
+const mayHaveRun = (task: Task): boolean =>
+  task.containerId !== '' && !hasFailedToStart(task) && task.message !== 'starting'
+
+function hasCertainlyRun(task: Task): boolean {
+  if (findRunning(task) !== null) return true
+  if (stateRank(task.state) < stateRank('running') || !mayHaveRun(task)) return false
+  return task.state === 'complete' ? task.template.healthCheck === null : task.message === 'started'
+}
+
+/** The time of a state by the leader's clock. */
+export const dateState = ({ task, tasksByNode }: PlacedTask, sighting: Sighting): Bounds =>
+  dateSighting(task, sighting, findNodeClock(tasksByNode.get(task.nodeId) ?? NO_TASKS))
+
+const isDatedTogether = ({ task, tasksByNode, tasksOfService }: PlacedTask): boolean =>
+  findDatedTogetherOnNode(tasksByNode.get(task.nodeId) ?? NO_TASKS).has(task.id) ||
+  findDatedTogetherInService(tasksOfService).has(task.id)
+
+const NO_TASKS: readonly Task[] = []
+
+/**
+ * Swarm marks a node as down after three missed heartbeats, 5 s apart, and replaces its tasks at once.
+ * Source: moby/swarmkit manager/dispatcher/dispatcher.go (DefaultHeartBeatPeriod, defaultGracePeriodMultiplier)
+ */
+export const MISSED_HEARTBEATS_MS = 15_000
+/** Source: moby/swarmkit manager/orchestrator/restart/restart.go (defaultOldTaskTimeout) */
+const OLD_TASK_TIMEOUT_MS = 60_000
+/** Before and after the grace period: the node leaves the load balancers, and kills the container. */
+const STOP_OVERHEAD_MS = 6_000
+
+/*
+ * Swarm keeps nothing about the following times. They limit unknown time, so that a task of many days is not unknown for
+ * all of them. The manual states them.
+ */
+const USUAL_START_MS = 15_000
+const USUAL_REBOOT_MS = 5 * 60_000
+const SHORTEST_RUN_MS = 3_000

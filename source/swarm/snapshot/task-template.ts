@@ -1,0 +1,68 @@
+import { hash } from 'node:crypto'
+import { isJsonObject } from '../../basics/objects.ts'
+import type { ApiTaskSpec } from '../api/task.ts'
+import { DEFAULT_STOP_GRACE_NS } from '../rules/service-defaults.ts'
+import { asObject } from './read-field.ts'
+import { type HealthCheck, readServiceSettings } from './service-settings.ts'
+
+/** The spec of a task, or the template of a service, as far as the life of a task depends on it. */
+export type TaskTemplate = {
+  /**
+   * Equal for specs that differ at most in their placement, because Swarm keeps the tasks that a new placement allows.
+   * It is a hash of secret values too: never show or store it.
+   */
+  readonly version: string
+  /** Equal for equal placements. */
+  readonly placement: string
+  readonly restartDelayMs: number
+  readonly stopGraceMs: number
+  readonly healthCheck: HealthCheck | null
+}
+
+/** Tasks with equal specs share the result. */
+export function readTaskTemplate(raw: ApiTaskSpec | undefined): TaskTemplate {
+  const spec = asObject(raw)
+  const json = JSON.stringify(spec)
+  const known = TEMPLATES.get(json)
+  if (known !== undefined) return known
+  if (TEMPLATES.size >= MAX_TEMPLATES) TEMPLATES.clear()
+  const template = createTemplate(spec)
+  TEMPLATES.set(json, template)
+  return template
+}
+
+/** By the JSON of the spec. */
+const TEMPLATES = new Map<string, TaskTemplate>()
+const MAX_TEMPLATES = 5_000
+
+function createTemplate(spec: ApiTaskSpec): TaskTemplate {
+  // Only the template of a service names its runtime.
+  const { Placement, Runtime: _, ...rest } = spec
+  const { restart, stopGraceMs, healthCheck } = readServiceSettings({ TaskTemplate: spec })
+  return {
+    version: hashSettings(rest),
+    placement: hashSettings(Placement),
+    restartDelayMs: restart.delayMs,
+    stopGraceMs: stopGraceMs ?? DEFAULT_STOP_GRACE_NS / 1e6,
+    healthCheck: healthCheck?.test[0] === 'NONE' ? null : healthCheck,
+  }
+}
+
+const hashSettings = (value: unknown): string => hash('sha1', formatSettings(value, 0), 'base64')
+
+/** Leaves out the order of fields and their empty values, in which engines of different versions differ. */
+function formatSettings(value: unknown, depth: number): string {
+  if (!value || depth > MAX_DEPTH) return ''
+  if (Array.isArray(value)) return value.map(item => `[${formatSettings(item, depth + 1)}]`).join('')
+  if (!isJsonObject(value)) return JSON.stringify(value)
+  return Object.keys(value)
+    .sort()
+    .map(name => {
+      const text = formatSettings(value[name], depth + 1)
+      return text === '' ? '' : `${JSON.stringify(name)}{${text}}`
+    })
+    .join('')
+}
+
+/** Far more than a spec has. A damaged answer must not overflow the stack. */
+const MAX_DEPTH = 20
