@@ -1,5 +1,6 @@
 import type { ApiService } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { createWantedFilter } from '../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate } from '../swarm/cluster/update-progress.ts'
 import { judgePausedUpdate } from '../swarm/cluster/versions.ts'
 import { asObject, asText } from '../swarm/snapshot/read-field.ts'
@@ -13,7 +14,7 @@ import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import { explainSharedWrites } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
-import { describeReplaced, followUpdate, hasBegun, isCreatedFrom } from './progress/follow-update.ts'
+import { describeReplaced, followUpdate, hasBegun } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
 import { warning } from './risks/risk.ts'
 
@@ -98,7 +99,7 @@ const hasUpdate = (answer: unknown): boolean =>
  */
 function followResumed(entry: ClusterService, watch: WatchedOperation): Progress {
   const { before, after, elapsedMs } = watch
-  const requested = { isNew: isCreatedFrom(entry.service), before, isRollback: false, hasBegun: hasBegun(watch) }
+  const requested = { isNew: createWantedFilter(entry), before, isRollback: false, hasBegun: hasBegun(watch) }
   const progress = followUpdate(entry, after, requested)
   const isMissed = progress.kind === 'running' && entry.service.update === null && elapsedMs >= MISSED_AFTER_MS
   return isMissed ? failed({ kind: 'not-resumed', ...describeReplaced(entry, after, requested) }) : progress

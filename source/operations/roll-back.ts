@@ -1,6 +1,6 @@
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
-import { haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
+import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/update-progress.ts'
 import { judgePausedUpdate } from '../swarm/cluster/versions.ts'
 import { MASK } from '../swarm/masking/masking.ts'
@@ -17,7 +17,7 @@ import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import { explainSharedWrites } from './data/shared-writes.ts'
 import type { OperationDefinition } from './definition.ts'
-import { followUpdate, hasBegun, isCreatedFrom } from './progress/follow-update.ts'
+import { followUpdate, hasBegun } from './progress/follow-update.ts'
 import { danger, warning } from './risks/risk.ts'
 
 export type RollBack = { readonly kind: 'roll-back' } & OnService
@@ -38,7 +38,7 @@ export const rollBack: OperationDefinition<RollBack> = {
   follow: (operation, watch) =>
     followService(operation, watch, entry =>
       followUpdate(entry, watch.after, {
-        isNew: isCreatedFrom(entry.service),
+        isNew: createWantedFilter(entry),
         before: watch.before,
         isRollback: true,
         hasBegun: hasBegun(watch),

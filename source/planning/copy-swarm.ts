@@ -73,7 +73,7 @@ export function copyWorld(
   const random = seedRandom(seed + SEED_OFFSET)
   const copiedNodes = copyNodes(reading, clock, nameMachine)
   const services = copyServices(reading.services, clock)
-  const tasks = copyTasks(reading.tasks, services, clock)
+  const tasks = copyTasks(reading, services, clock)
   const images = { ...BUILT_IN_IMAGES, ...completeBehaviours(defaults) }
   const swarm: Swarm = {
     ...newSwarm(random, SWARM_KEY, 0, clock.epochMs),

@@ -10,29 +10,45 @@ import {
   type Task,
   type TaskStatus,
 } from '../simulator/state/objects.ts'
+import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiTask, ApiTaskSpec } from '../swarm/api/task.ts'
+import { buildCluster } from '../swarm/cluster/build-cluster.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { isTerminal, stateRank, TASK_STATES, type TaskState } from '../swarm/rules/task-states.ts'
 import { asCount, asList, asNumber, asObject, asText } from '../swarm/snapshot/read-field.ts'
+import { readSnapshot } from '../swarm/snapshot/snapshot.ts'
 import { normaliseSpec, SPEC_VERSION } from './copy-services.ts'
 import type { ReadingClock } from './initial-swarm.ts'
 
 /** Leaves out tasks without a service in the reading, because nothing replaces them. */
 export function copyTasks(
-  apiTasks: readonly ApiTask[],
+  reading: ApiReading,
   services: Readonly<Record<string, Service>>,
   clock: ReadingClock,
 ): Record<string, Task> {
   const tasks = newRecord<Task>()
   const originFinderOf = memoize(createOriginFinder)
-  for (const entry of apiTasks) {
+  for (const entry of reading.tasks) {
     const { ID, ServiceID } = asObject(entry)
     const service = isId(ServiceID) ? services[ServiceID] : undefined
     if (service === undefined || !isId(ID) || tasks[ID] !== undefined) continue
-    tasks[ID] = readTask(entry, service, originFinderOf(service)(entry), clock)
+    const task = readTask(entry, service, originFinderOf(service)(entry), clock)
+    const stateAt = findCorrectedTimes(reading).get(ID)
+    tasks[ID] =
+      stateAt === undefined
+        ? task
+        : { ...task, status: { ...task.status, at: clock.at(new Date(stateAt).toISOString()) } }
   }
   return tasks
 }
+
+/** By task ID, for the tasks whose status time is not that of the event. The estimates of a plan depend on them. */
+const findCorrectedTimes = memoize((reading: ApiReading): ReadonlyMap<string, number> => {
+  const { tasks } = buildCluster(readSnapshot(reading)).snapshot
+  return new Map(
+    tasks.flatMap(({ id, stateAt, sighting }) => (stateAt === sighting.at ? [] : [[id, stateAt] as const])),
+  )
+})
 
 function readTask(apiTask: ApiTask, service: Service, origin: TaskOrigin, clock: ReadingClock): Task {
   const { spec, specVersion, serviceSpec } = origin

@@ -25,7 +25,7 @@ export function measureTaskTimes(tasks: readonly Task[]): TaskTimes {
   const { before, after } = findSlotNeighbours(tasks)
   const slowdownOf = measureSlowdowns(tasks)
   const starts = new Map(
-    tasks.filter(isRunning).map(task => {
+    tasks.filter(showsStart).map(task => {
       const { ms, healthyMs } = measureStart(task, before.get(task.id))
       return [task.id, { ms: ms / slowdownOf(task), healthyMs }]
     }),
@@ -52,6 +52,9 @@ const isRunning = ({ status }: Task): boolean => status.state === 'running'
 
 const findShortest = (times: readonly number[]): number | null =>
   times.reduce((first: number | null, ms) => (first === null || ms < first ? ms : first), null)
+
+/** A running task with the exit code −1 was dated again, so its start is not known. */
+const showsStart = (task: Task): boolean => isRunning(task) && task.status.container?.exitCode !== -1
 
 /**
  * A replacement may have waited for the end of the previous task, and after a failure for the restart delay. Its

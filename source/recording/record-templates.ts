@@ -4,6 +4,7 @@ import { isJsonObject } from '../basics/objects.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
 import { findLeftOut, type LeftOut } from '../swarm/rules/left-out.ts'
+import { readTaskTemplate, type TaskTemplate } from '../swarm/snapshot/task-template.ts'
 import { RECORDERS } from './allowed-fields.ts'
 import type { RecordedState } from './line.ts'
 import { applyPatch, type Json, type Patch } from './patch.ts'
@@ -19,8 +20,15 @@ export type Templates = {
 
 /**
  * The templates of a service that are already recorded. `keyByJson` has their JSON with all secrets: never record it.
+ * `byVersion` has each recorded template by `identifyTemplate` of the real one, also after its last use.
  */
-type TemplateCache = { readonly numbers: LeftOutNumbers; readonly keyByJson: Map<string, string> }
+type TemplateCache = {
+  readonly numbers: LeftOutNumbers
+  readonly keyByJson: Map<string, string>
+  readonly byVersion: Map<string, TaskTemplate>
+}
+
+export const identifyTemplate = ({ version, placement }: TaskTemplate): string => version + placement
 
 export const NO_TEMPLATES: Templates = { specs: {}, useCounts: new Map(), caches: new Map() }
 
@@ -82,7 +90,7 @@ export class TemplateRecorder {
 
   #findKey(raw: object, serviceId: string): string {
     const json = JSON.stringify(raw)
-    const { numbers, keyByJson } = this.#cacheOf(serviceId)
+    const { numbers, keyByJson, byVersion } = this.#cacheOf(serviceId)
     const knownKey = keyByJson.get(json)
     if (knownKey !== undefined && this.#has(knownKey)) return knownKey
     const recorded = RECORDERS.taskTemplate.record(raw) as ApiTaskSpec
@@ -90,6 +98,7 @@ export class TemplateRecorder {
     const key = hashTemplate(template as Json)
     if (!this.#has(key)) this.#added.set(key, template)
     keyByJson.set(json, key)
+    byVersion.set(identifyTemplate(readTaskTemplate(raw)), readTaskTemplate(template))
     return key
   }
 
@@ -109,7 +118,7 @@ export class TemplateRecorder {
     this.#touchedServiceIds.add(serviceId)
     const known = this.#caches.get(serviceId)
     if (known !== undefined) return known
-    const cache = { numbers: new LeftOutNumbers(), keyByJson: new Map() }
+    const cache = { numbers: new LeftOutNumbers(), keyByJson: new Map(), byVersion: new Map() }
     this.#caches = this.#copies.mutableMap(this.#caches).set(serviceId, cache)
     return cache
   }

@@ -40,8 +40,10 @@ function mergeTasks(
   if (deleted.length === 0) return listed
   const tasks = [...deleted, ...listed].map(({ task }) => task)
   const dated = dateSlot(tasks, { service, tasksOfService: NO_TASKS, tasksByNode: NO_GROUPS })
+  const withDate = (observed: ObservedTask, index: number) =>
+    dated[index] === observed.task ? observed : { ...observed, task: dated[index] as Task }
   const [live, ...others] = listed
-  const past = [...others, ...deleted.map((observed, index) => ({ ...observed, task: dated[index] ?? observed.task }))]
+  const past = [...others, ...deleted.map(withDate)]
   past.sort((a, b) => b.task.createdAt - a.task.createdAt)
   return live === undefined ? past : [live, ...past]
 }

@@ -1,5 +1,6 @@
 import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
+import { memoize } from '../../basics/memoize.ts'
 import { type Change, diffLists } from '../../basics/sorted-lists.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -331,6 +332,19 @@ function enforceLimits(history: TaskHistory, limits: TaskHistoryLimits): TaskHis
     })
   }
   return { ...history, services, taskCount: countAllTasks(services) }
+}
+
+/** Returns a function that changes each deleted task of a history. It reuses its results for unchanged slots. */
+export function createDeletedTaskMapper(change: (task: Task) => Task): (history: TaskHistory) => TaskHistory {
+  const mapSlot = memoize((tasks: readonly ObservedTask[]) => tasks.map(one => ({ ...one, task: change(one.task) })))
+  const mapService = memoize((known: ServiceHistory) => ({
+    ...known,
+    slots: new Map(Array.from(known.slots, ([key, tasks]) => [key, mapSlot(tasks)])),
+  }))
+  return memoize(history => ({
+    ...history,
+    services: new Map(Array.from(history.services, ([id, known]) => [id, mapService(known)])),
+  }))
 }
 
 /** Drops the tasks that Swarm deleted before this time, by the swarm's clock. */

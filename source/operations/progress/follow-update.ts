@@ -25,12 +25,6 @@ type RequestedUpdate = {
   readonly hasBegun: boolean
 }
 
-/** The API does not report with which version of the service a task was created. The image and the counter show it. */
-export const isCreatedFrom =
-  ({ image, forceUpdate }: Service) =>
-  (task: Task): boolean =>
-    task.image === image && task.forceUpdate === forceUpdate
-
 /** The orchestrator handles a changed service at once, and writes the update status in its next transaction. */
 export const hasBegun = ({ elapsedMs }: Pick<WatchedOperation, 'elapsedMs'>): boolean => elapsedMs >= BEGINS_WITHIN_MS
 

@@ -3,7 +3,7 @@ import { hasFailedToStart } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
 import { hasRun } from './local-data.ts'
-import { isSameVersion } from './task-version.ts'
+import { createWantedFilter, isSameVersion } from './task-version.ts'
 
 /**
  * Whether the slot of a task has used all restarts of `max_attempts`, so that Swarm does not replace the task. Swarm
@@ -27,8 +27,9 @@ export const findRejectingNodes = memoize(({ service, slots }: ClusterService): 
   const tasks = slots.flatMap(slot => slot.tasks)
   if (!tasks.some(hasFailedToStart)) return new Set()
   const newest = tasks.reduce((latest, task) => (task.createdAt > latest.createdAt ? task : latest))
+  const isWanted = createWantedFilter({ service, slots })
   const attempts = tasks
-    .filter(task => task.image === service.image && isSameVersion(task, newest, service))
+    .filter(task => isWanted(task) && isSameVersion(task, newest, service))
     .filter(task => hasFailedToStart(task) || hasRun(task))
     .toSorted((one, other) => one.createdAt - other.createdAt)
   const lastOnNode = new Map(attempts.map(task => [task.nodeId, task]))

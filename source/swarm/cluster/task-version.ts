@@ -4,6 +4,7 @@ import { whyNothingDiffers } from '../snapshot/diff-specs.ts'
 import { asObject } from '../snapshot/read-field.ts'
 import { isJob, readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
+import type { ClusterService } from './cluster.ts'
 
 /** The version of a task: equal for tasks with the same spec, whatever their placement. Never show or store it. */
 export const findVersion = ({ template, createdAt }: Task, service: Service): string =>
@@ -30,6 +31,18 @@ export function findWantedVersion(service: Service, tasks: readonly Task[]): str
     .filter(task => task.createdAt >= since && task.template.version !== previous)
     .sort((one, other) => other.createdAt - one.createdAt)
   return (newest ?? service).template.version
+}
+
+/** Selects the tasks of the version that the service asks for. */
+export function createWantedFilter({
+  service,
+  slots,
+}: Pick<ClusterService, 'service' | 'slots'>): (task: Task) => boolean {
+  const wanted = findWantedVersion(
+    service,
+    slots.flatMap(({ tasks }) => tasks),
+  )
+  return task => findVersion(task, service) === wanted
 }
 
 /**

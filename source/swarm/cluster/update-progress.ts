@@ -4,7 +4,7 @@ import { isLive } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
-import { findWantedVersion } from './task-version.ts'
+import { createWantedFilter } from './task-version.ts'
 
 /**
  * The progress of a slot in an update or a rollback. `task`: the task to which `stage` refers. `failed`: the new task
@@ -70,10 +70,8 @@ function createNewTaskFilter({ service, slots }: ClusterService): (task: Task) =
   const isRecent = (task: Task) => task.createdAt >= startedAt
   const isRollback = service.update?.state.startsWith('rollback') ?? false
   if (!isRollback) return isRecent
-  const tasks = slots.flatMap(slot => slot.tasks)
-  const wanted = findWantedVersion(service, tasks)
-  const isWanted = (task: Task) => task.template.version === wanted
-  return tasks.every(isWanted) ? isRecent : isWanted
+  const isWanted = createWantedFilter({ service, slots })
+  return slots.every(({ tasks }) => tasks.every(isWanted)) ? isRecent : isWanted
 }
 
 function findSlotProgress(slot: Slot, isNew: (task: Task) => boolean): SlotProgress {
@@ -152,16 +150,13 @@ function findTaskThatCausedRollback({
   const { startedAt = null, completedAt = null } = service.update ?? {}
   if (startedAt === null || isJob(service)) return null
   const isOfUpdate = (task: Task) => task.createdAt >= startedAt && task.stateAt <= (completedAt ?? task.stateAt)
-  const wanted = findWantedVersion(
-    service,
-    slots.flatMap(({ tasks }) => tasks),
-  )
+  const isWanted = createWantedFilter({ service, slots })
   const ended = slots
     .flatMap(({ name, tasks }) => tasks.filter(isOfUpdate).map(task => ({ name, task })))
     .filter(({ task }) => hasEndedByItself(task))
     .toSorted((one, other) => one.task.stateAt - other.task.stateAt)
   // If an update changes only ports, the specs of the tasks stay the same.
-  return ended.find(({ task }) => task.template.version !== wanted) ?? ended[0] ?? null
+  return ended.find(({ task }) => !isWanted(task)) ?? ended[0] ?? null
 }
 
 /** Returns Swarm's message about an update, without the ID of a task. Swarm deletes tasks, so IDs can't be looked up. */

@@ -1,9 +1,9 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
+import { isSameVersion } from '../cluster/task-version.ts'
 import { hasFailedToStart } from '../life/outcome.ts'
 import type { Network } from '../snapshot/network.ts'
-import type { Service } from '../snapshot/service.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
 import { CREATE } from './create-errors.ts'
 import { PLACEMENT, RUN } from './exit-errors.ts'
@@ -59,20 +59,10 @@ function collectFacts(task: Task, cluster: Cluster, networks: readonly Network[]
   const entry = cluster.serviceById.get(task.serviceId)
   const service = entry?.service ?? null
   const running = (entry?.slots ?? []).flatMap(slot => (slot.isRunning ? (findCurrentTask(slot) ?? []) : []))
-  const working = running.filter(other => service !== null && haveSameSpec(other, task, service))
+  const working = running.filter(other => service !== null && isSameVersion(other, task, service))
   const nodeIds = new Set(working.map(({ nodeId }) => nodeId))
   // A node that runs this version itself does not differ from the others.
   const workingNodes = nodeIds.has(task.nodeId) ? [] : [...nodeIds].map(id => formatNodeName(id, cluster))
   const node = formatNodeName(task.nodeId, cluster) || 'its node'
   return { task, service, node, running, workingNodes: formatNames(workingNodes), cluster, networks }
-}
-
-/** Tasks do not report the version of their spec, so only those from after the last change are known to be equal. */
-const haveSameSpec = (one: Task, other: Task, service: Service): boolean =>
-  one.image === other.image && Math.min(one.createdAt, other.createdAt) >= findLastChange(service)
-
-/** An automatic rollback keeps the start time of the failed update. */
-function findLastChange({ update, hasPreviousSpec, updatedAt }: Service): number {
-  if (update === null) return hasPreviousSpec ? updatedAt : 0
-  return (update.state.startsWith('rollback') ? update.completedAt : update.startedAt) ?? Number.POSITIVE_INFINITY
 }

@@ -3,14 +3,14 @@ import { compareTexts } from '../../basics/text.ts'
 import { readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { findDatedTogetherInService, findDatedTogetherOnNode, findNodeClock } from './node-times.ts'
-import { dateState, findEnding, findStart, type PlacedTask, type Surroundings } from './task-times.ts'
+import { dateState, findEnding, findStart, type PlacedTask, placeTask, type Surroundings } from './task-times.ts'
 
 /** Sets `stateAt` of the tasks of one slot. They keep their order, and stay the same objects if their time is right. */
 export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): readonly Task[] {
   const slot = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
   const dated = new Map<Task, Task>()
   for (const [index, task] of slot.entries()) {
-    const stateAt = findStateTime({ ...surroundings, task, slot, index })
+    const stateAt = findStateTime(placeTask(surroundings, slot, index))
     if (stateAt !== task.stateAt) dated.set(task, { ...task, stateAt })
   }
   return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
@@ -56,15 +56,15 @@ const REMOVED_SERVICE = readService({ ID: '' })
 
 /** The tasks of a node whose times depend on the node's other tasks. */
 export function listDependentOnNode(tasks: readonly Task[]): readonly Task[] {
-  return findNodeClock(tasks) === null ? selectRunning(tasks, findDatedTogetherOnNode(tasks)) : tasks
+  return findNodeClock(tasks) === null ? selectByIds(tasks, findDatedTogetherOnNode(tasks)) : tasks
 }
 
 /** The tasks of a service whose times depend on its other slots. */
 export const listDependentOnService = (tasks: readonly Task[]): readonly Task[] =>
-  selectRunning(tasks, findDatedTogetherInService(tasks))
+  selectByIds(tasks, findDatedTogetherInService(tasks))
 
-const selectRunning = (tasks: readonly Task[], ids: ReadonlySet<string>): readonly Task[] =>
-  ids.size === 0 ? [] : tasks.filter(({ id, state }) => state === 'running' && ids.has(id))
+const selectByIds = (tasks: readonly Task[], ids: ReadonlySet<string>): readonly Task[] =>
+  ids.size === 0 ? [] : tasks.filter(({ id }) => ids.has(id))
 
 /** Whether a change of a service affects the times of its tasks. */
 export const affectsTimes = ({ before, after }: Change<Service>): boolean =>

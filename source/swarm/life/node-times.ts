@@ -1,5 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
-import { isTerminal, stateRank } from '../rules/task-states.ts'
+import { isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import type { Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
 import { isEvicted } from './outcome.ts'
@@ -75,38 +75,44 @@ const isWrong = (clock: NodeClock | null): boolean =>
   clock !== null && (clock.minMs > SLACK_MS || clock.maxMs < -SLACK_MS)
 
 /**
- * The IDs of the tasks that got their time in the same instant, when their node reconnected or restarted. Tasks of one
+ * The IDs of the tasks that got the time of their first sighting in the same instant, when their node reconnected or restarted. Tasks of one
  * age start and end together by chance, but not hours after their creation.
  */
-function findDatedTogether(tasks: readonly Task[], maxGapMs: number): ReadonlySet<string> {
-  const byTime = tasks.filter(isUnwatched).sort((a, b) => a.sighting.at - b.sighting.at)
-  const ids = byTime.flatMap((task, index) => {
-    const before = byTime[index - 1]
-    if (before === undefined || task.sighting.at - before.sighting.at > maxGapMs) return []
-    const isChance = Math.abs(task.createdAt - before.createdAt) <= SLACK_MS && ageOf(task) < LONG_WAIT_MS
-    return isChance || isTerminal(task.state) !== isTerminal(before.state) ? [] : [before.id, task.id]
+function findDatedTogether(
+  tasks: readonly Task[],
+  maxGapMs: number,
+  isWanted: (state: TaskState) => boolean,
+): ReadonlySet<string> {
+  const byTime = tasks
+    .flatMap(task => {
+      const first = findFirstSighting(task.sighting)
+      const isSuspect = isWanted(first.state) && first.at - task.createdAt > SHORT_LIFE_MS && isDatedByNode(task, first)
+      return isSuspect
+        ? [{ id: task.id, createdAt: task.createdAt, at: first.at, hasEnded: isTerminal(first.state) }]
+        : []
+    })
+    .sort((a, b) => a.at - b.at)
+  const ids = byTime.flatMap((one, index) => {
+    const other = byTime[index - 1]
+    if (other === undefined || one.at - other.at > maxGapMs || one.hasEnded !== other.hasEnded) return []
+    const isChance = Math.abs(one.createdAt - other.createdAt) <= SLACK_MS && one.at - one.createdAt < LONG_WAIT_MS
+    return isChance ? [] : [other.id, one.id]
   })
   return new Set(ids)
 }
 
-const isUnwatched = (task: Task): boolean =>
-  task.sighting.earlier === null &&
-  stateRank(task.state) >= stateRank('running') &&
-  ageOf(task) > SHORT_LIFE_MS &&
-  isDatedByNode(task, task.sighting)
-
-const ageOf = ({ sighting, createdAt }: Task): number => sighting.at - createdAt
+const findFirstSighting = (sighting: Sighting): Sighting =>
+  sighting.earlier === null ? sighting : findFirstSighting(sighting.earlier)
 
 const SHORT_LIFE_MS = 30_000
 const LONG_WAIT_MS = 3_600_000
 
 /** An engine dates all its tasks within about two milliseconds. */
-export const findDatedTogetherOnNode = memoize((tasks: readonly Task[]) => findDatedTogether(tasks, 3))
+export const findDatedTogetherOnNode = memoize((tasks: readonly Task[]) =>
+  findDatedTogether(tasks, 3, state => stateRank(state) >= stateRank('running')),
+)
 
 /** After an election, all nodes reconnect. */
 export const findDatedTogetherInService = memoize((tasks: readonly Task[]) =>
-  findDatedTogether(
-    tasks.filter(({ state }) => state === 'running'),
-    0,
-  ),
+  findDatedTogether(tasks, 0, state => state === 'running'),
 )

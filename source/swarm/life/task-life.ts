@@ -1,5 +1,5 @@
 import { isLive, isTerminal, isUnassigned, stateRank, type TaskState } from '../rules/task-states.ts'
-import { listSightings } from '../snapshot/sighting.ts'
+import { listSightings, type Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type Bounds, SLACK_MS } from './node-times.ts'
 import { isWaiting, mayHaveEndedWithEngine } from './outcome.ts'
@@ -8,10 +8,11 @@ import {
   findEnding,
   findRelease,
   findStart,
+  findStartPermit,
   findSuccessor,
-  findTurn,
   MISSED_HEARTBEATS_MS,
   type PlacedTask,
+  placeTask,
   type Surroundings,
   type TaskEnding,
 } from './task-times.ts'
@@ -65,19 +66,46 @@ export function findLives(
 ): readonly TaskLife[] {
   const oldestFirst = tasks.toSorted((one, other) => one.task.createdAt - other.task.createdAt)
   const slot = oldestFirst.map(({ task }) => task)
-  const lives = oldestFirst.map((observed, index) =>
-    findLife(observed, { ...surroundings, task: observed.task, slot, index }),
-  )
+  const lives = oldestFirst.map((observed, index) => findLifeOnce(observed, placeTask(surroundings, slot, index)))
   const last = lives.reduce((one, other) => (other.endsAt >= (one?.endsAt ?? 0) ? other : one), lives[0])
   let before: Task | null = null
-  return lives.map(life => {
-    const result = { ...life, phases: gaps.reduce(hideGap, life.phases), before, isLast: life === last }
-    if (life.phases.some(({ doing }) => doing === 'running')) before = life.task
+  return lives.map((life, index) => {
+    const { start, ending, lostAt, states, endsAt } = life
+    const { task, removedAt, nodeLostAt } = oldestFirst[index] as ObservedTask
+    const phases = gaps.reduce(hideGap, life.phases)
+    const result = {
+      task,
+      removedAt,
+      nodeLostAt,
+      start,
+      ending,
+      lostAt,
+      states,
+      endsAt,
+      phases,
+      before,
+      isLast: life === last,
+    }
+    if (life.phases.some(({ doing }) => doing === 'running')) before = task
     return result
   })
 }
 
-function findLife(observed: ObservedTask, placed: PlacedTask): Omit<TaskLife, 'before' | 'isLast'> {
+type OwnLife = Omit<TaskLife, keyof ObservedTask | 'before' | 'isLast'>
+
+/** A slot that fails all night has a thousand deleted tasks. Their lives are settled once their neighbours have ended. */
+function findLifeOnce(observed: ObservedTask, placed: PlacedTask): OwnLife {
+  const { task, slot, index } = placed
+  const isSettled = observed.removedAt !== null && index < slot.length - MIN_LATER_TASKS
+  const life = (isSettled ? SETTLED_LIVES.get(task.sighting) : undefined) ?? findLife(observed, placed)
+  if (isSettled) SETTLED_LIVES.set(task.sighting, life)
+  return life
+}
+
+const SETTLED_LIVES = new WeakMap<Sighting, OwnLife>()
+const MIN_LATER_TASKS = 10
+
+function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const { task, removedAt } = observed
   const ending = findEnding(placed)
   const start = findStart(placed, ending)
@@ -95,7 +123,7 @@ function findLife(observed: ObservedTask, placed: PlacedTask): Omit<TaskLife, 'b
     const isKnown = time !== null && isExact(time) && !(isTerminal(state) && lostAt !== null)
     return { state, at: isKnown ? time.latest : null }
   })
-  return { ...observed, start, ending, lostAt, states, endsAt, phases: toPhases(steps, task.createdAt, endsAt) }
+  return { start, ending, lostAt, states, endsAt, phases: toPhases(steps, task.createdAt, endsAt) }
 }
 
 const NEVER = Number.POSITIVE_INFINITY
@@ -104,7 +132,7 @@ const isExact = ({ earliest, latest }: Bounds): boolean => latest - earliest <= 
 
 type Step = { readonly doing: Activity; readonly at: number }
 
-/** The steps before a task runs. If none was seen, the task waited for its turn, and then started. */
+/** The steps before a task runs. If none was seen, the task waited for Swarm's permit, and then started. */
 function listStartupSteps(placed: PlacedTask): readonly Step[] {
   const { task } = placed
   const seen = listSightings(task.sighting).filter(({ state }) => stateRank(state) < stateRank('running'))
@@ -116,7 +144,9 @@ function listStartupSteps(placed: PlacedTask): readonly Step[] {
   const [first] = steps
   if (first !== undefined && seen[0]?.state !== 'starting') return [{ ...first, at: task.createdAt }, ...steps]
   const waiting = { doing: 'waiting', at: task.createdAt } as const
-  return task.nodeId === '' ? [waiting] : [waiting, { doing: 'starting', at: findTurn(placed).earliest }, ...steps]
+  return task.nodeId === ''
+    ? [waiting]
+    : [waiting, { doing: 'starting', at: findStartPermit(placed).earliest }, ...steps]
 }
 
 /** A later step takes precedence: it ends all earlier ones. */

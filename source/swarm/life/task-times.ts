@@ -12,6 +12,7 @@ import {
   findDatedTogetherOnNode,
   findNodeClock,
   MAX_REPORT_DELAY_MS,
+  type NodeClock,
   SLACK_MS,
 } from './node-times.ts'
 import { hasEndedByItself, hasFailedToStart, hasLostContainer, mayHaveEndedWithEngine } from './outcome.ts'
@@ -25,6 +26,20 @@ export type Surroundings = {
 
 /** A task in its slot. `slot`: all known tasks of the slot, oldest first. */
 export type PlacedTask = Surroundings & { readonly task: Task; readonly slot: readonly Task[]; readonly index: number }
+
+/** Lists the fields, because spreading them is several times slower. */
+export const placeTask = (
+  { service, tasksOfService, tasksByNode }: Surroundings,
+  slot: readonly Task[],
+  index: number,
+): PlacedTask => ({
+  service,
+  tasksOfService,
+  tasksByNode,
+  slot,
+  index,
+  task: slot[index] as Task,
+})
 
 /** `isLost`: the task ended while its node did not report, so the time is that at which Swarm gave the task up. */
 export type TaskEnding = Bounds & { readonly isLost: boolean }
@@ -41,32 +56,34 @@ export function findEnding(placed: PlacedTask): TaskEnding | null {
   return late ?? { earliest: findLastSignOfLife(placed, reported), latest: reported.latest, isLost: false }
 }
 
-/** A node reports an end late when it returns, and dates it again when it finds the container gone. */
+/**
+ * A node reports an end late when it returns, and dates it again when it finds the container gone. Returns `null` if the
+ * reported time is possible.
+ */
 function boundLateReport(placed: PlacedTask, reported: Bounds, releasedAt: number): TaskEnding | null {
-  const { task } = placed
-  const isRestarted = hasSameSpec(task, findSuccessor(placed))
+  const { task, service } = placed
+  const successor = findSuccessor(placed)
+  const isRestarted = isSameProgram(task, successor)
+  const wasSeenReleased = task.sighting.releasedAt !== null
   // The next task of a global service may be from the return of the node, long after the end of this one.
-  const isReleaseKnown = placed.service.mode.kind !== 'global' || !isRestarted || task.sighting.releasedAt !== null
+  const isReleaseKnown = wasSeenReleased || !isRestarted || service.mode.kind !== 'global'
   if (!hasEndedByItself(task)) {
-    const latest = releasedAt + task.template.stopGraceMs + STOP_OVERHEAD_MS
-    if (task.sighting.earlier !== null || reported.latest <= latest) return null
-    // Without an update, the node was drained or lost.
-    const earliest = isReleaseKnown ? releasedAt - (isRestarted ? MISSED_HEARTBEATS_MS : 0) : task.createdAt
-    return { earliest, latest, isLost: false }
+    const deadline = releasedAt + task.template.stopGraceMs + STOP_OVERHEAD_MS
+    if (task.sighting.earlier !== null || reported.latest <= deadline) return null
+    // The task was stopped in time, or it was lost with an engine that stopped in order.
+    const lostAt = Math.min(releasedAt, successor?.createdAt ?? releasedAt) - MISSED_HEARTBEATS_MS
+    return { earliest: isReleaseKnown ? lostAt : task.createdAt, latest: deadline, isLost: false }
   }
   if (reported.earliest <= releasedAt + SLACK_MS) {
-    const isUncertain = reported.earliest < reported.latest && reported.latest >= releasedAt - SLACK_MS
-    return isUncertain && isRestarted ? { ...exactly(releasedAt), isLost: false } : null
+    // With a wrong clock, the restart is the better evidence.
+    const includesRestart = reported.earliest < reported.latest && reported.latest >= releasedAt - SLACK_MS
+    return includesRestart && isRestarted ? { earliest: releasedAt, latest: releasedAt, isLost: false } : null
   }
-  const isLost =
-    task.state !== 'rejected' && (task.sighting.releasedAt !== null || (task.exitCode === 255 && isReleaseKnown))
-  if (isLost) return { ...exactly(releasedAt), isLost }
-  const earliest = !isRestarted
-    ? task.createdAt
-    : mayHaveEndedWithEngine(task)
-      ? releasedAt - USUAL_REBOOT_MS
-      : releasedAt
-  return { earliest, latest: releasedAt, isLost }
+  const isLost = task.state !== 'rejected' && (wasSeenReleased || (task.exitCode === 255 && isReleaseKnown))
+  if (isLost) return { earliest: releasedAt, latest: releasedAt, isLost }
+  // The end was dated again. A restart shows when it was; an update only shows that it was before.
+  if (!isRestarted) return { earliest: task.createdAt, latest: releasedAt, isLost }
+  return { earliest: releasedAt - (mayHaveEndedWithEngine(task) ? USUAL_REBOOT_MS : 0), latest: releasedAt, isLost }
 }
 
 /** The time of an unwatched end may be that of an engine's start. Swarm keeps no trace of how long the engine was off. */
@@ -88,7 +105,7 @@ function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
 function isStoppedFor(placed: PlacedTask, successor: Task | null): boolean {
   const { task } = placed
   const startedAt = (successor && findRunning(successor))?.at ?? Number.POSITIVE_INFINITY
-  return !hasSameSpec(task, successor) && (startsFirst(placed) || startedAt >= task.sighting.at)
+  return !isSameProgram(task, successor) && (startsFirst(placed) || startedAt >= task.sighting.at)
 }
 
 /** When Swarm told a task to stop, or replaced it; `null` if it has not, or if that is unknown. */
@@ -101,27 +118,39 @@ export function findRelease(placed: PlacedTask): number | null {
   const running = findRunning(successor)
   return running === null || running.isDatedAgain
     ? successor.createdAt + usualStartMs(successor)
-    : dateState({ ...placed, task: successor }, running).latest
+    : dateSighting(successor, running, findClockOf(successor, placed)).latest
 }
 
 /** The task that took over the slot. In a start-first update, new tasks that never run take over nothing. */
 export function findSuccessor(placed: PlacedTask): Task | null {
-  const { slot, index } = placed
-  if (!startsFirst(placed)) return slot[index + 1] ?? null
-  const later = slot.slice(index + 1)
-  const takesOver = (other: Task, place: number) => !isOverlap(placed, other) || hasWorked(other, later[place + 1])
-  return findReplacement(placed, later) ?? later.find(takesOver) ?? null
+  const { task, slot } = placed
+  if (!startsFirst(placed)) return findLater(placed, ({ createdAt }) => createdAt > task.createdAt)
+  return (
+    findReplacement(placed) ??
+    findLater(placed, (later, index) => !isOverlap(placed, later) || hasWorked(later, slot[index + 1]))
+  )
+}
+
+function findLater({ slot, index }: PlacedTask, matches: (task: Task, index: number) => boolean): Task | null {
+  for (let next = index + 1; next < slot.length; next++)
+    if (matches(slot[next] as Task, next)) return slot[next] as Task
+  return null
 }
 
 /** The task that was created because this one ended. A slot can have an old and a new version that are both restarted. */
-function findReplacement(placed: PlacedTask, later: readonly Task[]): Task | undefined {
-  const { task } = placed
-  if (!isTerminal(task.state) || (mayHaveEndedWithEngine(task) && hasSameSpec(task, later[0] ?? null))) return undefined
+function findReplacement(placed: PlacedTask): Task | null {
+  const { task, slot, index } = placed
+  if (!isTerminal(task.state) || (mayHaveEndedWithEngine(task) && isSameProgram(task, slot[index + 1] ?? null)))
+    return null
   const endedAt = dateState(placed, task.sighting).latest
   const isStopped = !hasEndedByItself(task)
   const since = endedAt - (isStopped ? task.template.stopGraceMs + STOP_OVERHEAD_MS : SLACK_MS)
-  const found = later.find(other => other.createdAt >= since && (!isStopped || hasSameSpec(task, other)))
-  return found !== undefined && found.createdAt <= endedAt + SLACK_MS && !isDatedTogether(placed) ? found : undefined
+  const isTooLate = ({ createdAt }: Task) => createdAt > endedAt + SLACK_MS
+  const found = findLater(
+    placed,
+    later => isTooLate(later) || (later.createdAt >= since && (!isStopped || isSameProgram(task, later))),
+  )
+  return found === null || isTooLate(found) || isDatedTogether(placed) ? null : found
 }
 
 /** A task that Swarm has stopped does not show whether it ran, except by its age. */
@@ -137,11 +166,17 @@ const startsFirst = ({ service: { settings } }: PlacedTask): boolean =>
 /** Whether Swarm starts the later task before it stops this one. */
 function isOverlap(placed: PlacedTask, later: Task): boolean {
   const { task } = placed
-  const isKept = task.state === 'running' && task.sighting.releasedAt === null
-  return startsFirst(placed) && (isKept || !hasSameSpec(task, later))
+  if (!startsFirst(placed)) return false
+  if (!isSameProgram(task, later) || task.template.placement !== later.template.placement) return true
+  if (task.state === 'running') return task.sighting.releasedAt === null
+  // The specs do not show an update of ports, but the task then stops just after the later one has started.
+  const running = findRunning(later)
+  const stopMs = running === null || running.isDatedAgain ? -1 : task.sighting.at - running.at
+  return task.state === 'shutdown' && stopMs >= 0 && stopMs <= task.template.stopGraceMs + STOP_OVERHEAD_MS
 }
 
-const hasSameSpec = (one: Task, other: Task | null): boolean =>
+/** Unlike `isSameVersion`, this ignores the placement: a restart uses the present one. */
+const isSameProgram = (one: Task, other: Task | null): boolean =>
   one.template.version === other?.template.version && one.jobIteration === other.jobIteration
 
 /** When a task began to run; `null` if it never did. `ending`: its own. */
@@ -150,7 +185,7 @@ export function findStart(placed: PlacedTask, ending: TaskEnding | null): Bounds
   const running = findRunning(task)
   if (running !== null) {
     const reported = dateState(placed, running)
-    const isStart = !running.isDatedAgain && !(task.state === 'running' && isDatedTogether(placed))
+    const isStart = !running.isDatedAgain && !(running.earlier === null && isDatedTogether(placed))
     if (isStart && reported.latest - reported.earliest <= SLACK_MS) return exactly(reported.latest)
     const { earliest, latest } = boundStart(placed, running)
     const from = Math.min(Math.max(earliest, isStart ? reported.earliest : 0), reported.latest)
@@ -168,16 +203,16 @@ export function findStart(placed: PlacedTask, ending: TaskEnding | null): Bounds
 
 /** Bounds a start that was not seen. `sighting`: the first one after it. */
 function boundStart(placed: PlacedTask, sighting: Sighting): Bounds {
-  const turn = findTurn(placed)
+  const permit = findStartPermit(placed)
   const lastSeenAt = Math.min(sighting.unseenSince, sighting.storedAt)
   return {
-    earliest: Math.max(turn.earliest, lastSeenAt),
-    latest: Math.max(turn.latest, lastSeenAt) + usualStartMs(placed.task),
+    earliest: Math.max(permit.earliest, lastSeenAt),
+    latest: Math.max(permit.latest, lastSeenAt) + usualStartMs(placed.task),
   }
 }
 
 /** When Swarm let a task start: after the restart delay, after the old task had stopped, and when its node was back. */
-export function findTurn(placed: PlacedTask): Bounds {
+export function findStartPermit(placed: PlacedTask): Bounds {
   const { task, slot, index, service } = placed
   const { createdAt } = task
   const before = slot[index - 1]
@@ -186,20 +221,22 @@ export function findTurn(placed: PlacedTask): Bounds {
     const isFirst = createdAt - service.createdAt <= SLACK_MS
     return { earliest: createdAt, latest: createdAt + (isFirst ? 0 : task.template.restartDelayMs) }
   }
-  const old = { ...placed, task: before, index: index - 1 }
+  const old = placeTask(placed, slot, index - 1)
   if (isOverlap(old, task)) return exactly(createdAt)
   const ending = findEnding(old)
   const afterDelay = createdAt + before.template.restartDelayMs
-  const isRestart = hasSameSpec(before, task) && (ending?.latest ?? createdAt) >= createdAt - MAX_REPORT_DELAY_MS
+  const isRestart = isSameProgram(before, task) && (ending?.latest ?? createdAt) >= createdAt - MAX_REPORT_DELAY_MS
   if (ending === null) return { earliest: createdAt, latest: afterDelay }
   const isSameNode = before.nodeId === task.nodeId
   const reportedAt = dateState(old, before.sighting).latest
   if (ending.isLost) {
-    const turnAt = isRestart ? afterDelay : createdAt
-    if (!isSameNode || before.state !== 'failed') return exactly(turnAt)
+    const permittedAt = isRestart ? afterDelay : createdAt
+    if (!isSameNode || before.state !== 'failed') return exactly(permittedAt)
     // The old task was reported when the node returned, unless it has been dated again since.
     const isReturn = reportedAt <= (findRelease(placed) ?? reportedAt)
-    return isReturn ? exactly(Math.max(turnAt, reportedAt)) : { earliest: turnAt, latest: Number.POSITIVE_INFINITY }
+    return isReturn
+      ? exactly(Math.max(permittedAt, reportedAt))
+      : { earliest: permittedAt, latest: Number.POSITIVE_INFINITY }
   }
   // A task that stays on a node which its predecessor had to leave has waited until the node was usable again.
   const hadToLeave = isSameNode && isRestart && service.mode.kind !== 'global' && wasTakenFromNode(before)
@@ -237,8 +274,11 @@ function hasCertainlyRun(task: Task): boolean {
 }
 
 /** The time of a state by the leader's clock. */
-export const dateState = ({ task, tasksByNode }: PlacedTask, sighting: Sighting): Bounds =>
-  dateSighting(task, sighting, findNodeClock(tasksByNode.get(task.nodeId) ?? NO_TASKS))
+export const dateState = (placed: PlacedTask, sighting: Sighting): Bounds =>
+  dateSighting(placed.task, sighting, findClockOf(placed.task, placed))
+
+const findClockOf = ({ nodeId }: Task, { tasksByNode }: Surroundings): NodeClock | null =>
+  findNodeClock(tasksByNode.get(nodeId) ?? NO_TASKS)
 
 const isDatedTogether = ({ task, tasksByNode, tasksOfService }: PlacedTask): boolean =>
   findDatedTogetherOnNode(tasksByNode.get(task.nodeId) ?? NO_TASKS).has(task.id) ||

@@ -22,13 +22,23 @@ export type TaskTemplate = {
 /** Tasks with equal specs share the result. */
 export function readTaskTemplate(raw: ApiTaskSpec | undefined): TaskTemplate {
   const spec = asObject(raw)
-  const json = JSON.stringify(spec)
+  const json = toJson(spec)
+  if (json === null) return createTemplate(spec)
   const known = TEMPLATES.get(json)
   if (known !== undefined) return known
   if (TEMPLATES.size >= MAX_TEMPLATES) TEMPLATES.clear()
   const template = createTemplate(spec)
   TEMPLATES.set(json, template)
   return template
+}
+
+/** `null` for a damaged spec that is nested too deeply. */
+function toJson(spec: ApiTaskSpec): string | null {
+  try {
+    return JSON.stringify(spec)
+  } catch {
+    return null
+  }
 }
 
 /** By the JSON of the spec. */

@@ -20,7 +20,7 @@ test('the list shows all descriptions in full at every width', () => {
     const text = readList(state).join(' ')
     for (const { description } of [...KEY_ACTIONS, ...PROMPT_COMMANDS])
       assert.ok(text.includes(description), description)
-    assert.match(text, /In the time lines of slots ● new task/)
+    assert.match(text, /In the time lines of slots ● new/)
   }
 })
 

@@ -21,8 +21,8 @@ test('an unknown theme changes nothing, and the notice lists the themes', () => 
 const FOLLOWS = 'follows the latest events'
 
 for (const [shown, reading, screen, keys, spans] of [
-  ['the last 5 min', troubledReading, '1', '>>', ['last 15 min', 'last 30 min']],
-  ['the last 5 min', troubledReading, '1', '<<>', ['last 1 min', FOLLOWS, 'last 15 min']],
+  ['the last 4 min', troubledReading, '1', '>>', ['last 5 min', 'last 15 min']],
+  ['the last 4 min', troubledReading, '1', '<<>', ['last 1 min', FOLLOWS, 'last 5 min']],
   ['the last hour', wellReading, '1', '>>>>>', ['last 3 h', 'last 6 h', 'last 12 h', 'last 24 h', 'all data']],
   ['the last hour', wellReading, '1', '<<', ['last 30 min', 'last 15 min']],
   ['no slots', wellReading, '2', '<<<', ['last 5 min', 'last 1 min', FOLLOWS]],

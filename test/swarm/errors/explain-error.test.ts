@@ -4,7 +4,7 @@ import { describe, test } from 'node:test'
 import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
 import { hasFailedToStart } from '../../../source/swarm/life/outcome.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
-import { apiInfo, HOUR, timeAgo } from '../../helpers/api-builders.ts'
+import { apiInfo } from '../../helpers/api-builders.ts'
 import { clusterOf } from '../../helpers/cluster-builders.ts'
 import { type FailureFields, readingWithFailure } from './failed-task.ts'
 
@@ -120,12 +120,11 @@ describe('a fact wins over a word', () => {
       assert.equal(explain({ error, running }).cause, "/entry.sh can't be executed by the user of the container")
   })
 
-  test('tasks from before the last change say nothing about the present version', () => {
-    const failure = { error: `${RUNC}exec: "sevre": executable file not found`, running: [{ node: 'm1' }] }
-    const startedAgo = (State: string, ms: number) => ({ previous: {}, update: { State, StartedAt: timeAgo(ms) } })
-    assert.match(explain({ ...failure, service: startedAgo('paused', HOUR) }).cause, /The same version runs on m1/)
-    for (const service of [startedAgo('paused', HOUR - 1), startedAgo('rollback_started', HOUR)])
-      assert.equal(explain({ ...failure, service }).cause, 'The command sevre is not in the container')
+  test('tasks with another spec say nothing about the present version', () => {
+    const error = `${RUNC}exec: "sevre": executable file not found`
+    assert.match(explain({ error, running: [{ node: 'm1' }] }).cause, /The same version runs on m1/)
+    const running = [{ node: 'm1', reservations: { MemoryBytes: 2 ** 20 } }]
+    assert.equal(explain({ error, running }).cause, 'The command sevre is not in the container')
   })
 
   test('a limit that the service has changed since is not set again', () => {

@@ -2,15 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
-import { drawTimeLine } from '../../../source/dashboard/components/slots/time-line.ts'
+import { drawTimeLine, type TimeLineMoment } from '../../../source/dashboard/components/slots/time-line.ts'
 import { findSlotLives, observedTasksBySlot } from '../../../source/dashboard/state/slot-tasks.ts'
 import { hasSession } from '../../../source/simulator/agent/reports.ts'
 import { canCommit, findLeader } from '../../../source/simulator/raft.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
-import type { Task } from '../../../source/simulator/state/objects.ts'
+import type { Task as StoredTask } from '../../../source/simulator/state/objects.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { hasFailed } from '../../../source/swarm/life/outcome.ts'
+import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
+import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { AppOnSwarm } from '../../helpers/app-on-swarm.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec } from '../../helpers/simulated-swarm.ts'
 import { SIGNS } from '../../helpers/slot-pictures.ts'
@@ -25,7 +27,7 @@ const HEARTBEATS_S = 20
 const STALE_LEADER_S = 20
 /** A new leader waits this long for each node, and keeps no trace of the time before it led. */
 const NEW_LEADER_S = 35
-/** A start whose time Swarm has overwritten is taken to be no later than this after the task's turn. */
+/** A start whose time Swarm has overwritten is taken to be no later than this after Swarm let the task start. */
 const USUAL_START_S = 15
 
 const IMAGES = {
@@ -78,7 +80,7 @@ const changes = fc.oneof(
 
 const histories = fc.record({
   seed: fc.nat(1000),
-  clockS: fc.constantFrom(0, 0, -420, 7200),
+  clockS: fc.constantFrom(0, 0, -420, -42, 30, 7200),
   steps: fc.array(fc.record({ change: changes, pauseS: fc.constantFrom(10, 45, 70) }), { minLength: 3, maxLength: 6 }),
 })
 
@@ -95,11 +97,13 @@ type Second = {
   readonly isAnswered: boolean
 }
 
-const slotOf = ({ serviceName, slot, nodeId }: Task) => `${serviceName} ${slot || nodeId}`
+const slotOf = ({ serviceName, slot, nodeId }: StoredTask) => `${serviceName} ${slot || nodeId}`
 
 function play({ seed, clockS, steps }: History) {
   const scenario = emptyScenario({ images: IMAGES })
-  const machines = scenario.machines.map(one => (one.name === 'node4' ? { ...one, clockOffsetMs: clockS * 1000 } : one))
+  const machines = scenario.machines.map(one =>
+    one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
+  )
   const simulator = createSimulator(buildWorld({ ...scenario, machines }, seed, EPOCH_MS))
   const { world } = simulator
   const swarm = driveSwarm(simulator)
@@ -206,77 +210,110 @@ function play({ seed, clockS, steps }: History) {
   return {
     seconds,
     successors,
+    wrongClockId: clockS === 0 ? null : world.machines.node4?.membership?.nodeId,
     watcher,
     latecomer: new AppOnSwarm(swarm, { machines: MANAGERS }),
     now: Math.round(world.now / 1000),
   }
 }
 
-/** Returns the first wrong second of each slot, and counts the cells. */
-function compare(
-  { seconds, successors, now }: ReturnType<typeof play>,
-  { app: { state } }: AppOnSwarm,
-  hasWatched: boolean,
-  counts: Record<string, number>,
-) {
+type Played = ReturnType<typeof play>
+
+/** A cell of one second, and what is needed to judge it. */
+type Cell = {
+  readonly at: number
+  readonly moment: TimeLineMoment
+  readonly life: TaskLife
+  readonly slot: string
+  readonly tasks: readonly Task[]
+}
+
+/** The judge of one dashboard. `isWrong` has the rules, and each exception is something that Swarm can't know. */
+function createJudge({ seconds, successors, wrongClockId }: Played, listed: readonly Task[], hasWatched: boolean) {
   const between = (from: number, to: number) =>
     Array.from({ length: to - from + 1 }, (_, index) => seconds.get(from + index) ?? []).flat()
-  // Swarm deletes the tasks of a slot in any order. Without the next task, nothing bounds an end that was reported late.
-  const listed = state.swarm.reading?.cluster.snapshot.tasks ?? []
-  const nodesWithoutSuccessor = new Set(
-    listed.flatMap(({ id, nodeId, state }) => {
-      const next = successors.get(id)
-      const isGone = next !== undefined && !listed.some(other => other.id === next)
-      return isGone && state !== 'running' && [...seconds.values()].some(one => one.silent.has(nodeId) && one.hasLeader)
-        ? nodeId
-        : []
-    }),
-  )
+  const findFirst = (matches: (second: Second) => boolean) => [...seconds].find(([, second]) => matches(second))?.[0]
+  const isSilent =
+    ({ life }: Cell) =>
+    (second: Second) =>
+      second.silent.has(life.task.nodeId)
+  const near = ({ at }: Cell) => between(at - TOLERANCE_S, at + TOLERANCE_S)
+  const lacksLeader = (second: Second) => !second.hasLeader
+
+  function isWrong(cell: Cell): boolean {
+    const { at, moment, life, slot, tasks } = cell
+    if (!hasWatched && hasUnprovenClock(life.task.nodeId)) return false
+    if (moment === 'unknown' || moment === 'lost') {
+      const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
+      return hasWatched && !around.some(second => isSilent(cell)(second) || !second.isAnswered)
+    }
+    if (moment === 'failed') {
+      const failedAt = findFirst(second => second.failedTasks.has(life.task.id)) ?? at
+      return Math.abs(failedAt - at) > TOLERANCE_S && !between(failedAt - 1, failedAt + 1).some(isSilent(cell))
+    }
+    if (moment === 'running') {
+      if (near(cell).some(({ running }) => running.has(slot)) || isUnnoticedLoss(cell)) return false
+      return hasWatched || !(isLossWithoutLeader(cell) || isUnboundedEnd(cell) || isLongStart(cell))
+    }
+    // Less than a second passes between two tasks of an update, so one task has to run in both seconds.
+    const runsOn = (second: Second, index: number, all: readonly Second[]) =>
+      tasks.some(({ id }) => second.runningTasks.has(id) && all[index + 1]?.runningTasks.has(id) !== false)
+    return near(cell).every(runsOn) && !(hasWatched && near(cell).some(isSilent(cell)))
+  }
+
+  function isUnnoticedLoss(cell: Cell): boolean {
+    const before = between(cell.at - HEARTBEATS_S - (near(cell).some(lacksLeader) ? STALE_LEADER_S : 0), cell.at)
+    return before.some(second => second.runningTasks.has(cell.life.task.id)) && before.some(isSilent(cell))
+  }
+
+  const isLossWithoutLeader = (cell: Cell) =>
+    near(cell).some(isSilent(cell)) && between(cell.at - NEW_LEADER_S - HEARTBEATS_S, cell.at).some(lacksLeader)
+
+  /** Swarm deletes the tasks of a slot in any order. Without the next task, nothing bounds an end that was reported late. */
+  const isUnboundedEnd = (cell: Cell) =>
+    cell.life.ending !== null &&
+    near(cell).some(isSilent(cell)) &&
+    listed.some(
+      ({ id, nodeId }) =>
+        nodeId === cell.life.task.nodeId && !listed.some(next => next.id === (successors.get(id) ?? id)),
+    )
+
+  const isLongStart = ({ at, life: { start, task } }: Cell) =>
+    start !== null &&
+    start.latest - start.earliest >= USUAL_START_S * 1000 &&
+    at < (findFirst(second => second.runningTasks.has(task.id)) ?? Number.POSITIVE_INFINITY)
+
+  /** Each time of the node's tasks is possible, although its clock is wrong. */
+  const hasUnprovenClock = (nodeId: string) =>
+    nodeId === wrongClockId &&
+    listed.every(
+      ({ nodeId: id, createdAt, sighting }) =>
+        id !== nodeId || (sighting.at >= createdAt - 2000 && sighting.at <= sighting.storedAt + 2000),
+    )
+
+  return isWrong
+}
+
+/** Describes the first wrong second of each slot, and counts the cells by their moment. */
+function compare(played: Played, who: 'watcher' | 'latecomer', counts: Record<string, number>): readonly string[] {
+  const { seconds, now } = played
+  const { state } = played[who].app
+  const cluster = state.swarm.reading?.cluster ?? assert.fail(`the ${who} has no reading`)
+  const isWrong = createJudge(played, cluster.snapshot.tasks, who === 'watcher')
   const scale = { cells: now, cellMs: 1000, endsAt: EPOCH_MS + now * 1000 }
-  return (state.swarm.reading?.cluster.services ?? []).flatMap(entry =>
-    [...observedTasksBySlot(state.swarm.taskHistory)(entry)].flatMap(([key, tasks]) => {
-      const slot = `${entry.service.name} ${key}`
-      const lives = findSlotLives(state, entry, tasks)
-      const cells = drawTimeLine(lives, scale, entry.kind)
-      const wrong = cells.findIndex(({ moment, life }, at) => {
-        if (life === null || at < TOLERANCE_S) return false
-        counts[moment] = (counts[moment] ?? 0) + 1
-        const near = between(at - TOLERANCE_S, at + TOLERANCE_S)
-        const isSilent = ({ silent }: Second) => silent.has(life.task.nodeId)
-        if (moment === 'unknown' || moment === 'lost') {
-          const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
-          return hasWatched && !around.some(one => isSilent(one) || !one.isAnswered)
-        }
-        if (moment === 'failed') {
-          const failedAt = [...seconds].find(([, one]) => one.failedTasks.has(life.task.id))?.[0] ?? at
-          return Math.abs(failedAt - at) > TOLERANCE_S && !between(failedAt - 1, failedAt + 1).some(isSilent)
-        }
-        if (moment !== 'running') {
-          // Less than a second passes between two tasks of an update, so one task has to run in both seconds.
-          const runsOn = (one: Second, index: number) =>
-            tasks.some(
-              ({ task }) => one.runningTasks.has(task.id) && near[index + 1]?.runningTasks.has(task.id) !== false,
-            )
-          return near.every(runsOn) && !(hasWatched && near.some(isSilent))
-        }
-        if (near.some(({ running }) => running.has(slot))) return false
-        const isLeaderStale = near.some(({ hasLeader }) => !hasLeader)
-        const before = between(at - HEARTBEATS_S - (isLeaderStale ? STALE_LEADER_S : 0), at)
-        if (before.some(one => one.runningTasks.has(life.task.id)) && before.some(isSilent)) return false
-        if (hasWatched) return true
-        if (life.ending !== null && nodesWithoutSuccessor.has(life.task.nodeId)) return false
-        const lately = between(at - NEW_LEADER_S - HEARTBEATS_S, at)
-        if (near.some(isSilent) && lately.some(({ hasLeader }) => !hasLeader)) return false
-        const startedAt = [...seconds].find(([, one]) => one.runningTasks.has(life.task.id))?.[0] ?? now
-        const isStartUnknown = life.start !== null && life.start.latest - life.start.earliest >= USUAL_START_S * 1000
-        return !(isStartUnknown && at < startedAt)
-      })
+  return cluster.services.flatMap(entry =>
+    [...observedTasksBySlot(state.swarm.taskHistory)(entry)].flatMap(([key, observed]) => {
+      const [slot, tasks] = [`${entry.service.name} ${key}`, observed.map(({ task }) => task)]
+      const cells = drawTimeLine(findSlotLives(state, entry, observed), scale, entry.kind)
+      for (const { moment } of cells) counts[moment] = (counts[moment] ?? 0) + 1
+      const wrong = cells.findIndex(
+        ({ moment, life }, at) => life !== null && at >= TOLERANCE_S && isWrong({ at, moment, life, slot, tasks }),
+      )
       if (wrong < 0) return []
-      const drawn = cells.map(({ moment }) => SIGNS[moment]).join('')
-      const real = cells.map((_, at) => (seconds.get(at)?.running.has(slot) ? '#' : ' ')).join('')
-      const excerpt = (line: string) => line.slice(Math.max(0, wrong - 60), wrong + 80)
-      const who = hasWatched ? 'watcher' : 'latecomer'
-      return `${who}, ${slot}, second ${wrong}:\ndrawn |${excerpt(drawn)}|\nreal  |${excerpt(real)}|`
+      const excerpt = (signs: readonly string[]) => signs.slice(Math.max(0, wrong - 60), wrong + 60).join('')
+      const drawn = excerpt(cells.map(({ moment }) => SIGNS[moment]))
+      const real = excerpt(cells.map((_, at) => (seconds.get(at)?.running.has(slot) ? '#' : ' ')))
+      return `${who}, ${slot}, second ${wrong}:\ndrawn |${drawn}|\nreal  |${real}|`
     }),
   )
 }
@@ -288,10 +325,7 @@ test('the slots show what really ran, for a dashboard that watched and for one t
       // Caches hold their weak references until the event loop turns.
       await setImmediate()
       const played = play(history)
-      const wrong = [
-        ...compare(played, played.watcher, true, counts.watcher),
-        ...compare(played, played.latecomer, false, counts.latecomer),
-      ]
+      const wrong = [...compare(played, 'watcher', counts.watcher), ...compare(played, 'latecomer', counts.latecomer)]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
     { seed: Number(process.env.SEED ?? 88), numRuns: Number(process.env.RUNS ?? 15), endOnFailure: true },

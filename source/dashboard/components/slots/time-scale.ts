@@ -59,7 +59,7 @@ function moveInSteps(cells: number, now: number, spanMs: number): TimeScale {
   return { ...scale, endsAt: Math.ceil((now + 1) / stepMs) * stepMs }
 }
 
-const STEP_SHARE = 1 / 10
+const STEP_SHARE = 1 / 8
 const MAX_LEAD_MS = 30_000
 
 /** The start of the shortest scale that `followChanges` gives for this last change, whatever its number of cells. */
@@ -99,7 +99,7 @@ type Burst = { readonly from: number; readonly to: number }
 
 /** A whole update is one burst, however long it takes. Other bursts are cut to `limitMs`. */
 function findLastBurst({ times, updateStartedAt, updateEndedAt }: Changes, limitMs: number, now: number): Burst | null {
-  const latestFirst = times.map(at => Math.min(at, now)).sort((one, other) => other - one)
+  const latestFirst = new Float64Array(times.map(at => Math.min(at, now))).sort().reverse()
   const [to] = latestFirst
   if (to === undefined) return null
   const updateFrom = updateStartedAt > 0 && to <= updateEndedAt + MAX_PAUSE_MS ? updateStartedAt : to

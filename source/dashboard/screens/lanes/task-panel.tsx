@@ -78,11 +78,12 @@ function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, cou
   const { pointer } = typesetterOf(state).glyphs
   const newerCount = Math.max(0, count - MIN_HEIGHT_WITH_TASKS - 1)
   const first = Math.max(0, tasks.indexOf(selected) - newerCount)
+  const timeWidth = formatTime(tasks.at(-1)?.task.createdAt ?? 0, state).length
   return tasks
     .slice(first, first + count)
     .map(({ task }) => [
       span(task === selected.task ? `${pointer} ` : '  ', KEY),
-      span(`${formatTime(task.createdAt, state)}  `, QUIET),
+      span(`${formatTime(task.createdAt, state).padStart(timeWidth)}  `, QUIET),
       ...joinRows([
         [span(formatStateAndNode(task, state), taskStateLook(task.state))],
         [span(formatShortImage(task.image))],

@@ -10,6 +10,7 @@ import { placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { SERVICES } from '../services/services.tsx'
 import { countSlots } from '../slots/other-slots.ts'
+import { countRemovedSlots } from '../slots/slot-order.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
 import { listCharts } from './overview-charts.tsx'
 import { measureChartsBelowNodes, measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
@@ -85,7 +86,8 @@ const MAX_NARROW_NODES_SHARE = 0.62
 
 /** Rows go to the slots of all services first, then to charts, then to events. Events with the focus are always shown. */
 function placeRest(state: State, { width, height }: Area, hasCharts: boolean): readonly Band[] {
-  const slotsHeight = BORDER_ROWS + Math.max(1, countSlots(state.swarm.reading?.cluster.services ?? []))
+  const slotsHeight =
+    BORDER_ROWS + Math.max(1, countSlots(state.swarm.reading?.cluster.services ?? []) + countRemovedSlots(state))
   const left = height - slotsHeight
   const wantsEvents = currentView(state).focus === EVENTS.name
   if (left < MIN_BAND_HEIGHT || lacksTasks(state))

@@ -5,6 +5,7 @@ import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
+import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -143,7 +144,7 @@ function formatUsedAttempts({ service, slot, tasks }: SlotContext): string {
   const { maxAttempts, windowMs } = service.service.settings.restart
   const latest = slot.liveTask ?? slot.tasks[0]
   const created = tasks.filter(
-    ({ task }) => task.image === latest?.image && task.forceUpdate === latest?.forceUpdate,
+    ({ task }) => latest !== undefined && isSameVersion(task, latest, service.service),
   ).length
   const within = windowMs === 0 ? '' : ` within ${formatShortDuration(windowMs)}`
   return `${Math.min(maxAttempts, Math.max(0, created - 1))} of ${formatCount(maxAttempts, 'attempt')} used${within}`

@@ -1,3 +1,4 @@
+import { sum } from '../../../basics/amounts.ts'
 import { memoize, memoizeLast, memoizePair } from '../../../basics/memoize.ts'
 import { isSameList } from '../../../basics/objects.ts'
 import { createEmptySlot } from '../../../swarm/cluster/build-slots.ts'
@@ -37,7 +38,8 @@ const appendSlots = memoizePair((present: readonly Slot[], removed: readonly Slo
 )
 
 export function findRemovedSlots(state: State, entry: ClusterService): readonly Slot[] {
-  const removed = listRemovedSlots(entry, observedTasksBySlot(state.swarm.taskHistory)(entry))
+  const deleted = state.swarm.taskHistory.services.get(entry.service.id)?.slots
+  const removed = deleted === undefined ? [] : listRemovedSlots(entry, deleted)
   if (removed.length === 0) return NO_SLOTS
   const { windowMs } = state.ui.preferences
   const now = swarmNow(state)
@@ -46,18 +48,26 @@ export function findRemovedSlots(state: State, entry: ClusterService): readonly 
   return takeLatest(removed, removed.filter(({ at }) => at >= since).length)
 }
 
+export const countRemovedSlots = (state: State): number =>
+  sum(
+    Array.from(state.swarm.taskHistory.services.keys(), id => {
+      const entry = state.swarm.reading?.cluster.serviceById.get(id)
+      return entry === undefined ? 0 : findRemovedSlots(state, entry).length
+    }),
+  )
+
 const NO_SLOTS: readonly Slot[] = []
 
 /** `at`: when the last task of the slot was deleted. */
 type RemovedSlot = { readonly slot: Slot; readonly at: number }
 
-/** The latest first. */
+/** `bySlot`: the deleted tasks. The latest removal comes first. */
 const listRemovedSlots = memoizePair(
   (
     { service, slots }: ClusterService,
     bySlot: ReadonlyMap<string, readonly ObservedTask[]>,
   ): readonly RemovedSlot[] => {
-    if (bySlot.size === slots.length || service.mode.kind !== 'replicated') return []
+    if (service.mode.kind !== 'replicated') return []
     const present = new Set(slots.map(({ key }) => key))
     return [...bySlot]
       .filter(([key]) => !present.has(key))

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { apiInfo, apiService, apiTasks, MINUTE, SECOND, timeAgo } from '../../../helpers/api-builders.ts'
+import { appWith } from '../../../helpers/app.ts'
 import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
+import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
+import { rowsOf } from '../../../helpers/panel-rows.ts'
 import { readPanel } from '../../../helpers/read-panels.ts'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
@@ -66,4 +70,25 @@ test('the staircase stays after a scale, with which Swarm drops the status of th
   const session = watchUpdate('api:1.9')
   session.swarm.changeService('api', spec => ({ ...spec, Mode: { Replicated: { Replicas: 7 } } }))
   assertStaircase(readSlots(session.pass(2)))
+})
+
+test('a slot that a scale has removed stays while it is in the time span', () => {
+  const tasks = apiTasks('api', ['m1', 'w1', 'w2'])
+  const scaled = (afterMs: number) => ({
+    ...wellReading,
+    info: apiInfo({ SystemTime: timeAgo(-afterMs) }),
+    services: [apiService({ name: 'api', replicas: 2 })],
+    tasks: tasks.slice(0, 2),
+  })
+  const app = appWith({ ...wellReading, tasks }).readNext(scaled(SECOND))
+  const listSlots = () => rowsOf(app.state, 'slots').map(({ name }) => name)
+  assert.deepEqual(listSlots(), ['api.1', 'api.2', 'api.3'])
+  assert.match(readPanel(frameOf(app.state), 'Slots').rows[2] ?? '', /^3 w2 .*━■ +Removed/)
+  app
+    .press('>')
+    .pass(4 * MINUTE)
+    .answer(scaled(4 * MINUTE))
+  assert.deepEqual(listSlots(), ['api.1', 'api.2', 'api.3'])
+  app.pass(2 * MINUTE).answer(scaled(6 * MINUTE))
+  assert.deepEqual(listSlots(), ['api.1', 'api.2'])
 })

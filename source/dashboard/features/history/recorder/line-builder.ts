@@ -10,6 +10,7 @@ import {
   recordResource,
   toRecordedState,
 } from '../../../../recording/record-state.ts'
+import type { Templates } from '../../../../recording/record-templates.ts'
 import type { ApiReading } from '../../../../swarm/api/info.ts'
 import type { ObservedReading, StepObservation } from './observe-step.ts'
 
@@ -30,6 +31,8 @@ type FullLine = RecordedLine & { readonly kind: 'full' }
 export type LineBuilder = {
   /** Adds a result of `observeStep`. Returns at once; observations are processed in order. */
   readonly add: (observation: StepObservation) => void
+  /** The task templates that have been recorded so far. */
+  readonly templates: () => Templates
   /** Resolves when the lines of all observations have been passed on. */
   readonly whenDone: () => Promise<void>
 }
@@ -110,6 +113,7 @@ export function createLineBuilder(options: {
       waiting.push(observation)
       processing ??= processWaiting()
     },
+    templates: () => state.templates,
     whenDone: async () => {
       while (processing !== null) await processing
     },

@@ -1,8 +1,13 @@
+import { memoize } from '../../../../basics/memoize.ts'
+import { identifyTemplate, type Templates } from '../../../../recording/record-templates.ts'
+import type { Task } from '../../../../swarm/snapshot/task.ts'
+import type { TaskTemplate } from '../../../../swarm/snapshot/task-template.ts'
 import type { AppEvent } from '../../../state/event.ts'
 import type { State } from '../../../state/state.ts'
+import { createDeletedTaskMapper } from '../../../state/task-history.ts'
 import { type DerivedState, initialDerivedState } from '../replay/replay-state.ts'
 import { createTimeline, type Timeline, type TimelineLimits } from '../replay/timeline.ts'
-import { createLineBuilder } from './line-builder.ts'
+import { createLineBuilder, type LineBuilder } from './line-builder.ts'
 import { observeStep } from './observe-step.ts'
 
 /** Records the live dashboard in memory, so that the user can look back without a recording. */
@@ -19,10 +24,22 @@ export function createSessionRecorder(limits: TimelineLimits): SessionRecorder {
   const waiting: { readonly at: number; readonly derived: DerivedState }[] = []
   let derived = initialDerivedState(0)
   let hasFailed = false
-  const timeline = createTimeline({ limits, derivedState: () => derived })
-  const lineBuilder = createLineBuilder({
+  /** By service ID. The recorder drops those of a removed service, whose past stays visible. */
+  const templates = new Map<string, ReadonlyMap<string, TaskTemplate>>()
+  const keepTemplates = memoize((caches: Templates['caches']) => {
+    for (const [id, { byVersion }] of caches) templates.set(id, byVersion)
+  })
+  // The version of a real spec depends on its secrets, so it differs from that of the recorded spec.
+  const withRecordedTemplate = (task: Task): Task => {
+    const template = templates.get(task.serviceId)?.get(identifyTemplate(task.template)) ?? task.template
+    return identifyTemplate(template) === identifyTemplate(task.template) ? task : { ...task, template }
+  }
+  const asRecorded = createDeletedTaskMapper(withRecordedTemplate)
+  const timeline = createTimeline({ limits, derivedState: () => derived, asRecorded })
+  const lineBuilder: LineBuilder = createLineBuilder({
     tool: '',
     onLines: ({ lines }) => {
+      keepTemplates(lineBuilder.templates().caches)
       for (const line of lines) {
         derived = takeDerivedBefore(line.at) ?? derived
         timeline.append(line)

@@ -3,6 +3,7 @@ import { parseExactJson } from '../../../../basics/exact-json.ts'
 import type { RecordedLine } from '../../../../recording/line.ts'
 import { moveLinkBack } from '../../../state/clock.ts'
 import type { PastEvent, PastMoment, PastOutline, PastReading, SeekTarget } from '../../../state/observations.ts'
+import type { TaskHistory } from '../../../state/task-history.ts'
 import { Checkpoint, type IndexedEntry, type StoredLine } from './checkpoint.ts'
 import { ClockHistory } from './clock-history.ts'
 import { type DerivedState, initialDerivedState, ReplayState } from './replay-state.ts'
@@ -38,6 +39,8 @@ type TimelineOptions = {
    * again.
    */
   readonly derivedState?: () => DerivedState
+  /** Makes the live dashboard's deleted tasks comparable with recorded ones. */
+  readonly asRecorded?: (history: TaskHistory) => TaskHistory
   readonly limits?: TimelineLimits
   /**
    * The largest number of lines in a checkpoint. With more lines, seeking takes longer, and fewer start states are
@@ -232,7 +235,8 @@ class StoredTimeline implements Timeline {
     const state = this.#advanceTo(checkpoint, at)
     const laterMs = this.#setBackMs - state.setBackMs
     const moment = shiftBack(state.toMoment(now), laterMs)
-    return { ...moment, reading: this.#reuseReading(moment.reading, state.readingCount) }
+    const taskHistory = this.#options.asRecorded?.(moment.taskHistory) ?? moment.taskHistory
+    return { ...moment, taskHistory, reading: this.#reuseReading(moment.reading, state.readingCount) }
   }
 
   /** Continues from the last position if that is in the same checkpoint and not later than `at`. */

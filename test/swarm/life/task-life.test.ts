@@ -1,0 +1,235 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { createScale } from '../../../source/dashboard/components/slots/time-scale.ts'
+import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import type { ApiTask } from '../../../source/swarm/api/task.ts'
+import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
+import { measureRuntime, type TaskLife } from '../../../source/swarm/life/task-life.ts'
+import { apiInfo, apiNode, apiService, apiTask, NOW, nodeIdOf, SECOND, timeAgo } from '../../helpers/api-builders.ts'
+import { appWith } from '../../helpers/app.ts'
+import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
+import { drawMoments, findApiLives, livesOf } from '../../helpers/slot-pictures.ts'
+import { stateOf } from '../../helpers/state-builders.ts'
+
+/** All times of this file are in seconds before now. */
+type Fields = Partial<Parameters<typeof apiTask>[0]> & { created: number; at: number; stored?: number; delay?: number }
+
+const DAY = 86_400
+
+function task({ created, at, stored = at, delay, ...fields }: Fields): ApiTask {
+  const times = { createdAgoMs: created * SECOND, stateAgoMs: at * SECOND }
+  const plain = apiTask({ service: 'api', slot: 1, node: 'w1', id: `t${created}`, ...times, ...fields })
+  const Spec = delay === undefined ? plain.Spec : { ...plain.Spec, RestartPolicy: { Delay: delay * 1e9 } }
+  return { ...plain, Spec, UpdatedAt: timeAgo(stored * SECOND) }
+}
+
+const crashed = { state: 'failed', error: 'task: non-zero exit (1)', exitCode: 1 }
+const diedWithEngine = { state: 'failed', error: 'task: non-zero exit (255)', exitCode: 255 }
+const datedAgain = { exitCode: -1 }
+
+/** Draws the last 150 s in cells of 5 s. */
+const draw = (lives: readonly TaskLife[]) => drawMoments(lives, 'server', createScale(30, NOW - 1, 150 * SECOND))
+const agoOf = (at: number | undefined) => (NOW - (at ?? 0)) / SECOND
+const listTimes = (lives: readonly TaskLife[]) => lives.map(({ task }) => agoOf(task.stateAt))
+
+const reading = (ago: number, tasks: readonly ApiTask[], more: Partial<ApiReading> = {}) => ({
+  ...wellReading,
+  info: apiInfo({ SystemTime: timeAgo(ago * SECOND) }),
+  services: [apiService({ name: 'api' })],
+  tasks,
+  ...more,
+})
+
+describe('a dashboard that starts after the event', () => {
+  const table: readonly (readonly [name: string, line: string, ...tasks: Fields[]])[] = [
+    ['draws a healthy task as a whole line', '##############################', { created: DAY, at: DAY - 2 }],
+    [
+      'draws the loss of a node, and the wait for its return',
+      '#######???.................###',
+      { ...diedWithEngine, created: DAY, at: 15 },
+      { created: 100, at: 14 },
+    ],
+    [
+      'draws no failure where the successor of a lost task runs',
+      '#######???.###################',
+      { ...diedWithEngine, created: DAY, at: 15 },
+      { node: 'w2', created: 100, at: 95 },
+    ],
+    [
+      'draws a program that exits with 255 as failed',
+      '##########x###################',
+      { ...diedWithEngine, created: DAY, at: 100 },
+      { created: 100, at: 100, delay: 0 },
+    ],
+    [
+      'does not know how long an engine was off',
+      '~~~~~~~~~~x+##################',
+      { state: 'failed', error: 'No such container: api.1.x', created: DAY, at: 97 },
+      { created: 97, at: 90 },
+    ],
+    [
+      'takes the time of a reconnect for no start',
+      '##############################',
+      { ...datedAgain, created: 200, at: 20 },
+    ],
+    [
+      'does not know the start that a reconnect has overwritten',
+      '          ~~~~################',
+      { ...datedAgain, created: 100, at: 20 },
+    ],
+    ['keeps a slow start', '          ++++++++++++++++####', { created: 100, at: 20 }],
+    [
+      'draws a task without a node as waiting',
+      '..........+###################',
+      { state: 'shutdown', node: undefined, created: DAY, at: 100 },
+      { created: 100, at: 95 },
+    ],
+    [
+      'draws a task that could not start as starting',
+      '          +++++++x            ',
+      {
+        state: 'failed',
+        error: 'starting container failed: port is already allocated',
+        exitCode: 128,
+        created: 100,
+        at: 62,
+      },
+    ],
+    [
+      'subtracts the restart delay in a crash loop',
+      '##########x..~x..~x..+########',
+      { ...crashed, delay: 15, created: DAY, at: 100 },
+      { ...crashed, delay: 15, created: 100, at: 76 },
+      { ...crashed, delay: 15, created: 76, at: 57 },
+      { delay: 15, created: 57, at: 40 },
+    ],
+    [
+      'ends a stopped task within its grace period, whenever it was reported',
+      '#######~~~~~~~################',
+      { state: 'shutdown', image: 'api:0', created: DAY, at: 10 },
+      { created: 100, at: 80 },
+    ],
+  ]
+  for (const [name, line, ...tasks] of table) test(name, () => assert.equal(draw(livesOf(tasks.map(task))), line))
+
+  test('finds the loss of a global task from the other tasks of its node', () => {
+    const services = [apiService({ name: 'api', mode: { Global: {} } }), apiService({ name: 'db' })]
+    const ofNode = [task({ ...diedWithEngine, slot: 0, created: DAY, at: 15 }), task({ slot: 0, created: 15, at: 14 })]
+    const ofDb = [
+      task({ ...diedWithEngine, service: 'db', created: 2 * DAY, at: 15 }),
+      task({ service: 'db', node: 'w2', created: 100, at: 95 }),
+    ]
+    const drawGlobal = (tasks: readonly ApiTask[]) =>
+      draw(findApiLives(stateOf({ reading: reading(0, tasks, { services }) }), nodeIdOf('w1')))
+    assert.equal(drawGlobal([...ofNode, ...ofDb]), '#######????????????????????###')
+    assert.equal(drawGlobal(ofNode), '~~~~~~~~~~~~~~~~~~~~~~~~~~~x+#')
+  })
+
+  test('knows that a node which missed a new leader was silent for 30 s more', () => {
+    const drawDown = (message: string) => {
+      const nodes = [apiNode({ name: 'w1', state: 'down', message, updatedAgoMs: 50 * SECOND })]
+      return draw(livesOf([task({ created: DAY, at: DAY })], { nodes }))
+    }
+    assert.equal(drawDown('heartbeat failure'), '#################?????????????')
+    assert.equal(drawDown('heartbeat failure for node in "unknown" state'), '###########???????????????????')
+  })
+
+  test('takes equal times of tasks of different ages for a reconnect, and those of one age for a start', () => {
+    const timeOf = (created: number, at: number) =>
+      listTimes(livesOf([task({ created: 600, at: 20 }), task({ id: 'other', slot: 2, created, at })]))
+    assert.deepEqual(timeOf(900, 20), [600])
+    assert.deepEqual(timeOf(900, 21), [20])
+    assert.deepEqual(timeOf(600, 20), [20])
+  })
+
+  test('keeps such a reconnect when the other task ends', () => {
+    const [own, other] = [task({ created: 600, at: 20 }), { id: 'other', slot: 2, created: 900, at: 20 }]
+    const app = appWith(reading(10, [own, task(other)])).readNext(
+      reading(0, [own, task({ ...other, ...crashed, at: 5 })]),
+    )
+    assert.deepEqual(listTimes(findApiLives(app.state)), [600])
+  })
+
+  test('draws no gap in a start-first update that the versions do not show', () => {
+    const services = [apiService({ name: 'api', updateOrder: 'start-first' })]
+    const tasks = [task({ state: 'shutdown', created: DAY, at: 38 }), task({ node: 'w2', created: 100, at: 40 })]
+    assert.equal(draw(livesOf(tasks, { services })), '##############################')
+  })
+
+  test('ends each failed task no later than its successor was created', () => {
+    const gone = { state: 'failed', error: 'No such container: api.1.x', at: 70 }
+    const tasks = [...[21, 14, 7].map(days => task({ ...gone, created: days * DAY })), task({ created: 70, at: 64 })]
+    assert.deepEqual(listTimes(livesOf(tasks)), [14 * DAY, 7 * DAY, 70, 64])
+  })
+
+  test('does not know how long a completed task ran if a restart has dated it with others', () => {
+    const [life] = livesOf([
+      task({ state: 'complete', created: 900, at: 20 }),
+      task({ state: 'shutdown', slot: 2, created: DAY, at: 20 }),
+    ])
+    assert.equal(measureRuntime(life)?.precision, 'at most')
+    assert.equal(draw([life]).trimEnd(), '~~~~~~~~~~~~~~~~~~~~~~~~~~x')
+  })
+})
+
+describe('a dashboard that watched', () => {
+  const watch = (...steps: readonly (readonly [ago: number, fields: Partial<Fields>])[]) => {
+    const [first, ...others] = steps.map(([ago, fields]) => reading(ago, [task({ created: 900, at: ago, ...fields })]))
+    return others.reduce((app, next) => app.readNext(next), appWith(first))
+  }
+
+  test('keeps the start of a task through a reconnect', () => {
+    const app = watch([890, { at: 895 }], [50, { ...datedAgain, at: 51 }])
+    assert.deepEqual(listTimes(findApiLives(app.state)), [895])
+  })
+
+  test('keeps the end of a task through a prune, also after Swarm has deleted the task', () => {
+    const app = watch([898, {}], [895, { state: 'complete' }], [20, { state: 'complete' }])
+    for (const next of [app.state, app.readNext(reading(0, [])).state]) {
+      const lives = findApiLives(next)
+      assert.deepEqual([listTimes(lives), measureRuntime(lives[0])], [[895], { ms: 3000, precision: 'exact' }])
+    }
+  })
+
+  test('dates a failure by its readings if the clock of the node has jumped', () => {
+    const app = watch([101, { at: 895 }], [100, { ...crashed, at: 520, stored: 100 }])
+    assert.deepEqual(listTimes(findApiLives(app.state)), [100])
+  })
+
+  test('keeps the time without a leader unknown', () => {
+    const tasks = [task({ created: DAY, at: DAY })]
+    const app = appWith(reading(100, tasks)).refuse(50)
+    assert.equal(draw(findApiLives(app.state)), '##########~~~~~~~~~~~~~~~~~~~~')
+    app.readNext(reading(50, tasks))
+    assert.equal(draw(findApiLives(app.state)), '##########~~~~~~~~~~##########')
+  })
+})
+
+describe('a node with a wrong clock', () => {
+  const loop = (offset: number) => [
+    ...[170, 130, 90, 50].map(created =>
+      task({ ...crashed, created, at: created - 40 - offset, stored: created - 40 }),
+    ),
+    task({ created: 10, at: 4 - offset, stored: 4 }),
+  ]
+  const listFindings = (tasks: readonly ApiTask[], ago = 0) =>
+    diagnose(clusterOf(reading(ago, tasks)))
+      .filter(({ kind }) => kind === 'crash-loop' || kind === 'clock-off')
+      .map(({ kind, subjects: [first] }) => `${kind} ${first?.name} ${first?.detail ?? ''}`.trim())
+
+  for (const [offset, detail] of [
+    [-420, '7 min behind'],
+    [7200, '2 h ahead'],
+  ] as const) {
+    test(`has the slots and the problems of a right one, and a tip: ${detail}`, () => {
+      assert.equal(draw(livesOf(loop(offset))), draw(livesOf(loop(0))))
+      assert.deepEqual(listFindings(loop(offset)), ['crash-loop api.1', `clock-off w1 ${detail}`])
+    })
+  }
+
+  test('has no tip within 2 s, after a newer task with the right time, or after a day', () => {
+    assert.deepEqual(listFindings(loop(2)), ['crash-loop api.1'])
+    assert.deepEqual(listFindings([...loop(-420), task({ slot: 2, created: 3, at: 2 })]), ['crash-loop api.1'])
+    assert.deepEqual(listFindings(loop(-420), -DAY), [])
+  })
+})
