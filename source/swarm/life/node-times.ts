@@ -28,7 +28,8 @@ export function dateSighting(task: Task, sighting: Sighting, clock: NodeClock | 
   const earliest = Math.max(task.createdAt, Math.min(unseenSince, storedAt))
   const latest = Math.max(earliest, storedAt)
   // Only a known clock tells a late report from a wrong time.
-  const isClockKnown = clock !== null || (earlier !== null && Math.abs(earlier.at - earlier.storedAt) <= SLACK_MS)
+  const wasRight = earlier !== null && Math.abs(earlier.at - earlier.storedAt) <= SLACK_MS
+  const isClockKnown = clock === null ? wasRight : clock.minMs === clock.maxMs
   const floor = Math.max(task.createdAt, earliest - (isClockKnown ? MAX_REPORT_DELAY_MS : 0))
   const clamp = (time: number) => Math.min(latest, Math.max(floor, time))
   const isPossible = (from: number, to: number) => to >= floor - SLACK_MS && from <= latest + SLACK_MS
@@ -80,16 +81,15 @@ const isWrong = (clock: NodeClock | null): boolean =>
  */
 function findDatedTogether(
   tasks: readonly Task[],
-  maxGapMs: number,
   isWanted: (state: TaskState) => boolean,
+  { maxGapMs, clockMs }: { readonly maxGapMs: number; readonly clockMs: number },
 ): ReadonlySet<string> {
   const byTime = tasks
     .flatMap(task => {
       const first = findFirstSighting(task.sighting)
-      const isSuspect = isWanted(first.state) && first.at - task.createdAt > SHORT_LIFE_MS && isDatedByNode(task, first)
-      return isSuspect
-        ? [{ id: task.id, createdAt: task.createdAt, at: first.at, hasEnded: isTerminal(first.state) }]
-        : []
+      const at = first.at - clockMs
+      const isSuspect = isWanted(first.state) && at - task.createdAt > SHORT_LIFE_MS && isDatedByNode(task, first)
+      return isSuspect ? [{ id: task.id, createdAt: task.createdAt, at, hasEnded: isTerminal(first.state) }] : []
     })
     .sort((a, b) => a.at - b.at)
   const ids = byTime.flatMap((one, index) => {
@@ -109,10 +109,13 @@ const LONG_WAIT_MS = 3_600_000
 
 /** An engine dates all its tasks within about two milliseconds. */
 export const findDatedTogetherOnNode = memoize((tasks: readonly Task[]) =>
-  findDatedTogether(tasks, 3, state => stateRank(state) >= stateRank('running')),
+  findDatedTogether(tasks, state => stateRank(state) >= stateRank('running'), {
+    maxGapMs: 3,
+    clockMs: findNodeClock(tasks)?.minMs ?? 0,
+  }),
 )
 
 /** After an election, all nodes reconnect. */
 export const findDatedTogetherInService = memoize((tasks: readonly Task[]) =>
-  findDatedTogether(tasks, 0, state => state === 'running'),
+  findDatedTogether(tasks, state => state === 'running', { maxGapMs: 0, clockMs: 0 }),
 )

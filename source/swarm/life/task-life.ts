@@ -221,9 +221,9 @@ export type Runtime = { readonly ms: number; readonly precision: 'exact' | 'at m
 export function measureRuntime({ start, ending, lostAt }: TaskLife): Runtime | null {
   if (start === null || ending === null) return null
   if (lostAt !== null) return lostAt > start.latest ? { ms: lostAt - start.latest, precision: 'at least' } : null
-  return isExact(start) && isExact(ending)
-    ? { ms: Math.max(0, ending.latest - start.latest), precision: 'exact' }
-    : { ms: Math.max(0, ending.latest - start.earliest), precision: 'at most' }
+  const ms = Math.max(0, ending.latest - start.earliest)
+  const doubtMs = ms - (ending.earliest - start.latest)
+  return { ms, precision: doubtMs <= Math.max(SLACK_MS, ms / 100) ? 'exact' : 'at most' }
 }
 
 /** The runtime of a task whose start and end were both seen. It needs no other facts. */

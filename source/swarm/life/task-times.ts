@@ -69,7 +69,11 @@ function boundLateReport(placed: PlacedTask, reported: Bounds, releasedAt: numbe
   const isReleaseKnown = wasSeenReleased || !isRestarted || service.mode.kind !== 'global'
   if (!hasEndedByItself(task)) {
     const deadline = releasedAt + task.template.stopGraceMs + STOP_OVERHEAD_MS
-    if (task.sighting.earlier !== null || reported.latest <= deadline) return null
+    const { earlier, storedAt } = task.sighting
+    // Swarm stops a task only after its release, so the clock of the node is behind.
+    const isEarly = reported.latest < releasedAt - SLACK_MS && storedAt >= releasedAt && storedAt <= deadline
+    if (isEarly && isReleaseKnown) return { earliest: storedAt, latest: storedAt, isLost: false }
+    if (earlier !== null || reported.latest <= deadline) return null
     // The task was stopped in time, or it was lost with an engine that stopped in order.
     const lostAt = Math.min(releasedAt, successor?.createdAt ?? releasedAt) - MISSED_HEARTBEATS_MS
     return { earliest: isReleaseKnown ? lostAt : task.createdAt, latest: deadline, isLost: false }
@@ -101,11 +105,13 @@ function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
   return !isFollowed && isDatedTogether(placed) ? task.createdAt : reported.earliest
 }
 
-/** Whether a task ended as in an update: before a task with another spec began to run. */
+/** Whether a task ended as in an update: on its own, and before the start of a task with another spec. */
 function isStoppedFor(placed: PlacedTask, successor: Task | null): boolean {
   const { task } = placed
-  const startedAt = (successor && findRunning(successor))?.at ?? Number.POSITIVE_INFINITY
-  return !isSameProgram(task, successor) && (startsFirst(placed) || startedAt >= task.sighting.at)
+  if (successor === null || isSameProgram(task, successor) || isDatedTogether(placed)) return false
+  const started = listSightings(successor.sighting).find(({ state }) => stateRank(state) >= stateRank('starting'))
+  const isTooEarly = started !== undefined && successor.containerId !== '' && started.at < task.sighting.at
+  return startsFirst(placed) || !isTooEarly
 }
 
 /** When Swarm told a task to stop, or replaced it; `null` if it has not, or if that is unknown. */
@@ -189,7 +195,7 @@ export function findStart(placed: PlacedTask, ending: TaskEnding | null): Bounds
     if (isStart && reported.latest - reported.earliest <= SLACK_MS) return exactly(reported.latest)
     const { earliest, latest } = boundStart(placed, running)
     const from = Math.min(Math.max(earliest, isStart ? reported.earliest : 0), reported.latest)
-    return { earliest: from, latest: Math.min(Math.max(from, latest), reported.latest) }
+    return { earliest: from, latest: Math.min(Math.max(from + usualStartMs(task), latest), reported.latest) }
   }
   if (ending === null || !mayHaveRun(task)) return null
   const { earliest, latest } = boundStart(placed, task.sighting)
@@ -198,7 +204,7 @@ export function findStart(placed: PlacedTask, ending: TaskEnding | null): Bounds
     return { earliest: Math.min(earliest, ending.latest), latest: Math.min(latest, lastMoment, ending.latest) }
   }
   const stoppedAt = task.state === 'complete' ? ending.latest : (findRelease(placed) ?? ending.latest)
-  return stoppedAt <= earliest ? null : { earliest, latest: Math.min(latest, ending.latest) }
+  return stoppedAt <= earliest + SLACK_MS ? null : { earliest, latest: Math.min(latest, ending.latest) }
 }
 
 /** Bounds a start that was not seen. `sighting`: the first one after it. */
@@ -228,14 +234,14 @@ export function findStartPermit(placed: PlacedTask): Bounds {
   const isRestart = isSameProgram(before, task) && (ending?.latest ?? createdAt) >= createdAt - MAX_REPORT_DELAY_MS
   if (ending === null) return { earliest: createdAt, latest: afterDelay }
   const isSameNode = before.nodeId === task.nodeId
-  const reportedAt = dateState(old, before.sighting).latest
   if (ending.isLost) {
     const permittedAt = isRestart ? afterDelay : createdAt
     if (!isSameNode || before.state !== 'failed') return exactly(permittedAt)
     // The old task was reported when the node returned, unless it has been dated again since.
-    const isReturn = reportedAt <= (findRelease(placed) ?? reportedAt)
+    const { earliest, latest } = dateState(old, before.sighting)
+    const isReturn = earliest < (findRelease(placed) ?? Number.POSITIVE_INFINITY) - SLACK_MS
     return isReturn
-      ? exactly(Math.max(permittedAt, reportedAt))
+      ? { earliest: Math.max(permittedAt, earliest), latest: Math.max(permittedAt, latest) }
       : { earliest: permittedAt, latest: Number.POSITIVE_INFINITY }
   }
   // A task that stays on a node which its predecessor had to leave has waited until the node was usable again.
@@ -247,7 +253,8 @@ export function findStartPermit(placed: PlacedTask): Bounds {
     return { earliest: isRestart ? createdAt : stoppedAt(ending.earliest), latest: latest + waitMs }
   }
   // The task for a node that is back is no restart.
-  const isCertain = isRestart && !(service.mode.kind === 'global' && mayHaveEndedWithEngine(before))
+  const mayBeBack = mayHaveEndedWithEngine(before) || ending.latest < createdAt - SLACK_MS
+  const isCertain = isRestart && !(service.mode.kind === 'global' && mayBeBack)
   return { earliest: isCertain ? afterDelay : createdAt, latest: (isRestart ? afterDelay : createdAt) + waitMs }
 }
 

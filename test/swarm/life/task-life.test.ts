@@ -104,6 +104,12 @@ describe('a dashboard that starts after the event', () => {
       { delay: 15, created: 57, at: 40 },
     ],
     [
+      'ends a stopped task no earlier than its successor was created',
+      '##########+###################',
+      { state: 'shutdown', created: DAY, at: 140, stored: 98 },
+      { node: 'w2', created: 100, at: 95 },
+    ],
+    [
       'ends a stopped task within its grace period, whenever it was reported',
       '#######~~~~~~~################',
       { state: 'shutdown', image: 'api:0', created: DAY, at: 10 },

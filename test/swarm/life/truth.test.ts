@@ -242,7 +242,7 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
 
   function isWrong(cell: Cell): boolean {
     const { at, moment, life, slot, tasks } = cell
-    if (!hasWatched && hasUnprovenClock(life.task.nodeId)) return false
+    if (!hasWatched && tasks.some(({ nodeId }) => hasUnprovenClock(nodeId))) return false
     if (moment === 'unknown' || moment === 'lost') {
       const around = between(at - TOLERANCE_S, at + (moment === 'lost' ? HEARTBEATS_S : TOLERANCE_S))
       return hasWatched && !around.some(second => isSilent(cell)(second) || !second.isAnswered)
@@ -253,7 +253,10 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
     }
     if (moment === 'running') {
       if (near(cell).some(({ running }) => running.has(slot)) || isUnnoticedLoss(cell)) return false
-      return hasWatched || !(isLossWithoutLeader(cell) || isUnboundedEnd(cell) || isLongStart(cell))
+      return (
+        hasWatched ||
+        !(isLossWithoutLeader(cell) || isUnboundedEnd(cell) || isHiddenByUpdate(cell) || isLongStart(cell))
+      )
     }
     // Less than a second passes between two tasks of an update, so one task has to run in both seconds.
     const runsOn = (second: Second, index: number, all: readonly Second[]) =>
@@ -270,13 +273,19 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
     near(cell).some(isSilent(cell)) && between(cell.at - NEW_LEADER_S - HEARTBEATS_S, cell.at).some(lacksLeader)
 
   /** Swarm deletes the tasks of a slot in any order. Without the next task, nothing bounds an end that was reported late. */
-  const isUnboundedEnd = (cell: Cell) =>
-    cell.life.ending !== null &&
-    near(cell).some(isSilent(cell)) &&
-    listed.some(
-      ({ id, nodeId }) =>
-        nodeId === cell.life.task.nodeId && !listed.some(next => next.id === (successors.get(id) ?? id)),
-    )
+  function isUnboundedEnd(cell: Cell): boolean {
+    const { task, ending } = cell.life
+    const evidence = near(cell).some(isSilent(cell)) ? listed.filter(({ nodeId }) => nodeId === task.nodeId) : [task]
+    return ending !== null && evidence.some(({ id }) => !listed.some(next => next.id === (successors.get(id) ?? id)))
+  }
+
+  /** The task of a global service is reported as stopped when its node returns. If an update waited, it looks like its cause. */
+  const isHiddenByUpdate = (cell: Cell) => {
+    const { task } = cell.life
+    const next = listed.find(({ id }) => id === successors.get(task.id))
+    const isUpdated = next !== undefined && next.template.version !== task.template.version
+    return task.slot === 0 && task.state === 'shutdown' && isUpdated && near(cell).some(isSilent(cell))
+  }
 
   const isLongStart = ({ at, life: { start, task } }: Cell) =>
     start !== null &&

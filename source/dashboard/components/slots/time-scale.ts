@@ -52,14 +52,19 @@ export function followChanges(services: readonly Changes[], cells: number, now: 
 /** The first start of a service is news for this long. Then its lines are whole, and reach back as far as they can. */
 const CALM_MS = 5 * 60_000
 
-/** Each move rewrites all time lines, so the scale moves in steps, a little ahead of the present. */
+/**
+ * Each move rewrites all time lines, so the scale moves in steps, a little ahead of the present. Wider lines cost more
+ * bytes and move less often.
+ */
 function moveInSteps(cells: number, now: number, spanMs: number): TimeScale {
   const scale = createScale(cells, now, spanMs)
-  const stepMs = scale.cellMs * Math.max(1, Math.round(Math.min(spanMs * STEP_SHARE, MAX_LEAD_MS) / scale.cellMs))
+  const leadMs = Math.min(MAX_LEAD_MS, Math.max(cells * LEAD_MS_PER_CELL, spanMs * LEAD_SHARE))
+  const stepMs = scale.cellMs * Math.max(1, Math.round(leadMs / scale.cellMs))
   return { ...scale, endsAt: Math.ceil((now + 1) / stepMs) * stepMs }
 }
 
-const STEP_SHARE = 1 / 8
+const LEAD_MS_PER_CELL = 80
+const LEAD_SHARE = 1 / 20
 const MAX_LEAD_MS = 30_000
 
 /** The start of the shortest scale that `followChanges` gives for this last change, whatever its number of cells. */

@@ -59,9 +59,9 @@ describe('the span that follows changes', () => {
   for (const [name, minutes, ...services] of table)
     test(name, () => assert.equal(minutesOf(follow(...services)), minutes))
 
-  test('always contains the present, and moves in steps of an eighth, or of 30 s', () => {
+  test('always contains the present, and moves in steps of a few seconds, and at most of 30 s or a cell', () => {
     const endAfter = (seconds: number) => followChanges([changes([0, 20])], 60, NOW + seconds * SECOND).endsAt - NOW
-    assert.deepEqual([0, 7, 8, 15].map(endAfter), [8000, 8000, 16_000, 16_000])
+    assert.deepEqual([0, 4, 5, 9].map(endAfter), [5000, 5000, 10_000, 10_000])
     for (const seconds of [89, 3600, 86_400]) {
       const { cellMs, endsAt, isPast } = followChanges([changes([0, 20])], 60, NOW + seconds * SECOND)
       const aheadMs = endsAt - (NOW + seconds * SECOND)

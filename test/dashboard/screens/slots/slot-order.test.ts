@@ -83,7 +83,7 @@ test('a slot that a scale has removed stays while it is in the time span', () =>
   const app = appWith({ ...wellReading, tasks }).readNext(scaled(SECOND))
   const listSlots = () => rowsOf(app.state, 'slots').map(({ name }) => name)
   assert.deepEqual(listSlots(), ['api.1', 'api.2', 'api.3'])
-  assert.match(readPanel(frameOf(app.state), 'Slots').rows[2] ?? '', /^3 w2 .*━■ +Removed/)
+  assert.match(readPanel(frameOf(app.state), 'Slots').rows[2] ?? '', /^ *3 w2 .*━■ +Removed/)
   app
     .press('>')
     .pass(4 * MINUTE)
