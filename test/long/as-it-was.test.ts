@@ -11,11 +11,13 @@ import { createTimeline, type Timeline } from '../../source/dashboard/features/h
 import type { AppEvent } from '../../source/dashboard/state/event.ts'
 import type { PastMoment } from '../../source/dashboard/state/observations.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
+import { recallTask } from '../../source/dashboard/state/task-history.ts'
 import type { HeaderLine, RecordedLine } from '../../source/recording/line.ts'
 import { recordState } from '../../source/recording/record-state.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { MachineAction } from '../../source/swarm/api/simulation.ts'
-import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
+import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
+import { readSnapshot, type Snapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { HOUR } from '../helpers/api-builders.ts'
 import { AppOnSwarm } from '../helpers/app-on-swarm.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
@@ -169,7 +171,7 @@ function wasKnown({
 }: PastMoment): ReturnType<typeof stood> {
   return {
     reading: reading && {
-      snapshot: readSnapshot(reading.api),
+      snapshot: buildCluster(readSnapshot(reading.api, undefined, task => recallTask(taskHistory, task))).snapshot,
       receivedAt: reading.receivedAt,
       roundTripMs: reading.roundTripMs,
       host: reading.host,
@@ -293,12 +295,19 @@ describe('every moment is as the dashboard had it', () => {
     for (const state of states.slice(100)) {
       const moment = left.momentAt(state.now)
       const known = state.swarm.reading?.cluster.snapshot
-      assert.deepEqual(moment.reading && readSnapshot(moment.reading.api), known)
+      assert.ok(moment.reading && known)
+      assert.deepEqual(withoutPast(readSnapshot(moment.reading.api)), withoutPast(known))
       assert.deepEqual(moment.link, state.swarm.polling.link)
       assert.ok(moment.taskHistory.taskCount <= state.swarm.taskHistory.taskCount)
     }
     assert.deepEqual(left.momentAt(0).journal, [])
   })
+})
+
+/** The first sightings of tasks may have been in a dropped segment. */
+const withoutPast = ({ tasks, reportedTasks: _, ...snapshot }: Snapshot) => ({
+  ...snapshot,
+  tasks: tasks.map(({ sighting: _, stateAt: __, ...task }) => task),
 })
 
 const TO_HAPPEN = [
