@@ -7,9 +7,9 @@ import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { ServiceMode } from '../../swarm/snapshot/service.ts'
-import { addSighting, type Sighting } from '../../swarm/snapshot/sighting.ts'
+import type { Sighting } from '../../swarm/snapshot/sighting.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
-import { withSighting } from '../../swarm/snapshot/task.ts'
+import { followTask, withSighting } from '../../swarm/snapshot/task.ts'
 import { type NodeAbsences, nodeLostAt, updateNodeAbsences } from './node-absences.ts'
 
 /** Observed data about tasks that Swarm does not keep: deleted tasks, earlier states, and times without answers. */
@@ -209,10 +209,10 @@ function updateSightings(
   if (changed.length + removed.length === 0) return known
   const sightings = copies.mutableMap(known)
   for (const { before, after } of changed) {
-    const { id, serviceId, sighting } = after
+    const { id, serviceId } = after
     const ofTasks = sightings.get(serviceId)
-    const next = addSighting(ofTasks?.get(id) ?? before.sighting, sighting, lastReadAt)
-    sightings.set(serviceId, copies.mutableMap(ofTasks).set(id, next))
+    const { sighting } = followTask(withSighting(before, ofTasks?.get(id) ?? before.sighting), after, lastReadAt)
+    sightings.set(serviceId, copies.mutableMap(ofTasks).set(id, sighting))
   }
   for (const { id, serviceId } of removed) {
     const ofTasks = sightings.get(serviceId)

@@ -99,9 +99,12 @@ export function readTask(raw: ApiTask): Task {
 export const withSighting = (task: Task, sighting: Sighting): Task =>
   sighting === task.sighting ? task : { ...task, sighting, stateAt: sighting.at }
 
-/** The next version of a task, with the sightings of the last one. `lastReadAt`: the time of the reading that had it. */
+/**
+ * The next version of a task, with the sightings of the last one. They are of no use if all its times have moved.
+ * `lastReadAt`: the time of the reading that had `last`.
+ */
 export const followTask = (last: Task, next: Task, lastReadAt: number): Task =>
-  withSighting(next, addSighting(last.sighting, next.sighting, lastReadAt))
+  last.createdAt !== next.createdAt ? next : withSighting(next, addSighting(last.sighting, next.sighting, lastReadAt))
 
 /** Local networks of the node, such as `host`, have no address here and are left out. */
 function readNetworkIds(raw: ApiTask['NetworksAttachments']): readonly string[] {
