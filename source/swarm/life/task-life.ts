@@ -2,7 +2,7 @@ import { isLive, isTerminal, isUnassigned, stateRank, type TaskState } from '../
 import { listSightings, type Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type Bounds, SLACK_MS } from './node-times.ts'
-import { isWaiting, mayHaveEndedWithEngine } from './outcome.ts'
+import { mayHaveEndedWithEngine } from './outcome.ts'
 import {
   dateState,
   findEnding,
@@ -138,7 +138,7 @@ function listStartupSteps(placed: PlacedTask): readonly Step[] {
   const seen = listSightings(task.sighting).filter(({ state }) => stateRank(state) < stateRank('running'))
   const steps = seen.map((sighting): Step => {
     const { state } = sighting
-    const waits = isUnassigned(state) || state === 'ready' || (sighting === task.sighting && isWaiting(task))
+    const waits = isUnassigned(state) || state === 'ready'
     return { doing: waits ? 'waiting' : 'starting', at: dateState(placed, sighting).latest }
   })
   const [first] = steps

@@ -181,7 +181,7 @@ function isOverlap(placed: PlacedTask, later: Task): boolean {
   return task.state === 'shutdown' && stopMs >= 0 && stopMs <= task.template.stopGraceMs + STOP_OVERHEAD_MS
 }
 
-/** Unlike `isSameVersion`, this ignores the placement: a restart uses the present one. */
+/** Unlike `isSameVersion`, this ignores the placement, because a restarted task gets the service's present placement. */
 const isSameProgram = (one: Task, other: Task | null): boolean =>
   one.template.version === other?.template.version && one.jobIteration === other.jobIteration
 
