@@ -64,6 +64,9 @@ export const LIMITS = {
     simulationChange: MINUTE,
   },
 
+  /** The silence of a shared ssh login. `replace` leaves a ping time for a new login. `close` begins after it. */
+  sharedLoginMs: { replace: 5 * SECOND, close: 25 * SECOND },
+
   /** Child processes. They are stopped at their limit. */
   programs: {
     /** The copy simulates one hour, and its time passes while the command sleeps. */

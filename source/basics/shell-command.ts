@@ -11,6 +11,15 @@ export function formatShellCommand(words: readonly ShellWord[], operands: readon
 }
 
 /**
+ * Formats a command for an unknown login shell, not for the screen. fish reads backslashes inside single quotes, and
+ * neither fish nor dash has `$'…'`.
+ */
+export const formatPortableCommand = (words: readonly string[]): string => words.map(quotePortably).join(' ')
+
+const quotePortably = (word: string): string =>
+  /^[\w./-][\w.:@+/=,-]*$/.test(word) ? word : `'${word.replaceAll('\0', '␀').replaceAll(/['\\]/g, "'\\$&'")}'`
+
+/**
  * Replaces a masked value in a command. Bash prints `MASKED: parameter null or not set` and does not start the program
  * until the user has inserted the value.
  */

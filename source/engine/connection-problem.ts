@@ -8,7 +8,8 @@ import { SshError } from './ssh-connection.ts'
 /** Explains why a connection failed. `path`: the path of the failed call. */
 export async function diagnoseConnectionError(error: Error, endpoint: Endpoint, path: string): Promise<EngineProblem> {
   if (error instanceof SshError) {
-    return { kind: 'ssh', target: formatEndpointAddress(endpoint), stderr: error.stderr, exitCode: error.exitCode }
+    const { target = formatEndpointAddress(endpoint), stderr, exitCode } = error
+    return { kind: 'ssh', target, stderr, exitCode }
   }
   if (error instanceof AnswerLimitError) return { kind: 'over-limit', path, ...error.exceeded }
   if (error instanceof ProxyError) {

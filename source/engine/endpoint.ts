@@ -29,8 +29,12 @@ export type EndpointAddress =
       readonly socketPath: string
       /** The user did not name this host, so ssh must not accept a new host key, whatever its configuration. */
       readonly requiresKnownHostKey?: true
-      /** The host through which ssh connects: `ops@m1:22`. */
-      readonly jump?: string
+      /** The manager through which ssh connects. */
+      readonly jump?: SshEndpoint
+      /** The host that the user named, if this one is an address in its swarm. */
+      readonly foundThrough?: SshEndpoint
+      /** Values of `ssh -o`, such as `IdentitiesOnly=yes`. */
+      readonly settings?: readonly string[]
     }
 
 export type SshEndpoint = Extract<Endpoint, { readonly kind: 'ssh' }>

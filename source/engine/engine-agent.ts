@@ -3,10 +3,10 @@ import type { Duplex } from 'node:stream'
 import { inspect } from 'node:util'
 import type { CustomHeaders } from './custom-headers.ts'
 import type { Endpoint } from './endpoint.ts'
-import type { LoginGuard } from './login-guard.ts'
 import { type ConnectUnixSocket, openSocket } from './open-socket.ts'
 import { findProxy } from './proxy.ts'
 import { createProxyAuthorization } from './proxy-connection.ts'
+import type { SharedLogin } from './shared-login.ts'
 import { SshError } from './ssh-connection.ts'
 
 /** Methods of Node's agent that are missing in its types. */
@@ -24,13 +24,13 @@ const { addRequest, removeSocket } = Agent.prototype as unknown as AgentPrototyp
 export class EngineAgent extends Agent {
   readonly #endpoint: Endpoint
   readonly #connect: ConnectUnixSocket | undefined
-  readonly #logins: LoginGuard | undefined
+  readonly #logins: SharedLogin | undefined
   readonly #secretHeaders: CustomHeaders
   readonly #hasProxy: boolean
   /** All open requests, including those that wait for a connection. */
   readonly #requests = new Set<ClientRequest>()
 
-  constructor(endpoint: Endpoint, options: AgentOptions, connect?: ConnectUnixSocket, logins?: LoginGuard) {
+  constructor(endpoint: Endpoint, options: AgentOptions, connect?: ConnectUnixSocket, logins?: SharedLogin) {
     // An empty servername stops Node from computing one for TLS, which costs 10 ms on the first call.
     const agentOptions = { ...options, servername: '' }
     super(agentOptions)

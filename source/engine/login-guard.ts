@@ -32,15 +32,31 @@ export class LoginGuard {
 
   /** Calls `logIn`. After a refusal, it returns a connection that fails with the same error instead. */
   connect(logIn: () => Duplex): Duplex {
-    const refusal = this.#refusal
-    if (refusal !== null && this.#clock.monotonicNow() - refusal.at < this.#pauseMs) return failWith(refusal.error)
-    return logIn().on('error', error => {
-      if (error instanceof SshError && this.#isRefusal(error)) this.#refusal = { error, at: this.#clock.monotonicNow() }
+    const refusal = this.#findRefusal()
+    return refusal === null ? logIn().on('error', error => this.#onError(error)) : failWith(refusal)
+  }
+
+  /** Like `connect`, for a login that resolves when it has succeeded. */
+  async attempt<T>(logIn: () => Promise<T>): Promise<T> {
+    const refusal = this.#findRefusal()
+    if (refusal !== null) throw refusal
+    return logIn().catch(error => {
+      this.#onError(error)
+      throw error
     })
   }
 
   allow(): void {
     this.#refusal = null
+  }
+
+  #findRefusal(): SshError | null {
+    const refusal = this.#refusal
+    return refusal !== null && this.#clock.monotonicNow() - refusal.at < this.#pauseMs ? refusal.error : null
+  }
+
+  #onError(error: unknown): void {
+    if (error instanceof SshError && this.#isRefusal(error)) this.#refusal = { error, at: this.#clock.monotonicNow() }
   }
 }
 

@@ -11,6 +11,7 @@ import type { ConnectUnixSocket } from './open-socket.ts'
 import { performOperation } from './perform-operation.ts'
 import { createSwarmReader } from './read-swarm.ts'
 import { readAnswerBody, requestTyped } from './request.ts'
+import { SharedLogin } from './shared-login.ts'
 import { VersionNegotiation } from './version-negotiation.ts'
 import { watchEvents } from './watch-events.ts'
 
@@ -26,14 +27,18 @@ export type EngineOptions = {
 }
 
 /** `client`: for the calls in `nodes/`, which share the connections of readings. */
-export type OpenEngine = Engine & { readonly client: EngineClient; readonly logins: LoginGuard }
+export type OpenEngine = Engine & { readonly client: EngineClient; readonly logins: SharedLogin }
 
-/** Creates the client of an engine. The first call connects. Connections stay open between calls until `close`. */
+/**
+ * Creates the client of an engine. The first call connects. Connections stay open between calls until `close`.
+ * `borrowedLogin` belongs to another client of the same engine, which closes it.
+ */
 export function openEngine(
   endpoint: Endpoint,
   { clock = SYSTEM_CLOCK, connect, apiVersion = null, loginPauseMs }: EngineOptions = {},
-  logins = new LoginGuard({ pauseMs: loginPauseMs, clock }),
+  borrowedLogin?: SharedLogin,
 ): OpenEngine {
+  const logins = borrowedLogin ?? new SharedLogin(new LoginGuard({ pauseMs: loginPauseMs, clock }), clock)
   const isSsh = endpoint.kind === 'ssh'
   const maxSockets = isSsh ? SSH_CONNECTIONS : Number.POSITIVE_INFINITY
   const callAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
@@ -41,7 +46,7 @@ export function openEngine(
   const pingAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
   const eventAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
   const logAgent = new EngineAgent(endpoint, { keepAlive: false }, connect, logins)
-  // The end of a log can hang too. Its connection stays open: over ssh, a crash loop would cause a login for each task.
+  // The end of a log can hang too. Its connection stays open: over ssh, a crash loop would start a process for each task.
   const tailAgent = new EngineAgent(endpoint, { keepAlive: true, maxSockets }, connect, logins)
   const closed = new AbortController()
   const plainClient = createEngineClient(endpoint, callAgent)
@@ -83,6 +88,7 @@ export function openEngine(
       closed.abort()
       for (const agent of [callAgent, pingAgent, eventAgent, logAgent, tailAgent, ...registryAgents.values()])
         agent.destroy()
+      if (borrowedLogin === undefined) logins.close()
     },
   }
 }

@@ -3,10 +3,10 @@ import type { Duplex } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { assertNever } from '../basics/assert-never.ts'
 import type { Endpoint, TlsMaterial } from './endpoint.ts'
-import { LoginGuard } from './login-guard.ts'
 import { findProxy } from './proxy.ts'
 import { connectThroughProxy } from './proxy-connection.ts'
-import { connectOverSsh } from './ssh-connection.ts'
+import type { SharedLogin } from './shared-login.ts'
+import { createDialCommand } from './ssh-arguments.ts'
 import { createTlsOptions } from './tls.ts'
 
 /** Opens a connection to a unix socket. A simulation in this process replaces this function. */
@@ -22,7 +22,7 @@ export function openSocket(
   endpoint: Endpoint,
   signal: AbortSignal,
   connect: ConnectUnixSocket = connectUnix,
-  logins: LoginGuard = new LoginGuard(),
+  logins?: SharedLogin,
 ): Duplex | Promise<Duplex> {
   switch (endpoint.kind) {
     case 'unix':
@@ -37,7 +37,8 @@ export function openSocket(
       return tls === null ? connectPlain({ host, port, ...KEEP_ALIVE }) : connectTls(tls, host, { port, ...KEEP_ALIVE })
     }
     case 'ssh':
-      return logins.connect(() => connectOverSsh(endpoint))
+      if (logins === undefined) throw new Error('A connection over ssh needs a login')
+      return logins.guard.connect(() => logins.connect(endpoint, createDialCommand(endpoint)))
     default:
       return assertNever(endpoint)
   }

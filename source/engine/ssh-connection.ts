@@ -1,10 +1,9 @@
-import { type ChildProcessByStdio, execFile, spawn } from 'node:child_process'
+import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
 import { LIMITS } from '../basics/limits.ts'
-import { formatShellCommand } from '../basics/shell-command.ts'
-import type { SshEndpoint } from './endpoint.ts'
-import { releaseProcess, stopProcess, TOOL_OPTIONS } from './stop-process.ts'
+import { releaseProcess, stopProcess } from './stop-process.ts'
+import { killOnExit } from './watchdog.ts'
 
 type Ssh = ChildProcessByStdio<Writable, Readable, Readable>
 
@@ -15,141 +14,99 @@ type Ssh = ChildProcessByStdio<Writable, Readable, Readable>
 export class SshError extends Error {
   readonly stderr: string
   readonly exitCode: number | null
+  /** The host whose shared login has failed, as in `ops@m1`. For a node, that is the jump host. */
+  readonly target: string | undefined
 
-  constructor(stderr: string, exitCode: number | null) {
+  constructor(stderr: string, exitCode: number | null, target?: string) {
     super('ssh has ended')
     this.stderr = stderr
     this.exitCode = exitCode
+    this.target = target
   }
 }
 
-/**
- * Connects to an engine through `ssh … docker system dial-stdio`, using the user's ssh and its configuration. Each
- * connection has its own ssh process, which ends with it.
- */
-export const connectOverSsh = (endpoint: SshEndpoint): Duplex => startSsh(createSshArguments(endpoint))
-
-/** Returns the input and output of the remote command. */
-export function startSsh(words: readonly string[]): Duplex {
-  // A new session has no terminal, so ssh can't ask questions there, and Ctrl+C does not end it.
-  const ssh = spawn('ssh', words, { stdio: ['pipe', 'pipe', 'pipe'], detached: true })
-  killOnExit(ssh)
-  return new SshConnection(ssh)
-}
+export const startSsh = (words: readonly string[]): SshConnection => new SshConnection().start(words)
 
 /**
- * Ends ssh when this process exits. Otherwise an ssh process with a dead connection could outlive a program that a
- * signal ended.
+ * The input and output of one process of the user's ssh, which ends with the connection. Input waits for `start`.
+ * Emits `output` when data arrives, and `log` with the text of ssh's standard error.
  */
-function killOnExit(ssh: Ssh): void {
-  if (runningProcesses.size === 0) process.on('exit', killRunningProcesses)
-  runningProcesses.add(ssh)
-  const onEnd = () => {
-    runningProcesses.delete(ssh)
-    if (runningProcesses.size === 0) process.off('exit', killRunningProcesses)
-  }
-  ssh.once('exit', onEnd).once('error', onEnd)
-}
-
-const runningProcesses = new Set<Ssh>()
-
-function killRunningProcesses(): void {
-  for (const ssh of runningProcesses) ssh.kill()
-}
-
-/** The remote user's shell runs the last argument. Source: docker/cli cli/connhelper/connhelper.go */
-export const createSshArguments = (endpoint: SshEndpoint): readonly string[] => [
-  ...createLoginArguments(endpoint, '-T'),
-  formatShellCommand(['docker', ...listDockerOptions(endpoint), 'system', 'dial-stdio']),
-]
-
-/**
- * The arguments before the remote command. Without BatchMode, a question of ssh would appear on the dashboard. With
- * `LogLevel QUIET` in the user's configuration, a refused login would look like any other failure.
- */
-export function createLoginArguments(
-  { user, host, port, jump, requiresKnownHostKey }: SshEndpoint,
-  terminal: '-T' | '-t',
-): readonly string[] {
-  const hostKey = requiresKnownHostKey ? ['-o', 'StrictHostKeyChecking=yes'] : []
-  const route = [
-    ...(jump === undefined ? [] : ['-J', jump]),
-    ...(user === '' ? [] : ['-l', user]),
-    ...(port === null ? [] : ['-p', String(port)]),
-  ]
-  return [
-    '-o',
-    'BatchMode=yes',
-    '-o',
-    'ConnectTimeout=30',
-    '-o',
-    'LogLevel=INFO',
-    ...hostKey,
-    terminal,
-    ...route,
-    '--',
-    host,
-  ]
-}
-
-/** The options of the docker CLI on the remote host. */
-export const listDockerOptions = ({ socketPath }: SshEndpoint): readonly string[] =>
-  socketPath === '' ? [] : ['--host', `unix://${socketPath}`]
-
-/** The user that the ssh configuration sets for this host; `''` if ssh does not say. `-G` does not connect. */
-export function findSshUser(host: string): Promise<string> {
-  return new Promise(resolve => {
-    const ssh = execFile('ssh', ['-G', '--', host], TOOL_OPTIONS, (_, output) =>
-      resolve(/^user (\w[\w.@-]*)$/m.exec(output)?.[1] ?? ''),
-    )
-    ssh.once('exit', () => setTimeout(releaseProcess, PIPE_GRACE_MS, ssh).unref())
-  })
-}
-
-class SshConnection extends Duplex {
-  readonly #ssh: Ssh
+export class SshConnection extends Duplex {
+  readonly #input = Promise.withResolvers<Writable>()
+  #ssh: Ssh | null = null
   #stderr = ''
+  #masterLog = ''
 
-  constructor(ssh: Ssh) {
+  constructor() {
     super({ allowHalfOpen: false })
+  }
+
+  start(words: readonly string[]): this {
+    // A new session has no terminal, so ssh can't ask questions there, and Ctrl+C does not end it.
+    const ssh = spawn('ssh', words, { stdio: ['pipe', 'pipe', 'pipe'], detached: true })
+    killOnExit(ssh)
     this.#ssh = ssh
+    this.#input.resolve(ssh.stdin)
     ssh.stdout.on('data', chunk => {
+      this.emit('output')
       if (!this.push(chunk)) ssh.stdout.pause()
     })
     ssh.stderr.setEncoding('utf8').on('data', text => {
       this.#stderr = (this.#stderr + text).slice(-LIMITS.streams.sshErrorLength)
+      this.emit('log', text)
     })
     ssh.stdin.on('error', () => {}) // The exit of ssh reports the reason.
     ssh.on('error', error => this.destroy(new SshError(error.message, null)))
-    ssh.on('exit', (code, signal) => setTimeout(() => this.#finish(code, signal), PIPE_GRACE_MS).unref())
-    ssh.on('close', (code, signal) => this.#finish(code, signal))
+    ssh.on('exit', (code, signal) => setTimeout(() => this.#finish(ssh, code, signal), PIPE_GRACE_MS).unref())
+    ssh.on('close', (code, signal) => this.#finish(ssh, code, signal))
+    return this
+  }
+
+  /** Whether ssh has logged in by itself, because it got no session from its master. */
+  get hasOwnLogin(): boolean {
+    return this.#stderr.search(REFUSED_SESSION) >= 0
+  }
+
+  /** Only the master prints why the link has ended, or why the server has refused a jump. */
+  addMasterLog(text: string): void {
+    this.#masterLog = (this.#masterLog + text).slice(-REPORTED_LENGTH)
+  }
+
+  /** The master's lines about refused channels may belong to other connections. */
+  #readReason(code: number | null): string {
+    const own = removeDebug(this.#stderr.replaceAll(REFUSED_SESSION, ''))
+    if (own === '' && code === 255) return removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, ''))
+    if (!/stdio forwarding request failed/i.test(own)) return own
+    const [reason, ...others] = new Set(Array.from(this.#masterLog.matchAll(REFUSED_CHANNEL), ([, text]) => text))
+    return reason === undefined || others.length > 0 ? own : `${reason}\n${own}`
   }
 
   /** After ssh has exited, the pipe may still contain the end of an answer that the caller reads slowly. */
-  #finish(code: number | null, signal: NodeJS.Signals | null): void {
-    const { stdout } = this.#ssh
+  #finish({ stdout }: Ssh, code: number | null, signal: NodeJS.Signals | null): void {
     if (code !== 0)
-      this.destroy(new SshError(removeDebug(this.#stderr), signal === null ? code : 128 + constants.signals[signal]))
+      this.destroy(new SshError(this.#readReason(code), signal === null ? code : 128 + constants.signals[signal]))
     else if (stdout.closed) this.push(null)
     else stdout.once('close', () => this.push(null))
   }
 
   override _read(): void {
-    this.#ssh.stdout.resume()
+    this.#ssh?.stdout.resume()
   }
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
-    this.#ssh.stdin.write(chunk, () => done())
+    void this.#input.promise.then(input => input.write(chunk, () => done()))
   }
 
   override _final(done: () => void): void {
-    this.#ssh.stdin.end(() => done())
+    void this.#input.promise.then(input => input.end(() => done()))
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     // The process group of ssh stays: a `ControlPersist` master may need a proxy command there for other sessions.
-    stopProcess(this.#ssh)
-    releaseProcess(this.#ssh)
+    if (this.#ssh !== null) {
+      stopProcess(this.#ssh)
+      releaseProcess(this.#ssh)
+    }
     done(error)
   }
 
@@ -164,7 +121,10 @@ class SshConnection extends Duplex {
 /** The reported end of ssh's standard error, without its debug lines. */
 const REPORTED_LENGTH = 4096
 /** The time to wait for the end of the output after ssh has exited. A `ControlPersist` master may keep it open. */
-const PIPE_GRACE_MS = 250
+export const PIPE_GRACE_MS = 250
+
+const REFUSED_SESSION = /^mux_client_request_session: .*/gm
+const REFUSED_CHANNEL = /^channel \d+: (open failed: .*)/gm
 
 function removeDebug(stderr: string): string {
   return stderr

@@ -8,7 +8,7 @@ import { NodeSession } from '../../source/engine/nodes/node-session.ts'
 import { openControl } from '../../source/engine/open-control.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import { requestText } from '../../source/engine/request.ts'
-import { connectOverSsh } from '../../source/engine/ssh-connection.ts'
+import { startSsh } from '../../source/engine/ssh-connection.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { endlessReply, openForTest, startFakeEngine } from '../helpers/fake-engine.ts'
 import { putSshOnPath, SSH_ENDPOINT } from '../helpers/fake-ssh.ts'
@@ -131,7 +131,7 @@ test('a complete answer leaves no timer and no share of the budget behind', asyn
 
 test('a closed ssh connection has closed its pipes, and kills an ssh that ignores SIGTERM', async t => {
   const { whenStarted } = putSshOnPath(t, "trap '' TERM; echo ready; exec sleep 600")
-  const connection = connectOverSsh(SSH_ENDPOINT)
+  const connection = startSsh(['m1'])
   const [ssh] = await Promise.all([whenStarted, once(connection, 'data')])
   connection.destroy()
   assert.ok(ssh.stdio.every(pipe => pipe?.destroyed))

@@ -18,24 +18,29 @@ export const SSH_ENDPOINT: Extract<Endpoint, { readonly kind: 'ssh' }> = {
 }
 
 type FakeSsh = {
-  /** All processes started so far. */
+  /** All ssh processes started so far, except `ssh -G`. */
   readonly started: readonly ChildProcess[]
   /** Resolves with the first process after `spawn` has returned it to its caller. */
   readonly whenStarted: Promise<ChildProcess>
 }
 
-/** Replaces `ssh` on the PATH with a shell script. */
-export function putSshOnPath(test: TestContext, script: string): FakeSsh {
+/** Replaces `ssh` on the PATH with a shell script. `ssh -G` prints `configuration`; without one, no login is shared. */
+export function putSshOnPath(test: TestContext, script: string, configuration = ''): FakeSsh {
   const { PATH = '' } = process.env
   const directory = mkdtempSync(join(tmpdir(), 'fake-ssh-'))
-  writeFileSync(join(directory, 'ssh'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  const printConfiguration = `[ "$1" != -G ] || { echo '${configuration}'; exit; }`
+  writeFileSync(join(directory, 'ssh'), `#!/bin/sh\n${printConfiguration}\n${script}\n`, { mode: 0o755 })
   process.env.PATH = `${directory}:${PATH}`
   const started: ChildProcess[] = []
   const { promise: whenStarted, resolve: begin } = Promise.withResolvers<ChildProcess>()
   const onStart = (message: unknown) => {
     const { process: child } = message as { readonly process: ChildProcess }
-    started.push(child)
-    setImmediate(begin, child)
+    // The arguments are set after this message.
+    queueMicrotask(() => {
+      if (child.spawnfile !== 'ssh' || child.spawnargs[1] === '-G') return
+      started.push(child)
+      setImmediate(begin, child)
+    })
   }
   subscribe('child_process', onStart)
   atEnd(test, () => {

@@ -79,16 +79,20 @@ async function reach(setting: Setting, home: string): Promise<Reached> {
 function installSsh(): void {
   const connect = `require('node:net').connect('/run/docker.sock', function () { process.stdin.pipe(this).pipe(process.stdout) })`
   mkdirSync('/run/bin')
-  writeFileSync('/run/bin/ssh', `#!/bin/sh\necho "$*" >> /run/ssh.log\nexec '${process.execPath}' -e "${connect}"\n`, {
-    mode: 0o755,
-  })
+  writeFileSync(
+    '/run/bin/ssh',
+    `#!/bin/sh\n[ "$1" != -G ] || exit\necho "$*" >> /run/ssh.log\nexec '${process.execPath}' -e "${connect}"\n`,
+    {
+      mode: 0o755,
+    },
+  )
   process.env.PATH = `/run/bin:${process.env.PATH}`
 }
 
 /** The arguments that say where to connect to. The clients write them in different ways. */
 function readSsh(line: string): string {
   const words = line
-    .replaceAll(/-o ?\w+=\S+ ?|-T\b ?|-- /g, '')
+    .replaceAll(/-o ?\w+=\S+ ?|-[CT]\b ?|-- /g, '')
     .replaceAll("'", '')
     .replace('--host unix', '--host=unix')
   return line === '' ? '' : `ssh ${words.trim()}`

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type TestContext, test } from 'node:test'
-import { createSshArguments } from '../../source/engine/ssh-connection.ts'
+import { setImmediate } from 'node:timers/promises'
+import { createDialCommand, createSshArguments } from '../../source/engine/ssh-arguments.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { openForTest, startFakeEngine } from '../helpers/fake-engine.ts'
 import { putSshOnPath, SSH_ENDPOINT } from '../helpers/fake-ssh.ts'
@@ -10,19 +11,18 @@ import { findSshServerObstacle, startSshServer } from '../helpers/ssh-server.ts'
 const NOBODY_STOPS_IT = new AbortController().signal
 const NOT_LISTENING = () => {}
 
-const QUIET = '-o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=INFO -T'
+const QUIET =
+  '-T -C -o BatchMode=yes -o ConnectTimeout=30 -o LogLevel=INFO -o ServerAliveInterval=15 -o ServerAliveCountMax=2 -o ClearAllForwardings=yes'
 
 for (const [part, said] of [
   [{}, `${QUIET} -l ops -- m1 docker system dial-stdio`],
   [{ user: '', port: 2222 }, `${QUIET} -p 2222 -- m1 docker system dial-stdio`],
   [{ socketPath: '/x/y.sock' }, `${QUIET} -l ops -- m1 docker --host unix:///x/y.sock system dial-stdio`],
-  [
-    { requiresKnownHostKey: true },
-    `${QUIET.replace(' -T', '')} -o StrictHostKeyChecking=yes -T -l ops -- m1 docker system dial-stdio`,
-  ],
+  [{ requiresKnownHostKey: true }, `${QUIET} -o StrictHostKeyChecking=yes -l ops -- m1 docker system dial-stdio`],
   [{ socketPath: "/it's;x" }, `${QUIET} -l ops -- m1 docker --host 'unix:///it'\\''s;x' system dial-stdio`],
 ] as const) {
-  test(`ssh ${said}`, () => assert.equal(createSshArguments({ ...SSH_ENDPOINT, ...part }).join(' '), said))
+  const endpoint = { ...SSH_ENDPOINT, ...part }
+  test(`ssh ${said}`, () => assert.equal(createSshArguments(endpoint, createDialCommand(endpoint)).join(' '), said))
 }
 
 /** A real sshd, an engine behind it, and the endpoint that leads through the one to the other. */
@@ -49,9 +49,9 @@ test('Through the system’s own ssh', { skip: findSshServerObstacle() }, async 
     const { endpoint, ssh } = await startBehindSsh(context)
     const engine = openForTest(context, endpoint)
     for (let count = 0; count < 3; count++) assert((await engine.readSwarm(NOBODY_STOPS_IT, NOT_LISTENING)).ok)
-    assert.equal(ssh.started().length, 1)
+    assert.equal(ssh.started().filter(line => line.endsWith('dial-stdio')).length, 1)
     assert((await engine.ping(NOBODY_STOPS_IT)).ok)
-    assert.equal(ssh.started().length, 2)
+    assert.equal(ssh.started().filter(line => line.endsWith('dial-stdio')).length, 2)
   })
 
   await suite.test('an answer of many megabytes arrives whole', async context => {
@@ -172,7 +172,7 @@ test('Who waited behind a reading that is given up gets a connection all the sam
   giveUp.abort()
   await reading
   await ended
-  assert.equal(started.length, 2)
+  while (started.length < 2) await setImmediate()
 
   engine.close()
   await operation

@@ -1,7 +1,6 @@
 import { homedir } from 'node:os'
 import { withEndpoint } from '../../engine/docker-environment.ts'
 import type { Endpoint } from '../../engine/endpoint.ts'
-import type { Engine } from '../../engine/engine.ts'
 import { type EngineOptions, type OpenEngine, openEngine } from '../../engine/open-engine.ts'
 import { getControlSocketPath } from '../../engine/simulation-control.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
@@ -20,7 +19,7 @@ export type Engines = {
   /** Calls `listener` once, when the engines of this context close. */
   readonly onClose: (listener: () => void) => void
   /** Opens another client of the same engine, with connections of its own. The caller closes it. */
-  readonly openAgain: (host: number) => Engine
+  readonly openAgain: (host: number) => OpenEngine
   /** The environment in which a docker CLI uses this host. Null if it cannot. */
   readonly dockerEnvironment: (host: number, environment: NodeJS.ProcessEnv) => NodeJS.ProcessEnv | null
   /** Allows ssh logins again after a refusal. */
@@ -71,7 +70,7 @@ export function openEngines(first: Source, engineOptions: EngineOptions = {}): E
     dockerEnvironment: (host, environment) =>
       withEndpoint(environment, pickHost(endpoints, host), host < source.endpoints.length),
     allowLogins: () => {
-      for (const { logins } of engines) logins.allow()
+      for (const { logins } of engines) logins.guard.allow()
     },
     connectionSettings: () => ({
       source: { kind: source.kind, name: source.name, context: source.endpoints[0]?.context ?? '' },

@@ -32,7 +32,8 @@ export function deriveManagerEndpoint(
   }
   const user = template.user === '' ? '' : `${encodeURIComponent(template.user)}@`
   const port = template.port === null ? '' : `:${template.port}`
-  return { ...template, name: `ssh://${user}${urlHost}${port}${template.socketPath}`, host, requiresKnownHostKey: true }
+  const name = `ssh://${user}${urlHost}${port}${template.socketPath}`
+  return { ...template, name, host, requiresKnownHostKey: true, foundThrough: template.foundThrough ?? template }
 }
 
 /** Compares only the addresses. */

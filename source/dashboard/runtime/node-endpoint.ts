@@ -3,7 +3,8 @@ import { homedir } from 'node:os'
 import { type Endpoint, formatHostAndPort, type SshEndpoint } from '../../engine/endpoint.ts'
 import { findEndpoints } from '../../engine/find-endpoints.ts'
 import { findNodeRule, type NodeRule, OFF, PLACEHOLDERS } from '../../engine/nodes/node-rules.ts'
-import { findSshUser, listDockerOptions } from '../../engine/ssh-connection.ts'
+import { listDockerOptions, toSshOptions } from '../../engine/ssh-arguments.ts'
+import { findSshUser, inheritIdentity, readSshConfiguration } from '../../engine/ssh-configuration.ts'
 import {
   isPlainHostname,
   type NodeAddress,
@@ -50,7 +51,7 @@ async function applyRule(
   const ip = parseMachineIp(address)
   if (url.includes('{hostname}') && !isUsableHostname(hostname)) return refuseName('hostname')
   if (url.includes('{address}') && ip === null) return refuseName('address')
-  const urlIp = ip !== null && isIP(ip) === 6 ? `[${ip}]` : (ip ?? '')
+  const urlIp = bracketIpv6(ip ?? '')
   const host = url.replace(PLACEHOLDERS, (_, name) => (name === 'hostname' ? hostname : urlIp))
   const found = await findEndpoints({ hosts: [host], context: null, env, home: homedir() })
   const [endpoint] = found.ok ? found.value.endpoints : []
@@ -59,7 +60,16 @@ async function applyRule(
     return { ok: false, problem: { kind: 'engine', problem, commandLine: { login: [], docker: ['--host', host] } } }
   }
   const tls = endpoint.kind === 'tcp' && connected.kind === 'tcp' && connected.tls !== null && { tls: connected.tls }
-  return { ok: true, value: { ...endpoint, ...tls, ...(host !== url && { headers: {} }) } }
+  const jump = endpoint.kind === 'ssh' &&
+    connected.kind === 'ssh' &&
+    (await isBehind(endpoint, connected)) && { jump: connected }
+  return { ok: true, value: { ...endpoint, ...tls, ...jump, ...(host !== url && { headers: {} }) } }
+}
+
+/** Whether the user's `ProxyJump` for the node is this manager. */
+async function isBehind(node: SshEndpoint, manager: SshEndpoint): Promise<boolean> {
+  const { proxyjump: [jump] = [] } = await readSshConfiguration(node)
+  return jump === formatJump(manager) || jump === formatJump({ ...manager, user: '' })
 }
 
 const isUsableHostname = (hostname: string): boolean =>
@@ -67,12 +77,17 @@ const isUsableHostname = (hostname: string): boolean =>
 
 /** The manager's port may be a forwarded one, so the node gets the default port. */
 async function jumpTo(host: string, manager: SshEndpoint): Promise<SshEndpoint> {
-  const user = manager.user || (await findSshUser(manager.host))
-  const jumpHost = manager.port === null ? manager.host : formatHostAndPort(manager.host, manager.port)
-  const name = `ssh://${addUser(user, isIP(host) === 6 ? `[${host}]` : host)}${manager.socketPath}`
-  const { socketPath } = manager
-  return { kind: 'ssh', name, context: '', user, host, port: null, socketPath, jump: addUser(manager.user, jumpHost) }
+  const { socketPath, foundThrough = manager } = manager
+  const jump = await inheritIdentity(manager)
+  const user = jump.user || findSshUser(await readSshConfiguration(jump))
+  const name = `ssh://${addUser(user, bracketIpv6(host))}${socketPath}`
+  return inheritIdentity({ kind: 'ssh', name, context: '', user, host, port: null, socketPath, jump, foundThrough })
 }
+
+const formatJump = ({ user, host, port }: SshEndpoint): string =>
+  addUser(user, port === null ? bracketIpv6(host) : formatHostAndPort(host, port))
+
+const bracketIpv6 = (host: string): string => (isIP(host) === 6 ? `[${host}]` : host)
 
 const addUser = (user: string, host: string): string => (user === '' ? host : `${user}@${host}`)
 
@@ -82,7 +97,11 @@ export function describeCommandLine(endpoint: Endpoint, isNamed: boolean): NodeC
     const hasContext = isNamed && endpoint.context !== ''
     return { login: [], docker: hasContext ? ['--context', endpoint.context] : ['--host', endpoint.name] }
   }
-  const { jump, port, user, host } = endpoint
-  const options = [...(jump === undefined ? [] : ['-J', jump]), ...(port === null ? [] : ['-p', String(port)])]
+  const { jump, port, user, host, settings = [] } = endpoint
+  const options = [
+    ...(jump === undefined ? [] : ['-J', formatJump(jump)]),
+    ...toSshOptions(settings),
+    ...(port === null ? [] : ['-p', String(port)]),
+  ]
   return { login: [...options, addUser(user, host)], docker: listDockerOptions(endpoint) }
 }

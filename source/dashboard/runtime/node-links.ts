@@ -4,13 +4,20 @@ import { compareNaturally } from '../../basics/text.ts'
 import type { Endpoint, SshEndpoint } from '../../engine/endpoint.ts'
 import type { EngineResult } from '../../engine/engine.ts'
 import { createApiLink, type NodeIdentity, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
+import type { SharedLogin } from '../../engine/shared-login.ts'
+import { inheritIdentity } from '../../engine/ssh-configuration.ts'
 import { MIN_NODE_VERSION, type NodeCommandLine, type NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { NodeTarget } from '../state/node-requests.ts'
 import type { Engines } from './engines.ts'
 import { describeCommandLine, findNodeEndpoint, type NodeAccess } from './node-endpoint.ts'
 import { NodeLogins } from './node-logins.ts'
 
-export type NodeRoute = { readonly endpoint: Endpoint; readonly commandLine: NodeCommandLine }
+/** `sharedLogin`: that of the connected manager, if the route ends there or leads through it. */
+export type NodeRoute = {
+  readonly endpoint: Endpoint
+  readonly sharedLogin: SharedLogin | null
+  readonly commandLine: NodeCommandLine
+}
 
 /** The connections to the engines of nodes: at most one for each node, opened on first use. */
 export type NodeLinks = {
@@ -53,17 +60,21 @@ export function createNodeLinks(engines: Engines, access: NodeAccess, clock: Clo
 
   async function findRoute({ host, node, isSimulated }: NodeTarget): Promise<NodeResult<NodeRoute>> {
     const connected = engines.endpointAt(host)
+    const { logins } = engines.at(host)
     const found = node.isSelf
-      ? ({ ok: true, value: connected } as const)
+      ? ({ ok: true, value: connected.kind === 'ssh' ? await inheritIdentity(connected) : connected } as const)
       : await findNodeEndpoint(connected, node, isSimulated, access)
     if (!found.ok) return found
     const isNamed = node.isSelf && host < engines.connectionSettings().namedHostCount
-    return { ok: true, value: { endpoint: found.value, commandLine: describeCommandLine(found.value, isNamed) } }
+    const endpoint = found.value
+    const sharedLogin = endpoint.kind === 'ssh' && (node.isSelf || endpoint.jump !== undefined) ? logins : null
+    return { ok: true, value: { endpoint, sharedLogin, commandLine: describeCommandLine(endpoint, isNamed) } }
   }
 
-  function openLink({ host, node }: NodeTarget, { endpoint }: NodeRoute): NodeLink {
+  function openLink({ host, node }: NodeTarget, { endpoint, sharedLogin }: NodeRoute): NodeLink {
     if (node.isSelf) return createApiLink(endpoint, engines.at(host), clock, () => {})
-    if (endpoint.kind === 'ssh') return openSshLink(endpoint, loginsOf(endpoint).guard)
+    if (endpoint.kind === 'ssh')
+      return openSshLink(endpoint, loginsOf(endpoint).guard, sharedLogin, engines.connectionSettings().apiVersion)
     const engine = engines.open(endpoint)
     return createApiLink(endpoint, engine, clock, engine.close)
   }

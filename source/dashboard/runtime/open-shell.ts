@@ -2,7 +2,7 @@ import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import type { EngineClient } from '../../engine/client.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
-import { createSshExecCommand, findShell, startExec } from '../../engine/nodes/exec.ts'
+import { findShell, prepareSshExec, startExec } from '../../engine/nodes/exec.ts'
 import type { NodeEffect } from '../state/effect.ts'
 import type { ShellEnd, ShellRequest } from '../state/node-requests.ts'
 import type { NodeLinks, NodeRoute } from './node-links.ts'
@@ -40,7 +40,7 @@ const shortenExecError = (message: string): string => message.replace(/^OCI runt
 async function runShell(
   { target, shell, size }: ShellEffect,
   client: EngineClient,
-  { endpoint }: NodeRoute,
+  { endpoint, sharedLogin }: NodeRoute,
   { terminal, clock, cancelled, dispatch }: ShellContext,
 ): Promise<EngineResult<ShellEnd>> {
   const { containerId, task, service, command } = shell
@@ -50,12 +50,12 @@ async function runShell(
   const words = found.value
   if (words === null) return okResult({ kind: 'no-shell' })
   if (cancelled.aborted) return CANCELLED
-  const started =
-    endpoint.kind === 'ssh'
-      ? okResult({ program: createSshExecCommand(endpoint, containerId, words) })
-      : await withTimeout(clock, LIMITS.callsMs.shellStart, signal =>
-          startExec(client, { containerId, words, size }, clock, AbortSignal.any([signal, cancelled])),
-        )
+  const started = await withTimeout<EngineResult<Shell['process']>>(clock, LIMITS.callsMs.shellStart, limit => {
+    const signal = AbortSignal.any([limit, cancelled])
+    return endpoint.kind === 'ssh'
+      ? prepareSshExec(endpoint, sharedLogin, { containerId, words }, signal)
+      : startExec(client, { containerId, words, size }, clock, signal)
+  })
   if (!started.ok) return started
   const isCommand = 'words' in command || command.script !== ''
   const node = target.node.name

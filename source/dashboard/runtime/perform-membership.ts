@@ -23,7 +23,7 @@ export async function changeMembership(
       ? deriveManagerEndpoint(connected, { hostname: change.name, address: '' }, true)
       : connected
   if (endpoint === null) return `${change.name} is not a machine of this simulation`
-  const engine = engines.open(endpoint)
+  const engine = endpoint === connected ? engines.openAgain(change.host) : engines.open(endpoint)
   try {
     const answer = await withTimeout(clock, LIMITS.callsMs.membership, signal =>
       send(change, engine.client, engines, signal),

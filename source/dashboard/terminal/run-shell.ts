@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { constants } from 'node:os'
 import type { Exec } from '../../engine/nodes/exec.ts'
 import { stopProcess, TOOL_OPTIONS } from '../../engine/stop-process.ts'
+import { killOnExit } from '../../engine/watchdog.ts'
 import { visibleText } from '../components/text/visible-text.ts'
 import { findEndPrompt, type Shell } from '../runtime/terminal-port.ts'
 
@@ -38,6 +39,7 @@ const SSH_FAILED = 255
 
 async function runSsh([program = '', ...words]: readonly string[], signal: AbortSignal): Promise<number | null> {
   const ssh = spawn(program, words, { stdio: 'inherit' })
+  killOnExit(ssh)
   signal.addEventListener('abort', () => stopProcess(ssh))
   const [code, name] = (await once(ssh, 'exit')) as [number | null, NodeJS.Signals | null]
   if (name !== null) return 128 + constants.signals[name]

@@ -2,13 +2,14 @@ import type { Duplex } from 'node:stream'
 import type { ExecCreateOptions } from 'dockerode'
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
-import { formatShellCommand } from '../../basics/shell-command.ts'
 import { asCount } from '../../swarm/snapshot/read-field.ts'
 import type { EngineClient } from '../client.ts'
+import { diagnoseConnectionError } from '../connection-problem.ts'
 import type { SshEndpoint } from '../endpoint.ts'
-import { type EngineResult, okResult } from '../engine.ts'
+import { type EngineResult, failedResult, okResult } from '../engine.ts'
 import { requestStream, requestTyped } from '../request.ts'
-import { createLoginArguments, listDockerOptions } from '../ssh-connection.ts'
+import type { SharedLogin } from '../shared-login.ts'
+import { createSshArguments, listDockerOptions } from '../ssh-arguments.ts'
 import { NO_FORWARDING } from './node-session.ts'
 
 export type ExecSize = { readonly columns: number; readonly rows: number }
@@ -107,12 +108,20 @@ async function createExec(
 }
 
 /** Over ssh, the node's docker CLI runs the process. ssh then passes keys and size, and ends a dead connection. */
-export function createSshExecCommand(
+export async function prepareSshExec(
   endpoint: SshEndpoint,
-  containerId: string,
-  words: readonly string[],
-): readonly string[] {
-  const command = formatShellCommand(['docker', ...listDockerOptions(endpoint), 'exec', '-it', containerId, ...words])
-  const options = ['-o', 'LogLevel=ERROR', '-o', 'ServerAliveInterval=15']
-  return ['ssh', ...NO_FORWARDING, ...options, ...createLoginArguments(endpoint, '-t'), command]
+  shared: SharedLogin | null,
+  { containerId, words }: { readonly containerId: string; readonly words: readonly string[] },
+  signal: AbortSignal,
+): Promise<EngineResult<{ readonly program: readonly string[] }>> {
+  const command = {
+    options: ['-t', ...NO_FORWARDING, '-o', 'LogLevel=ERROR'],
+    words: ['docker', ...listDockerOptions(endpoint), 'exec', '-it', containerId, ...words],
+  }
+  try {
+    const routed = (await shared?.prepare(endpoint, signal)) ?? endpoint
+    return okResult({ program: ['ssh', ...createSshArguments(routed, command)] })
+  } catch (error) {
+    return failedResult(await diagnoseConnectionError(error as Error, endpoint, 'docker exec'))
+  }
 }

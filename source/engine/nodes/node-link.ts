@@ -16,6 +16,8 @@ import { EngineAgent } from '../engine-agent.ts'
 import type { LoginGuard } from '../login-guard.ts'
 import type { OpenEngine } from '../open-engine.ts'
 import { AN_OBJECT, requestTyped } from '../request.ts'
+import type { SharedLogin } from '../shared-login.ts'
+import { VersionNegotiation } from '../version-negotiation.ts'
 import { NodeSession } from './node-session.ts'
 import { createStatsReader, type TaskContainer } from './read-stats.ts'
 
@@ -37,17 +39,23 @@ export type NodeLink = {
 export type NodeIdentity = { readonly nodeId: string; readonly time: number; readonly lacksMemoryCgroup: boolean }
 
 /** Runs the node's own docker CLI, which prints a fortieth of the bytes that the API sends for a task. */
-export function openSshLink(endpoint: SshEndpoint, logins: LoginGuard): NodeLink {
-  const session = new NodeSession(endpoint, logins)
+export function openSshLink(
+  endpoint: SshEndpoint,
+  logins: LoginGuard,
+  shared: SharedLogin | null = null,
+  apiVersion: string | null = null,
+): NodeLink {
+  const session = new NodeSession(endpoint, logins, shared)
   const socket = { kind: 'unix', name: endpoint.name, context: '', path: '' } as const
   const agent = new EngineAgent(socket, { keepAlive: false }, () => session.connect())
+  const client = createEngineClient(endpoint, agent)
   const read = <T>(word: 'info' | 'stats', signal: AbortSignal, parse: (text: string) => T): Promise<EngineResult<T>> =>
     session.run(word, signal).then(
       output => okResult(parse(output.toString())),
       async error => failedResult(await diagnoseConnectionError(error, endpoint, `docker ${word}`)),
     )
   return {
-    client: createEngineClient(endpoint, agent),
+    client: new VersionNegotiation({ client, limit: null }, apiVersion).addVersionTo(client),
     identify: signal => read('info', signal, parseIdentity),
     readUsage: (_, signal) => read('stats', signal, parseUsageLines),
     readDisk: signal => runDf(session, signal),
@@ -89,7 +97,7 @@ export function createApiLink(
     readUsage: createStatsReader(client, clock, { isShared: endpoint.kind === 'ssh' }),
     readDisk: async signal => {
       if (endpoint.kind === 'ssh') {
-        const session = new NodeSession(endpoint, logins)
+        const session = new NodeSession(endpoint, logins.guard, logins)
         return runDf(session, signal).finally(() => session.close())
       }
       const info = await readInfo(client, signal)

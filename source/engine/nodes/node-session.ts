@@ -1,10 +1,11 @@
 import { Duplex, PassThrough, type Readable } from 'node:stream'
 import { LIMITS } from '../../basics/limits.ts'
-import { formatShellCommand } from '../../basics/shell-command.ts'
 import { ANSWER_BUDGET, AnswerLimitError } from '../answer-limits.ts'
 import type { SshEndpoint } from '../endpoint.ts'
 import type { LoginGuard } from '../login-guard.ts'
-import { createLoginArguments, listDockerOptions, SshError, startSsh } from '../ssh-connection.ts'
+import type { SharedLogin } from '../shared-login.ts'
+import { createSshArguments, listDockerOptions } from '../ssh-arguments.ts'
+import { SshError, startSsh } from '../ssh-connection.ts'
 
 /**
  * The only commands that a session can run. `stats` prints the task ID, which ends the name of a task's container.
@@ -31,19 +32,22 @@ const SCRIPT = [
 
 const END_MARK = /\n#(\d{1,3})#\n$/
 
-/** The node needs neither the user's agent nor forwarded ports, and its address comes from the swarm. */
-export const NO_FORWARDING = ['-a', '-x', '-o', 'ClearAllForwardings=yes']
+/** The node needs neither the user's agent nor X11, and its address comes from the swarm. */
+export const NO_FORWARDING = ['-a', '-x']
 
 /** One ssh connection to a node, which runs commands one after another. The first command opens it. */
 export class NodeSession {
   readonly #endpoint: SshEndpoint
   readonly #logins: LoginGuard
+  readonly #shared: SharedLogin | null
   #ssh: Duplex | null = null
   #queue: Promise<unknown> = Promise.resolve()
 
-  constructor(endpoint: SshEndpoint, logins: LoginGuard) {
+  /** `shared`: the login at the manager, if the node is that manager or is reached through it. */
+  constructor(endpoint: SshEndpoint, logins: LoginGuard, shared: SharedLogin | null = null) {
     this.#endpoint = endpoint
     this.#logins = logins
+    this.#shared = shared
   }
 
   /**
@@ -84,9 +88,14 @@ export class NodeSession {
 
   #open(): Duplex {
     if (this.#ssh?.destroyed === false) return this.#ssh
-    const command = formatShellCommand(['sh', '-c', SCRIPT, 'sh', ...listDockerOptions(this.#endpoint)])
-    const words = [...NO_FORWARDING, ...createLoginArguments(this.#endpoint, '-T'), command]
-    this.#ssh = this.#logins.connect(() => startSsh(words))
+    const endpoint = this.#endpoint
+    const command = {
+      options: ['-T', ...NO_FORWARDING],
+      words: ['sh', '-c', SCRIPT, 'sh', ...listDockerOptions(endpoint)],
+    }
+    this.#ssh = this.#logins.connect(
+      () => this.#shared?.connect(endpoint, command) ?? startSsh(createSshArguments(endpoint, command)),
+    )
     return this.#ssh.on('error', () => {}).resume()
   }
 

@@ -23,7 +23,7 @@ describe('without rules', () => {
   })
 
   test("the user may come from the manager's entry in the ssh configuration", async t => {
-    putSshOnPath(t, 'printf "host m1\\nuser deploy\\n"')
+    putSshOnPath(t, '', 'user deploy')
     assert.equal(await findWay({ ...SSH_ENDPOINT, user: '' }, {}), '-J m1 deploy@10.0.0.4')
   })
 

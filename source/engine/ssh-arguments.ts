@@ -1,0 +1,61 @@
+import { formatPortableCommand } from '../basics/shell-command.ts'
+import type { SshEndpoint } from './endpoint.ts'
+
+/** `options`: of ssh. `words`: the command on the remote host. */
+export type SshCommand = { readonly options: readonly string[]; readonly words: readonly string[] }
+
+/** Source: docker/cli cli/connhelper/connhelper.go */
+export const createDialCommand = (endpoint: SshEndpoint): SshCommand => ({
+  options: ['-T'],
+  words: ['docker', ...listDockerOptions(endpoint), 'system', 'dial-stdio'],
+})
+
+/** The options of the docker CLI on the remote host. */
+export const listDockerOptions = ({ socketPath }: SshEndpoint): readonly string[] =>
+  socketPath === '' ? [] : ['--host', `unix://${socketPath}`]
+
+/** ssh uses the first value of a setting, so the command's options override all others. */
+export function createSshArguments(endpoint: SshEndpoint, { options, words }: SshCommand): readonly string[] {
+  const { user, host, port, jump, requiresKnownHostKey, settings = [] } = endpoint
+  return [
+    ...options,
+    '-C',
+    ...toSshOptions([...COMMON_SETTINGS, ...settings]),
+    ...(requiresKnownHostKey ? ['-o', 'StrictHostKeyChecking=yes'] : []),
+    ...(jump === undefined ? [] : ['-o', `ProxyCommand=${formatProxyCommand(jump)}`]),
+    ...(user === '' ? [] : ['-l', user]),
+    ...(port === null ? [] : ['-p', String(port)]),
+    '--',
+    host,
+    ...(words.length === 0 ? [] : [formatPortableCommand(words)]),
+  ]
+}
+
+const COMMON_SETTINGS = [
+  // A question of ssh would appear on the dashboard.
+  'BatchMode=yes',
+  'ConnectTimeout=30',
+  // With QUIET in the user's configuration, a refused login would look like any other failure.
+  'LogLevel=INFO',
+  // A dead link ends the login after 45 s.
+  'ServerAliveInterval=15',
+  'ServerAliveCountMax=2',
+  // A master refuses a session whose forwarded port is in use.
+  'ClearAllForwardings=yes',
+]
+
+export const toSshOptions = (settings: readonly string[]): readonly string[] =>
+  settings.flatMap(setting => ['-o', setting])
+
+/** Formats a setting whose value may contain spaces and quotes. */
+export const formatSshSetting = (name: string, value: string): string =>
+  `${name}=${/[\s"'\\#]/.test(value) ? `"${value.replaceAll(/["\\]/g, '\\$&')}"` : value}`
+
+/** ssh replaces tokens such as `%h` in paths and commands. */
+export const escapeSshTokens = (text: string): string => text.replaceAll('%', '%%')
+
+/** Does the same as `-J`, which passes no options to the ssh for the jump host. */
+function formatProxyCommand(jump: SshEndpoint): string {
+  const login = formatPortableCommand(createSshArguments(jump, { options: [], words: [] }))
+  return `ssh -W '[%h]:%p' ${escapeSshTokens(login)}`
+}

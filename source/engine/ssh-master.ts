@@ -1,0 +1,142 @@
+import { mkdtempSync } from 'node:fs'
+import { connect } from 'node:net'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Clock } from '../basics/clock.ts'
+import { LIMITS } from '../basics/limits.ts'
+import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
+import type { SshEndpoint } from './endpoint.ts'
+import { createSshArguments, escapeSshTokens, formatSshSetting, type SshCommand } from './ssh-arguments.ts'
+import { type SshConnection, SshError, startSsh } from './ssh-connection.ts'
+import { removeSocketOnExit } from './watchdog.ts'
+
+/** An ssh process that is logged in, and runs the sessions of other ssh processes: see `ControlMaster` in ssh_config. */
+export class SshMaster {
+  /** Leads through this master. If the server refuses a session (`MaxSessions`), ssh logs in again by itself. */
+  readonly endpoint: SshEndpoint
+  readonly #host: SshEndpoint
+  readonly #path: string
+  readonly #clock: Clock
+  /** `null` for the user's master, which is never ended. */
+  readonly #removeSocket: (() => void) | null
+  readonly #sessions = new Set<SshConnection>()
+  #login: SshConnection | null = null
+  #probe: SshConnection | null = null
+  #answeredAt = Number.NEGATIVE_INFINITY
+
+  constructor(host: SshEndpoint, path: string, owner: 'swarmtop' | 'user', clock: Clock) {
+    const settings = ['ControlMaster=no', formatSshSetting('ControlPath', escapeSshTokens(path))]
+    this.endpoint = { ...host, settings: [...settings, ...(host.settings ?? [])] }
+    this.#host = host
+    this.#path = path
+    this.#clock = clock
+    this.#removeSocket = owner === 'user' ? null : removeSocketOnExit(path)
+  }
+
+  get isUsers(): boolean {
+    return this.#removeSocket === null
+  }
+
+  /** Starts the master. Rejects with an `SshError` if the login fails, or if `signal` aborts first. */
+  async logIn(signal: AbortSignal): Promise<void> {
+    // With the user's `ControlPersist`, the master moves to the background and outlives the command.
+    const login = this.isUsers
+      ? run(this.#host, { options: ['-T'], words: ['true'] })
+      : run(this.endpoint, { options: ['-N', '-o', 'ControlMaster=yes', '-o', 'ControlPersist=no'], words: [] })
+    this.#login = login
+    login.once('close', () => this.#removeSocket?.())
+    login.on('log', (text: string) => {
+      for (const session of this.#sessions) session.addMasterLog(text)
+    })
+    // ssh reports a successful login only by creating the socket.
+    while (!login.destroyed && !(await this.isListening()))
+      await delay(LOGIN_POLL_MS, null, { signal }).catch(() => login.destroy(CLOSED))
+    if (login.errored !== null) throw login.errored
+    this.#answeredAt = this.#clock.monotonicNow()
+  }
+
+  isListening(): Promise<boolean> {
+    return new Promise(resolve => {
+      const socket = connect({ path: this.#path }, () => socket.destroy())
+      socket.on('error', () => {}).once('close', hasFailed => resolve(!hasFailed))
+    })
+  }
+
+  /** Registers a connection that uses `endpoint`. */
+  addSession(session: SshConnection): void {
+    this.#sessions.add(session)
+    session.once('close', () => this.#sessions.delete(session))
+    session.on('output', () => session.hasOwnLogin || this.#onAnswer())
+  }
+
+  /** Whether the server answers through this master. Without recent output, an empty command tests that. */
+  async isAnswering(): Promise<boolean> {
+    if (this.#clock.monotonicNow() - this.#answeredAt < RECENT_ANSWER_MS) return true
+    // A refused session is an answer too. The proxy command prevents the login that would follow it.
+    this.#probe ??= run(this.endpoint, { options: ['-T', '-o', 'ProxyCommand=false'], words: ['true'] }).once(
+      'close',
+      () => this.#onAnswer(),
+    )
+    return (await this.#waitForProbe(LIMITS.sharedLoginMs.replace)) && this.isListening()
+  }
+
+  /** Ends a replaced master. If it was only slow, its sessions may finish: one of them could be the user's shell. */
+  async retire(): Promise<void> {
+    if (!(await this.#waitForProbe(LIMITS.sharedLoginMs.close))) this.close(TIMED_OUT)
+    else if (!this.isUsers && !this.hasEnded) run(this.endpoint, { options: ['-O', 'stop'], words: [] })
+  }
+
+  /** True if `close` has nothing left to end. */
+  get hasEnded(): boolean {
+    return this.#login?.destroyed !== false && this.#probe === null && this.#sessions.size === 0
+  }
+
+  close(reason: SshError = CLOSED): void {
+    for (const session of this.#sessions) if (!session.hasOwnLogin) session.destroy(reason)
+    this.#probe?.destroy()
+    this.#login?.destroy()
+  }
+
+  #onAnswer(): void {
+    this.#answeredAt = this.#clock.monotonicNow()
+    this.#probe?.destroy()
+    this.#probe = null
+  }
+
+  #waitForProbe(limitMs: number): Promise<boolean> {
+    return new Promise(resolve => {
+      if (this.#probe === null) return resolve(true)
+      const timer = this.#clock.after(limitMs, () => resolve(false))
+      this.#probe.once('close', () => {
+        timer.cancel()
+        resolve(true)
+      })
+    })
+  }
+}
+
+/** Creates a folder with mode 0700, and returns the path for a socket in it; `null` if that fails. */
+export function createControlPath(): string | null {
+  const parent = /^\/[\w./+-]*$/.test(tmpdir()) ? tmpdir() : '/tmp'
+  try {
+    // ssh creates the socket with a random suffix, and then renames it.
+    return join(mkdtempSync(chooseSocketFolderPrefix(parent, [`ssh.${'X'.repeat(16)}`])), 'ssh')
+  } catch {
+    return null
+  }
+}
+
+const LOGIN_POLL_MS = 20
+/** Shorter than the silence after which the dashboard sends a ping, so that a ping tests the master. */
+const RECENT_ANSWER_MS = 1500
+
+export const CLOSED = new SshError('the connection was closed', 255)
+const TIMED_OUT = new SshError('the shared connection timed out', 255)
+
+/** Runs ssh without input, and drops its output. */
+const run = (endpoint: SshEndpoint, command: SshCommand): SshConnection =>
+  startSsh(createSshArguments(endpoint, command))
+    .on('error', () => {})
+    .resume()
+    .end()
