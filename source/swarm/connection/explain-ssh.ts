@@ -67,7 +67,11 @@ const SSH_CAUSES: readonly SshCause[] = [
   },
   { line: /could not resolve hostname/i, advice: 'correct the name, or HostName and ProxyJump in ~/.ssh/config' },
   {
-    line: /open failed: (?:connect failed|administratively prohibited)/i,
+    line: /open failed: administratively prohibited/i,
+    advice: 'the jump host refuses to forward; check AllowTcpForwarding and PermitOpen in its sshd_config',
+  },
+  {
+    line: /open failed: connect failed/i,
     advice: "the jump host can't reach it; check the address and the firewall from there",
   },
   { line: /connect to host .*refused/i, advice: 'start the ssh server there, or correct the port' },

@@ -65,11 +65,11 @@ export function explainNodeProblem(name: string, problem: NodeProblem): NodeAdvi
       return advise(`${problem.url} is not the engine of ${name}: correct "nodes:" in the configuration`)
     case 'not-tried':
       return {
-        text: `${name} was not tried, because ${problem.refusedBy} refused your ssh login`,
+        text: `${name} was not tried, because ${findFailedJumpHost(problem.problem) ?? problem.refusedBy} refused your ssh login`,
         command: explainNodeProblem(problem.refusedBy, problem.problem).command,
       }
     case 'engine':
-      return explainEngineFailure(name, problem.problem, problem.commandLine)
+      return explainJumpFailure(name, problem) ?? explainEngineFailure(name, problem.problem, problem.commandLine)
     default:
       return assertNever(problem)
   }
@@ -92,6 +92,40 @@ export const listDockerWords = (
   { login, docker }: NodeCommandLine,
   sshOptions: readonly string[] = [],
 ): readonly string[] => [...(login.length === 0 ? [] : ['ssh', ...sshOptions, ...login]), 'docker', ...docker]
+
+const findJumpHost = ({ login: [option, host] }: NodeCommandLine): string | null =>
+  option === '-J' ? (host ?? null) : null
+
+/** Returns the jump host if the login there has failed, so that the node was never contacted. */
+function findFailedJumpHost(failure: NodeProblem): string | null {
+  if (failure.kind !== 'engine' || failure.problem.kind !== 'ssh') return null
+  const { problem, commandLine } = failure
+  // Without a shared login, the ssh for the jump host prints its error, and the one for the node adds this line.
+  const hasProxyFailed =
+    /connection closed by UNKNOWN/i.test(problem.stderr) &&
+    (isCountedLogin(problem) || /connect to host|could not resolve/i.test(problem.stderr))
+  return hasProxyFailed || problem.target !== commandLine.login.at(-1) ? findJumpHost(commandLine) : null
+}
+
+function explainJumpFailure(
+  name: string,
+  failure: Extract<NodeProblem, { readonly kind: 'engine' }>,
+): NodeAdvice | null {
+  const { problem, commandLine } = failure
+  const jump = findJumpHost(commandLine)
+  if (jump === null || problem.kind !== 'ssh') return null
+  const advise = (text: string): NodeAdvice => ({ text, command: formatShellCommand(['ssh', ...commandLine.login]) })
+  if (findFailedJumpHost(failure) !== null)
+    return advise(`Can't reach ${name}: ${explainEngineProblem({ ...problem, target: jump })}`)
+  if (/administratively prohibited/.test(problem.stderr))
+    return advise(
+      `${jump} refuses to forward ssh to ${name}: check AllowTcpForwarding and PermitOpen in its sshd_config`,
+    )
+  // The user's own master does not pass on the server's reason.
+  if (/stdio forwarding request failed/i.test(problem.stderr) && !/connect failed/.test(problem.stderr))
+    return advise(`${jump} did not forward ssh to ${name}: check AllowTcpForwarding there, and sshd on ${name}`)
+  return null
+}
 
 function explainEngineFailure(name: string, problem: EngineProblem, commandLine: NodeCommandLine): NodeAdvice {
   const known = problem.kind === 'ssh' ? explainSshFailure(name, problem, commandLine.login) : null
