@@ -38,6 +38,7 @@ import { onImagesListed } from './features/nodes/prune-command.ts'
 import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onShellCommandCopied, onShellEnded } from './features/nodes/shell.ts'
 import { onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
+import { onLeaveRouteFound } from './features/operations/leave-swarm.ts'
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './features/operations/send-operation.ts'
 import { advanceSequences } from './features/operations/sequences.ts'
@@ -177,6 +178,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onNodeAnswered(state, event.requestId, event.nodeId, event.result)
     case 'images-listed':
       return onImagesListed(state, event.requestId, event.result)
+    case 'leave-route-found':
+      return onLeaveRouteFound(state, event.requestId, event.change)
     case 'shell-opened':
       return stay(
         addToJournal(state, [{ kind: 'shell', task: event.task, node: event.node, isCommand: event.isCommand }]),

@@ -81,6 +81,12 @@ export function createNodePerformer(
       : { kind: 'operation-failed', requestId, operation, problem: answer.problem }
   }
 
+  async function findLeaveRoute(requestId: number, { target, change }: EffectOf<'leave-swarm'>): Promise<Event> {
+    const route = await links.findRoute(target)
+    const docker = route.ok ? listDockerWords(route.value.commandLine) : []
+    return { kind: 'leave-route-found', requestId, change: { ...change, docker } }
+  }
+
   async function leave({ target, change }: EffectOf<'leave-swarm'>): Promise<string | null> {
     const used = await links.use(target, async ({ client }) =>
       okResult(await within(LIMITS.callsMs.membership, signal => leaveSwarm(client, change.isForced, signal))),
@@ -111,6 +117,7 @@ export function createNodePerformer(
         case 'delete-images':
           return dispatch(await deleteImages(effect))
         case 'leave-swarm':
+          if (effect.step === 'find-route') return dispatch(await findLeaveRoute(effect.requestId, effect))
           return dispatch({ kind: 'membership-answered', change: effect.change, error: await leave(effect) })
         case 'open-shell': {
           awaitedCall = new AbortController()

@@ -140,8 +140,10 @@ export type NodeEffect =
   | (NodeRequest & { readonly kind: 'list-images'; readonly neededImages: readonly string[] })
   /** Answered like `operate`. */
   | (NodeRequest & { readonly kind: 'delete-images'; readonly operation: Prune })
+  /** Connects to nothing. Answered with `leave-route-found`. */
+  | (NodeRequest & { readonly kind: 'leave-swarm'; readonly step: 'find-route'; readonly change: LeaveSwarm })
   /** Answered like `change-membership`. */
-  | { readonly kind: 'leave-swarm'; readonly target: NodeTarget; readonly change: LeaveSwarm }
+  | { readonly kind: 'leave-swarm'; readonly step: 'send'; readonly target: NodeTarget; readonly change: LeaveSwarm }
   | (NodeRequest & { readonly kind: 'open-shell'; readonly shell: ShellRequest; readonly size: TerminalSize })
   /** A shell that is still connecting does not get the terminal. */
   | { readonly kind: 'cancel-node-call' }

@@ -1,6 +1,6 @@
 import type { Outcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
-import type { MembershipChange } from '../../operations/membership/membership-change.ts'
+import type { LeaveSwarm, MembershipChange } from '../../operations/membership/membership-change.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Prune } from '../../operations/prune.ts'
@@ -109,6 +109,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'shell-opened'; readonly task: string; readonly node: string; readonly isCommand: boolean }
   | { readonly kind: 'shell-ended'; readonly requestId: number; readonly end: ShellEnd }
   /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
+  | { readonly kind: 'leave-route-found'; readonly requestId: number; readonly change: LeaveSwarm }
   | { readonly kind: 'shell-command-copied'; readonly command: string; readonly runsOn: string }
   /**
    * Lines in order of time. `size`: in characters. `origins`: only new ones. `skipped`: how many lines were dropped

@@ -59,6 +59,7 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'file-saved',
   'program-closed',
   'images-listed',
+  'leave-route-found',
   'shell-ended',
   'shell-command-copied',
   'moment-not-found',

@@ -37,10 +37,14 @@ export function askBeforeInit(action: InitSwarm, engine: string, hadSwarm: boole
 type KnownNode = { readonly entry: ClusterNode; readonly cluster: Cluster; readonly hasQuorum: boolean }
 
 /**
- * `engine`: `null` if no `docker -H` leads to the node. `known`: `null` for a worker that the dashboard is connected
+ * `engine`: `null` if no command leads to the node. `known`: `null` for a worker that the dashboard is connected
  * to, because a worker can't see its swarm.
  */
-export function askBeforeLeave(action: LeaveSwarm, engine: string | null, known: KnownNode | null): Question {
+export function askBeforeLeave(
+  action: LeaveSwarm,
+  engine: string | readonly string[] | null,
+  known: KnownNode | null,
+): Question {
   const { name } = action
   const consequences =
     known === null

@@ -22,11 +22,20 @@ export type InitSwarm = OnEngine<'init'> & { readonly address: string }
 export type JoinSwarm = OnEngine<'join'> & { readonly role: NodeRole; readonly address: string }
 
 /** `nodeId`: `null` for the engine `host` itself. A manager leaves only by force. */
-export type LeaveSwarm = OnEngine<'leave'> & { readonly nodeId: string | null; readonly isForced: boolean }
+export type LeaveSwarm = OnEngine<'leave'> & {
+  readonly nodeId: string | null
+  readonly isForced: boolean
+  /** The words that run docker on the node, such as `ssh -J m1 10.0.0.4 docker`; empty if there is no way. */
+  readonly docker?: readonly string[]
+}
 
-/** `engine`: the value of `docker -H`; `''` for the default engine. */
-export function formatMembershipCommand(change: InitSwarm | LeaveSwarm, engine = ''): string {
-  const docker = ['docker', ...(engine === '' ? [] : ['-H', engine]), 'swarm', change.action]
+/** `engine`: the value of `docker -H`, `''` for the default engine, or all words before `swarm`. */
+export function formatMembershipCommand(
+  change: InitSwarm | LeaveSwarm,
+  engine: string | readonly string[] = '',
+): string {
+  const start = typeof engine === 'string' ? ['docker', ...(engine === '' ? [] : ['-H', engine])] : engine
+  const docker = [...start, 'swarm', change.action]
   if (change.action === 'leave') return formatShellCommand([...docker, ...(change.isForced ? ['--force'] : [])])
   return formatShellCommand([...docker, ...(change.address === '' ? [] : ['--advertise-addr', change.address])])
 }

@@ -32,8 +32,8 @@ const SLOW_RETRY_AFTER_MS = 10_000
 const MAX_STALL_MS = 60_000
 
 /**
- * Whether even the ping was slow: the silence of the reading then proves nothing yet. Over ssh, only the ping has to
- * log in.
+ * Whether even the ping was slow: the silence of the reading then proves nothing yet. Over ssh, only the ping may
+ * have to log in.
  */
 export function isPingSlow(
   { now, settings, swarm: { polling } }: State,

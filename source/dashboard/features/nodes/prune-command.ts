@@ -7,11 +7,11 @@ import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
+import { endNodeCall, showNodeProblem, startNodeCall } from '../connection/node-calls.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { requestChange } from '../operations/ask-question.ts'
 import { findObstacle } from '../operations/send-operation.ts'
 import { nodeTarget } from '../operations/targets.ts'
-import { endNodeCall, showNodeProblem, startNodeCall } from './node-calls.ts'
 
 export const PRUNE_COMMAND: PromptCommand = {
   name: 'prune',

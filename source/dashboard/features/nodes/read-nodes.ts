@@ -16,8 +16,8 @@ import { addNodeReport } from '../../state/node-reports.ts'
 import type { NodeAttempt, NodeNeeds, NodeTopic, RequestsToNode } from '../../state/node-requests.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
+import { hasContainer } from '../connection/node-calls.ts'
 import { withPolling } from '../connection/polling.ts'
-import { hasContainer } from './node-calls.ts'
 
 const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 120_000 }
 const MAX_LIMITED_REQUESTS = 4

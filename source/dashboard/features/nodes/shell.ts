@@ -12,10 +12,10 @@ import { createNodeTarget } from '../../state/hosts.ts'
 import { KILLED, type NodeCall, type ShellEnd, type ShellRequest } from '../../state/node-requests.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
+import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from '../connection/node-calls.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-name.ts'
 import { NO_DATA_YET } from '../operations/send-operation.ts'
-import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from './node-calls.ts'
 
 const USAGE = ':exec api.3 -- COMMAND'
 const INTERACTIVE = { script: '' }

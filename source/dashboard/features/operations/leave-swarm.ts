@@ -1,11 +1,13 @@
+import type { LeaveSwarm } from '../../../operations/membership/membership-change.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { State } from '../../state/state.ts'
+import { endNodeCall, startNodeCall } from '../connection/node-calls.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
 import { requestChange } from './ask-question.ts'
-import { explainNoChange, findLinkProblem, isConnectedToWorker } from './review-membership.ts'
+import { explainNoChange, findLinkProblem, isConnectedToWorker, reviewMembership } from './review-membership.ts'
 import { NO_DATA_YET } from './send-operation.ts'
 import { targetNodes } from './targets.ts'
 
@@ -45,10 +47,18 @@ function askToLeave(state: State, entry: ClusterNode | undefined): Step {
   const { name, node, isSelf } = entry
   const target = { name, host: reading.host, nodeId: isSelf ? null : node.id }
   const isForced = node.role === 'manager' || node.manager !== null
-  return requestChange(state, {
-    kind: 'membership',
-    change: { kind: 'membership', action: 'leave', ...target, isForced },
-  })
+  const change: LeaveSwarm = { kind: 'membership', action: 'leave', ...target, isForced }
+  const needsRoute = !isSelf && state.settings.hosts[reading.host]?.startsWith('ssh://')
+  if (!needsRoute || typeof reviewMembership(state, change) === 'string')
+    return requestChange(state, { kind: 'membership', change })
+  const call = { task: '', text: `Reading the ssh configuration for ${name}…` }
+  return startNodeCall(state, entry, call, sent => ({ kind: 'leave-swarm', step: 'find-route', ...sent, change }))
+}
+
+/** Asks the question, whose command takes the same way to the node as swarmtop. */
+export function onLeaveRouteFound(state: State, requestId: number, change: LeaveSwarm): Step {
+  if (state.ui.nodeCall?.requestId !== requestId) return stay(state)
+  return requestChange(endNodeCall(state), { kind: 'membership', change })
 }
 
 /** A worker gives no reading, but it can leave. */

@@ -69,7 +69,9 @@ function reviewLeave(state: State, change: LeaveSwarm): Question | string {
   if (entry === undefined) return `Node ${change.name} is no longer in the swarm`
   if (change.nodeId === null && change.host !== reading.host)
     return 'The connection changed to another manager: try again'
-  const engine = entry.isSelf ? formatHost(state, change.host) : formatNodeHost(state, entry, cluster)
+  const way =
+    change.docker === undefined ? formatNodeHost(state, entry, cluster) : checkRoute(change.docker, entry, cluster)
+  const engine = entry.isSelf ? formatHost(state, change.host) : way
   const { kind } = state.swarm.polling.link
   const hasQuorum = cluster.quorum.hasQuorum && (kind === 'live' || kind === 'late')
   return explainNoLeave(state, entry, cluster) ?? askBeforeLeave(change, engine, { entry, cluster, hasQuorum })
@@ -89,6 +91,15 @@ function explainNoLeave(state: State, { name, node, isSelf }: ClusterNode, { quo
 /** The value of `docker -H`. A command for the only engine needs none. */
 export const formatHost = (state: State, host: number): string =>
   state.settings.hosts.length === 1 && state.swarm.simulation === null ? '' : hostName(state, host)
+
+/** Unlike swarmtop, a printed command does not compare the node ID. `null` if it could lead to another node. */
+function checkRoute(docker: readonly string[], { node }: ClusterNode, { nodes }: Cluster): readonly string[] | null {
+  const isAmbiguous = (field: 'hostname' | 'address'): boolean =>
+    docker.some(word => word.includes(node[field])) &&
+    (/^(?:localhost(?:\.|$)|127\.|::1$)/i.test(node[field]) ||
+      nodes.some(({ node: other }) => other.id !== node.id && other[field] === node[field] && other.state !== 'down'))
+  return docker.length === 0 || isAmbiguous('hostname') || isAmbiguous('address') ? null : docker
+}
 
 /** The value of `docker -H`; `null` if the hostname is unsafe there, or could take another node out of the swarm. */
 function formatNodeHost({ swarm: { simulation } }: State, { node }: ClusterNode, { nodes }: Cluster): string | null {

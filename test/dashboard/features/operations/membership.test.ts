@@ -132,3 +132,22 @@ test('the command to leave names a node only if its hostname leads there safely'
   ])
     assert.match(frame, /run it on that node itself[\s\S]*\$ docker swarm leave/)
 })
+
+test('over ssh, the command to leave takes the way of swarmtop, unless that could lead to another node', () => {
+  const ask = (docker: readonly string[], otherAddress: string) => {
+    const at = (name: string, Addr: string) => ({ ...apiNode({ name }), Status: { State: 'ready', Addr } })
+    const nodes = [apiManager('m1', { isLeader: true }), at('w1', '10.9.0.4'), at('w2', otherAddress)]
+    const app = appWith({ nodes }, { hosts: ['ssh://m1'] })
+      .press(':')
+      .type('leave w1')
+      .press('enter')
+    const effect = app.effects.find(({ kind }) => kind === 'leave-swarm')
+    assert(effect?.kind === 'leave-swarm' && effect.step === 'find-route')
+    const { requestId, change } = effect
+    return frameOf(app.happen({ kind: 'leave-route-found', requestId, change: { ...change, docker } }).state)
+  }
+  const route = ['ssh', '-J', 'm1', 'ops@10.9.0.4', 'docker']
+  assert.match(ask(route, '10.9.0.5'), /\$ ssh -J m1 ops@10\.9\.0\.4 docker swarm leave/)
+  for (const frame of [ask(route, '10.9.0.4'), ask([], '10.9.0.5')])
+    assert.match(frame, /run it on that node itself[\s\S]*\$ docker swarm leave/)
+})

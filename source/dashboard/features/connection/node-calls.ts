@@ -7,7 +7,7 @@ import { createNodeTarget } from '../../state/hosts.ts'
 import { adviseOnNode } from '../../state/node-reports.ts'
 import type { NodeCall, NodeTarget } from '../../state/node-requests.ts'
 import type { State } from '../../state/state.ts'
-import { withPolling } from '../connection/polling.ts'
+import { withPolling } from './polling.ts'
 
 /** The ID becomes part of a command line, so it has to be one. */
 export const hasContainer = ({ state, containerId }: Task): boolean => state === 'running' && /^\w+$/.test(containerId)
