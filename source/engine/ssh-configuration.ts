@@ -39,7 +39,7 @@ export async function inheritIdentity({ foundThrough, ...endpoint }: SshEndpoint
   const settings = [
     ...(hasDefaultKeys(named) ? [] : listMissing('IdentityFile')),
     ...listMissing('CertificateFile'),
-    ...(own.identityagent === undefined ? listMissing('IdentityAgent') : []),
+    ...listMissing('IdentityAgent'),
     ...(named.identitiesonly?.[0] === 'yes' ? listMissing('IdentitiesOnly') : []),
   ]
   return { ...endpoint, user: endpoint.user || findSshUser(hasDefaultUser(own) ? named : own), settings }

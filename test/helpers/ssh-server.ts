@@ -13,6 +13,7 @@ import { createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
+import { waitFor } from '../lab/wait-for.ts'
 import { atEnd } from './at-end.ts'
 
 type SshServer = {
@@ -27,7 +28,15 @@ type SshServer = {
     readonly hasKey: boolean
     /** Whether the client accepts unknown host keys. */
     readonly acceptsNew?: boolean
+    /** Lines at the start of the client's configuration. */
+    readonly lines?: readonly string[]
   }) => void
+  /** The file of the key that the server accepts. */
+  readonly keyFile: string
+  /** The line of `known_hosts` for the server is in this file. */
+  readonly knownHostsFile: string
+  /** TCP connections, accepted logins, and the logins that have not ended. */
+  readonly count: () => { readonly connections: number; readonly logins: number; readonly open: number }
   /** The arguments of each ssh started so far, one line for each. */
   readonly started: () => readonly string[]
 }
@@ -53,8 +62,9 @@ function canRun(path: string): boolean {
 /**
  * Starts a real sshd on a port of 127.0.0.1. Users find a `docker` there that supports only `system dial-stdio`, and
  * that fails like the real one if no engine listens. The client is the ssh of this machine.
+ * `settings`: lines at the start of the server's configuration.
  */
-export async function startSshServer(test: TestContext): Promise<SshServer> {
+export async function startSshServer(test: TestContext, settings: readonly string[] = []): Promise<SshServer> {
   const directory = mkdtempSync(join(tmpdir(), 'ssh-server-'))
   const within = (name: string) => join(directory, name)
   atEnd(test, () => rmSync(directory, { recursive: true }))
@@ -63,20 +73,35 @@ export async function startSshServer(test: TestContext): Promise<SshServer> {
   }
   writeRemoteDocker(within('remote'))
   const port = await freePort()
-  await startSshd(test, directory, port)
+  const count = await startSshd(test, directory, port, settings)
 
   const known = `[127.0.0.1]:${port} ${readFileSync(within('host.pub'), 'utf8')}`
-  const configureClient: SshServer['configureClient'] = ({ isHostKnown, hasKey, acceptsNew = false }) => {
+  const configureClient: SshServer['configureClient'] = ({ isHostKnown, hasKey, acceptsNew = false, lines = [] }) => {
     writeFileSync(within('known'), isHostKnown ? known : '')
     const identity = hasKey ? `IdentityFile ${within('client')}` : 'PubkeyAuthentication no'
     const checking = `StrictHostKeyChecking ${acceptsNew ? 'accept-new' : 'ask'}`
-    const config = [`UserKnownHostsFile ${within('known')}`, 'IdentityAgent none', identity, checking]
+    const config = [
+      ...lines,
+      'Host *',
+      `UserKnownHostsFile ${within('known')}`,
+      'IdentityAgent none',
+      identity,
+      checking,
+    ]
     writeFileSync(within('config'), `${config.join('\n')}\n`)
   }
   configureClient({ isHostKnown: true, hasKey: true })
   putOnPath(test, directory)
   const started = () => readFileSync(within('started'), 'utf8').split('\n').slice(0, -1)
-  return { user: userInfo().username, port, configureClient, started }
+  return {
+    user: userInfo().username,
+    port,
+    configureClient,
+    started,
+    count,
+    keyFile: within('client'),
+    knownHostsFile: within('known'),
+  }
 }
 
 function writeRemoteDocker(directory: string): void {
@@ -91,10 +116,17 @@ function writeRemoteDocker(directory: string): void {
   writeScript(join(directory, 'docker'), `exec '${process.execPath}' -e "$(cat '${directory}/dial.cjs')" -- "$@"`)
 }
 
-async function startSshd(test: TestContext, directory: string, port: number): Promise<void> {
+async function startSshd(
+  test: TestContext,
+  directory: string,
+  port: number,
+  settings: readonly string[],
+): Promise<SshServer['count']> {
   mkdirSync('/run/sshd', { recursive: true })
   copyFileSync(join(directory, 'client.pub'), join(directory, 'authorized'))
   const config = [
+    ...settings,
+    'LogLevel VERBOSE',
     `Port ${port}`,
     'ListenAddress 127.0.0.1',
     `HostKey ${directory}/host`,
@@ -107,15 +139,20 @@ async function startSshd(test: TestContext, directory: string, port: number): Pr
     'PidFile none',
   ]
   writeFileSync(join(directory, 'sshd_config'), config.join('\n'))
-  const sshd = spawn(SSHD, ['-D', '-e', '-f', join(directory, 'sshd_config')], { stdio: ['ignore', 'ignore', 'pipe'] })
+  // Unlike a pipe, a file has the line about a login before the client can use that login.
+  const log = join(directory, 'log')
+  writeFileSync(log, '')
+  const sshd = spawn(SSHD, ['-D', '-E', log, '-f', join(directory, 'sshd_config')], {
+    stdio: ['ignore', 'ignore', 'ignore'],
+  })
   atEnd(test, () => sshd.kill())
-  let said = ''
-  await new Promise<void>((resolve, reject) => {
-    sshd.stderr.setEncoding('utf8').on('data', text => {
-      said += text
-      if (said.includes('Server listening')) resolve()
-    })
-    sshd.once('exit', () => reject(new Error(`sshd did not start: ${said}`)))
+  const countLines = (text: string) => readFileSync(log, 'utf8').split(text).length - 1
+  await waitFor('sshd to start', () => countLines('Server listening') > 0 || sshd.exitCode !== null)
+  if (sshd.exitCode !== null) throw new Error(`sshd did not start: ${readFileSync(log, 'utf8')}`)
+  return () => ({
+    connections: countLines('Connection from'),
+    logins: countLines('Accepted publickey'),
+    open: readFileSync(`/proc/${sshd.pid}/task/${sshd.pid}/children`, 'utf8').match(/\d+/g)?.length ?? 0,
   })
 }
 
@@ -125,7 +162,10 @@ function putOnPath(test: TestContext, directory: string): void {
   mkdirSync(join(directory, 'local'))
   writeFileSync(join(directory, 'started'), '')
   const note = `echo "$*" >> '${directory}/started'`
-  writeScript(join(directory, 'local', 'ssh'), `${note}\nPATH='${PATH}'\nexec ssh -F '${directory}/config' "$@"`)
+  writeScript(
+    join(directory, 'local', 'ssh'),
+    `${note}\nexec "$(PATH='${PATH}' command -v ssh)" -F '${directory}/config' "$@"`,
+  )
   process.env.PATH = `${directory}/local:${PATH}`
   atEnd(test, () => {
     process.env.PATH = PATH

@@ -52,11 +52,11 @@ after(async () => {
 describe('through the manager, without rules', () => {
   test('tasks are measured over one connection to each node, and the overview opens none', async t => {
     const dashboard = await open(t, 'ssh://root@node1')
-    assert.ok(ssh.listCommands().every(command => command.includes('dial-stdio') && !command.includes('-J')))
+    assert.ok(ssh.listCommands().every(command => !command.includes('ssh -W') && !command.includes('sh -c')))
     dashboard.press('4')
     await shows(dashboard, ...['node1', 'node2', 'node3'].map(measured), unmeasured('node4'), unmeasured('node5'))
     await run(dashboard, 'node node2', /disk +.*free of/, /images +\d unused images/, /clock +within/)
-    assert.deepEqual(['node2', 'node3', 'node4'].map(ssh.countLogins), [1, 1, 0])
+    assert.deepEqual(['node1', 'node2', 'node3', 'node4'].map(ssh.countLogins), [1, 1, 1, 0])
 
     await run(dashboard, 'node node4', 'The host key of node4 has changed', /ssh-keygen -f \S+ -R 10\./)
     await run(dashboard, 'node node5', 'node5 refuses ssh connections', /ssh -J root@node1 root@10\./)
@@ -64,6 +64,16 @@ describe('through the manager, without rules', () => {
 
   test('x opens a shell on another node', async t => {
     await useShell(await open(t, 'ssh://root@node1'), 'node2')
+  })
+
+  test('a shell on the manager uses the login of the dashboard', async t => {
+    const before = ssh.countLogins('node1')
+    await useShell(await open(t, 'ssh://root@node1'), 'node1')
+    assert.equal(ssh.countLogins('node1'), before + 1)
+  })
+
+  test(':leave shows a command with the jump host', async t => {
+    await run(await open(t, 'ssh://root@node1'), 'leave node3', /ssh -J root@node1 root@10\.\S+ docker swarm leave/)
   })
 
   test(':prune keeps the images of current and previous specs', async t => {
@@ -112,7 +122,7 @@ const unmeasured = (node: string) => new RegExp(`agent\\.${node} .* \\? +\\?/64M
 async function useShell(dashboard: Terminal, node: string): Promise<void> {
   dashboard.press('4')
   await shows(dashboard, pointedAt('agent\\.node1'))
-  dashboard.press('down')
+  if (node !== 'node1') dashboard.press('down')
   await shows(dashboard, pointedAt(`agent\\.${node}`))
   dashboard.press('x')
   await shows(dashboard, `ash in agent.${node} of the service agent on ${node}`, '/ #')

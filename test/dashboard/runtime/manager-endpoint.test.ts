@@ -31,7 +31,7 @@ test('another manager is reached with the same port and certificates', () => {
 
 test('another manager is reached over ssh as the same user, and its host key must be known', () => {
   const address = '10.0.0.2:2377'
-  const known = { host: '10.0.0.2', requiresKnownHostKey: true }
+  const known = { host: '10.0.0.2', requiresKnownHostKey: true, foundThrough: SSH_ENDPOINT }
   assert.deepEqual(derive(SSH_ENDPOINT, address), { ...SSH_ENDPOINT, name: 'ssh://ops@10.0.0.2', ...known })
   const special = { ...SSH_ENDPOINT, user: 'a@b', port: 2222, socketPath: '/run/d.sock' }
   assert.equal(derive(special, address)?.name, 'ssh://a%40b@10.0.0.2:2222/run/d.sock')
