@@ -39,13 +39,22 @@ export function isSameList<Item>(
   return before.length === after.length && after.every((item, index) => isSame(before[index] as Item, item))
 }
 
-/** Compares lists and plain objects by their content. Parts that are the same objects are not entered. */
-export function isSameData(one: unknown, other: unknown): boolean {
+/**
+ * Compares lists and plain objects by their content. Parts that are the same objects are not entered. Parts below
+ * `MAX_DEPTH` count as different, so that an answer of an engine cannot overflow the stack.
+ */
+export const isSameData = (one: unknown, other: unknown): boolean => isSameToDepth(one, other, MAX_DEPTH)
+
+const MAX_DEPTH = 200
+
+function isSameToDepth(one: unknown, other: unknown, depth: number): boolean {
   if (Object.is(one, other)) return true
-  if (Array.isArray(one) && Array.isArray(other)) return isSameList(one, other, isSameData)
+  if (depth === 0) return false
+  const isSamePart = (was: unknown, is: unknown) => isSameToDepth(was, is, depth - 1)
+  if (Array.isArray(one) && Array.isArray(other)) return isSameList(one, other, isSamePart)
   if (!isPlainObject(one) || !isPlainObject(other)) return false
   const names = Object.keys(one)
-  return isSameList(names, Object.keys(other)) && names.every(name => isSameData(one[name], other[name]))
+  return isSameList(names, Object.keys(other)) && names.every(name => isSamePart(one[name], other[name]))
 }
 
 const isPlainObject = (value: unknown): value is JsonObject =>

@@ -3,6 +3,7 @@ import type { Operation } from '../operations/operation.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { LogSource, ResourceRef } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
+import type { ReadingScope } from '../swarm/connection/reading-periods.ts'
 import type { LogLine } from '../swarm/logs/line.ts'
 
 /** The result of a call to an engine. Expected failures are values, not exceptions. */
@@ -35,19 +36,17 @@ export type Engine = {
    * The reading ends with a `hanging` problem if calls get no answer over several readings although the swarm has a
    * leader.
    *
-   * `serviceIds`: the IDs of the services whose tasks are read again. Other tasks stay as they were. `null` or
-   * `undefined` reads all tasks.
+   * `scope`: a full reading if left out. The first reading and the first after a failure are always full. A reading of
+   * changes is cheaper while `watchEvents` runs.
    *
    * `onEarlyReading` receives the reading without its tasks before they are requested, if the swarm has many.
-   *
-   * `waitedMs`: over ssh, how long a call has waited for the answer that there is no leader, without the login.
    */
   readonly readSwarm: (
     signal: AbortSignal,
     onProgress: () => void,
-    serviceIds?: readonly string[] | null,
+    scope?: ReadingScope,
     onEarlyReading?: (reading: ApiReading) => void,
-  ) => Promise<EngineResult<ApiReading> & { readonly waitedMs?: number }>
+  ) => Promise<ReadingResult>
   /** Calls `/_ping` on a separate connection, so that it works while other calls hang. */
   readonly ping: (signal: AbortSignal) => Promise<EngineResult<{ readonly roundTripMs: number }>>
   /**
@@ -75,6 +74,13 @@ export type Engine = {
   /** Follows the log of a service or a task until `signal` aborts, on a separate connection. */
   readonly followLogs: (source: LogSource, start: LogStart, signal: AbortSignal, listener: LogListener) => void
   readonly close: () => void
+}
+
+export type ReadingResult = EngineResult<ApiReading> & {
+  /** Over ssh, how long a call has waited for the answer that there is no leader, without the login. */
+  readonly waitedMs?: number
+  /** How old the oldest tasks are, if there were too many to check them all. */
+  readonly tasksAgeMs?: number
 }
 
 export type RawAnswer = { readonly status: number; readonly body: string }

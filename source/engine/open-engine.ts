@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http'
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { EventInbox } from './changes/event-inbox.ts'
 import { createEngineClient, type EngineClient } from './client.ts'
 import type { Endpoint } from './endpoint.ts'
 import { type Engine, type EngineResult, failedResult, okResult, type RawAnswer } from './engine.ts'
@@ -69,12 +70,13 @@ export function openEngine(
     registryAgents.set(credentials, agent)
     return negotiation.addVersionTo(createEngineClient(endpoint, agent))
   }
+  const events = new EventInbox()
   return {
     name: endpoint.name,
     timeouts: isSsh ? SSH_TIMEOUTS : TIMEOUTS,
-    readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1 }),
+    readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1, events }),
     ping: signal => ping(pingClient, signal, clock),
-    watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, signal, onEvent, onEnd),
+    watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, events, signal, onEvent, onEnd),
     performOperation: (operation, signal) => performOperation(callClient, operation, signal, clock),
     fetchResource: createResourceFetcher(callClient, tailClient, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),

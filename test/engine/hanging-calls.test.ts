@@ -57,7 +57,7 @@ async function readFor(
 ): Promise<Awaited<ReturnType<Engine['readSwarm']>> | null> {
   const abortController = new AbortController()
   let answer: EngineResult<unknown> | null = null
-  const reading = read(abortController.signal, () => {}, null, onEarlyReading).then(given => {
+  const reading = read(abortController.signal, () => {}, { kind: 'full' }, onEarlyReading).then(given => {
     answer = given
     return given
   })
@@ -159,4 +159,19 @@ test('The wait for an early reading does not count for the tasks, which are requ
   manager.slow.set('/services', 22).set('/tasks', 8)
 
   assert.equal((await readFor(40, manager, () => {}))?.ok, true)
+})
+
+test('on a slow link, a small swarm is offered before its tasks too', async () => {
+  for (const [seconds, DesiredTasks, count] of [
+    [2, 51, 1],
+    [2, 50, 0],
+    [1, 51, 0],
+  ] as const) {
+    const manager = createManager(true)
+    manager.slow.set('/version', seconds)
+    manager.bodies['/services'] = [{ ID: 'a', ServiceStatus: { DesiredTasks } }]
+    let offers = 0
+    await readFor(5, manager, () => offers++)
+    assert.equal(offers, count, `${DesiredTasks} tasks after ${seconds} s`)
+  }
 })

@@ -363,7 +363,7 @@ for (const [desired, calls] of [
     })
     const earlyReadings: object[] = []
 
-    const answer = await openForTest(context, endpoint).readSwarm(NEVER_ABORTED, IGNORE, null, early => {
+    const answer = await openForTest(context, endpoint).readSwarm(NEVER_ABORTED, IGNORE, { kind: 'full' }, early => {
       const [nodes, services, tasks] = [early.nodes.length, early.services.length, early.tasks.length]
       earlyReadings.push({ nodes, services, tasks, areTasksRequested: requests.includes('GET /tasks') })
     })

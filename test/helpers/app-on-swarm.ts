@@ -7,8 +7,10 @@ import type { Maintenance } from '../../source/operations/maintenance/maintenanc
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ResourceRef } from '../../source/swarm/api/references.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
+import type { ReadingScope } from '../../source/swarm/connection/reading-periods.ts'
 import { App } from './app.ts'
 import { carryOut } from './carry-out.ts'
+import { readInFull, SimulatedReader } from './simulated-reader.ts'
 import { driveSwarm, type SimulatedSwarm } from './simulated-swarm.ts'
 
 /** The files of maintenances, which remain after a session ends. */
@@ -45,6 +47,7 @@ export class AppOnSwarm {
   readonly #alive: ReadonlySet<string>
   /** One client for each manager of the swarm. */
   readonly #hosts: readonly SimulatedSwarm[]
+  readonly #readers: readonly SimulatedReader[]
 
   constructor(
     swarm: SimulatedSwarm,
@@ -70,6 +73,7 @@ export class AppOnSwarm {
     this.#session = session
     this.#alive = alive
     this.#hosts = machines.map(machine => driveSwarm(swarm.simulator, machine))
+    this.#readers = machines.map(machine => new SimulatedReader(swarm, machine))
     const hosts = machines.map(machine => `unix:///${machine}.sock`)
     this.app = new App({ stateFolder: '/state', operator: `ops@${session}`, hosts, ...settings })
     this.app.observe = observe
@@ -142,14 +146,14 @@ export class AppOnSwarm {
   #perform(effect: Effect): void {
     switch (effect.kind) {
       case 'read':
-        this.#answer(effect.requestId, effect.host)
+        this.#answer(effect.requestId, effect.host, effect.scope)
         return
       case 'fetch':
         this.#fetch(effect.requestId, effect.host, effect.ref)
         return
       case 'operate': {
         const { requestId, operation, host } = effect
-        if (this.#read(host) === null) {
+        if (readInFull(this.#hosts[host] ?? this.swarm) === null) {
           this.app.happen({ kind: 'operation-failed', requestId, operation, problem: GONE })
           return
         }
@@ -206,8 +210,8 @@ export class AppOnSwarm {
     }
   }
 
-  #answer(requestId: number, host: number): void {
-    const reading = this.#read(host)
+  #answer(requestId: number, host: number, scope: ReadingScope): void {
+    const reading = this.#readers[host]?.read(scope) ?? null
     if (reading !== null) {
       this.app.happen({ kind: 'reading-received', requestId, host, reading: this.adapt(reading), roundTripMs: 5 })
     } else if (this.refusal !== null) {
@@ -223,17 +227,6 @@ export class AppOnSwarm {
       if (status === 200) this.app.happen({ kind: 'fetched', key: resourceKey(ref), requestId, value })
     } catch {
       // The machine is off, or the swarm has no leader.
-    }
-  }
-
-  /** Returns `null` if the machine is off or the swarm has no leader. */
-  #read(host: number): ApiReading | null {
-    const asked = this.#hosts[host] ?? this.swarm
-    try {
-      const [nodes, services, tasks] = [asked.nodes(), asked.services(), asked.tasks()]
-      return { info: asked.call('GET', '/info').value as ApiReading['info'], version: {}, nodes, services, tasks }
-    } catch {
-      return null
     }
   }
 }

@@ -1,3 +1,4 @@
+import { isFullReadingAwaited } from '../../source/dashboard/features/connection/reading-scope.ts'
 import { questionRemarks } from '../../source/dashboard/features/operations/question-remarks.ts'
 import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import type { Observe } from '../../source/dashboard/runtime/program.ts'
@@ -31,6 +32,7 @@ export class App {
   nodeReads: Extract<Effect, { readonly kind: 'read-usage' | 'read-health' }>[] = []
   /** Receives all events, as a recorder does. */
   observe: Observe = () => {}
+  #lastAnswer: Partial<ApiReading> | null = null
 
   constructor(settings: Partial<Settings> = {}, { screen = 'overview', ...begin }: Begin = {}) {
     const usual: Settings = {
@@ -74,8 +76,15 @@ export class App {
     return this
   }
 
-  /** Lets the time pass that a user needs to read the screen, and delivers the plan of the open question. */
+  /** Lets the time pass that a user needs to read the screen, and delivers the data and the plan of the open question. */
   consider(plan: Plan = planOf()): this {
+    const { question } = this.state.swarm.operations
+    const isAwaited = () => question !== null && isFullReadingAwaited(this.state, question.openedAt)
+    // A reading of changes may be in flight before the full one.
+    for (let count = 0; count < 2 && this.#lastAnswer !== null && isAwaited(); count += 1) {
+      if (this.state.swarm.polling.inFlight === null) this.pass(250)
+      this.answer(this.#lastAnswer)
+    }
     this.plan(plan).now += 1200
     return this
   }
@@ -94,6 +103,7 @@ export class App {
   answer(fields: Partial<ApiReading> = {}): this {
     const { inFlight, host } = liveStateOf(this.state).swarm.polling
     const requestId = inFlight?.requestId ?? -1
+    this.#lastAnswer = fields
     return this.happen({ kind: 'reading-received', requestId, host, reading: apiReading(fields), roundTripMs: 12 })
   }
 

@@ -6,7 +6,7 @@ import type { Headers, Request } from '../../source/simulator/state/call.ts'
 import { DEFAULT_BEHAVIOUR, type ImageBehaviour } from '../../source/simulator/state/images.ts'
 import type { Scenario } from '../../source/simulator/state/scenario.ts'
 import type { Delivery } from '../../source/simulator/state/world.ts'
-import type { ApiEvent } from '../../source/swarm/api/info.ts'
+import type { ApiEvent, ApiSwarm } from '../../source/swarm/api/info.ts'
 import type { ApiNode, ApiNodeSpec } from '../../source/swarm/api/node.ts'
 import type { ApiService, ApiServiceSpec } from '../../source/swarm/api/service.ts'
 import type { MachineAction } from '../../source/swarm/api/simulation.ts'
@@ -158,6 +158,12 @@ export function driveSwarm(simulator: Simulator, asked = 'node1'): SimulatedSwar
       }
     },
   }
+}
+
+export function setHistoryLimit(swarm: SimulatedSwarm, TaskHistoryRetentionLimit: number): void {
+  const { Version, Spec } = swarm.call('GET', '/swarm').value as ApiSwarm
+  const spec = { ...Spec, Orchestration: { TaskHistoryRetentionLimit } }
+  assert.equal(swarm.call('POST', `/swarm/update?version=${Version?.Index}`, spec).status, 200)
 }
 
 function requestOf(machine: string, method: string, path: string, body: unknown): Request {

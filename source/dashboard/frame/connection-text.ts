@@ -11,7 +11,6 @@ import { typesetterOf } from '../components/text/typesetter.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../components/theme/theme.ts'
 import { explainFailure, formatRetry, hostName, waitsForRetryKey } from '../features/connection/explain-failure.ts'
 import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
-import { hasOlderTasks } from '../features/connection/tasks-to-read.ts'
 import { findRecoveryCard } from '../features/recovery/recovery.ts'
 import { isDiscoveredHost } from '../state/hosts.ts'
 import { machineOfSocket } from '../state/journal-text.ts'
@@ -82,12 +81,12 @@ function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, sta
   return key === '' ? [] : [span(key)]
 }
 
-/** The age of data that is older than users expect: with a long interval, and for the tasks of a large swarm. */
+/** The age of data that is older than users expect: with a long interval, and for tasks that are checked in turns. */
 function formatLive(state: State): string {
-  const { reading, polling } = state.swarm
+  const { reading } = state.swarm
   if (reading === null) return ''
   const formatAge = (at: number) => `${String(Math.round((state.now - at) / 1000)).padStart(2)} s old`
-  if (hasOlderTasks(state)) return `, tasks ${formatAge(polling.allTasksReadAt)}`
+  if (reading.tasksAgeMs) return `, tasks ${formatAge(reading.receivedAt - reading.tasksAgeMs)}`
   const isOld = state.now - reading.receivedAt >= OLD_MS
   return isOld || state.settings.intervalMs > OLD_MS ? `, ${formatAge(reading.receivedAt)}` : ''
 }

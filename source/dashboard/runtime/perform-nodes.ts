@@ -81,7 +81,7 @@ export function createNodePerformer(
       : { kind: 'operation-failed', requestId, operation, problem: answer.problem }
   }
 
-  async function findLeaveRoute(requestId: number, { target, change }: EffectOf<'leave-swarm'>): Promise<Event> {
+  async function findLeaveRoute({ requestId, target, change }: EffectOf<'find-leave-route'>): Promise<Event> {
     const route = await links.findRoute(target)
     const docker = route.ok ? listDockerWords(route.value.commandLine) : []
     return { kind: 'leave-route-found', requestId, change: { ...change, docker } }
@@ -116,8 +116,9 @@ export function createNodePerformer(
           return dispatch({ kind: 'images-listed', requestId: effect.requestId, result: await listImages(effect) })
         case 'delete-images':
           return dispatch(await deleteImages(effect))
+        case 'find-leave-route':
+          return dispatch(await findLeaveRoute(effect))
         case 'leave-swarm':
-          if (effect.step === 'find-route') return dispatch(await findLeaveRoute(effect.requestId, effect))
           return dispatch({ kind: 'membership-answered', change: effect.change, error: await leave(effect) })
         case 'open-shell': {
           awaitedCall = new AbortController()

@@ -124,6 +124,7 @@ export function createPerform(
       case 'read-health':
       case 'list-images':
       case 'delete-images':
+      case 'find-leave-route':
       case 'leave-swarm':
       case 'open-shell':
       case 'cancel-node-call':
@@ -241,7 +242,7 @@ export function createPerform(
 
   async function read(
     engine: Engine,
-    { requestId, host, tasksOfServices, clusterOptions, wantsEarlyReading }: Effect & { kind: 'read' },
+    { requestId, host, scope, clusterOptions, wantsEarlyReading }: Effect & { kind: 'read' },
     signal: AbortSignal,
     dispatch: Dispatch,
   ): Promise<void> {
@@ -255,7 +256,7 @@ export function createPerform(
     const answer = await engine.readSwarm(
       signal,
       () => dispatch({ kind: 'reading-progressed', requestId }),
-      tasksOfServices,
+      scope,
       wantsEarlyReading ? showEarlyReading : undefined,
     )
     const roundTripMs = clock.monotonicNow() - startedAt
@@ -266,12 +267,12 @@ export function createPerform(
       const { problem, waitedMs } = answer
       return dispatch({ kind: 'reading-failed', requestId, host, problem, ...(waitedMs !== undefined && { waitedMs }) })
     }
-    const reading = answer.value
+    const { value: reading, tasksAgeMs = 0 } = answer
     const processed = await runInSteps(processReading(reading, clusterOptions), clock)
     if (signal.aborted) return
     abandon(requestId)
     planner.setReading(host, reading)
-    dispatch({ kind: 'reading-received', requestId, host, reading, roundTripMs, processed })
+    dispatch({ kind: 'reading-received', requestId, host, reading, roundTripMs, tasksAgeMs, processed })
   }
 }
 

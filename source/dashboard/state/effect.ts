@@ -7,6 +7,7 @@ import type { Fault, NewCluster } from '../../operations/questions/question.ts'
 import type { LogSource, ResourceRef } from '../../swarm/api/references.ts'
 import type { ApiClockChange } from '../../swarm/api/simulation.ts'
 import type { ClusterOptions } from '../../swarm/cluster/build-cluster.ts'
+import type { ReadingScope } from '../../swarm/connection/reading-periods.ts'
 import type { Resources } from '../../swarm/snapshot/node.ts'
 import type { ManagerAddress } from './hosts.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
@@ -16,12 +17,11 @@ import type { TerminalSize } from './terminal-size.ts'
 
 /** A request to the outside world, as data. `perform.ts` carries it out and dispatches an event with the answer. */
 export type Effect =
-  /** `tasksOfServices`: reads only the tasks of these services; `null` for all tasks. */
   | {
       readonly kind: 'read'
       readonly requestId: number
       readonly host: number
-      readonly tasksOfServices: readonly string[] | null
+      readonly scope: ReadingScope
       readonly clusterOptions: ClusterOptions
       /** Asks for `early-reading-received` before the answer if the swarm is large. */
       readonly wantsEarlyReading?: true
@@ -141,9 +141,9 @@ export type NodeEffect =
   /** Answered like `operate`. */
   | (NodeRequest & { readonly kind: 'delete-images'; readonly operation: Prune })
   /** Connects to nothing. Answered with `leave-route-found`. */
-  | (NodeRequest & { readonly kind: 'leave-swarm'; readonly step: 'find-route'; readonly change: LeaveSwarm })
+  | (NodeRequest & { readonly kind: 'find-leave-route'; readonly change: LeaveSwarm })
   /** Answered like `change-membership`. */
-  | { readonly kind: 'leave-swarm'; readonly step: 'send'; readonly target: NodeTarget; readonly change: LeaveSwarm }
+  | { readonly kind: 'leave-swarm'; readonly target: NodeTarget; readonly change: LeaveSwarm }
   | (NodeRequest & { readonly kind: 'open-shell'; readonly shell: ShellRequest; readonly size: TerminalSize })
   /** A shell that is still connecting does not get the terminal. */
   | { readonly kind: 'cancel-node-call' }

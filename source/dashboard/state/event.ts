@@ -45,6 +45,8 @@ export type AppEvent = { readonly now: number } & (
       readonly host: number
       readonly reading: ApiReading
       readonly roundTripMs: number
+      /** As in `ReadingResult`. */
+      readonly tasksAgeMs?: number
       /** The reading after processing, if that was done in advance. */
       readonly processed?: ProcessedReading
     }
@@ -57,7 +59,7 @@ export type AppEvent = { readonly now: number } & (
       readonly requestId: number
       readonly host: number
       readonly problem: EngineProblem
-      /** As in `Engine.readSwarm`. */
+      /** As in `ReadingResult`. */
       readonly waitedMs?: number
     }
   | { readonly kind: 'ping-answered'; readonly requestId: number }
@@ -108,8 +110,8 @@ export type AppEvent = { readonly now: number } & (
     }
   | { readonly kind: 'shell-opened'; readonly task: string; readonly node: string; readonly isCommand: boolean }
   | { readonly kind: 'shell-ended'; readonly requestId: number; readonly end: ShellEnd }
-  /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
   | { readonly kind: 'leave-route-found'; readonly requestId: number; readonly change: LeaveSwarm }
+  /** `runsOn`: the node on which the user has to run the command; `''` for this machine. */
   | { readonly kind: 'shell-command-copied'; readonly command: string; readonly runsOn: string }
   /**
    * Lines in order of time. `size`: in characters. `origins`: only new ones. `skipped`: how many lines were dropped

@@ -92,6 +92,8 @@ export type Reading = {
   readonly host: number
   /** In the past: the seconds that passed in the swarm per real second. */
   readonly pace?: number
+  /** How old the oldest tasks were when the reading arrived, if it could not check them all. */
+  readonly tasksAgeMs?: number
   /** The cluster has nodes and services, but no tasks yet. */
   readonly isEarly?: true
 }

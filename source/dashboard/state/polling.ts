@@ -9,10 +9,11 @@ export type Polling = {
   readonly inFlight: ReadingInFlight | null
   readonly nextReadingAt: number
   readonly lastStartedAt: number
-  /** When a reading last included the tasks of all services; 0 before the first. */
-  readonly allTasksReadAt: number
-  /** The next reading must include the tasks of all services. */
-  readonly needsAllTasks: boolean
+  /** When the last full reading arrived; 0 before the first. */
+  readonly fullReadingAt: number
+  /** How long it took. */
+  readonly fullReadingMs: number
+  readonly needsFullReading: boolean
   /** The swarm changed while a reading was in flight, so the next one starts sooner. */
   readonly needsAnotherReading: boolean
   readonly link: ConnectionStatus
@@ -44,7 +45,7 @@ export type Polling = {
 
 export type ReadingInFlight = {
   readonly requestId: number
-  readonly hasAllTasks: boolean
+  readonly isFull: boolean
   readonly startedAt: number
   /** When the last data of the answer arrived; `startedAt` before the first. */
   readonly lastDataAt: number

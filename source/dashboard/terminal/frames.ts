@@ -95,4 +95,5 @@ export function drawOnChange(options: {
 /** Soon after this age of a reading, the header counts its seconds. */
 const FRESH_MS = 1_500
 
-const isFresh = ({ now, swarm: { reading } }: State): boolean => reading !== null && now - reading.receivedAt < FRESH_MS
+const isFresh = ({ now, swarm: { reading } }: State): boolean =>
+  reading !== null && !reading.tasksAgeMs && now - reading.receivedAt < FRESH_MS

@@ -22,9 +22,11 @@ export function listTasks(call: ClusterCall): RouteResult {
   if (!filters.ok) return toResult(filters)
   const resolved = resolveFilters(swarm, filters.value)
   if (!resolved.ok) return toResult(resolved)
-  const candidates = listSortedById(swarm.tasks, findCandidateIds(swarm, resolved.value))
+  const candidates = findCandidateIds(swarm, resolved.value)
   const isFiltered = Object.keys(filters.value).length > 0
-  const tasks = isFiltered ? candidates.filter(task => matchesFilters(swarm, resolved.value, task)) : candidates
+  const matchesId = createPrefixMatcher(resolved.value.id ?? [])
+  const matches = (id: string) => matchesId(id) && matchesFilters(swarm, resolved.value, swarm.tasks[id] as Task)
+  const tasks = listSortedById(swarm.tasks, isFiltered ? candidates.filter(matches) : candidates)
   return jsonListResult(tasks.map(task => stringifyTask(world, swarm, task)))
 }
 
@@ -58,14 +60,20 @@ function findCandidateIds(swarm: Swarm, { service = [], node = [] }: Filters): r
   return Object.keys(swarm.tasks)
 }
 
+/** A client may ask for hundreds of tasks among 100,000, so an ID is not compared with each prefix. */
+function createPrefixMatcher(prefixes: readonly string[]): (id: string) => boolean {
+  const wanted = new Set(prefixes)
+  const lengths = [...new Set(prefixes.map(({ length }) => length))]
+  return id => wanted.size === 0 || lengths.some(length => wanted.has(id.slice(0, length)))
+}
+
 function matchesFilters(swarm: Swarm, filters: Filters, task: Task): boolean {
   return (
-    matchesFilter(filters, 'id', id => task.id.startsWith(id)) &&
+    matchesFilter(filters, 'desired-state', state => task.desiredState === state) &&
     matchesFilter(filters, 'name', name => formatTaskName(task).startsWith(name)) &&
     matchesFilter(filters, 'service', id => task.serviceId === id) &&
     matchesFilter(filters, 'node', id => task.nodeId === id) &&
     matchesLabels(filters, 'label', task.serviceLabels) &&
-    matchesFilter(filters, 'desired-state', state => task.desiredState === state) &&
     matchesFilter(filters, 'runtime', runtime => runtime === 'container') &&
     matchesFilter(filters, '_up-to-date', () => isUpToDate(swarm, task))
   )

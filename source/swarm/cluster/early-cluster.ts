@@ -38,8 +38,11 @@ function toEarlyService(service: Service): ClusterService {
 }
 
 /** Whether the tasks take much longer to read than all else. Engines before API 1.41 report no counts. */
-export const hasManyTasks = (services: readonly ApiService[]): boolean =>
-  sum(services.map(({ ServiceStatus }) => asCount(asObject(ServiceStatus).DesiredTasks))) > MANY_TASKS
+export const hasManyTasks = (services: readonly ApiService[], isLinkSlow = false): boolean =>
+  sum(services.map(({ ServiceStatus }) => asCount(asObject(ServiceStatus).DesiredTasks))) >
+  (isLinkSlow ? MANY_TASKS_ON_SLOW_LINK : MANY_TASKS)
 
 /** More than a megabyte. */
 const MANY_TASKS = 2_000
+/** With their history, about a second at 256 kbit/s. */
+const MANY_TASKS_ON_SLOW_LINK = 50

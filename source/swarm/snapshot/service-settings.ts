@@ -150,7 +150,7 @@ function readUpdateSettings(raw: ApiUpdateConfig | null | undefined): UpdateSett
   }
 }
 
-function readRestart(raw: ApiTaskSpec['RestartPolicy']): ServiceSettings['restart'] {
+export function readRestart(raw: ApiTaskSpec['RestartPolicy']): ServiceSettings['restart'] {
   const policy = asObject(raw)
   return {
     delayMs: isInteger(policy.Delay) ? readMilliseconds(policy.Delay) : DEFAULT_RESTART_POLICY.Delay / 1e6,

@@ -5,7 +5,7 @@ import { bannerRow, linkRow } from '../../../source/dashboard/frame/connection-t
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { createSimulationState } from '../../../source/dashboard/state/initial-state.ts'
 import type { ConnectionStatus } from '../../../source/recording/entry.ts'
-import { apiInfo, apiManager, apiTasks, NOW, SECOND } from '../../helpers/api-builders.ts'
+import { apiInfo, apiManager, NOW, SECOND } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { apiSimulation } from '../../helpers/simulation-builders.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
@@ -43,7 +43,7 @@ test('the banner says that the engine responds if it answers pings but sends no 
   const state = stateOf({ link: { kind: 'late', since } })
   const inFlight = {
     requestId: 1,
-    hasAllTasks: true,
+    isFull: true,
     startedAt: since,
     lastDataAt: since,
     hasData: true,
@@ -114,13 +114,6 @@ test('the banner explains a switch to another host in a real swarm, but not in a
 test('the header shows "paused" instead of "live" for a paused simulation', () => {
   const simulation = { ...createSimulationState('/sim/control.sock', NOW), status: apiSimulation({ isPaused: true }) }
   assert.equal(textOf(linkRow(stateOf({ change: { simulation } }))), '● paused')
-})
-
-test('the header shows the age of the tasks in a large swarm', () => {
-  const tasks = apiTasks('api', Array(1_001).fill('m1'))
-  const state = stateOf({ reading: { ...wellReading, tasks } })
-  const read = withSwarm(state, { polling: { ...state.swarm.polling, allTasksReadAt: NOW - 7 * SECOND } })
-  assert.equal(textOf(linkRow(read)), '● live, tasks  7 s old')
 })
 
 test('the banner names a manager in the swarm state "error" and how to fix it', () => {

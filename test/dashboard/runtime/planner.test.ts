@@ -95,7 +95,7 @@ test('the plan of a service change lists the networks of an engine with API 1.52
   const perform = createPerform(engines, { ...NO_TERMINAL, quit: () => {} })
   atEnd(context, engines.close)
   atEnd(context, () => perform({ kind: 'quit' }, () => {}))
-  await perform({ kind: 'read', requestId: 1, host: 0, tasksOfServices: null, clusterOptions: {} }, () => {})
+  await perform({ kind: 'read', requestId: 1, host: 0, scope: { kind: 'full' }, clusterOptions: {} }, () => {})
   for (const kind of ['roll-back', 'force-update', 'remove-service'] as const) {
     const before = requests.length
     const operations = [{ kind, name: 'api', serviceId: 'api' }] as const

@@ -111,7 +111,8 @@ for (const hosts of [[3], [12], [5, 5]]) {
     for (let second = 0; second < 40; second += 1) await advanceSecond(clock)
     const links = new Set<string>()
     const readings = new Set<unknown>()
-    for (let second = 0; second < 60; second += 1) {
+    // A reading of changes makes up to five calls, one after the other.
+    for (let second = 0; second < 150; second += 1) {
       await advanceSecond(clock)
       const { polling, reading } = program.state().swarm
       links.add(polling.link.kind)

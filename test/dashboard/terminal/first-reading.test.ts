@@ -12,7 +12,7 @@ const connecting = stateOf({ reading: null, link: { kind: 'connecting', since: 0
 const connected = stateOf()
 
 const IN_FLIGHT: ReadingInFlight = {
-  ...{ requestId: 2, hasAllTasks: true, startedAt: 0, lastDataAt: 0, hasData: false },
+  ...{ requestId: 2, isFull: true, startedAt: 0, lastDataAt: 0, hasData: false },
   ...{ followsPing: false, ping: 'not-yet', pingAt: 0 },
 }
 

@@ -14,7 +14,7 @@ import { hasFailed } from '../../../source/swarm/life/outcome.ts'
 import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
 import { AppOnSwarm } from '../../helpers/app-on-swarm.ts'
-import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec } from '../../helpers/simulated-swarm.ts'
+import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
 import { SIGNS } from '../../helpers/slot-pictures.ts'
 
 /** Compares the slots of a dashboard with the containers that really ran in the simulator, second by second. */
@@ -91,6 +91,8 @@ type Second = {
   readonly running: ReadonlySet<string>
   readonly runningTasks: ReadonlySet<string>
   readonly failedTasks: ReadonlySet<string>
+  readonly listedTasks: ReadonlySet<string>
+  readonly shownTasks: ReadonlySet<string>
   /** The IDs of the nodes that have no session with a leader. */
   readonly silent: ReadonlySet<string>
   readonly hasLeader: boolean
@@ -99,7 +101,15 @@ type Second = {
 
 const slotOf = ({ serviceName, slot, nodeId }: StoredTask) => `${serviceName} ${slot || nodeId}`
 
-function play({ seed, clockS, steps }: History) {
+/** Settings under which Swarm keeps few traces of a task. Left out: Swarm's defaults. */
+const briefTraces = fc.record({
+  historyLimit: fc.constantFrom(0, 1, 1, 2, 5),
+  restart: fc.constantFrom({ Delay: 0 }, { Delay: 0 }, { Delay: 1e9 }, { Condition: 'on-failure' }, {}),
+})
+
+type Traces = Partial<typeof briefTraces extends fc.Arbitrary<infer Value> ? Value : never>
+
+function play({ seed, clockS, steps }: History, { historyLimit, restart }: Traces = {}) {
   const scenario = emptyScenario({ images: IMAGES })
   const machines = scenario.machines.map(one =>
     one.name === 'node4' ? { ...one, health: { clockOffsetMs: clockS * 1000 } } : one,
@@ -107,7 +117,8 @@ function play({ seed, clockS, steps }: History) {
   const simulator = createSimulator(buildWorld({ ...scenario, machines }, seed, EPOCH_MS))
   const { world } = simulator
   const swarm = driveSwarm(simulator)
-  for (const spec of SERVICES) swarm.create(spec)
+  if (historyLimit !== undefined) setHistoryLimit(swarm, historyLimit)
+  for (const spec of SERVICES) swarm.create({ ...spec, TaskTemplate: { RestartPolicy: restart, ...spec.TaskTemplate } })
   const watcher = new AppOnSwarm(swarm, { machines: MANAGERS })
   const store = () => Object.values(world.swarms)[0] ?? assert.fail('no swarm')
   const seconds = new Map<number, Second>()
@@ -155,6 +166,8 @@ function play({ seed, clockS, steps }: History) {
           Object.values(one.tasks).flatMap(task => (hasFailed(task.status) ? task.taskId : [])),
         ),
       ),
+      listedTasks: new Set(Object.keys(store().tasks)),
+      shownTasks: new Set(watcher.app.state.swarm.reading?.cluster.snapshot.tasks.map(({ id }) => id)),
       silent,
       hasLeader: findLeader(world, store()) !== undefined && canCommit(world, store()),
       isAnswered: watcher.app.state.swarm.polling.link.kind === 'live',
@@ -334,6 +347,7 @@ test('the slots show what really ran, for a dashboard that watched and for one t
       // Caches hold their weak references until the event loop turns.
       await setImmediate()
       const played = play(history)
+      assert.deepEqual(findMissedTasks(played), [])
       const wrong = [...compare(played, 'watcher', counts.watcher), ...compare(played, 'latecomer', counts.latecomer)]
       assert.ok(wrong.length === 0, wrong.join('\n'))
     }),
@@ -343,4 +357,33 @@ test('the slots show what really ran, for a dashboard that watched and for one t
     assert.ok(waiting > 0 && lost > 0 && failed > 0 && unknown > 0, 'the histories have all kinds of trouble')
     assert.ok(unknown < running / 4, 'unknown time is the exception')
   }
+})
+
+/** The tasks that the engine listed for two intervals, and that the watcher did not show by then or has lost since. */
+function findMissedTasks({ seconds, watcher }: Played): readonly string[] {
+  const { reading, taskHistory } = watcher.app.state.swarm
+  const slots = (reading?.cluster.services ?? []).flatMap(entry => [
+    ...observedTasksBySlot(taskHistory)(entry).values(),
+  ])
+  const seen = new Set(slots.flat().map(({ task }) => task.id))
+  const isListed = (id: string, at: number) => seconds.get(at)?.isAnswered && seconds.get(at)?.listedTasks.has(id)
+  return [...seconds].flatMap(([at, { listedTasks }]) =>
+    [...listedTasks].filter(
+      id => isListed(id, at) && isListed(id, at + 1) && !(seen.has(id) && seconds.get(at + 1)?.shownTasks.has(id)),
+    ),
+  )
+}
+
+test('the slots have every task that was listed for two intervals, with a low history limit and no restart delay', async () => {
+  await fc.assert(
+    fc.asyncProperty(histories, briefTraces, async (history, traces) => {
+      await setImmediate()
+      const crash = { change: { kind: 'crash', service: 'web' }, pauseS: 10 } as const
+      const played = play({ ...history, steps: [crash, ...history.steps] }, traces)
+      assert.deepEqual(findMissedTasks(played), [])
+      const wrong = compare(played, 'watcher', {})
+      assert.ok(wrong.length === 0, wrong.join('\n'))
+    }),
+    { seed: Number(process.env.SEED ?? 89), numRuns: Number(process.env.RUNS ?? 10), endOnFailure: true },
+  )
 })

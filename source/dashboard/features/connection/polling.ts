@@ -10,8 +10,8 @@ import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_
 import type { Polling, ReadingInFlight } from '../../state/polling.ts'
 import type { State } from '../../state/state.ts'
 import { wantsEarlyReading, withoutEarlyReading } from './early-reading.ts'
+import { chooseScope } from './reading-scope.ts'
 import { followUpAt, isPingSlow, MAX_SILENCE_MS, notLiveSince, slowReadingMs } from './reading-timeouts.ts'
-import { servicesToRead } from './tasks-to-read.ts'
 
 /** Without a leader, the swarm is read at least this often, even if the interval is longer: elections end soon. */
 const MAX_LEADERLESS_INTERVAL_MS = 5000
@@ -32,10 +32,10 @@ export function readingDueAt(state: State): number {
 
 /**
  * Reads everything at once, when the user asks for it. A hanging reading is restarted. One that makes progress
- * continues, and another reading follows if it does not include all tasks.
+ * continues, and another reading follows if it is not a full one.
  */
 export function readNow(before: State): Step {
-  const state = withPolling(before, { needsAllTasks: true })
+  const state = withPolling(before, { needsFullReading: true })
   const { inFlight, lastStartedAt, link } = state.swarm.polling
   if (inFlight === null) {
     const soonest = Math.max(state.now, lastStartedAt + MIN_READING_GAP_MS)
@@ -43,7 +43,7 @@ export function readNow(before: State): Step {
   }
   const minWaitMs = link.kind === 'live' ? Math.max(1000, slowReadingMs(state)) : 1000
   if (state.now - inFlight.lastDataAt >= minWaitMs) return andThen(abandonReading(state), startReading)
-  return stay(inFlight.hasAllTasks ? state : withPolling(state, { needsAnotherReading: true }))
+  return stay(inFlight.isFull ? state : withPolling(state, { needsAnotherReading: true }))
 }
 
 /** More data has arrived: the connection is slow or the swarm is large, but nothing hangs. */
@@ -140,7 +140,11 @@ export function finishReading(state: State): State {
       nodeIdsByHost: { ...polling.nodeIdsByHost, [polling.host]: nodeId },
     }),
     inFlight: null,
-    ...(polling.inFlight?.hasAllTasks === false ? {} : { allTasksReadAt: polling.lastStartedAt, needsAllTasks: false }),
+    ...(polling.inFlight?.isFull && {
+      fullReadingAt: state.now,
+      fullReadingMs: state.swarm.reading?.roundTripMs ?? 0,
+      needsFullReading: false,
+    }),
     needsAnotherReading: false,
     nextReadingAt: polling.needsAnotherReading
       ? soonest
@@ -220,14 +224,13 @@ export function readIfDue(state: State): Step {
 function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 } = {}): Step {
   const requestId = state.swarm.polling.lastRequestId + 1
   const { host } = state.swarm.polling
-  const tasksOfServices = servicesToRead(state)
-  const hasAllTasks = tasksOfServices === null
+  const scope = chooseScope(state)
   const started = withPolling(state, {
     lastRequestId: requestId,
     lastStartedAt: state.now,
     inFlight: {
       requestId,
-      hasAllTasks,
+      isFull: scope.kind === 'full',
       startedAt: state.now,
       lastDataAt: state.now,
       hasData: false,
@@ -245,7 +248,7 @@ function startReading(state: State, { followsPing = false, earlierSilenceMs = 0 
         kind: 'read',
         requestId,
         host,
-        tasksOfServices,
+        scope,
         clusterOptions,
         ...(wantsEarlyReading(state) && { wantsEarlyReading: true }),
       },

@@ -57,12 +57,13 @@ const retrySilentAfterMs = (state: State, { startedAt }: ReadingInFlight): numbe
 
 /**
  * How long a reading may stall after its first data. The swarm has a leader then, and a long list of tasks takes time:
- * the limit is at least twice the last reading's duration, and grows with each try while none succeeds.
+ * the limit is at least twice the expected duration, and grows with each try while none succeeds.
  */
-function retryStalledAfterMs({ swarm: { reading, polling } }: State, { startedAt }: ReadingInFlight): number {
+function retryStalledAfterMs(state: State, { startedAt }: ReadingInFlight): number {
+  const { reading, polling } = state.swarm
   const { link } = polling
   const triedSince = reading?.receivedAt ?? (link.kind === 'live' ? startedAt : link.since)
-  const neededMs = Math.max(startedAt - triedSince, 2 * (reading?.roundTripMs ?? 0))
+  const neededMs = Math.max(startedAt - triedSince, 2 * expectedMs(state))
   return Math.min(MAX_STALL_MS, Math.max(RETRY_AFTER_MS, neededMs))
 }
 
@@ -95,9 +96,16 @@ function maxSilenceMs({ settings, swarm: { polling } }: State): number {
   return Math.min(MAX_SILENCE_MS, Math.max(MIN_SILENCE_SHARE_MS, share))
 }
 
-/** Twice the duration of the last reading if it came from the current host, otherwise 0. */
-export function slowReadingMs({ swarm: { reading, polling } }: State): number {
-  return reading?.host === polling.host ? Math.min(MAX_SILENCE_MS, 2 * reading.roundTripMs) : 0
+/** Twice the expected duration of a reading if the last one came from the current host, otherwise 0. */
+export function slowReadingMs(state: State): number {
+  const { reading, polling } = state.swarm
+  return reading?.host === polling.host ? Math.min(MAX_SILENCE_MS, 2 * expectedMs(state)) : 0
+}
+
+/** The tasks of a full reading take much longer than a reading of changes. */
+function expectedMs({ swarm: { reading, polling } }: State): number {
+  const awaitsAllTasks = polling.inFlight?.isFull === true && polling.inFlight.hasData
+  return Math.max(reading?.roundTripMs ?? 0, awaitsAllTasks ? polling.fullReadingMs : 0)
 }
 
 /** When readings stopped succeeding. A change from one kind of failure to another does not reset this time. */

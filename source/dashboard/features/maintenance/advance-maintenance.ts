@@ -9,6 +9,8 @@ import { andThen, type Step, stay } from '../../state/effect.ts'
 import type { MaintenanceRun } from '../../state/maintenance.ts'
 import type { Reading } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
+import { readNow } from '../connection/polling.ts'
+import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { findObstacle, findReasonToWait, sendOperation } from '../operations/send-operation.ts'
 import { loadMaintenanceIfDue, maintenanceFileOf } from './maintenance-file.ts'
 import { addMaintenanceToJournal } from './maintenance-journal.ts'
@@ -44,6 +46,8 @@ function onOperationDone(state: State, run: MaintenanceRun, { cluster }: Reading
 }
 
 function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): Step {
+  if (isFullReadingAwaited(state, reading.receivedAt))
+    return state.swarm.polling.needsFullReading ? stay(state) : readNow(state)
   const next = decideNextAction(run.maintenance, maintenanceInputOf(state, reading))
   switch (next.kind) {
     case 'changed':

@@ -16,8 +16,8 @@ import type { ChangeRequest, OpenQuestion, OperationsState } from '../../state/o
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
+import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { sendFault } from '../connection/simulation.ts'
-import { hasOlderTasks } from '../connection/tasks-to-read.ts'
 import { explainWithPlan, isPlanAwaited, isWaitingForPlan, planTimeoutAt, requestPlan } from './plan-question.ts'
 import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
 import { sendMembership } from './send-membership.ts'
@@ -65,7 +65,7 @@ export function requestChange(state: State, request: ChangeRequest): Step {
     case 'no-question':
       return execute(state, review.action)
     case 'question':
-      return andThen(requestPlan(showQuestion(state, request, review.question)), readAllTasks)
+      return andThen(requestPlan(showQuestion(state, request, review.question)), readIfAwaited)
     default:
       return assertNever(review)
   }
@@ -94,8 +94,7 @@ export function preselectNo(state: State): State {
   })
 }
 
-/** The question may concern tasks that were not read for a while. */
-const readAllTasks = (state: State): Step => (hasOlderTasks(state) ? readNow(state) : stay(state))
+const readIfAwaited = (state: State): Step => (isFullReadingAwaited(state, state.now) ? readNow(state) : stay(state))
 
 /**
  * The other way to drain the same node: graceful instead of plain, or plain instead of graceful. Null if the request is
@@ -222,7 +221,9 @@ export function confirmIfDue(state: State): Step {
 }
 
 const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
-  isPlanAwaited(state) || waitForSwarmUntil(state, openQuestion) !== null
+  isPlanAwaited(state) ||
+  isFullReadingAwaited(state, openQuestion.openedAt) ||
+  waitForSwarmUntil(state, openQuestion) !== null
 
 /** `changes`: the news apart from the risks. `isRead`: the user may have read the earlier text. */
 type News = { readonly changes: readonly string[]; readonly isRead: boolean }

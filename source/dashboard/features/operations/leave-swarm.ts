@@ -52,7 +52,7 @@ function askToLeave(state: State, entry: ClusterNode | undefined): Step {
   if (!needsRoute || typeof reviewMembership(state, change) === 'string')
     return requestChange(state, { kind: 'membership', change })
   const call = { task: '', text: `Reading the ssh configuration for ${name}…` }
-  return startNodeCall(state, entry, call, sent => ({ kind: 'leave-swarm', step: 'find-route', ...sent, change }))
+  return startNodeCall(state, entry, call, sent => ({ kind: 'find-leave-route', ...sent, change }))
 }
 
 /** Asks the question, whose command takes the same way to the node as swarmtop. */

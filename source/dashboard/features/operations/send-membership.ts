@@ -18,7 +18,7 @@ export function sendMembership(state: State, change: MembershipChange): Step {
   const entry = state.swarm.reading?.cluster.nodeById.get(nodeId ?? '')
   const effect: Effect =
     change.action === 'leave' && entry !== undefined
-      ? { kind: 'leave-swarm', step: 'send', target: createNodeTarget(state, entry), change }
+      ? { kind: 'leave-swarm', target: createNodeTarget(state, entry), change }
       : { kind: 'change-membership', change }
   const sent = report(withOperations(state, { pendingMembership: change }), change, { kind: 'asked' })
   return { state: sent, effects: [effect] }

@@ -20,9 +20,8 @@ import { addReadingToTrends } from '../../state/trends.ts'
 import { withoutEarlyReading } from '../connection/early-reading.ts'
 import { hostName } from '../connection/explain-failure.ts'
 import { findHostsIfManagersChanged } from '../connection/find-hosts.ts'
-import { clusterOptionsOf, failOver, finishReading, withPolling } from '../connection/polling.ts'
+import { clusterOptionsOf, failOver, finishReading } from '../connection/polling.ts'
 import { detectSimulation } from '../connection/simulation.ts'
-import { concernsAllTasks } from '../connection/tasks-to-read.ts'
 import { planAgainIfOutdated } from '../deploy/plan-command.ts'
 import { dropRevertedDeploy } from '../deploy/revert-deploy.ts'
 import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
@@ -36,6 +35,7 @@ type ReceivedReading = {
   readonly host: number
   readonly reading: ApiReading
   readonly roundTripMs: number
+  readonly tasksAgeMs?: number
   readonly processed?: ProcessedReading
 }
 
@@ -54,6 +54,7 @@ export function onReadingReceived(before: State, received: ReceivedReading): Ste
     roundTripMs: received.roundTripMs,
     clockOffsetMs: snapshot.takenAt === 0 ? 0 : state.now - snapshot.takenAt,
     host: received.host,
+    tasksAgeMs: received.tasksAgeMs ?? 0,
   }
   const previous = state.swarm.reading?.cluster ?? null
   const events = previous === null ? [] : findSwarmEvents(previous, cluster)
@@ -76,10 +77,7 @@ export function onReadingReceived(before: State, received: ReceivedReading): Ste
     statusTimes: updateStatusTimes(state.swarm.statusTimes, cluster, displayNow(withSwarm(state, { reading }))),
     simulation: detectSimulation(state, received.host, snapshot.scenario !== ''),
   })
-  const finished = events.some(concernsAllTasks)
-    ? withPolling(finishReading(updated), { needsAllTasks: true })
-    : finishReading(updated)
-  const recovered = updateRecovery(finished, previous, cluster)
+  const recovered = updateRecovery(finishReading(updated), previous, cluster)
   const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), state.swarm.operations.running)
   const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
   return andThen(

@@ -25,7 +25,7 @@ function moveTimesBack(state: State, byMs: number): State {
         ...polling,
         nextReadingAt: polling.nextReadingAt - byMs,
         lastStartedAt: polling.lastStartedAt - byMs,
-        allTasksReadAt: polling.allTasksReadAt - byMs,
+        fullReadingAt: polling.fullReadingAt - byMs,
         nextWatchAt: polling.nextWatchAt - byMs,
         nextProbeAt: polling.nextProbeAt - byMs,
         link: moveLinkBack(polling.link, byMs),

@@ -141,8 +141,8 @@ test('over ssh, the command to leave takes the way of swarmtop, unless that coul
       .press(':')
       .type('leave w1')
       .press('enter')
-    const effect = app.effects.find(({ kind }) => kind === 'leave-swarm')
-    assert(effect?.kind === 'leave-swarm' && effect.step === 'find-route')
+    const effect = app.effects.find(({ kind }) => kind === 'find-leave-route')
+    assert(effect?.kind === 'find-leave-route')
     const { requestId, change } = effect
     return frameOf(app.happen({ kind: 'leave-route-found', requestId, change: { ...change, docker } }).state)
   }

@@ -92,8 +92,8 @@ describe('a yes', () => {
     assert.deepEqual(operated(app.press('y')), ['operate 1'])
   })
 
-  test('can be asked for during that return', () => {
-    assert.deepEqual(operated(returnToFirstHost(onSecondHost()).press('p').consider().press('y')), ['operate 1'])
+  test('can be asked for during that return, and goes to the manager of the fresh reading', () => {
+    assert.deepEqual(operated(returnToFirstHost(onSecondHost()).press('p').consider().press('y')), ['operate 0'])
   })
 
   test('waits for the next manager if the connected one has just failed', () => {
