@@ -12,6 +12,7 @@ import { benchRender } from './bench-render.ts'
 import { benchReplay } from './bench-replay.ts'
 import { benchScreens } from './bench-screens.ts'
 import { benchSimulator } from './bench-simulator.ts'
+import { benchSsh } from './bench-ssh.ts'
 import { benchWorlds } from './bench-worlds.ts'
 import type { Bench, Figure } from './figures.ts'
 import { printCurves, printFigure } from './print.ts'
@@ -35,6 +36,7 @@ const WHEN_NAMED: Readonly<Record<string, Bench>> = {
   screens: benchScreens,
   logs: benchLogs,
   nodes: benchNodes,
+  ssh: benchSsh,
   faults: benchFaults,
   others: benchOthers,
   day: benchDay,

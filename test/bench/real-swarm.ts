@@ -35,7 +35,7 @@ async function fillSwarm(lab: Lab): Promise<void> {
   await waitFor(`${WORLD.tasks} running tasks`, isFull, { limitMs: 300_000 })
 }
 
-async function countRunning(lab: Lab): Promise<number> {
+export async function countRunning(lab: Lab): Promise<number> {
   const replicas = await lab.docker('node1', 'service', 'ls', '--format', '{{.Replicas}}')
   return replicas.split('\n').reduce((sum, line) => sum + Number(line.split('/')[0] ?? 0), 0)
 }

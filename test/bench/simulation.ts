@@ -8,11 +8,18 @@ import type { World } from './figures.ts'
 /** A simulated swarm that is a process of its own, as real engines are. */
 export type Simulation = { readonly socket: string; readonly pid: number; readonly end: () => void }
 
+/** More settings of a service, in the words of a scenario. */
+type SettingsOf = (name: string) => object
+
 /** `timeline`: what happens in it by and by, in the words of a scenario. */
-export async function startSimulation(world: World, timeline: readonly string[] = []): Promise<Simulation> {
+export async function startSimulation(
+  world: World,
+  timeline: readonly string[] = [],
+  settingsOf: SettingsOf = () => ({}),
+): Promise<Simulation> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmtop-bench-'))
   const file = join(folder, 'bench.yaml')
-  writeFileSync(file, scenarioOf(world, timeline))
+  writeFileSync(file, scenarioOf(world, timeline, settingsOf))
   const child = spawn(process.execPath, ['dist/cli.js', 'simulate', file, '--listen', join(folder, 'sockets')], {
     stdio: ['ignore', 'pipe', 'inherit'],
   })
@@ -30,7 +37,7 @@ async function isReady({ stdout }: ChildProcess): Promise<void> {
 }
 
 /** So old that the ages on the screen stand still. */
-function scenarioOf(world: World, timeline: readonly string[]): string {
+function scenarioOf(world: World, timeline: readonly string[], settingsOf: SettingsOf): string {
   const replicas = world.tasks / world.services
   return [
     'machines:',
@@ -38,7 +45,9 @@ function scenarioOf(world: World, timeline: readonly string[]): string {
     `  - { name: w, count: ${world.nodes - 3} }`,
     'history: 3h',
     'services:',
-    ...serviceNames(world).map(name => `  ${name}: { image: registry.local/${name}:1.0, replicas: ${replicas} }`),
+    ...serviceNames(world).map(
+      name => `  ${name}: ${JSON.stringify({ image: `registry.local/${name}:1.0`, replicas, ...settingsOf(name) })}`,
+    ),
     ...(timeline.length === 0 ? [] : ['timeline:', ...timeline.map(step => `  - ${step}`)]),
     '',
   ].join('\n')
