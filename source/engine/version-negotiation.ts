@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http'
-import { type Clock, sleep } from '../basics/clock.ts'
+import { type Clock, sleep, withTimeout } from '../basics/clock.ts'
+import { LIMITS } from '../basics/limits.ts'
 import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import { compareNaturally } from '../basics/text.ts'
 import type { EngineCall, EngineClient } from './client.ts'
@@ -145,7 +146,10 @@ async function searchVersion(
   onLateAnswer: (version: string) => void,
 ): Promise<EngineResult<string> | null> {
   for (const versionCall of VERSION_CALLS) {
-    const pending = requestVersion(client, { method: 'GET', ...versionCall, signal })
+    const request = (...limits: AbortSignal[]) =>
+      requestVersion(client, { method: 'GET', ...versionCall, signal: AbortSignal.any([signal, ...limits]) })
+    // A late call outlives the search, so it needs a time limit of its own.
+    const pending = limit === null ? request() : withTimeout(limit.clock, LIMITS.callsMs.fetch, request)
     const answer = limit === null ? await pending : await waitUntilLimit(pending, limit)
     if (signal.aborted) return null
     if (answer === null) {

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import { LIMITS } from '../../../source/basics/limits.ts'
 import { drawBelow, seedRandom } from '../../../source/simulator/state/random.ts'
 import { atEnd } from '../../helpers/at-end.ts'
 import { drawFault } from './faults.ts'
@@ -41,7 +42,8 @@ test(`${FAULTS} faults do no harm (SEED=${SEED})`, async t => {
 
   for (const proxy of proxies) proxy.meet(() => null)
   await waitFor(/● live in 1 ms/, 12)
-  await pass(130_000)
+  // No call of this story may take longer.
+  await pass(LIMITS.callsMs.sharedNodeRead + 1000)
   assert.deepEqual(
     program.state().swarm.operations.running.filter(({ phase }) => phase === 'sent'),
     [],
