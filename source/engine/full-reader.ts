@@ -140,7 +140,7 @@ const getClusterId = ({ Swarm }: ApiInfo): string => Swarm?.Cluster?.ID ?? ''
  * The engine reads the cluster in `/info` from the leader. During an election it waits, and then reports an error
  * instead.
  */
-const hasLeader = (info: ApiInfo): boolean => getClusterId(info) !== '' && !info.Swarm?.Error
+export const hasLeader = (info: ApiInfo): boolean => getClusterId(info) !== '' && !info.Swarm?.Error
 
 function findMissingLeader(info: ApiInfo): EngineProblem | null {
   const problem = getClusterId(info) === '' ? diagnoseSwarmState(info) : null

@@ -74,7 +74,7 @@ export function openEngine(
   return {
     name: endpoint.name,
     timeouts: isSsh ? SSH_TIMEOUTS : TIMEOUTS,
-    readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1, events }),
+    readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1, events, sideClient: eventClient }),
     ping: signal => ping(pingClient, signal, clock),
     watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, events, signal, onEvent, onEnd),
     performOperation: (operation, signal) => performOperation(callClient, operation, signal, clock),

@@ -1,17 +1,24 @@
 import type { Clock } from '../basics/clock.ts'
-import type { ApiReading } from '../swarm/api/info.ts'
+import type { ApiInfo, ApiReading } from '../swarm/api/info.ts'
 import { type EngineProblem, isEngineSilent } from '../swarm/connection/engine-problem.ts'
 import { EventInbox } from './changes/event-inbox.ts'
 import type { Queries } from './changes/queries.ts'
 import { SwarmTracker } from './changes/swarm-tracker.ts'
 import type { EngineClient } from './client.ts'
 import { type Engine, type EngineResult, okResult, type ReadingResult } from './engine.ts'
-import { createFullReader } from './full-reader.ts'
+import { createFullReader, hasLeader } from './full-reader.ts'
 import { ClusterVolumeReader } from './read-cluster-volumes.ts'
+import { requestObject } from './request.ts'
 import { type CallOptions, SwarmCalls } from './swarm-calls.ts'
 
-/** `isOneByOne`: each call waits for the previous one. `events`: receives the events of the same engine. */
-type ReaderOptions = { readonly isOneByOne?: boolean; readonly events?: EventInbox }
+type ReaderOptions = {
+  /** Each call waits for the previous one. */
+  readonly isOneByOne?: boolean
+  /** Receives the events of the same engine. */
+  readonly events?: EventInbox
+  /** Has connections of its own, for a call beside one that hangs. */
+  readonly sideClient?: EngineClient
+}
 
 /** `tracker`: of the last reading of changes. Commands that read once never need one. */
 type LastReading = { readonly reading: ApiReading; readonly isFull: boolean; readonly tracker: SwarmTracker | null }
@@ -20,13 +27,14 @@ type LastReading = { readonly reading: ApiReading; readonly isFull: boolean; rea
 export function createSwarmReader(
   client: EngineClient,
   clock: Clock,
-  { isOneByOne = false, events = new EventInbox() }: ReaderOptions = {},
+  { isOneByOne = false, events = new EventInbox(), sideClient = client }: ReaderOptions = {},
 ): Engine['readSwarm'] {
   const calls = new SwarmCalls(client, clock)
   const readFull = createFullReader(calls, clock, isOneByOne)
   const volumes = new ClusterVolumeReader(client, clock)
   /** `null` before the first reading, during a reading, and after a failure. */
   let lastReading: LastReading | null = null
+  let lastDurationMs = 0
 
   /** Returns `null` if a full reading is needed. */
   async function readChanges(
@@ -35,7 +43,17 @@ export function createSwarmReader(
     options: CallOptions,
   ): Promise<ReadingResult | null> {
     const queries = tracker.readChanges({ intervalMs, now: calls.estimateTime(), named: events.take() })
-    const answer = await sendQueries(calls, queries, options)
+    const ended = new AbortController()
+    const silence = clock.after(Math.max(MIN_SILENCE_MS, lastDurationMs), () => {
+      void confirmLeader(sideClient, { ...options, signal: ended.signal })
+    })
+    const onProgress = (): void => {
+      silence.cancel()
+      options.onProgress()
+    }
+    const answer = await sendQueries(calls, queries, { ...options, onProgress })
+    silence.cancel()
+    ended.abort('ended')
     if (!answer.ok) return options.signal.aborted || isFinal(answer.problem) ? answer : null
     return answer.value && { ...okResult(answer.value.reading), tasksAgeMs: answer.value.tasksAgeMs }
   }
@@ -47,7 +65,7 @@ export function createSwarmReader(
 
   return async (signal, onProgress, scope = { kind: 'full' }, onEarlyReading) => {
     const options = { signal, onProgress: throttle(onProgress, clock) }
-    const last = lastReading
+    const [last, startedAt] = [lastReading, clock.monotonicNow()]
     lastReading = null
     let tracker = last?.tracker ?? null
     let partial: ReadingResult | null = null
@@ -57,9 +75,19 @@ export function createSwarmReader(
     }
     const result = partial ?? (await readFull(last?.reading.version ?? null, { ...options, onEarlyReading }))
     if (!result.ok) return result
+    lastDurationMs = clock.monotonicNow() - startedAt
     lastReading = { reading: result.value, isFull: partial === null, tracker }
     return { ...result, value: await addVolumes(result.value, signal) }
   }
+}
+
+/** Half of the time after which a silent engine gets a ping. */
+const MIN_SILENCE_MS = 1_000
+
+/** A reading without progress looks like an election. If only the lists hang, `/info` still reports the leader. */
+async function confirmLeader(client: EngineClient, { signal, onProgress }: CallOptions): Promise<void> {
+  const info = await requestObject<ApiInfo>(client, { method: 'GET', path: '/info', signal })
+  if (info.ok && hasLeader(info.value)) onProgress()
 }
 
 async function sendQueries<Result>(

@@ -73,7 +73,7 @@ export class SwarmTracker {
     const managerIds = this.#known.nodes.filter(({ ManagerStatus }) => ManagerStatus).map(idOf)
     const needsAllNodes = named === null || this.#isDue('nodes', intervalMs)
     const nodes = yield* this.#compare('nodes', needsAllNodes ? null : new Set([...managerIds, ...named.nodes]))
-    if (nodes.some(({ before, after }) => !isSameData(before?.ManagerStatus, after?.ManagerStatus))) return null
+    if (nodes.some(({ before, after }) => before?.ManagerStatus || after?.ManagerStatus)) return null
     this.#apply({ nodes })
 
     this.#markChanged([...(named?.services ?? []), ...listUpdatingIds(this.#known.services)])

@@ -67,7 +67,7 @@ test('calls that hang although the swarm has a leader are named, and never taken
   const { proxy, pass, waitFor, standing } = await openStage(t)
   await waitFor(LIVE, 1)
   proxy.meet(on(LISTS, stuck('before its headers')))
-  for (let second = 0; second < 45 && !standing().includes('○ failed'); second += 1) {
+  for (let second = 0; second < 50 && !standing().includes('○ failed'); second += 1) {
     assert.doesNotMatch(standing(), /electing|no leader|no quorum/)
     await pass(1000)
   }
