@@ -1,5 +1,5 @@
 /**
- * Collects the chunks of an answer in one buffer. A large swarm sends megabytes every second, mostly the same ones as
+ * Collects the chunks of an answer in one buffer. A large swarm sends megabytes in a reading, mostly the same ones as
  * before. So the chunks are compared with the last answer, and nothing is copied until one differs. No chunk is kept:
  * V8 collects its whole heap whenever some dozen megabytes of buffers have survived.
  */

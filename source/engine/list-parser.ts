@@ -13,11 +13,11 @@ type Entry<Item> = {
 }
 
 /**
- * Parses a list that is read every second. Objects whose JSON text has not changed since the last answer are reused,
+ * Parses a list that is read repeatedly. Objects whose JSON text has not changed since the last answer are reused,
  * and so is an unchanged list. Most of a swarm does not change, so callers can compare by identity and keep what they
  * have computed.
  *
- * The cache entries are changed in place, because new ones for 10,000 objects every second would be costly garbage.
+ * The cache entries are changed in place, because new ones for 10,000 objects per answer would be costly garbage.
  */
 export class ListParser<Item extends { readonly ID: string }> {
   readonly #entries = new Map<string, Entry<Item>>()
