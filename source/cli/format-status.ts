@@ -76,7 +76,7 @@ type PrintedColumn<T> = {
   readonly nameOf?: (item: T) => string
 }
 
-const nodeColumns = ({ snapshot, quorum }: Cluster): readonly PrintedColumn<ClusterNode>[] => [
+const nodeColumns = ({ quorum }: Cluster): readonly PrintedColumn<ClusterNode>[] => [
   {
     title: 'HOSTNAME',
     cell: ({ name, isSelf }) => (isSelf ? `${name} *` : name),
@@ -85,7 +85,7 @@ const nodeColumns = ({ snapshot, quorum }: Cluster): readonly PrintedColumn<Clus
   { title: 'STATUS', cell: ({ node }) => capitalise(node.state) },
   { title: 'AVAILABILITY', cell: ({ node }) => capitalise(node.availability) },
   { title: 'MANAGER STATUS', cell: ({ node }) => formatManagerStatus(node, quorum) },
-  { title: 'TASKS', cell: entry => formatRunningTasks(entry, snapshot.takenAt) },
+  { title: 'TASKS', cell: formatRunningTasks },
   { title: 'ENGINE VERSION', cell: ({ node }) => node.engineVersion },
 ]
 

@@ -1,3 +1,4 @@
+import { sum } from '../basics/amounts.ts'
 import { formatList, formatNames, formatRepeatedNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluster.ts'
@@ -36,7 +37,8 @@ export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): 
   const nextRuns = nodes.flatMap(node => findNextRuns(node, cluster))
   const closed = new Set(nodes.map(({ node }) => node.id))
   const names = nodes.map(({ name }) => name)
-  const isEmpty = nextRuns.length === 0 && tasks.every(own => listAllTasks(own).length === 0)
+  const stopping = sum(nodes.map(node => node.stopping))
+  const isEmpty = stopping + nextRuns.length === 0 && tasks.every(own => listAllTasks(own).length === 0)
   return [
     ...explainEviction(nodes, cluster, 'drain'),
     ...(findOpenNodes(cluster).every(({ node }) => closed.has(node.id))
@@ -51,6 +53,9 @@ export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): 
       tasks.flatMap(({ jobs }) => jobs),
       count => `Leaves ${count} of jobs running here`,
     ),
+    ...(stopping === 0
+      ? []
+      : [info(`Waits for ${formatCount(stopping, 'task')} that ${stopping === 1 ? 'is' : 'are'} already stopping`)]),
     ...nodes.flatMap(node => explainNextRuns(node, closed, cluster)),
     ...explainShutdown(nodes, cluster).map(one => (isRisk(one) ? { ...one, assumesShutdown: true } : one)),
     remark(max => `Containers started outside the swarm keep running on ${formatList(names, max)}`),

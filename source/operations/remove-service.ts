@@ -1,7 +1,7 @@
 import { formatList, formatRepeatedNames } from '../basics/name-lists.ts'
 import { formatCount } from '../basics/text.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { isTerminal } from '../swarm/rules/task-states.ts'
+import { findActivity } from '../swarm/cluster/find-activity.ts'
 import { stackOf } from '../swarm/snapshot/service.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
@@ -50,7 +50,7 @@ function explainRemoval(entry: ClusterService): readonly Consequence[] {
 
 /** The tasks that stop, and the ports that are closed. */
 export function explainRemovedTasks(services: readonly ClusterService[]): readonly Consequence[] {
-  const running = services.reduce((sum, entry) => sum + entry.running, 0)
+  const running = services.reduce((sum, entry) => sum + entry.running + entry.unreported, 0)
   const ports = services.flatMap(({ service }) => service.ports).filter(({ published }) => published > 0)
   const numbers = [...new Set(ports.map(({ published }) => String(published)))]
   const words = numbers.length === 1 ? ['Port', 'stops'] : ['Ports', 'stop']
@@ -70,16 +70,18 @@ export function followRemovedTasks(
   name: string,
   { before, after }: Pick<WatchedOperation, 'before' | 'after'>,
 ): Progress {
-  const left = findRunningTasks(serviceIds, after)
+  const left = findReportedTasks(serviceIds, after)
   if (left.length === 0) return converged({ kind: 'removed', name })
-  const total = Math.max(left.length, findRunningTasks(serviceIds, before).length)
+  const total = Math.max(left.length, findReportedTasks(serviceIds, before).length)
   const places = formatRepeatedNames(left.map(({ nodeId }) => after.nodeById.get(nodeId)?.name ?? nodeId))
   return running(`${formatCount(left.length, 'task')} still stopping on ${places}`, total - left.length, total)
 }
 
-/** A node that is down does not report when a task has stopped. */
-const findRunningTasks = (serviceIds: ReadonlySet<string>, { snapshot, nodeById }: Cluster): readonly Task[] =>
-  snapshot.tasks.filter(
-    ({ serviceId, state, nodeId }) =>
-      serviceIds.has(serviceId) && !isTerminal(state) && nodeId !== '' && nodeById.get(nodeId)?.node.state !== 'down',
+/** An absent node does not report when a task has stopped. */
+const findReportedTasks = (serviceIds: ReadonlySet<string>, cluster: Cluster): readonly Task[] =>
+  cluster.snapshot.tasks.filter(
+    task =>
+      serviceIds.has(task.serviceId) &&
+      task.nodeId !== '' &&
+      !['ended', 'unknown'].includes(findActivity(task, cluster)),
   )

@@ -76,7 +76,7 @@ function explainDoubtfulTarget(entry: ClusterService, old: Service, cluster: Clu
       guess(danger('may-stay-down', entry, `No available node can run the previous version: ${name} may stay down`)),
     ]
   const survivors = findUpdateSlots(entry).flatMap(slot =>
-    slot.stage === 'old' && slot.task.state === 'running' ? slot.task : [],
+    slot.stage === 'old' && slot.slot.runningTasks.includes(slot.task) ? slot.task : [],
   )
   const hasVersion = ({ image, limit, reservation }: Task): boolean =>
     image === old.image && isSameSpec(limit, old.settings.limits) && isSameSpec(reservation, old.reservation)

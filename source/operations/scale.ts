@@ -4,8 +4,7 @@ import { formatShellCommand } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
-import { isLive, isTerminal } from '../swarm/rules/task-states.ts'
-import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
+import { formatTaskName } from '../swarm/snapshot/task.ts'
 import type { SpecChange } from './changes/calls.ts'
 import { formatServiceArgument } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -167,7 +166,7 @@ function followScale({ replicas }: Scale, entry: ClusterService, watch: WatchedO
   }
   if (mode.kind !== 'replicated' || mode.replicas !== replicas) return changedByOthers(entry.desired)
   const waiting = entry.slots.filter(({ downReason }) => downReason !== null)
-  const leaving = findStoppingTasks(entry, after)
+  const leaving = entry.slots.flatMap(({ stoppingTasks }) => stoppingTasks)
   const [first] = leaving
   const ended = waiting.every(hasEnded) && isReadingFinal(entry.service, after) ? waiting[0] : undefined
   const slot = ended === undefined ? null : describeSlot(ended, after)
@@ -191,18 +190,6 @@ function formatReason(waiting: readonly Slot[], after: Cluster): string {
   const state = first === undefined ? null : describeSlot(first, after)
   return state === null ? '' : `, ${formatSlotState(state)}`
 }
-
-/** A node that is down does not report when a task has stopped. */
-const findStoppingTasks = ({ slots }: ClusterService, { nodeById }: Cluster): readonly Task[] =>
-  slots
-    .flatMap(({ tasks }) => tasks)
-    .filter(
-      task =>
-        !isLive(task.desired) &&
-        !isTerminal(task.state) &&
-        nodeById.get(task.nodeId)?.node.state !== 'down' &&
-        task.nodeId !== '',
-    )
 
 /** If a task is lost during the monitor time, the time starts again. */
 function monitor(replicas: number, now: number, monitorMs: number, previous: Progress | undefined): Progress {

@@ -95,8 +95,11 @@ function measureStop(task: Task, replacement: Task | undefined, isStartFirst: bo
   if (replacement === undefined || task.status.state !== 'shutdown') return []
   const stoppedAt = isStartFirst && isRunning(replacement) ? replacement.status.at : replacement.createdAt
   const ms = task.status.at - stoppedAt - STOP_SIGNAL_DELAY_MS - (hasNetwork(task) ? NETWORK_DRAIN_MS : 0)
-  return ms < 0 || ms > stopGraceMs(task) ? [] : [ms]
+  return ms < 0 || ms > stopGraceMs(task) + KILL_MS ? [] : [ms]
 }
+
+/** A container that uses all of its grace period ends a little later. */
+const KILL_MS = 3_000
 
 /**
  * From the change of the desired state to the stop signal. Tasks with a network wait for another `NETWORK_DRAIN_MS`, so

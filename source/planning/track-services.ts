@@ -11,6 +11,7 @@ import {
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
 import { hasEndedByItself } from '../swarm/life/outcome.ts'
+import { decideActivity } from '../swarm/rules/task-activity.ts'
 import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 
 /** The number of failures of tasks with the same spec version, by `slotKey`. */
@@ -88,8 +89,8 @@ export const findStuckSlots = (swarm: Swarm): ReadonlyMap<string, string> =>
   )
 
 /**
- * The number of running and of desired slots over time, with an entry for each change. A slot runs while any of its
- * tasks runs on a node that is not Down. A task that is about to stop counts too, because it still serves requests.
+ * The number of running and of desired slots over time, with an entry for each change. As on the screen, a task that is
+ * stopping does not count.
  */
 export type ReplicaHistory = {
   readonly serviceId: string
@@ -157,8 +158,10 @@ export function countReplicas(swarm: Swarm, serviceId: string, at: number): Repl
   return { at, running, desired: service === undefined ? 0 : countDesired(swarm, service) }
 }
 
-function isServing(swarm: Swarm, task: Task): boolean {
-  return task.status.state === 'running' && swarm.nodes[task.nodeId]?.status.state !== 'down'
+/** After a change of the leader all nodes are `unknown` for a moment, so only a node that is down counts as absent. */
+function isServing(swarm: Swarm, { status, desiredState, nodeId }: Task): boolean {
+  const isAbsent = swarm.nodes[nodeId]?.status.state === 'down'
+  return decideActivity({ state: status.state, desired: desiredState }, isAbsent) === 'running'
 }
 
 /**

@@ -192,6 +192,8 @@ const slotState: z.ZodType<SlotState> = z.object({
     pending: { ...placed, error: text },
     'under-way': { ...placed, state: taskState as z.ZodType<StartupState> },
     'waiting-to-start': placed,
+    stopping: placed,
+    unreported: placed,
     'on-down-node': placed,
     failing: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, times: count },
     ended: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, state: taskState },

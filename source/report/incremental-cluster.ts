@@ -14,7 +14,8 @@ import { applyPatch, type Patch } from '../recording/patch.ts'
 import type { ApiInfo } from '../swarm/api/info.ts'
 import type { ApiNode } from '../swarm/api/node.ts'
 import type { ApiTaskSpec } from '../swarm/api/task.ts'
-import { buildCluster, compareServices, createNodeLookup } from '../swarm/cluster/build-cluster.ts'
+import { listOutdatedAbsences } from '../swarm/cluster/absent-node.ts'
+import { buildCluster, compareServices } from '../swarm/cluster/build-cluster.ts'
 import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isTroubled } from '../swarm/cluster/troubled.ts'
@@ -96,6 +97,7 @@ export class IncrementalCluster {
     this.#readAt = swarmInfo.takenAt
     for (const entry of this.#clockDependent)
       if (hasOutdatedKind(entry, swarmInfo.takenAt)) services.add(entry.service.id)
+    for (const { id } of listOutdatedAbsences(this.#ofNodes.nodes, swarmInfo.takenAt)) nodes.add(id)
     if (nodes.size + services.size + tasks.size === 0) return null
     const infoBefore = this.#swarmInfo
     const nodesBefore = this.#ofNodes
@@ -186,7 +188,6 @@ export class IncrementalCluster {
   /** Builds these services again and returns their previous versions. */
   #buildServices(ids: ReadonlySet<string>): Map<string, ClusterService> {
     const previousServices = new Map<string, ClusterService>()
-    const nodeLookup = createNodeLookup(this.#ofNodes.nodes, this.#ofNodes.nodeById)
     for (const id of ids) {
       const previous = this.#clusterServices.get(id)
       if (previous !== undefined) {
@@ -196,7 +197,7 @@ export class IncrementalCluster {
       const service = this.#services.get(id)
       const tasks = this.#tasksByService.get(id)
       const entry =
-        service && buildService(service, sortById([...(tasks?.values() ?? [])]), nodeLookup, this.#swarmInfo.takenAt)
+        service && buildService(service, sortById([...(tasks?.values() ?? [])]), this.#ofNodes, this.#swarmInfo.takenAt)
       if (entry === undefined) this.#clusterServices.delete(id)
       else this.#clusterServices.set(id, entry)
       if (entry !== undefined && dependsOnClock(entry)) this.#clockDependent.add(entry)

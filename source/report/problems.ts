@@ -1,7 +1,9 @@
 import { sum } from '../basics/amounts.ts'
+import { CopyOnWrite } from '../basics/copy-on-write.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
 import { formatCount } from '../basics/text.ts'
 import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/replay/visibility.ts'
+import { listOutages, type NodeAbsences, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
 import { isLastingProblem } from '../swarm/doctor/finding.ts'
@@ -19,10 +21,13 @@ import { codeSpan } from './markdown.ts'
 export function trackProblems() {
   const histories = new Map<string, ProblemHistory>()
   let open = new Set<ProblemHistory>()
+  let absences: NodeAbsences = new Map()
 
   return {
     add(cluster: Cluster, at: number): void {
-      const problems = listSwarmProblems(cluster, diagnoseTroubles(cluster).filter(isLastingProblem))
+      absences = updateNodeAbsences(absences, cluster.snapshot.nodes, cluster.snapshot.takenAt, new CopyOnWrite())
+      const findings = diagnoseTroubles(cluster, listOutages(absences))
+      const problems = listSwarmProblems(cluster, findings.filter(isLastingProblem))
       const present = new Set<ProblemHistory>()
       for (const problem of problems.filter(({ severity }) => severity !== 'advice')) {
         const { object } = problem

@@ -25,7 +25,14 @@ export function trackShortages() {
     add({ before, after }: ClusterDiff, at: number): void {
       for (const entry of after.services) {
         const { id, name } = entry.service
-        const history = histories.get(id) ?? { name, current: null, worst: null, past: [], causes: new Set() }
+        const history = histories.get(id) ?? {
+          name,
+          current: null,
+          worst: null,
+          mostMissing: 0,
+          past: [],
+          causes: new Set(),
+        }
         histories.set(id, history)
         history.name = name
         setShortage(
@@ -58,14 +65,19 @@ type ShortageHistory = {
   /** `null` if the service is not below target, or was removed. */
   current: Shortage | null
   worst: ServiceShortage['worst']
+  /** The slots that were missing at the worst time. Unreported ones may have run, and do not count. */
+  mostMissing: number
   readonly past: (TimeSpan & Shortage)[]
   readonly causes: Set<string>
 }
 
 function updateWorst(history: ShortageHistory, entry: ClusterService, cluster: ComparableCluster, at: number): void {
-  const { running, desired } = entry
-  const { worst } = history
-  if (worst === null || desired - running > worst.desired - worst.running) history.worst = { at, running, desired }
+  const { running, unreported, desired } = entry
+  const missing = desired - running - unreported
+  if (history.worst === null || missing > history.mostMissing) {
+    history.worst = { at, running, desired }
+    history.mostMissing = missing
+  }
   const cause = formatShortageCause(entry, cluster)
   if (cause !== '' && history.causes.size < MAX_STORED_CAUSES) history.causes.add(cause)
 }

@@ -4,6 +4,7 @@ import type { Severity } from './doctor/finding.ts'
 import type { SwarmProblem, SwarmProblemObject, Verdict } from './doctor/verdict.ts'
 import { determineVerdict } from './doctor/verdict.ts'
 import { majorityOf } from './rules/quorum.ts'
+import { decideActivity } from './rules/task-activity.ts'
 import type { UpdateState } from './snapshot/service.ts'
 
 /**
@@ -42,8 +43,10 @@ type NodeReport = {
   readonly availability: string
   /** `leader`, `reachable` or `unreachable`; `null` for a node that is not a raft member. */
   readonly managerStatus: string | null
-  /** Running tasks that should run. */
+  /** Running tasks that should run. For a node that does not report, these are the last known ones. */
   readonly tasks: number
+  readonly stopping: number
+  readonly unknown: number
 }
 
 type ServiceReport = {
@@ -52,6 +55,7 @@ type ServiceReport = {
   /** Only a `server` is meant to keep running. */
   readonly kind: ServiceKind
   readonly running: number
+  readonly stopping: number
   readonly desired: number
   /** The slots whose task has completed; `null` for a server. */
   readonly completed: number | null
@@ -165,10 +169,11 @@ export function findExitCode(report: StatusReport | null): 0 | 1 | 2 | 3 {
 
 const EXIT_CODES = { healthy: 0, degraded: 1, critical: 2 } as const satisfies Record<Verdict, number>
 
-function createNodeReport({ node, name, running }: ClusterNode, hasLeader: boolean): NodeReport {
+function createNodeReport({ node, name, tasks, stopping, unknown }: ClusterNode, hasLeader: boolean): NodeReport {
   const { role, state, availability, manager } = node
   const managerStatus = hasLeader && manager?.isLeader ? 'leader' : (manager?.reachability ?? null)
-  return { hostname: name, role, status: state, availability, managerStatus, tasks: running }
+  const running = tasks.filter(task => decideActivity(task, false) === 'running').length
+  return { hostname: name, role, status: state, availability, managerStatus, tasks: running, stopping, unknown }
 }
 
 /** With a task history limit of 1, the last run of a timer is not known. */
@@ -177,13 +182,14 @@ const hasCompleted = ({ idleReason, tasks }: Slot): boolean =>
 
 /** `update`: the engine's own word, also for an update that is paused only because a task has completed. */
 function createServiceReport(entry: ClusterService, update: UpdateState | null): ServiceReport {
-  const { service, kind, running, desired, idle, slots } = entry
+  const { service, kind, running, stopping, desired, idle, slots } = entry
   const completed = kind === 'job' ? idle : slots.filter(hasCompleted).length
   return {
     name: service.name,
     mode: service.mode.kind,
     kind,
     running,
+    stopping,
     desired,
     completed: kind === 'server' ? null : completed,
     update,

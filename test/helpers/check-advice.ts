@@ -21,6 +21,7 @@ const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
     /^docker swarm ca --rotate$/,
     'nodes keep their old certificates until they have new ones; waits for nodes that are Down',
   ],
+  [/^docker stop \w+$/, 'stops a container that Swarm has told to stop'],
   [/^docker inspect /, 'only shows something'],
   [/^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/, 'continues an update that waits'],
   [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],

@@ -3,6 +3,7 @@ import { printVerdict } from '../../source/cli/run-status.ts'
 import { findOpenProblems } from '../../source/cli/watch/find-open-problems.ts'
 import { followProblems, type OpenProblem } from '../../source/cli/watch/follow-problems.ts'
 import { createReport } from '../../source/report/report.ts'
+import { canCommit, findLeader } from '../../source/simulator/raft.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { App } from './app.ts'
 import { captureOutput } from './capture-output.ts'
@@ -37,13 +38,21 @@ export class Onlookers {
     return this
   }
 
+  /** Without a leader, time passes without readings. */
+  get hasLeader(): boolean {
+    const { world } = this.swarm.simulator
+    return Object.values(world.swarms).every(store => findLeader(world, store) !== undefined && canCommit(world, store))
+  }
+
   #read(seconds: number): void {
     const { swarm, app } = this
     swarm.pass(seconds * 1000)
     this.seconds += seconds
+    app.pass(seconds * 1000)
+    if (!this.hasLeader) return
     const info = swarm.call('GET', '/info').value as ApiReading['info']
     this.reading = { info, nodes: swarm.nodes(), services: swarm.services(), tasks: swarm.tasks() }
-    app.pass(seconds * 1000).answer(this.reading)
+    app.answer(this.reading)
     app.effects = []
     this.recording.read(this.seconds, this.reading)
     const observation = this.#observe(app.state, app.now)

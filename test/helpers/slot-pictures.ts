@@ -40,6 +40,7 @@ export const SIGNS: Readonly<Record<TimeLineMoment, string>> = {
   nothing: ' ',
   waiting: '.',
   starting: '+',
+  stopping: 'v',
   running: '#',
   lost: '?',
   unknown: '~',

@@ -46,7 +46,7 @@ test('a service with one replica is down from the stop of its task until the nex
   const plan = rehearseOn(swarm, [onNode(swarm, 'drain', host)], { defaults: { images } })
   assert.deepEqual(formatMoves(plan), [`db.1 moves ${host} → ${host === 'node1' ? 'node2' : 'node1'}`])
   // The other node must pull the image, and starts to do so while the old task still stops.
-  assert.deepEqual(formatGaps(plan), ['db 0 of 1 for 9 s'])
+  assert.deepEqual(formatGaps(plan), ['db 0 of 1 for 10 s'])
 })
 
 test('a task without another suitable node is pending, with the message of the scheduler', () => {

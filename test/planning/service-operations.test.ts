@@ -37,7 +37,7 @@ test('an update replaces one task after the other, with its delay between them',
   assert.deepEqual([gap?.lowestRunning, gap?.desired], [2, 3])
   // The delays do not count, because all tasks run during them. The update ends after the delay that follows the last
   // task.
-  assert.ok((gap?.durationMs ?? 0) > 1_000 && (gap?.durationMs ?? 0) < 5_000, `${gap?.durationMs}`)
+  assert.ok((gap?.durationMs ?? 0) > 4_000 && (gap?.durationMs ?? 0) < 8_000, `${gap?.durationMs}`)
   assert.ok(plan.end.afterMs > 35_000 && plan.end.afterMs < 60_000, `${plan.end.afterMs}`)
 })
 

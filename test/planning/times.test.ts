@@ -47,7 +47,7 @@ test('an image pull before the first start does not count as a slow start', () =
   swarm.create(serviceSpec('web', { image: 'small:1', replicas: 5 }))
   swarm.pass(60_000)
   const [gap] = rehearseOn(swarm, [forceUpdate(swarm, 'api')], { defaults: { images } }).shortages
-  assert.ok((gap?.durationMs ?? 0) > 1_000 && (gap?.durationMs ?? 0) < 5_000, `${gap?.durationMs}`)
+  assert.ok((gap?.durationMs ?? 0) > 6_000 && (gap?.durationMs ?? 0) < 10_000, `${gap?.durationMs}`)
 })
 
 test('an image pull before the first start does not count as a late health check', () => {
@@ -76,7 +76,7 @@ test('a plan includes the slower start of tasks with a network', () => {
   const [gap] = rehearseOn(swarm, [forceUpdate(swarm, 'api')], {
     defaults: { images: { joined: { pullMs: [0, 0] } } },
   }).shortages
-  assert.ok((gap?.durationMs ?? 0) > 7_000 && (gap?.durationMs ?? 0) < 10_000, `${gap?.durationMs}`)
+  assert.ok((gap?.durationMs ?? 0) > 16_000 && (gap?.durationMs ?? 0) < 20_000, `${gap?.durationMs}`)
 })
 
 test('waiting for a suitable node does not count as a slow start', () => {

@@ -1,13 +1,16 @@
 import { sum } from '../../basics/amounts.ts'
+import type { TaskActivity } from '../../swarm/rules/task-activity.ts'
 import type { Row } from './text/row.ts'
 import { joinRows, span, textOfRow } from './text/row.ts'
 import type { Glyphs } from './theme/glyphs.ts'
 import { DANGER, GOOD, OLD_VERSIONS, QUIET, WARNING } from './theme/theme.ts'
 
-/** Numbers of tasks. `old`: running, and not yet replaced by an update. `lost`: on a node that does not report. */
-export type TaskCounts = Readonly<
-  Partial<Record<'running' | 'old' | 'starting' | 'failing' | 'lost' | 'completed', number>>
->
+/** `old`: running, and not yet replaced by an update. A task that has only `ended` gets no sign. */
+export type SignKind = TaskActivity | 'old' | 'failing' | 'completed'
+export type TaskCounts = Readonly<Partial<Record<SignKind, number>>>
+
+export const countSigns = (kinds: readonly SignKind[]): TaskCounts =>
+  Object.fromEntries([...Map.groupBy(kinds, kind => kind)].map(([kind, all]) => [kind, all.length]))
 
 /** A sign for each task: `●●●◐✗`. Too many for `width` are counted, the worst first: `2✗ 1◐ 97●`. */
 export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number): Row {
@@ -15,8 +18,10 @@ export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number):
     { count: counts.completed ?? 0, sign: glyphs.done, look: QUIET },
     { count: counts.running ?? 0, sign: glyphs.dot, look: GOOD },
     { count: counts.starting ?? 0, sign: glyphs.halfDot, look: WARNING },
+    { count: counts.waiting ?? 0, sign: glyphs.waiting, look: WARNING },
+    { count: counts.stopping ?? 0, sign: glyphs.leaving, look: WARNING },
     { count: counts.old ?? 0, sign: glyphs.circle, look: OLD_VERSIONS[0] },
-    { count: counts.lost ?? 0, sign: '?', look: WARNING },
+    { count: counts.unknown ?? 0, sign: '?', look: WARNING },
     { count: counts.failing ?? 0, sign: glyphs.cross, look: DANGER },
   ].filter(({ count }) => count > 0)
   if (sum(kinds.map(({ count }) => count)) <= width)

@@ -1,7 +1,10 @@
 import { memoizeLast } from '../../basics/memoize.ts'
 import type { ApiMachine } from '../../swarm/api/simulation.ts'
+import { countNodeTasks } from '../../swarm/cluster/build-nodes.ts'
 import type { ClusterNode } from '../../swarm/cluster/cluster.ts'
-import { isTerminal } from '../../swarm/rules/task-states.ts'
+import { nameTaskState } from '../../swarm/cluster/docker-format.ts'
+import { findActivity } from '../../swarm/cluster/find-activity.ts'
+import { decideActivity, type TaskActivity } from '../../swarm/rules/task-activity.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { swarmNow } from './clock.ts'
 import type { State } from './state.ts'
@@ -36,10 +39,23 @@ const joinStoppedNodes = memoizeLast((machines: readonly ApiMachine[], nodes: re
   return new Set(nodes.flatMap(({ node }) => (names.has(node.hostname) ? node.id : [])))
 })
 
+/** Like `findActivity`, but a stopped machine counts as absent. */
+export function findShownActivity(state: State, task: Task): TaskActivity {
+  const cluster = state.swarm.reading?.cluster
+  return cluster === undefined || findStoppedNodes(state).has(task.nodeId)
+    ? decideActivity(task, true)
+    : findActivity(task, cluster)
+}
+
+/** The node with the counts that `findShownActivity` gives. */
+export const withShownCounts = (state: State, entry: ClusterNode): ClusterNode =>
+  findStoppedNodes(state).has(entry.node.id) ? { ...entry, ...countNodeTasks(entry.node, entry.tasks, true) } : entry
+
 /** `Was running` or `Unknown` for a task of a stale reading. `null` if its state is current, or if it has ended. */
 export function formatLastKnownState(state: State, task: Task): string | null {
-  if (!isStale(state) || isTerminal(task.state)) return null
-  return findStoppedNodes(state).has(task.nodeId) ? 'Unknown' : `Was ${task.state}`
+  const activity = findShownActivity(state, task)
+  if (!isStale(state) || activity === 'ended') return null
+  return activity === 'unknown' ? 'Unknown' : `Was ${nameTaskState(task, activity)}`
 }
 
 /** `5 of 6 running`, or `5 of 6 were running`. */

@@ -1,5 +1,5 @@
 import type { CopyOnWrite } from '../../basics/copy-on-write.ts'
-import { memoizeLast } from '../../basics/memoize.ts'
+import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { isAwaitingFirstReport } from '../../swarm/cluster/absent-node.ts'
 import { mayHaveEndedWithEngine } from '../../swarm/life/outcome.ts'
 import { MISSED_HEARTBEATS_MS } from '../../swarm/life/task-times.ts'
@@ -65,7 +65,7 @@ const NO_ABSENCES: readonly Absence[] = []
 
 /** The entries of nodes that were removed earlier are deleted. Only the time of their removal is then unknown. */
 const MAX_REMOVED_NODES = 1_000
-const MAX_ABSENCES_PER_NODE = 20
+const MAX_ABSENCES_PER_NODE = 100
 
 function updateAbsences(known: readonly Absence[], node: NodeStatus, takenAt: number): readonly Absence[] {
   if (node.state !== 'ready') {
@@ -85,6 +85,17 @@ function addAbsence(known: readonly Absence[], kind: Absence['kind'], since: num
   if (last?.until !== null) return [...known, { kind, since, until: null }].slice(-MAX_ABSENCES_PER_NODE)
   return last.kind === kind || last.kind === 'down' ? known : [...known.slice(0, -1), { ...last, kind }]
 }
+
+/** The starts of the absences in which a node was down, for the nodes that have some. */
+export const listOutages = memoize(
+  (absences: NodeAbsences): ReadonlyMap<string, readonly number[]> =>
+    new Map(
+      [...absences].flatMap(([id, ofNode]) => {
+        const times = ofNode.flatMap(({ kind, since }) => (kind === 'down' ? since : []))
+        return times.length === 0 ? [] : [[id, times]]
+      }),
+    ),
+)
 
 /** The start of a node's present absence; `null` if it is present or the time is unknown. */
 export function absentSince(absences: NodeAbsences, nodeId: string): number | null {

@@ -1,12 +1,13 @@
 import { formatCount } from '../../basics/text.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { findUpdateStop, isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
 import { hasFailed } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
+import { isLive } from '../../swarm/rules/task-states.ts'
 import { asObject } from '../../swarm/snapshot/read-field.ts'
 import { type Service, stackOf } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
@@ -93,7 +94,7 @@ function findFailedTask(entry: ClusterService, before: Cluster, after: Cluster):
   const { service, kind, slots } = entry
   const old = findOld(service, before)
   const isNew = createNewTaskCheck(entry, before)
-  const isMakingRoom = slots.some(({ tasks }) => tasks.some(task => isStopping(task, after)))
+  const isMakingRoom = slots.some(({ tasks }) => tasks.some(task => findActivity(task, after) === 'stopping'))
   const isFailure = (task: Task): boolean =>
     hasEndedUnexpectedly(task, kind) ||
     (isWaiting(task) && !isMakingRoom && after.snapshot.takenAt - task.createdAt > PLACEMENT_MS)
@@ -138,9 +139,6 @@ function createNewTaskCheck({ service }: ClusterService, before: Cluster): (task
 
 const isWaiting = ({ state, desired, error }: Task): boolean =>
   isLive(desired) && (state === 'new' || (state === 'pending' && error !== ''))
-
-const isStopping = ({ state, desired, nodeId }: Task, { nodeById }: Cluster): boolean =>
-  !isLive(desired) && !isTerminal(state) && nodeById.get(nodeId)?.node.state === 'ready'
 
 function describeTask({ name }: Slot, task: Task, service: Service, after: Cluster): ResultDetail {
   const at = after.snapshot.takenAt

@@ -18,7 +18,7 @@ import {
 } from '../risks/service-risks.ts'
 import { type Consequence, guess, info } from './consequence.ts'
 import { checkOtherNodes, findRoomElsewhere } from './open-nodes.ts'
-import { hasFailingSuccessor, type TaskOnNode, tasksOnNode } from './tasks-on-node.ts'
+import { hasFailingSuccessor, mayBeRunning, type TaskOnNode, tasksOnNode } from './tasks-on-node.ts'
 
 /** After a `drain` the nodes take no tasks. After a `restart` they take them again. */
 type Reason = 'drain' | 'restart'
@@ -41,7 +41,7 @@ export function explainEviction(
     predictOutcome(entry, own, { closed, cluster, reason }),
   )
   const moving = outcomes.flatMap(outcome => outcome.moving)
-  const running = moving.filter(isRunning).map(({ service }) => service)
+  const running = moving.filter(mayBeRunning).map(({ service }) => service)
   const runs = running.filter(({ kind }) => kind !== 'server')
   const startFirst = running.filter(
     ({ kind, service }) => kind === 'server' && service.settings.updateConfig.order === 'start-first',
@@ -85,7 +85,7 @@ const listNames = (services: readonly ClusterService[]): readonly string[] =>
 
 /** Covers global services that run only on these nodes. In a plan, their tasks end as intended. */
 function explainGlobalOutages(nodes: readonly ClusterNode[], cluster: Cluster, reason: Reason): readonly Risk[] {
-  const running = nodes.flatMap(node => tasksOnNode(node, cluster).global).filter(isRunning)
+  const running = nodes.flatMap(node => tasksOnNode(node, cluster).global).filter(mayBeRunning)
   return [...Map.groupBy(running, ({ service }) => service)].flatMap(([entry, tasks]) => {
     if (entry.kind !== 'server' || tasks.length < entry.running) return []
     if (reason === 'restart') return describeOutageWithNodes(entry, listNodeNames(tasks, cluster))
@@ -93,8 +93,6 @@ function explainGlobalOutages(nodes: readonly ClusterNode[], cluster: Cluster, r
     return describeLastingShortage(entry.service, { running: 0, desired: entry.desired }, cause)
   })
 }
-
-const isRunning = ({ task }: TaskOnNode): boolean => task.state === 'running'
 
 const listNodeNames = (tasks: readonly TaskOnNode[], cluster: Cluster): readonly string[] => [
   ...new Set(tasks.map(({ task }) => formatNodeName(task.nodeId, cluster))),
@@ -127,7 +125,7 @@ function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], evi
     risks.push(describeLastingShortage(service, { running: staying + moving.length, desired }, cause))
   }
   if (outdated.length > 0) risks.push(describeFailingSuccessor(entry, listNodeNames(outdated, cluster)))
-  if (!moving.some(isRunning)) return { moving, risks }
+  if (!moving.some(mayBeRunning)) return { moving, risks }
   if (kind === 'server' && staying === 0) {
     risks.push(
       outdated.length > 0
@@ -141,7 +139,9 @@ function predictOutcome(entry: ClusterService, tasks: readonly TaskOnNode[], evi
 /** The time until the successors of the last running tasks run. */
 function describeGap(entry: ClusterService, tasks: readonly TaskOnNode[], { closed, cluster, reason }: Eviction): Risk {
   const waitsForNode = reason === 'restart' && checkOtherNodes(entry.service, closed, cluster) !== 'open'
-  return waitsForNode ? describeOutageWithNodes(entry, listNodeNames(tasks, cluster)) : describeOutage(entry.service, 0)
+  return waitsForNode
+    ? describeOutageWithNodes(entry, listNodeNames(tasks, cluster))
+    : describeOutage(entry.service, 0, entry.service.settings.stopGraceMs)
 }
 
 function findRejectionElsewhere(

@@ -108,7 +108,7 @@ function explainInterruption(entry: ClusterService, next: Service): readonly Ris
   if (next.settings.updateConfig.order === 'start-first' || running === 0 || countAtOnce(next, running) < running)
     return []
   const reason = running === 1 ? 'its only running task stops first' : `all ${running} tasks stop at once`
-  const outage = describeOutage(service, 0)
+  const outage = describeOutage(service, 0, service.settings.stopGraceMs)
   return [guess({ ...outage, text: `${outage.text}: ${reason}` })]
 }
 

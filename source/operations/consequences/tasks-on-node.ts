@@ -5,7 +5,8 @@ import { findPlacementObstacle, nodeMeetsConstraints } from '../../swarm/cluster
 import { findUpdateSlots } from '../../swarm/cluster/update-progress.ts'
 import { isUpdateFailing } from '../../swarm/cluster/versions.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
-import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
+import { decideActivity, type TaskActivity } from '../../swarm/rules/task-activity.ts'
+import { isLive } from '../../swarm/rules/task-states.ts'
 import type { Node } from '../../swarm/snapshot/node.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { warning } from '../risks/risk.ts'
@@ -24,7 +25,10 @@ export type TasksOnNode = {
   readonly jobs: readonly TaskOnNode[]
 }
 
-export type TaskOnNode = { readonly task: Task; readonly service: ClusterService }
+export type TaskOnNode = { readonly task: Task; readonly service: ClusterService; readonly activity: TaskActivity }
+
+/** A question warns of the worse case. */
+export const mayBeRunning = ({ activity }: TaskOnNode): boolean => activity === 'running' || activity === 'unknown'
 
 /**
  * Source: moby/swarmkit manager/orchestrator/replicated/tasks.go, global/global.go and restart/restart.go (shouldRestart).
@@ -51,10 +55,11 @@ export const findNextRuns = (node: ClusterNode, cluster: Cluster): readonly Task
 const isNextRun = ({ task, service }: TaskOnNode): boolean =>
   service.kind === 'timer' && service.service.mode.kind === 'replicated' && task.desired === 'ready'
 
-const findLivingTasks = ({ tasks }: ClusterNode, { serviceById }: Cluster): readonly TaskOnNode[] =>
+const findLivingTasks = ({ tasks, isAbsent }: ClusterNode, { serviceById }: Cluster): readonly TaskOnNode[] =>
   tasks.flatMap(task => {
     const service = serviceById.get(task.serviceId)
-    return service !== undefined && isLive(task.desired) && !isTerminal(task.state) ? [{ task, service }] : []
+    const activity = decideActivity(task, isAbsent)
+    return service !== undefined && isLive(task.desired) && activity !== 'ended' ? [{ task, service, activity }] : []
   })
 
 /** Jobs last. */
@@ -114,8 +119,8 @@ function findRenewedByChange(changed: Node, entry: ClusterNode, cluster: Cluster
 }
 
 /** Whether a task of the old version runs, and its successor would have a new version that fails or finds no node. */
-export const hasFailingSuccessor = ({ task, service }: TaskOnNode, { snapshot }: Cluster): boolean =>
-  task.state === 'running' &&
+export const hasFailingSuccessor = ({ task, service, activity }: TaskOnNode, { snapshot }: Cluster): boolean =>
+  activity === 'running' &&
   task.createdAt < (service.service.update?.startedAt ?? 0) &&
   (isUpdateFailing(service, snapshot.takenAt) || waitsForNode(service))
 

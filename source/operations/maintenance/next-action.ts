@@ -2,8 +2,8 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
+import { isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
-import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import type { NodeAvailability } from '../../swarm/snapshot/node.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findNextRuns, tasksOnNode } from '../consequences/tasks-on-node.ts'
@@ -248,7 +248,7 @@ function waitUntilEmpty(
 ): NextAction {
   const jobs = tasksOnNode(entry, cluster).jobs.map(({ task }) => task)
   const nextRuns = findNextRuns(entry, cluster).map(({ task }) => task)
-  const left = findUnfinishedTasks(entry).filter(task => !jobs.includes(task) && !nextRuns.includes(task))
+  const left = findUnfinishedTasks(entry, cluster).filter(task => !jobs.includes(task) && !nextRuns.includes(task))
   const formatTaskNames = (tasks: readonly Task[]) => formatNames(tasks.map(task => formatTaskName(task, cluster)))
   if (left.length > 0) return waitFor(`${formatCount(left.length, 'task')} still stopping: ${formatTaskNames(left)}`)
   if (jobs.length > 0 && !node.accepted.includes('jobs')) {
@@ -261,13 +261,8 @@ function waitUntilEmpty(
   return changeNode(maintenance, node, { step: 'in-hand', handedOver })
 }
 
-/** A node that is down reports no task states. Its tasks count as ended if Swarm wants them to stop. */
-function findUnfinishedTasks({ node, tasks }: ClusterNode): readonly Task[] {
-  return tasks.filter(
-    ({ state, desired, serviceId }) =>
-      !isTerminal(state) && serviceId !== '' && (node.state !== 'down' || isLive(desired)),
-  )
-}
+const findUnfinishedTasks = ({ tasks }: ClusterNode, cluster: Cluster): readonly Task[] =>
+  tasks.filter(task => task.serviceId !== '' && !isTaskOver(task, cluster))
 
 /** Records when the node goes down and comes back. No step depends on it, because a quick restart may go unnoticed. */
 function recordRestart(

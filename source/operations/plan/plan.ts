@@ -95,7 +95,7 @@ export type PlannedShortage = {
   readonly mostRunningAfter: number
   /** Whether the operations cause a shortage that stays. */
   readonly isPermanent: boolean
-  /** The lowest number of running slots at any time. A task counts until it has stopped. */
+  /** The lowest number of running slots at any time. A task that is stopping does not count. */
   readonly lowestRunning: number
   /** Total time with fewer running slots than before and afterwards. */
   readonly durationMs: number

@@ -1,7 +1,7 @@
 import { countNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, Slot } from '../../swarm/cluster/cluster.ts'
-import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
+import { findActivity, isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { formatTaskName, type Task } from '../../swarm/snapshot/task.ts'
 import { findNextRuns, type TasksOnNode, tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { converged, failed, type Progress, running, type WatchedOperation } from './progress.ts'
@@ -44,18 +44,14 @@ const NEEDS_TIME = 0
 const STUCK = 1
 const ENDED = 2
 
-/** A node that is down does not report when a task has stopped. */
 function findRemainingTasks(entry: ClusterNode, after: Cluster): readonly Task[] {
-  const { node, tasks } = entry
   const nextRuns = new Set(findNextRuns(entry, after).map(({ task }) => task))
   const stays = (task: Task): boolean => nextRuns.has(task) || after.serviceById.get(task.serviceId)?.kind === 'job'
-  return tasks.filter(
-    task => !isTerminal(task.state) && !stays(task) && (node.state !== 'down' || isLive(task.desired)),
-  )
+  return entry.tasks.filter(task => !isTaskOver(task, after) && !stays(task))
 }
 
 const waitForStop = (task: Task, after: Cluster): Wait => ({
-  text: `${formatTaskName(task, after)} ${isLive(task.desired) ? 'is still there' : 'is stopping'}`,
+  text: `${formatTaskName(task, after)} ${findActivity(task, after) === 'stopping' ? 'is stopping' : 'is still there'}`,
   urgency: NEEDS_TIME,
   state: null,
 })

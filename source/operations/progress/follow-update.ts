@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
+import { findActivity } from '../../swarm/cluster/find-activity.ts'
 import { isAlwaysServer } from '../../swarm/cluster/service-kind.ts'
 import { findTaskThatStoppedUpdate, findUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { hasEndedByItself, hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
@@ -120,7 +121,7 @@ function findReplacement(
 ): Replacement {
   const oldIds = new Set(before?.serviceById.get(service.id)?.slots.flatMap(({ tasks }) => tasks.map(({ id }) => id)))
   const isOld = ({ id }: Task): boolean => oldIds.has(id)
-  const runsNew = (task: Task): boolean => isNew(task) && task.state === 'running' && isLive(task.desired)
+  const runsNew = (task: Task): boolean => isNew(task) && findActivity(task, after) === 'running'
   const isDone = (slot: Slot): boolean =>
     kind === 'server' ? slot.tasks.some(runsNew) : hasCompletedRun(slot, isNew, isOld)
   const wanted = slots.filter(

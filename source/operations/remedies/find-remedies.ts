@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
+import { listOverdueStops } from '../../swarm/doctor/check-extra-tasks.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
@@ -23,6 +24,7 @@ import {
   remediesForManagerWorkloads,
   remediesForNewAddress,
   remediesForOldAddress,
+  remediesForOverdueStop,
   remediesForRootCertificate,
   remediesForRotation,
 } from './remedies-for-nodes.ts'
@@ -145,6 +147,26 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return remediesForUnjoined(finding, { nodeId, name }, { it, its }, cluster)
     case 'still-raft-member':
       return remediesForDemoted(finding, { nodeId, name }, { it, its }, cluster)
+    case 'node-flapping':
+      return [
+        manualRemedy(`On ${it}, look for missed heartbeats and restarts`, 'journalctl --unit docker --since -30min'),
+        manualRemedy(`Check ${its} memory and CPU, and port 2377 between it and the managers`),
+      ]
+    case 'stop-overdue': {
+      const slot = cluster.serviceById.get(serviceId)?.slots.find(other => other.name === name)
+      return slot === undefined
+        ? []
+        : listOverdueStops(slot, cluster).flatMap(task => remediesForOverdueStop(task, cluster))
+    }
+    case 'duplicate-task':
+      return [
+        showTasks('Check which tasks run'),
+        operationRemedy(
+          'Force an update, which leaves one task in each slot',
+          { kind: 'force-update', serviceId, name: finding.service },
+          cluster,
+        ),
+      ]
     case 'node-unready':
       return [manualRemedy(`Check ${its} engine, and port 2377 between it and the managers`)]
     case 'update-paused':

@@ -1,4 +1,5 @@
 import { formatList } from '../../basics/name-lists.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { findEngineAddresses } from '../../swarm/cluster/absent-node.ts'
 import { listMaybeLocked, locksOnRestart, UNLOCK_COMMAND, UNLOCK_KEY_COMMAND } from '../../swarm/cluster/autolock.ts'
@@ -10,6 +11,7 @@ import { canBePromoted } from '../../swarm/cluster/quorum.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
+import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { findOtherOpenNodes } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { guardRemedies } from './guard-remedies.ts'
@@ -119,6 +121,16 @@ export function remediesForDownNode(subject: Subject, { it, its }: Pronouns, clu
       { kind: 'remove-node', nodeId, name, isForced: false },
       cluster,
     ),
+  ]
+}
+
+/** The managers can't end a task: only the engine of its node can. */
+export function remediesForOverdueStop({ nodeId, containerId }: Task, cluster: Cluster): readonly Proposal[] {
+  const name = formatNodeName(nodeId, cluster)
+  const command = containerId === '' ? '' : formatShellCommand(['docker', 'stop', containerId.slice(0, 12)])
+  return [
+    manualRemedy(`On ${name}, stop the container of the old task`, command),
+    restartRemedy(`If that hangs or the task stays, restart the engine on ${name}`, { nodeId, name }, cluster),
   ]
 }
 

@@ -141,7 +141,7 @@ export function remediesForService(
  */
 export function listWaysAroundOldTask(entry: ClusterService, cluster: Cluster): readonly Proposal[] {
   const { service } = entry
-  const [slot] = findBlockedSlots(entry, cluster)
+  const [slot] = findBlockedSlots(entry)
   const node = slot && cluster.nodeById.get(findCurrentTask(slot)?.nodeId ?? '')
   if (slot === undefined || node === undefined) return []
   const obstacle = findPlacementObstacle(node, service, slot.liveTask, cluster)

@@ -40,7 +40,8 @@ function findShortage(service: PlannedService, drained: ReadonlySet<string>, clu
   const { leastRunningAfter: running, mostRunningAfter: mostRunning, desired, lowestRunning, durationMs } = shortage
   // If all its tasks keep failing, a service is down again and again even without the change.
   const isOngoing = moves.length > 0 && moves.every(({ fails }) => fails === 'before' || fails === 'always')
-  const outage = { ...describeOutage(service, durationMs), isOngoing }
+  const stopGraceMs = cluster.serviceById.get(service.id)?.service.settings.stopGraceMs ?? null
+  const outage = { ...describeOutage(service, durationMs, stopGraceMs), isOngoing }
   switch (kind) {
     case 'stays-down':
     case 'stays-short':

@@ -11,6 +11,8 @@ export type Risk = Consequence & {
   readonly size?: number
   /** For an outage. Left out if it is a moment. */
   readonly durationMs?: number
+  /** For an outage that is longer if the old tasks use their stop grace period. */
+  readonly maxDurationMs?: number
   /** The harm happens whichever nodes Swarm chooses. Set only for data. */
   readonly isCertain?: boolean
   /** The harm needs a second step: the user switches the drained node off. */

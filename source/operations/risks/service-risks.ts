@@ -3,6 +3,8 @@ import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
+import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
+import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import type { Service } from '../../swarm/snapshot/service.ts'
 import { danger, type Risk, type RiskCause, type RiskSubject, warning } from './risk.ts'
 
@@ -29,11 +31,18 @@ export function describeLastingShortage(
   }
 }
 
-/** A service runs no task for a while. `durationMs`: 0 for a moment. */
-export const describeOutage = (subject: RiskSubject, durationMs: number): Risk => ({
-  ...danger(rateOutage(durationMs), subject, `${subject.name} is down for ${formatRoughDuration(durationMs)}`),
-  durationMs,
-})
+/**
+ * A service runs no task for a while. `durationMs`: 0 for a moment. Nothing shows how fast a container will stop, but a
+ * grace period above the default suggests that it needs the time.
+ */
+export function describeOutage(subject: RiskSubject, durationMs: number, stopGraceMs: number | null): Risk {
+  const stopMs = Math.min(stopGraceMs ?? 0, MAX_STOP_WAIT_MS)
+  const describe = (span: string) => danger(rateOutage(durationMs), subject, `${subject.name} is down for ${span}`)
+  if (stopMs <= Math.max(durationMs, DEFAULT_STOP_GRACE_NS / 1e6))
+    return { ...describe(formatRoughDuration(durationMs)), durationMs }
+  const maxDurationMs = durationMs + stopMs
+  return { ...describe(`up to ${formatRoughDuration(maxDurationMs)} if it stops slowly`), durationMs, maxDurationMs }
+}
 
 /** `nodes`: the names of the only nodes on which the service runs. */
 export const describeOutageWithNodes = (entry: ClusterService, nodes: readonly string[]): Risk =>

@@ -58,7 +58,7 @@ const HEADLINES: Readonly<Partial<Record<RiskKind, Headline>>> = {
 }
 
 function formatOutages(risks: readonly Risk[]): string {
-  const longest = risks.reduce((ms, { durationMs = 0 }) => Math.max(ms, durationMs), 0)
+  const longest = risks.reduce((ms, { durationMs = 0, maxDurationMs = durationMs }) => Math.max(ms, maxDurationMs), 0)
   const span = formatRoughDuration(longest)
   return `are down for ${span === formatRoughDuration(0) ? span : `up to ${span}`}`
 }

@@ -103,8 +103,12 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
       return error('downtime', `${leastRunningAfter} of ${formatCount(desired, 'task')} running afterwards`)
     }
     case 'outage':
-    case 'long-outage':
-      return warning('downtime', `no task runs for ${formatRoughDuration(risk.durationMs ?? 0)}`)
+    case 'long-outage': {
+      const { durationMs = 0, maxDurationMs } = risk
+      const slow =
+        maxDurationMs === undefined ? '' : `, or ${formatRoughDuration(maxDurationMs)} if the old ones stop slowly`
+      return warning('downtime', `no task runs for ${formatRoughDuration(durationMs)}${slow}`)
+    }
     case 'may-stay-down':
     case 'rejected':
       return warning('failing', clause)

@@ -15,6 +15,7 @@ import { createNodeNames, type Node } from '../snapshot/node.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
+import { listOutdatedAbsences } from './absent-node.ts'
 import { buildNode, compareNodes, createTaskOrder } from './build-nodes.ts'
 import { buildService, dependsOnClock, hasOutdatedKind } from './build-service.ts'
 import type { NodeLookup } from './build-slots.ts'
@@ -44,7 +45,7 @@ export function* buildClusterInSteps(
   const changes = yield* findChanges(before, snapshot)
   const nodes = yield* updateNodes(before, snapshot, changes)
   const nodeById = indexNodes(nodes)
-  const services = yield* updateServices(before, snapshot, changes, createNodeLookup(nodes, nodeById))
+  const services = yield* updateServices(before, snapshot, changes, { nodes, nodeById })
   const quorum = assessQuorumOnce(nodes, zoneLabel)
   return {
     snapshot: changes.tasks === snapshot.tasks ? snapshot : { ...snapshot, tasks: changes.tasks },
@@ -83,7 +84,10 @@ type Changes = {
 type TaskGroups = { readonly byNode: ChangedGroups; readonly byService: ChangedGroups }
 
 function* findChanges(before: Previous, after: Snapshot): Generator<undefined, Changes> {
-  const nodes = diffLists(before.snapshot.nodes, after.nodes, idOf)
+  const nodes = [
+    ...diffLists(before.snapshot.nodes, after.nodes, idOf),
+    ...listOutdatedAbsences(before.nodes, after.takenAt).map(node => ({ before: node, after: node })),
+  ]
   const services = diffLists(before.snapshot.services, after.services, idOf)
   const reported = diffLists(before.snapshot.reportedTasks, after.reportedTasks, idOf)
   yield
@@ -161,7 +165,7 @@ function* updateNodes(
   const entries = before.nodes.filter(({ node }) => !outdated.has(node.id))
   if (rebuilt.length === 0 && entries.length === before.nodes.length) return before.nodes
   for (const node of rebuilt) {
-    entries.push(buildNode(node, names.get(node.id) ?? node.id, tasksOf(node).toSorted(order), selfId))
+    entries.push(buildNode(node, names.get(node.id) ?? node.id, tasksOf(node).toSorted(order), snapshot))
     yield
   }
   return entries.sort(compareNodes)
@@ -221,19 +225,6 @@ export const summarizeServices = memoize((services: readonly ClusterService[]) =
     running: sum(withoutJobs.map(({ running }) => running)),
     desired: sum(withoutJobs.map(({ desired, idle }) => desired - idle)),
   }
-})
-
-/** The API does not report since when a node has been down. It has been down at least since its last update. */
-export const createNodeLookup = (
-  nodes: readonly ClusterNode[],
-  nodeById: ReadonlyMap<string, ClusterNode>,
-): NodeLookup => ({
-  nodes,
-  getDownSince: nodeId => {
-    const node = nodeById.get(nodeId)?.node
-    if (node === undefined) return 0
-    return node.state === 'down' ? node.updatedAt : null
-  },
 })
 
 /** Returns the same object until a node, a service or a task changes. */

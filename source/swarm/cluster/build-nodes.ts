@@ -1,21 +1,39 @@
 import { compareNaturally, compareTexts } from '../../basics/text.ts'
-import { holdsResources, isLive } from '../rules/task-states.ts'
+import { decideActivity } from '../rules/task-activity.ts'
+import { holdsResources } from '../rules/task-states.ts'
 import type { Node, Resources } from '../snapshot/node.ts'
 import type { Service } from '../snapshot/service.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { Task } from '../snapshot/task.ts'
+import { isNodeAbsent } from './absent-node.ts'
 import type { ClusterNode } from './cluster.ts'
+import { isGivenUp } from './find-activity.ts'
 
-/** Links a node with its tasks. `selfId`: the node whose engine answered. */
-export function buildNode(node: Node, name: string, tasks: readonly Task[], selfId: string): ClusterNode {
+/** Links a node with its tasks. */
+export function buildNode(node: Node, name: string, tasks: readonly Task[], { self, takenAt }: Snapshot): ClusterNode {
   const reserved = sumReservations(tasks)
   return {
     node,
     name,
-    isSelf: node.id === selfId,
+    isSelf: node.id === self.nodeId,
     tasks,
-    running: tasks.filter(task => task.state === 'running' && isLive(task.desired)).length,
+    ...countNodeTasks(node, tasks, isNodeAbsent(node, takenAt)),
     reserved,
     reservedShare: findReservedShare(reserved, node.capacity),
+  }
+}
+
+export function countNodeTasks(
+  node: Node,
+  tasks: readonly Task[],
+  isAbsent: boolean,
+): Pick<ClusterNode, 'isAbsent' | 'running' | 'stopping' | 'unknown'> {
+  const { running = [], stopping = [], unknown = [] } = Object.groupBy(tasks, task => decideActivity(task, isAbsent))
+  return {
+    isAbsent,
+    running: running.length,
+    stopping: stopping.length,
+    unknown: unknown.filter(task => !isGivenUp(task, node)).length,
   }
 }
 

@@ -1,3 +1,4 @@
+import { sum } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { isLive } from '../rules/task-states.ts'
@@ -17,7 +18,7 @@ export function buildService(
 ): ClusterService {
   const kind = findServiceKind(service, tasks, now)
   const slots = buildSlots({ service, kind }, tasks, lookup)
-  const running = slots.filter(slot => slot.isRunning).length + countNewlyStarted(service, slots, tasks)
+  const running = slots.filter(slot => slot.isRunning).length
   const desired = countDesired(service, slots)
   const idle = kind === 'server' ? 0 : countIdle(service, slots)
   return {
@@ -25,6 +26,8 @@ export function buildService(
     kind,
     slots,
     running,
+    stopping: sum(slots.map(({ stoppingTasks }) => stoppingTasks.length)),
+    unreported: slots.filter(({ downReason }) => downReason?.kind === 'unreported').length,
     desired,
     idle,
     isBelowTarget: kind === 'server' ? running < desired : hasTooFewActive(service, slots, desired - idle),
@@ -71,18 +74,9 @@ function correctPausedUpdate(service: Service, slots: readonly Slot[]): Service 
 const PAUSED_BY_COMPLETION = 'Docker says paused, because a task has completed'
 
 /**
- * Counts tasks that are still starting in the task list, but are already running in the daemon's count, because the
- * list of services can be newer than the list of tasks. Jobs have other counts.
- */
-function countNewlyStarted(service: Service, slots: readonly Slot[], tasks: readonly Task[]): number {
-  if (service.status === null || isJob(service)) return 0
-  const newer = service.status.running - tasks.filter(({ state }) => state === 'running').length
-  return newer <= 0 ? 0 : Math.min(newer, slots.filter(isStartingNormally).length)
-}
-
-/**
  * For a global service, the daemon counts the tasks with the desired state `running`. That leaves out tasks that wait
- * for a restart and tasks that are not restarted, so their slots are counted here too.
+ * for a restart and tasks that are not restarted, so their slots are counted here too. It counts a slot twice if the
+ * slot has two tasks, as in a start-first update.
  */
 function countDesired(service: Service, slots: readonly Slot[]): number {
   const { mode, status } = service
@@ -94,12 +88,15 @@ function countDesired(service: Service, slots: readonly Slot[]): number {
     case 'global':
     case 'global-job': {
       const wanted = slots.filter(slot => slot.liveTask !== null || slot.downReason !== null).length
-      return mode.kind === 'global' ? Math.max(status?.desired ?? 0, wanted) : wanted
+      return mode.kind === 'global' ? Math.max((status?.desired ?? 0) - sum(slots.map(countSurplus)), wanted) : wanted
     }
     default:
       return assertNever(mode)
   }
 }
+
+const countSurplus = ({ tasks }: Slot): number =>
+  Math.max(0, tasks.filter(({ desired }) => desired === 'running').length - 1)
 
 /**
  * For a service whose tasks end by themselves: whether fewer of them run, or are starting normally, than could run now.
@@ -114,7 +111,7 @@ function hasTooFewActive(service: Service, slots: readonly Slot[], remaining: nu
 function isStartingNormally({ downReason }: Slot): boolean {
   if (downReason === null) return false
   if (downReason.kind === 'pending') return downReason.error === ''
-  return downReason.kind === 'under-way' || downReason.kind === 'waiting-to-start'
+  return downReason.kind === 'under-way' || downReason.kind === 'waiting-to-start' || downReason.kind === 'stopping'
 }
 
 /**

@@ -1,19 +1,14 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { hasEndedByItself, hasFailed } from '../life/outcome.ts'
+import type { TaskActivity } from '../rules/task-activity.ts'
 import { isLive } from '../rules/task-states.ts'
-import type { Node } from '../snapshot/node.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { DownReason, IdleReason, Slot, SlotOwner } from './cluster.ts'
-import type { GetDownSince } from './down-reason.ts'
+import type { Cluster, DownReason, IdleReason, Slot, SlotOwner } from './cluster.ts'
 import { createEndedReason, findDownReason } from './down-reason.ts'
+import { findActivity } from './find-activity.ts'
 import { findEligibleNodes } from './placement.ts'
 
-/** The nodes in display order, and since when each has been down. */
-export type NodeLookup = {
-  readonly nodes: readonly { readonly node: Node; readonly name: string }[]
-  /** Also accepts the ID of a removed node. */
-  readonly getDownSince: GetDownSince
-}
+export type NodeLookup = Pick<Cluster, 'nodes' | 'nodeById'>
 
 /**
  * Creates the slots of a service: by number, or by node for a global service. Empty slots that should have a task are
@@ -119,10 +114,10 @@ function createSlot(
   const countedTasks = newestFirst.filter(task => task.jobIteration === service.jobIteration || kind !== 'job')
   const live = countedTasks.find(task => isLive(task.desired)) ?? null
   const tasks = live === null ? newestFirst : [live, ...newestFirst.filter(task => task !== live)]
-  const isRunning = countedTasks.some(
-    task => task.state === 'running' && isLive(task.desired) && lookup.getDownSince(task.nodeId) === null,
-  )
-  const reason = live === null || isRunning ? null : findDownReason(live, tasks, owner, lookup.getDownSince)
+  const runningTasks = selectByActivity(countedTasks, 'running', lookup)
+  const stoppingTasks = selectByActivity(newestFirst, 'stopping', lookup)
+  const isRunning = runningTasks.length > 0
+  const reason = live === null || isRunning ? null : findDownReason(live, { tasks, stoppingTasks }, owner, lookup)
   const idleReason = live === null || reason === null ? null : findIdleReason(live, tasks, owner, reason)
   return {
     key,
@@ -130,11 +125,21 @@ function createSlot(
     number,
     tasks,
     liveTask: live,
+    runningTasks,
+    stoppingTasks,
     isRunning,
     downReason: idleReason === null ? reason : null,
     idleReason,
   }
 }
+
+/** The copy drops the spare capacity of a filtered array, which adds up in ten thousand slots. */
+function selectByActivity(tasks: readonly Task[], activity: TaskActivity, lookup: NodeLookup): readonly Task[] {
+  const selected = tasks.filter(task => findActivity(task, lookup) === activity)
+  return selected.length === 0 ? NO_TASKS : selected.slice()
+}
+
+const NO_TASKS: readonly Task[] = []
 
 /** The next task of a timer exists from the end of the last one, and waits for the restart delay. */
 function findIdleReason(
@@ -168,6 +173,8 @@ export const createEmptySlot = (key: string, name: string, number: number): Slot
   number,
   tasks: [],
   liveTask: null,
+  runningTasks: NO_TASKS,
+  stoppingTasks: NO_TASKS,
   isRunning: false,
   downReason: { kind: 'no-task' },
   idleReason: null,

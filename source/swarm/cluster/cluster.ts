@@ -30,6 +30,8 @@ export type JoinedParts = Pick<
   'nodes' | 'services' | 'nodeById' | 'serviceById' | 'tasksByNode' | 'tasksByService'
 >
 
+export type NodeIndex = Pick<Cluster, 'nodeById'>
+
 export type ClusterNode = {
   readonly node: Node
   /** The hostname, with the end of the ID if nodes share it. The ID if the hostname is not known yet. */
@@ -38,8 +40,12 @@ export type ClusterNode = {
   readonly isSelf: boolean
   /** All tasks assigned to this node, in `docker node ps` order: by name in natural order, newest first. */
   readonly tasks: readonly Task[]
-  /** Running tasks that should run. Stopping tasks are not counted. */
+  /** The node does not report, so the states of its tasks are only the last known ones. */
+  readonly isAbsent: boolean
+  /** The numbers of tasks by `TaskActivity`. `unknown` leaves out those that Swarm has given up. */
   readonly running: number
+  readonly stopping: number
+  readonly unknown: number
   /** Resources reserved by assigned tasks that have not ended, as the scheduler counts them. */
   readonly reserved: { readonly nanoCpus: number; readonly memoryBytes: number }
   /** The higher of the reserved shares of CPU and memory. Can exceed 1. `null` if the capacity is unknown. */
@@ -51,8 +57,12 @@ export type ClusterService = {
   readonly service: Service
   readonly kind: ServiceKind
   readonly slots: readonly Slot[]
-  /** Slots with a running task that should run, on a node that is not down. The verdict is based on them. */
+  /** Slots with a task whose `TaskActivity` is `running`. The verdict is based on them. */
   readonly running: number
+  /** Tasks that are stopping, in any slot. */
+  readonly stopping: number
+  /** Slots that may run: their node does not report, and Swarm has not marked it as down. */
+  readonly unreported: number
   /**
    * Replicated service: its replicas. Global service: the nodes that should run a task. Job: the completions of this
    * iteration.
@@ -77,6 +87,9 @@ export type Slot = {
   readonly tasks: readonly Task[]
   /** The newest task whose desired state is at most `running`, or `complete` for a job. */
   readonly liveTask: Task | null
+  /** By `TaskActivity`, newest first. More than one task runs only by a fault of Swarm, or briefly in an update. */
+  readonly runningTasks: readonly Task[]
+  readonly stoppingTasks: readonly Task[]
   readonly isRunning: boolean
   /** `null` if the slot is running, or should not run. */
   readonly downReason: DownReason | null
@@ -105,6 +118,10 @@ export type DownReason =
   /** `nodeId`: `''` if the task has no node yet. */
   | { readonly kind: 'under-way'; readonly state: StartupState; readonly nodeId: string; readonly since: number }
   | { readonly kind: 'waiting-to-start'; readonly nodeId: string; readonly since: number }
+  /** The new task waits for the old one, which is stopping on `nodeId`. */
+  | { readonly kind: 'stopping'; readonly nodeId: string; readonly since: number }
+  /** The node does not report, and is not marked as down. The task may still run. */
+  | { readonly kind: 'unreported'; readonly nodeId: string; readonly since: number }
   | { readonly kind: 'on-down-node'; readonly nodeId: string; readonly since: number }
   | {
       readonly kind: 'failing'

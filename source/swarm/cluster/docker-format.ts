@@ -2,13 +2,14 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../basics/durations.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
+import { findStopBegin } from '../life/task-times.ts'
 import { maskSetting } from '../masking/masking.ts'
-import { isLive } from '../rules/task-states.ts'
+import type { TaskActivity } from '../rules/task-activity.ts'
 import type { Node } from '../snapshot/node.ts'
 import { isJob, type Port, type Service, type ServiceUpdate } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import { isNodeAbsent } from './absent-node.ts'
-import type { Cluster, ClusterNode, ClusterService, IdleReason, Quorum } from './cluster.ts'
+import type { ClusterNode, ClusterService, IdleReason, NodeIndex, Quorum } from './cluster.ts'
+import { findActivity, isDraining } from './find-activity.ts'
 import { findMember } from './quorum.ts'
 import { endsByItself } from './service-kind.ts'
 
@@ -26,18 +27,19 @@ export function formatManagerStatus({ id, manager }: Node, quorum: Quorum): stri
 export const formatPlatform = ({ platform }: Node): string =>
   [platform.os, platform.architecture].filter(Boolean).join('/')
 
-/**
- * The number of running tasks on a node. `?` if the node is absent and tasks were running at its last report. `now`: by
- * the swarm's clock.
- */
-export const formatRunningTasks = ({ node, running }: Pick<ClusterNode, 'node' | 'running'>, now: number): string =>
-  running > 0 && isNodeAbsent(node, now) ? '?' : String(running)
+/** The tasks of a node: `3`, `0 (2 stopping)`, or `?` if the node does not report them. */
+export const formatRunningTasks = ({ running, stopping, unknown }: ClusterNode): string =>
+  unknown > 0 ? '?' : `${running}${stopping === 0 ? '' : ` (${stopping} stopping)`}`
+
+/** The AVAILABILITY column, with a word of its own for a drain that has not finished. */
+export const formatAvailability = (entry: ClusterNode): string =>
+  isDraining(entry) ? 'Draining' : capitalise(entry.node.availability)
 
 /** The MODE column: `replicated`, `global`, `replicated job` or `global job`. */
 export const formatServiceMode = ({ mode }: Service): string => mode.kind.replace('-', ' ')
 
 /**
- * The REPLICAS column: running and desired slots, or the daemon's counts for a job. `now`: by the swarm's clock.
+ * The REPLICAS column: running and desired slots. `now`: by the swarm's clock.
  * Source: docker/cli cli/command/service/formatter.go (Replicas).
  */
 export function formatReplicas(entry: ClusterService, now: number): string {
@@ -67,8 +69,9 @@ export function formatIdleReason({ kind, at }: IdleReason, now: number, width = 
   return texts.find(text => text.length <= width) ?? texts[2] ?? ''
 }
 
-export const formatRatio = (entry: ClusterService): string =>
-  isJob(entry.service) ? formatDockerRatio(entry) : `${entry.running}/${entry.desired}`
+/** A job desires the tasks that may run at once. */
+export const formatRatio = ({ service, running, desired, dockerCounts }: ClusterService): string =>
+  `${running}/${isJob(service) ? dockerCounts.desired : desired}`
 
 /** REPLICAS as in `docker service ls`, which also counts stopping tasks. */
 export const formatDockerRatio = ({ dockerCounts }: ClusterService): string =>
@@ -99,10 +102,15 @@ export const formatShortImage = (image: string): string => formatImage(image).re
  * The CURRENT STATE column: `Running 3 min`. Seconds are counted only in the first minute, because each change costs a
  * frame. `now`: by the swarm's clock.
  */
-export function formatTaskState(task: Task, now: number): string {
-  const ageMs = now - task.stateAt
-  return `${capitalise(task.state)} ${Math.floor(ageMs / 60_000) === 1 ? '1 min' : formatShortDuration(ageMs)}`
+export function formatTaskState(task: Task, activity: TaskActivity, now: number): string {
+  if (activity === 'unknown') return 'Unknown'
+  const ageMs = now - (activity === 'stopping' ? findStopBegin(task) : task.stateAt)
+  return `${capitalise(nameTaskState(task, activity))} ${Math.floor(ageMs / 60_000) === 1 ? '1 min' : formatShortDuration(ageMs)}`
 }
+
+/** Docker's word, unless it would mislead. */
+export const nameTaskState = ({ state }: Task, activity: TaskActivity): string =>
+  activity === 'stopping' || activity === 'unknown' ? activity : state
 
 /** Fits every state at every age. */
 export const TASK_STATE_WIDTH = 'Preparing '.length + SHORT_DURATION_WIDTH
@@ -204,8 +212,6 @@ export const findTasksOfRemovedNodes = ({ service, slots }: ClusterService, { no
     ),
   )
 
-type NodeIndex = Pick<Cluster, 'nodeById'>
-
 /**
  * Explains why `docker service ls` shows other numbers: `docker counts 2/1: 1 task on w1, which is down`. The engine
  * counts every task with the state `running`, even on a node that is down or removed. `''` for jobs, and if the numbers
@@ -215,18 +221,16 @@ export const explainDockerCounts = memoizeLast((entry: ClusterService, nodes: No
   const { service, dockerCounts, running, desired } = entry
   if (isJob(service) || (dockerCounts.running === running && dockerCounts.desired === desired)) return ''
   const tasks = entry.slots.flatMap(slot => slot.tasks).filter(({ state }) => state === 'running')
-  const down = Map.groupBy(tasks, ({ nodeId }) => {
+  const absent = Map.groupBy(tasks, ({ nodeId }) => {
     const node = nodes.nodeById.get(nodeId)
-    return node?.node.state === 'down' ? node.name : ''
+    return node?.isAbsent ? `${node.name}, which ${node.node.state === 'down' ? 'is down' : 'does not report'}` : ''
   })
-  down.delete('')
+  absent.delete('')
   const removed = findTasksOfRemovedNodes(entry, nodes).length
-  const stopping = tasks.filter(
-    ({ desired: wanted, nodeId }) => !isLive(wanted) && (nodes.nodeById.get(nodeId)?.node.state ?? 'down') !== 'down',
-  ).length
+  const stopping = tasks.filter(task => findActivity(task, nodes) === 'stopping').length
   const reasons = [
     ...(removed === 0 ? [] : [`${formatCount(removed, 'task')} of a removed node`]),
-    ...[...down].map(([name, onNode]) => `${formatCount(onNode.length, 'task')} on ${name}, which is down`),
+    ...[...absent].map(([name, onNode]) => `${formatCount(onNode.length, 'task')} on ${name}`),
     ...(stopping === 0 ? [] : [`${formatCount(stopping, 'task')} stopping`]),
   ]
   const reason = reasons.length === 0 ? '' : `: ${reasons.slice(0, MAX_REASONS).join(' and ')}`

@@ -4,34 +4,54 @@ import { capitalise } from '../../basics/text.ts'
 import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
-import type { DownReason, Slot, SlotOwner, StartupState } from './cluster.ts'
+import type { DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
+import { findActivity } from './find-activity.ts'
 import { hasEndedUnexpectedly } from './service-kind.ts'
 import type { TaskEnd } from './task-end.ts'
 import { describeTaskEnd, formatFailureReason } from './task-end.ts'
 import { isSameVersion } from './task-version.ts'
 
-/** Returns since when a node has been down, 0 for a removed node, or `null` for a node that is not down. */
-export type GetDownSince = (nodeId: string) => number | null
-
 /**
  * Finds the reason why `liveTask`, the task that should run in a slot, is not running. The most serious reason counts:
- * no node accepts the task, its node is down or removed, or the tasks of the slot keep failing. Otherwise the task is
- * still starting. `tasks`: all tasks of the slot, newest first.
+ * no node accepts the task, its node is absent, or the tasks of the slot keep failing. Otherwise the task waits for the
+ * old one, or is still starting.
  */
 export function findDownReason(
   liveTask: Task,
-  tasks: readonly Task[],
+  { tasks, stoppingTasks }: Pick<Slot, 'tasks' | 'stoppingTasks'>,
   owner: SlotOwner,
-  getDownSince: GetDownSince,
+  nodes: NodeIndex,
 ): DownReason {
   const isPlaced = liveTask.nodeId !== '' && !isUnassigned(liveTask.state)
-  // Tasks of global services and global jobs have a node from the start.
-  const downSince = liveTask.nodeId !== '' && !isTerminal(liveTask.state) ? getDownSince(liveTask.nodeId) : null
   if (!isPlaced && liveTask.error !== '')
     return { kind: 'pending', error: liveTask.error, nodeId: liveTask.nodeId, since: liveTask.stateAt }
-  if (downSince !== null) return { kind: 'on-down-node', nodeId: liveTask.nodeId, since: downSince }
-  return findFailureSeries(liveTask, tasks, owner) ?? findStartupReason(liveTask)
+  return (
+    findAbsence(liveTask, nodes) ??
+    findFailureSeries(liveTask, tasks, owner) ??
+    findAwaitedStop(
+      liveTask,
+      stoppingTasks.find(task => task === tasks[1]),
+    ) ??
+    findStartupReason(liveTask)
+  )
 }
+
+/**
+ * Tasks of global services and global jobs have a node from the start. The API does not report since when a node is
+ * absent: at least since its last update.
+ */
+function findAbsence(task: Task, nodes: NodeIndex): DownReason | null {
+  const { nodeId } = task
+  const activity = findActivity(task, nodes)
+  if (nodeId === '' || activity === 'ended') return null
+  const { state = 'down', updatedAt: since = 0 } = nodes.nodeById.get(nodeId)?.node ?? {}
+  if (state === 'down') return { kind: 'on-down-node', nodeId, since }
+  return activity === 'unknown' ? { kind: 'unreported', nodeId, since } : null
+}
+
+/** Swarm creates the new task when it begins to stop its predecessor. */
+const findAwaitedStop = ({ desired, createdAt }: Task, stopping: Task | undefined): DownReason | null =>
+  desired === 'ready' && stopping !== undefined ? { kind: 'stopping', nodeId: stopping.nodeId, since: createdAt } : null
 
 /**
  * Finds the reason why a slot is not running at the time `now`. After failures, this is the startup state of the new
@@ -108,9 +128,10 @@ function findStartupReason(liveTask: Task): DownReason {
     case 'starting':
       return { kind: 'under-way', state, nodeId, since }
     case 'ready':
+      // The task may have waited for long. Its last update is the permission to start.
       return liveTask.desired === 'ready'
         ? { kind: 'waiting-to-start', nodeId, since }
-        : { kind: 'under-way', state, nodeId, since }
+        : { kind: 'under-way', state, nodeId, since: Math.max(since, liveTask.updatedAt) }
     case 'running':
       return { kind: 'under-way', state: 'starting', nodeId, since }
     default:
@@ -139,6 +160,10 @@ export function explainDownReason(reason: DownReason, nodeName: (id: string) => 
       return `${capitalise(reason.state)}${formatTimeSince(reason, now)}${formatStartupState(reason.state, nodeName(reason.nodeId))}`
     case 'waiting-to-start':
       return `Waiting to start on ${nodeName(reason.nodeId)}${formatTimeSince(reason, now, '(', ')')}: restart delay, or the old task is still stopping`
+    case 'stopping':
+      return `Stopping${formatTimeSince(reason, now)} on ${nodeName(reason.nodeId)}: the new task starts afterwards`
+    case 'unreported':
+      return `Node ${nodeName(reason.nodeId)} does not report${formatTimeSince(reason, now, '(', ')')}`
     case 'on-down-node':
       return reason.since === 0
         ? `Node ${nodeName(reason.nodeId)} is no longer in the swarm`

@@ -30,6 +30,8 @@ function toEarlyService(service: Service): ClusterService {
     kind,
     slots: [],
     running: dockerCounts.running,
+    stopping: 0,
+    unreported: 0,
     desired,
     idle: 0,
     isBelowTarget: false,

@@ -1,9 +1,8 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { capitalise } from '../../basics/text.ts'
-import { isLive } from '../rules/task-states.ts'
+import { MAX_STOP_WAIT_MS } from '../life/task-times.ts'
 import type { Service } from '../snapshot/service.ts'
-import type { Task } from '../snapshot/task.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, formatStartupState, SLOW_STARTUP_MS } from './down-reason.ts'
@@ -30,6 +29,7 @@ function isBroken({ downReason }: Slot, { service, running }: ClusterService, no
     case 'pending':
       return isSlow || downReason.error !== ''
     case 'waiting-to-start':
+    case 'stopping':
       return running > 0 && isUpdateRunning(service) ? downMs >= MAX_STOP_WAIT_MS + SLOW_STARTUP_MS : isSlow
     case 'no-task':
       return isSlow
@@ -38,19 +38,9 @@ function isBroken({ downReason }: Slot, { service, running }: ClusterService, no
   }
 }
 
-/**
- * After this time Swarm stops waiting for the old task.
- * Source: moby/swarmkit manager/orchestrator/restart/restart.go (DelayStart)
- */
-export const MAX_STOP_WAIT_MS = 60_000
-
 /** The slots whose old task runs while no node accepts the new one. A task that is stopping may still make room. */
-export function findBlockedSlots(entry: ClusterService, { nodeById }: Pick<Cluster, 'nodeById'>): readonly Slot[] {
-  const blocked = listSlotsWithBlocker(entry)
-  const isStopping = ({ state, desired, nodeId }: Task) =>
-    state === 'running' && !isLive(desired) && nodeById.get(nodeId)?.node.state === 'ready'
-  return blocked.length > 0 && entry.slots.some(({ tasks }) => tasks.some(isStopping)) ? [] : blocked
-}
+export const findBlockedSlots = (entry: ClusterService): readonly Slot[] =>
+  entry.stopping > 0 ? [] : listSlotsWithBlocker(entry)
 
 const listSlotsWithBlocker = memoize(({ slots }: ClusterService): readonly Slot[] =>
   slots.filter(slot => findReplacementBlocker(slot) !== null),
@@ -78,7 +68,7 @@ export function formatShortageCause(
     const reason = findCurrentDownReason(slot, now)
     const cause = reason === null ? '' : formatCause(slot.name, reason, service, cluster)
     if (cause === '') continue
-    if (reason?.kind !== 'under-way' && reason?.kind !== 'waiting-to-start') return cause
+    if (reason?.kind !== 'under-way' && reason?.kind !== 'waiting-to-start' && reason?.kind !== 'stopping') return cause
     waiting.push(cause)
   }
   return waiting[0] ?? ''
@@ -96,6 +86,10 @@ function formatCause(name: string, reason: DownReason, service: Service, cluster
       return isSlow
         ? `${name} waits to start on ${formatNodeName(reason.nodeId, cluster)}: restart delay, or the old task is still stopping`
         : ''
+    case 'stopping':
+      return `${name} is still stopping on ${formatNodeName(reason.nodeId, cluster)}`
+    case 'unreported':
+      return `${formatNodeName(reason.nodeId, cluster)} does not report`
     case 'on-down-node':
       return `${formatNodeName(reason.nodeId, cluster)} is ${cluster.nodeById.has(reason.nodeId) ? 'down' : 'no longer in the swarm'}`
     case 'failing':

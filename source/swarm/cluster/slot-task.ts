@@ -1,6 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { hasEndedByItself } from '../life/outcome.ts'
-import { isLive } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, StartupState } from './cluster.ts'
 
@@ -15,8 +14,11 @@ export function findMostRelevantTask(slot: Slot): Task | null {
 }
 
 /** The live task of a slot. In a start-first update, this is the old task while it still runs. */
-export const findCurrentTask = ({ isRunning, liveTask, tasks }: Slot): Task | null =>
-  (isRunning ? tasks.find(({ state, desired }) => state === 'running' && isLive(desired)) : null) ?? liveTask
+export const findCurrentTask = ({ runningTasks, liveTask }: Slot): Task | null => runningTasks[0] ?? liveTask
+
+/** Like `findCurrentTask`, but the old task while the slot waits for its stop or has no other one. */
+export const findActiveTask = (slot: Slot): Task | null =>
+  (slot.downReason?.kind === 'stopping' ? null : findCurrentTask(slot)) ?? slot.stoppingTasks[0] ?? null
 
 /** Rates how urgently a slot needs attention: 0 if it is fine, 1 if it is only starting. */
 export function rateSlotUrgency({ downReason }: Slot): number {
@@ -30,11 +32,13 @@ export function rateSlotUrgency({ downReason }: Slot): number {
       return downReason.error === '' ? 1 : 5
     case 'ended':
       return downReason.state === 'shutdown' ? 2 : 4
+    case 'unreported':
     case 'no-task':
       return 3
     case 'under-way':
       return SHORT_STATES.has(downReason.state) ? 2 : 1
     case 'waiting-to-start':
+    case 'stopping':
       return 1
     default:
       return assertNever(downReason)

@@ -24,11 +24,13 @@ export const isTroubled = memoize(
     hasMovedWithData(entry),
 )
 
-/** The slots that do not run or wait for their next run, cannot be updated, or have a failed task. */
+/** The slots that do not run or wait for their next run, cannot be updated, or have a failed or an extra task. */
 export const findTroubledSlots = memoize(({ slots, kind }: ClusterService): readonly Slot[] =>
   slots.filter(
     slot =>
       slot.downReason !== null ||
+      slot.stoppingTasks.length > 0 ||
+      slot.runningTasks.length > 1 ||
       slot.idleReason?.kind === 'next-run' ||
       slot.tasks.some(task => countsAsFailure(task, kind)) ||
       findReplacementBlocker(slot) !== null,

@@ -76,8 +76,8 @@ function createNewTaskFilter({ service, slots }: ClusterService): (task: Task) =
 
 function findSlotProgress(slot: Slot, isNew: (task: Task) => boolean): SlotProgress {
   const live = slot.tasks.filter(task => isLive(task.desired))
-  const running = live.find(task => task.state === 'running' && isNew(task))
-  if (running !== undefined && slot.isRunning) return { slot, stage: 'new', task: running }
+  const running = slot.runningTasks.find(isNew)
+  if (running !== undefined) return { slot, stage: 'new', task: running }
   const failed = slot.tasks.find(task => isNew(task) && hasFailedOrWasLost(task))
   if (failed !== undefined) return { slot, stage: 'failed', task: failed }
   const starting = live.find(isNew)

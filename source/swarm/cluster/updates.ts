@@ -32,7 +32,7 @@ export function describeUpdate(
   const counts = progress === null ? '' : ` ${progress.renewed}/${progress.total}`
   const stalled = findStalledUpdate(entry, cluster)
   if (stalled !== null) return { text: stalled.isRollback ? 'rollback stalled' : 'stalled', counts, problem: 'stalled' }
-  if (isUpdateRunning(entry.service) && findBlockedSlots(entry, cluster).length > 0)
+  if (isUpdateRunning(entry.service) && findBlockedSlots(entry).length > 0)
     return { text: 'blocked', counts, problem: 'blocked' }
   const words = formatUpdateState(update)
   return isFailingAfterUpdate(entry)

@@ -75,14 +75,13 @@ function findOwnerId(subject: Subject): string {
   return 'id' in subject ? subject.id : ''
 }
 
+/** The slots of these findings work: they only have a task too many. */
+export const isAboutExtraTask = (kind: Finding['kind']): boolean => kind === 'stop-overdue' || kind === 'duplicate-task'
+
 function collectSlots(entry: ClusterService, findings: readonly Finding[], cluster: Cluster): readonly Slot[] {
-  const subjects = findings.flatMap(({ subjects }) => subjects)
+  const subjects = findings.flatMap(({ kind, subjects }) => (isAboutExtraTask(kind) ? [] : subjects))
   const now = cluster.snapshot.takenAt
-  const others = [
-    ...findBrokenSlots(entry, now),
-    ...findJustFailedSlots(entry, now),
-    ...findBlockedSlots(entry, cluster),
-  ]
+  const others = [...findBrokenSlots(entry, now), ...findJustFailedSlots(entry, now), ...findBlockedSlots(entry)]
   const keys = new Set([
     ...subjects.flatMap(one => (one.kind === 'slot' ? [one.slot] : [])),
     ...others.map(({ key }) => key),

@@ -3,9 +3,10 @@ import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterNode, JoinedParts } from '../cluster/cluster.ts'
 import { findTasksOfRemovedNodes, formatDockerRatio } from '../cluster/docker-format.ts'
+import { formatBusyTasks, isDraining } from '../cluster/find-activity.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
-import { isLive } from '../rules/task-states.ts'
+import { decideActivity } from '../rules/task-activity.ts'
 import type { Service } from '../snapshot/service.ts'
 import {
   type CheckResult,
@@ -74,12 +75,7 @@ export function checkNodes(cluster: Cluster, context: DiagnosisContext): readonl
       { kind: 'node-drained', severity: 'advice' },
     ),
     ...groupIntoFinding(
-      subjectsWhere(
-        entry => isDrained(entry) && entry.running > 0,
-        ({ running }) => ({
-          count: running,
-        }),
-      ),
+      subjectsWhere(isDraining, entry => ({ detail: formatBusyTasks(entry) })),
       { kind: 'drained-with-tasks', severity: 'advice' },
     ),
     ...groupIntoFinding(
@@ -154,7 +150,7 @@ function findForgottenDrains(nodes: readonly ClusterNode[]): readonly ClusterNod
   const managers = nodes.filter(({ node }) => node.role === 'manager')
   const areAllManagersDrained = managers.every(({ node }) => node.availability === 'drain')
   return nodes.filter(
-    entry => isDrained(entry) && entry.running === 0 && !(areAllManagersDrained && entry.node.role === 'manager'),
+    entry => isDrained(entry) && !isDraining(entry) && !(areAllManagersDrained && entry.node.role === 'manager'),
   )
 }
 
@@ -182,7 +178,7 @@ function findUnreservedOnManagers({ nodes, serviceById }: JoinedParts): readonly
     if (entry.node.manager === null || isDown(entry)) return []
     const unbounded = new Map<string, string>()
     for (const task of entry.tasks) {
-      if (task.state !== 'running' || !isLive(task.desired) || unbounded.has(task.serviceId)) continue
+      if (decideActivity(task, entry.isAbsent) !== 'running' || unbounded.has(task.serviceId)) continue
       const service = serviceById.get(task.serviceId)?.service
       if (service !== undefined && isUnbounded(service)) unbounded.set(service.id, service.name)
     }
@@ -247,7 +243,7 @@ export const NODE_EXPLANATIONS = {
   }),
   'node-unready': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `is ${subjects[0].detail}`, 'are not ready'),
-    why: `The managers get no reports from ${subjects.length === 1 ? 'it' : 'them'}. Tasks there count as running, but this is only their last known state`,
+    why: `The managers get no reports from ${subjects.length === 1 ? 'it' : 'them'}. The state of the tasks there is unknown, and Swarm does not replace them`,
   }),
   'dead-double': ({ subjects }) => ({
     text: formatSubjects(
@@ -268,12 +264,7 @@ export const NODE_EXPLANATIONS = {
     why: "A drained node gets no tasks until you activate it, and the other nodes take its load. Tasks don't move back automatically",
   }),
   'drained-with-tasks': ({ subjects }) => ({
-    text: formatSubjects(
-      subjects,
-      'drained node',
-      `is drained but still runs ${formatCount(subjects[0].count ?? 0, 'task')}`,
-      'still run tasks',
-    ),
+    text: formatSubjects(subjects, 'drained node', `is draining, ${subjects[0].detail}`, 'still run tasks'),
     why: "A drain doesn't stop jobs, and some tasks take long to stop, so the machine is not free yet",
   }),
   'node-paused': ({ subjects }, now) => ({

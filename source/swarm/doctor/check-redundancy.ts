@@ -63,7 +63,7 @@ function findWeakness(entry: ClusterService, countPossibleNodes: (service: Servi
 
 const runningNodeIdsOf = memoize(
   ({ slots }: ClusterService): ReadonlySet<string> =>
-    new Set(slots.flatMap(({ isRunning, liveTask }) => (isRunning && liveTask !== null ? [liveTask.nodeId] : []))),
+    new Set(slots.flatMap(({ runningTasks }) => runningTasks.map(({ nodeId }) => nodeId))),
 )
 
 const nameRunningNodes = (service: ClusterService, { nodeById }: JoinedParts): string =>

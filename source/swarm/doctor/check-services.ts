@@ -7,7 +7,6 @@ import { explainMissingData, findMissingData, hasMovedWithData } from '../cluste
 import { KEEPS_RUNNING_LABEL } from '../cluster/service-kind.ts'
 import { findTroubledServices } from '../cluster/troubled.ts'
 import { isUpdating } from '../cluster/update-progress.ts'
-import { isLive } from '../rules/task-states.ts'
 import { type CheckResult, type DiagnosisContext, type Explanations, groupIntoFinding } from './finding.ts'
 import { type Subject, type Subjects, serviceSubject, slotSubject } from './subject.ts'
 
@@ -32,7 +31,7 @@ const findMovedTags = (services: readonly ClusterService[]): readonly CheckResul
 const findMixedDigests = memoize((service: ClusterService): readonly CheckResult[] => {
   if (isUpdating(service.service)) return []
   const running = service.slots.flatMap(slot => {
-    const task = slot.tasks.find(({ state, desired }) => state === 'running' && isLive(desired))
+    const [task] = slot.runningTasks
     return task === undefined ? [] : [{ slot, image: task.image }]
   })
   return findTagsWithSeveralDigests(running).flatMap(([tag, entries]) =>

@@ -196,10 +196,11 @@ export const SLOT_EXPLANATIONS = {
   }),
 } satisfies Partial<Explanations>
 
-function explainShortage({ serviceKind, running }: FindingOf<'short'>): string {
+function explainShortage({ serviceKind, running, severity }: FindingOf<'short'>): string {
   if (serviceKind === 'job') return 'Fewer of its tasks are running than allowed, and some are not finished'
   if (serviceKind !== 'server') return 'Its tasks are meant to end with exit code 0, and the last one has not'
-  return running === 0 ? 'The service is down' : 'The remaining replicas take all the load'
+  if (running > 0) return 'The remaining replicas take all the load'
+  return severity === 'critical' ? 'The service is down' : 'The service may be down'
 }
 
 /** Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart) */

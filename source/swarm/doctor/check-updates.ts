@@ -55,7 +55,7 @@ function reportStalledUpdate(service: ClusterService, cluster: Cluster): readonl
 
 function reportBlockedUpdate(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const { service } = entry
-  const blocked = findBlockedSlots(entry, cluster)
+  const blocked = findBlockedSlots(entry)
   const error = blocked[0]?.liveTask?.error
   if (error === undefined) return []
   return groupIntoFinding(

@@ -2,9 +2,11 @@ import { memoize } from '../../basics/memoize.ts'
 import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { checkAgents } from './check-agents.ts'
+import { checkExtraTasks } from './check-extra-tasks.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
+import { checkOutages } from './check-outages.ts'
 import { checkRedundancy } from './check-redundancy.ts'
 import { checkRoles } from './check-roles.ts'
 import { checkFreeAddresses, checkImages, checkLabels, checkLocalData } from './check-services.ts'
@@ -23,6 +25,7 @@ import type { Subject } from './subject.ts'
 export const EMPTY_CONTEXT: DiagnosisContext = {
   availabilitySince: new Map(),
   roleSince: new Map(),
+  outages: new Map(),
   formerManagerIds: [],
   maintainedBy: new Map(),
   addressUse: new Map(),
@@ -38,6 +41,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
   const results: readonly CheckResult[] = [
     ...CLUSTER_CHECKS.flatMap(check => check(cluster)),
     ...checkNodes(cluster, context),
+    ...checkOutages(cluster, context),
     ...checkRoles(cluster, context),
     ...checkFreeAddresses(context),
     ...checkHealth(cluster, context),
@@ -49,10 +53,11 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
  * Like `diagnose`, but without the checks that give only tips and need all services. `cluster` may therefore lack the
  * services that are not troubled. Without a context it finds no full networks and no low disks, so reports have none.
  */
-export function diagnoseTroubles(cluster: Cluster): readonly Finding[] {
+export function diagnoseTroubles(cluster: Cluster, outages = EMPTY_CONTEXT.outages): readonly Finding[] {
   return toFindings([
     ...TROUBLE_CHECKS.flatMap(check => check(cluster)),
     ...checkNodes(cluster, EMPTY_CONTEXT),
+    ...checkOutages(cluster, { ...EMPTY_CONTEXT, outages }),
     ...checkRoles(cluster, EMPTY_CONTEXT),
   ])
 }
@@ -80,7 +85,14 @@ function separateMaintained(result: CheckResult, { maintainedBy }: DiagnosisCont
 type Check = (cluster: Cluster) => readonly CheckResult[]
 
 /** These depend on the clock, and examine only the troubled services and the notable nodes. */
-const TROUBLE_CHECKS: readonly Check[] = [checkManagers, checkAgents, checkRootCa, checkSlots, checkUpdateStates]
+const TROUBLE_CHECKS: readonly Check[] = [
+  checkManagers,
+  checkAgents,
+  checkRootCa,
+  checkSlots,
+  checkExtraTasks,
+  checkUpdateStates,
+]
 
 /** These checks need only the cluster, so their results are memoized. */
 const CLUSTER_CHECKS: readonly Check[] = [
@@ -119,7 +131,10 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   recovered: 8,
   'update-paused': 8,
   'update-stalled': 8,
+  'stop-overdue': 8,
+  'duplicate-task': 8,
   'node-down': 9,
+  'node-flapping': 10,
   'agent-stuck': 10,
   'agent-was-stuck': 10,
   'data-left': 10,

@@ -1,16 +1,18 @@
 import { formatCount } from '../../basics/text.ts'
 import { AGENT_EXPLANATIONS } from './check-agents.ts'
+import { EXTRA_TASK_EXPLANATIONS } from './check-extra-tasks.ts'
 import { FAILURE_EXPLANATIONS } from './check-failures.ts'
 import { HEALTH_EXPLANATIONS } from './check-health.ts'
 import { MANAGER_EXPLANATIONS } from './check-managers.ts'
 import { NODE_EXPLANATIONS } from './check-nodes.ts'
+import { OUTAGE_EXPLANATIONS } from './check-outages.ts'
 import { REDUNDANCY_EXPLANATIONS } from './check-redundancy.ts'
 import { ROLE_EXPLANATIONS } from './check-roles.ts'
 import { SERVICE_EXPLANATIONS } from './check-services.ts'
 import { SLOT_EXPLANATIONS } from './check-slots.ts'
 import { UPDATE_EXPLANATIONS } from './check-updates.ts'
 import type { Explanation, Explanations, Finding } from './finding.ts'
-import { formatAgeAndOperator, formatMinimumAge, type Subject } from './subject.ts'
+import { afterComma, formatAgeAndOperator, formatMinimumAge, type Subject } from './subject.ts'
 
 /** `now`: milliseconds by the swarm's clock. */
 export function explainFinding(finding: Finding, now: number): Explanation {
@@ -23,6 +25,8 @@ const EXPLANATIONS: Explanations = {
   ...MANAGER_EXPLANATIONS,
   ...ROLE_EXPLANATIONS,
   ...NODE_EXPLANATIONS,
+  ...OUTAGE_EXPLANATIONS,
+  ...EXTRA_TASK_EXPLANATIONS,
   ...AGENT_EXPLANATIONS,
   ...HEALTH_EXPLANATIONS,
   ...SLOT_EXPLANATIONS,
@@ -48,8 +52,9 @@ export function explainSubject({ kind }: Finding, subject: Subject, now: number)
     case 'update-blocked':
     case 'run-overdue':
       return formatMinimumAge(subject, now)
-    case 'drained-with-tasks':
-      return `runs ${formatCount(count, 'task')}`
+    case 'stop-overdue':
+    case 'duplicate-task':
+      return `${detail}${afterComma(formatMinimumAge(subject, now))}`
     case 'unreserved-on-manager':
       return `runs ${detail}`
     case 'all-on-one-node':

@@ -157,6 +157,11 @@ type FindingData =
       readonly modes: 'replicated' | 'global' | 'mixed'
     }
   | { readonly kind: 'node-unready' }
+  /** The `detail` of each node says how often it was down. */
+  | { readonly kind: 'node-flapping' }
+  /** Slots with an old task that does not stop, or with several running tasks. Their `detail` names tasks and nodes. */
+  | { readonly kind: 'stop-overdue' }
+  | { readonly kind: 'duplicate-task'; readonly service: string }
   /** A node that is down, and whose hostname a newer node has. */
   | { readonly kind: 'dead-double' }
   /** `docker service ls` counts tasks on nodes that are down: `downNodes`. The subjects are the services. */
@@ -213,6 +218,8 @@ export type DiagnosisContext = {
   readonly availabilitySince: Pick<ReadonlyMap<string, number>, 'get'>
   /** The same for the role together with the raft membership. */
   readonly roleSince: Pick<ReadonlyMap<string, number>, 'get'>
+  /** When Swarm marked each node as down, oldest first, by node ID. Swarm itself keeps no record of that. */
+  readonly outages: ReadonlyMap<string, readonly number[]>
   /** The managers that a forced new cluster has left out, if swarmtop has seen that. */
   readonly formerManagerIds: readonly string[]
   /** The operators of nodes in maintenance, by node ID. Untrusted text. */
@@ -223,6 +230,6 @@ export type DiagnosisContext = {
   readonly health: ReadonlyMap<string, NodeHealth>
 }
 
-/** A service without a running task is critical, if it is meant to keep running. */
-export const rateShortage = ({ kind, running, isBelowTarget }: ClusterService): Severity =>
-  isBelowTarget && running === 0 && kind === 'server' ? 'critical' : 'degraded'
+/** A service without a running task is critical, if it is meant to keep running. An unreported task may still run. */
+export const rateShortage = ({ kind, running, unreported, isBelowTarget }: ClusterService): Severity =>
+  isBelowTarget && running + unreported === 0 && kind === 'server' ? 'critical' : 'degraded'

@@ -179,11 +179,11 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
 
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
 function describeShortage(entry: ClusterService, { severity, phase }: Finding, cluster: Cluster): ProblemLine {
-  const { service, kind, slots, running, desired, isBelowTarget } = entry
+  const { service, kind, slots, running, unreported, desired, isBelowTarget } = entry
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
   const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)
   const jsonCause = isBelowTarget ? formatJsonCause(slots, cluster) : cause
-  const counts = running === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
+  const counts = running + unreported === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
   return {
     severity,
     text: formatShortage(service.name, { ...entry, cause }),
@@ -197,6 +197,7 @@ function formatJsonCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeByI
   for (const { downReason } of slots) {
     if (downReason === null) continue
     if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
+    if (downReason.kind === 'unreported') return `${formatNodeName(downReason.nodeId, cluster)} does not report`
     if ('error' in downReason && downReason.error !== '') return downReason.error
     if (downReason.kind === 'failing' && downReason.exitCode === 0) return formatFailureReason(downReason)
   }

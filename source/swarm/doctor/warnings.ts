@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatCount } from '../../basics/text.ts'
 import { adviseUnlock, listMaybeLocked } from '../cluster/autolock.ts'
 import type { Cluster, ClusterNode, ManagerChange, Quorum, QuorumAdvice } from '../cluster/cluster.ts'
+import { isDraining } from '../cluster/find-activity.ts'
 import { MAX_MANAGERS } from '../rules/quorum.ts'
 
 /** A short tip in the `problems` of `status --json`. `jsonText`: its words there, which scripts match. */
@@ -17,13 +18,14 @@ export function listQuorumWarnings(cluster: Pick<Cluster, 'snapshot' | 'quorum'>
 }
 
 /** `isStateNamed`: a problem says already that the node is not ready. */
-export function listNodeWarnings({ node, name, running }: ClusterNode, isStateNamed: boolean): readonly Warning[] {
+export function listNodeWarnings(entry: ClusterNode, isStateNamed: boolean): readonly Warning[] {
+  const { node, name, running, stopping } = entry
   if (node.state === 'down') return []
   const message = node.stateMessage && `: ${node.stateMessage}`
   return [
     ...(node.state === 'ready' || isStateNamed ? [] : [{ text: `${name} is ${node.state}${message}` }]),
-    ...(node.availability === 'drain' && running > 0
-      ? [{ text: `${name} is drained and still runs ${formatCount(running, 'task')}` }]
+    ...(isDraining(entry)
+      ? [{ text: `${name} is drained and still runs ${formatCount(running + stopping, 'task')}` }]
       : []),
   ].map(toWarning)
 }

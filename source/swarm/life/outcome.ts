@@ -1,4 +1,3 @@
-import { isUnassigned } from '../rules/task-states.ts'
 import type { Task } from '../snapshot/task.ts'
 
 /** Whether the task ended with an error. An orphaned task had none: it was lost with its node. */
@@ -11,10 +10,6 @@ export const hasEndedByItself = (task: Pick<Task, 'state'>): boolean => hasFaile
 export const hasFailedOrWasLost = <T extends Pick<Task, 'state'>>(
   task: T,
 ): task is T & { readonly state: 'failed' | 'rejected' | 'orphaned' } => hasFailed(task) || task.state === 'orphaned'
-
-/** Whether the task waits for a node or, after a failure, for the restart delay. */
-export const isWaiting = ({ state, desired }: Task): boolean =>
-  isUnassigned(state) || (state === 'ready' && desired === 'ready')
 
 /**
  * Whether the container never ran, so that it has no log. The managers also reject running tasks, with two errors.

@@ -1,4 +1,5 @@
-import { isLive, isTerminal, isUnassigned, stateRank, type TaskState } from '../rules/task-states.ts'
+import { decideActivity, type TaskActivity } from '../rules/task-activity.ts'
+import { isLive, isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import { listSightings, type Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
 import { type Bounds, SLACK_MS } from './node-times.ts'
@@ -9,6 +10,7 @@ import {
   findRelease,
   findStart,
   findStartPermit,
+  findStop,
   findSuccessor,
   MISSED_HEARTBEATS_MS,
   type PlacedTask,
@@ -39,7 +41,7 @@ export type TaskLife = ObservedTask & {
   readonly phases: readonly TaskPhase[]
   /** The end of the last phase. */
   readonly endsAt: number
-  /** The last earlier task of the slot that has run. */
+  /** The last earlier task of the slot that has run, and that does not run beside this one. */
   readonly before: Task | null
   /** No other task of the slot has outlived this one. */
   readonly isLast: boolean
@@ -49,11 +51,8 @@ export type TaskLife = ObservedTask & {
 export type TaskPhase = Period & { readonly doing: Activity }
 export type Period = { readonly from: number; readonly to: number }
 
-/**
- * `waiting`: for a node, for the restart delay or for the old task to stop. `lost`: on a node that does not report to
- * Swarm. `unknown`: the task may have run or not.
- */
-type Activity = 'waiting' | 'starting' | 'running' | 'lost' | 'unknown'
+/** `lost`: unknown, because the node does not report. `unknown`: nothing shows whether the task ran. */
+type Activity = Exclude<TaskActivity, 'ended'> | 'lost'
 
 /**
  * Decides the lives of all known tasks of a slot, oldest first. `gaps`: the periods in which the managers did not
@@ -86,7 +85,8 @@ export function findLives(
       before,
       isLast: life === last,
     }
-    if (life.phases.some(({ doing }) => doing === 'running')) before = task
+    const isReplaced = endsAt !== NEVER || !isLive(task.desired)
+    if (isReplaced && life.phases.some(({ doing }) => doing === 'running')) before = task
     return result
   })
 }
@@ -114,6 +114,8 @@ function findLife(observed: ObservedTask, placed: PlacedTask): OwnLife {
   const endsAt = Math.min(lastAt ?? NEVER, removedAt ?? NEVER)
   const steps: Step[] = [...listStartupSteps(placed)]
   if (start !== null) steps.push({ doing: 'unknown', at: start.earliest }, { doing: 'running', at: start.latest })
+  const stoppedAt = start === null ? null : findStop(placed, ending)
+  if (stoppedAt !== null) steps.push({ doing: 'stopping', at: stoppedAt })
   if (lostAt !== null) steps.push({ doing: 'lost', at: lostAt })
   else if (start !== null && ending !== null && ending.latest - ending.earliest > SLACK_MS)
     steps.push({ doing: 'unknown', at: Math.max(start.earliest, ending.earliest) })
@@ -137,8 +139,8 @@ function listStartupSteps(placed: PlacedTask): readonly Step[] {
   const { task } = placed
   const seen = listSightings(task.sighting).filter(({ state }) => stateRank(state) < stateRank('running'))
   const steps = seen.map((sighting): Step => {
-    const { state } = sighting
-    const waits = isUnassigned(state) || state === 'ready'
+    // A task stays Ready only while that is its desired state.
+    const waits = decideActivity({ state: sighting.state, desired: 'ready' }, false) === 'waiting'
     return { doing: waits ? 'waiting' : 'starting', at: dateState(placed, sighting).latest }
   })
   const [first] = steps

@@ -127,6 +127,18 @@ export function findRelease(placed: PlacedTask): number | null {
     : dateSighting(successor, running, findClockOf(successor, placed)).latest
 }
 
+/** Since when a stopping task has been stopping, at the latest. */
+export const findStopBegin = ({ sighting, stateAt }: Task): number => sighting.releasedAt ?? stateAt
+
+/** When a task began to stop. `null` if it was not stopped, or if its end is too late for the time that its slot suggests. */
+export function findStop(placed: PlacedTask, ending: TaskEnding | null): number | null {
+  const { state, sighting, template } = placed.task
+  if (sighting.releasedAt === null && state !== 'shutdown') return null
+  const at = findRelease(placed)
+  const isPlausible = at !== null && ending !== null && ending.latest - at <= template.stopGraceMs + STOP_OVERHEAD_MS
+  return sighting.releasedAt !== null || isPlausible ? at : null
+}
+
 /** The task that took over the slot. In a start-first update, new tasks that never run take over nothing. */
 export function findSuccessor(placed: PlacedTask): Task | null {
   const { task, slot } = placed
@@ -248,7 +260,7 @@ export function findStartPermit(placed: PlacedTask): Bounds {
   const hadToLeave = isSameNode && isRestart && service.mode.kind !== 'global' && wasTakenFromNode(before)
   const waitMs = hadToLeave ? Number.POSITIVE_INFINITY : 0
   if (!hasEndedByItself(before)) {
-    const stoppedAt = (at: number) => Math.min(Math.max(at, createdAt), createdAt + OLD_TASK_TIMEOUT_MS)
+    const stoppedAt = (at: number) => Math.min(Math.max(at, createdAt), createdAt + MAX_STOP_WAIT_MS)
     const latest = Math.max(stoppedAt(ending.latest), isRestart ? afterDelay : 0)
     return { earliest: isRestart ? createdAt : stoppedAt(ending.earliest), latest: latest + waitMs }
   }
@@ -298,8 +310,11 @@ const NO_TASKS: readonly Task[] = []
  * Source: moby/swarmkit manager/dispatcher/dispatcher.go (DefaultHeartBeatPeriod, defaultGracePeriodMultiplier)
  */
 export const MISSED_HEARTBEATS_MS = 15_000
-/** Source: moby/swarmkit manager/orchestrator/restart/restart.go (defaultOldTaskTimeout) */
-const OLD_TASK_TIMEOUT_MS = 60_000
+/**
+ * After this time Swarm stops waiting for the old task, and starts the new one.
+ * Source: moby/swarmkit manager/orchestrator/restart/restart.go (defaultOldTaskTimeout)
+ */
+export const MAX_STOP_WAIT_MS = 60_000
 /** Before and after the grace period: the node leaves the load balancers, and kills the container. */
 const STOP_OVERHEAD_MS = 6_000
 

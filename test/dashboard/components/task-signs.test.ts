@@ -8,7 +8,7 @@ const draw = (counts: TaskCounts, width: number, glyphs = GLYPHS.unicode) =>
   textOfRow(taskSignsRow(counts, glyphs, width))
 
 test('each task has a sign for its state, also in ASCII', () => {
-  const counts = { running: 2, starting: 1, old: 1, lost: 1, failing: 1 }
+  const counts = { running: 2, starting: 1, old: 1, unknown: 1, failing: 1 }
   assert.equal(draw(counts, 6), '●●◐○?✗')
   assert.equal(draw(counts, 6, GLYPHS.ascii), '**+o?x')
   assert.equal(draw({}, 6), '')

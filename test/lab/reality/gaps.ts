@@ -50,7 +50,7 @@ function gapOf(sights: readonly Sight[], serviceId: string, service: string): Se
   }
 }
 
-/** When a task ran: one that was told to stop runs until it has stopped. */
+/** When a task ran: until it ended, or was told to stop. */
 type Life = { readonly slot: string; readonly from: number; readonly until: number }
 
 function livesOf(sights: readonly Sight[], serviceId: string): readonly Life[] {
@@ -58,17 +58,21 @@ function livesOf(sights: readonly Sight[], serviceId: string): readonly Life[] {
   for (const { atMs, reading } of sights) {
     const tasks = new Map(reading.tasks.filter(({ ServiceID }) => ServiceID === serviceId).map(task => [task.ID, task]))
     for (const [id, task] of tasks) {
-      if (lives.has(id) || !isRunning(reading, task)) continue
+      if (lives.has(id) || !isRunning(reading, task) || !isWanted(task)) continue
       lives.set(id, { slot: slotOf(task), from: momentOf(task), until: Number.POSITIVE_INFINITY })
     }
     for (const [id, life] of lives) {
       const task = tasks.get(id)
-      if (life.until < atMs || (task !== undefined && isRunning(reading, task))) continue
-      const hasEnded = task !== undefined && isTerminal(task.Status?.State ?? '')
-      lives.set(id, { ...life, until: hasEnded ? Math.min(atMs, momentOf(task)) : atMs })
+      if (life.until < atMs || (task !== undefined && isRunning(reading, task) && isWanted(task))) continue
+      lives.set(id, { ...life, until: task === undefined ? atMs : Math.min(atMs, endOf(task) ?? atMs) })
     }
   }
   return [...lives.values()]
+}
+
+function endOf(task: ApiTask): number | null {
+  if (isTerminal(task.Status?.State ?? '')) return momentOf(task)
+  return isWanted(task) ? null : Date.parse(task.UpdatedAt ?? '')
 }
 
 const momentOf = ({ Status }: ApiTask): number => Date.parse(Status?.Timestamp ?? '')

@@ -388,7 +388,7 @@ test('a thousand nodes and ten thousand tasks are linked correctly', () => {
   assert.equal(nodeNamed(cluster, 'w999').tasks.length, 10)
 })
 
-test('tasks that started after the list of tasks was read count as running', () => {
+test('the count of a service comes from its tasks, like its signs, although the daemon has a newer one', () => {
   const starting = [1, 2].map(slot =>
     apiTask({ service: 'api', slot, node: 'w1', state: 'starting', createdAgoMs: 1000 }),
   )
@@ -401,5 +401,5 @@ test('tasks that started after the list of tasks was read count as running', () 
       }),
       'api',
     )
-  assert.deepEqual([joined(2).isBelowTarget, joined(1).running, joined(0).running], [false, 1, 0])
+  assert.deepEqual([joined(2).isBelowTarget, joined(1).running, joined(0).running], [true, 0, 0])
 })

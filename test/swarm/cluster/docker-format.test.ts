@@ -20,7 +20,7 @@ type ServiceOverrides = Omit<Parameters<typeof apiService>[0], 'name'>
 const serviceWith = (overrides: ServiceOverrides, tasks: readonly ApiTask[] = []) =>
   serviceNamed(clusterOf({ ...wellReading, services: [apiService({ name: 'api', ...overrides })], tasks }), 'api')
 
-test('REPLICAS shows running replicas, or the numbers of docker service ls for a job', () => {
+test('REPLICAS shows running replicas, and the completions of a job', () => {
   const job = { mode: { ReplicatedJob: { MaxConcurrent: 2, TotalCompletions: 5 } }, status: [2, 2, 3] } as const
   const stopping = apiTask({ service: 'api', slot: 3, node: 'w2', desired: 'shutdown' })
   const tasks = [...apiTasks('api', ['w1', 'w2']), stopping]
@@ -28,7 +28,7 @@ test('REPLICAS shows running replicas, or the numbers of docker service ls for a
     [{ replicas: 3, status: [3, 3] }, '2/3'],
     [{ replicas: 2, status: [3, 2], maxReplicasPerNode: 1 }, '2/2 (max 1 per node)'],
     [job, '2/2 (3/5 completed)'],
-    [{ mode: { GlobalJob: {} }, status: [0, 1, 3] }, '0/1 (3/4 completed)'],
+    [{ mode: { GlobalJob: {} }, status: [3, 2, 3] }, '2/2 (3/5 completed)'],
   ]
   for (const [overrides, text] of cases) assert.equal(formatReplicas(serviceWith(overrides, tasks), 0), text)
 })
@@ -65,9 +65,9 @@ test('CURRENT STATE shows the capitalised state and its age', () => {
   })
   const [task] = cluster.snapshot.tasks
   assert.ok(task)
-  assert.equal(formatTaskState(task, NOW), 'Running 3 h')
-  assert.equal(formatTaskState(task, NOW - 4 * HOUR), 'Running 0 s')
-  assert.equal(formatTaskState(task, task.stateAt + 119_000), 'Running 1 min')
+  assert.equal(formatTaskState(task, 'running', NOW), 'Running 3 h')
+  assert.equal(formatTaskState(task, 'running', NOW - 4 * HOUR), 'Running 0 s')
+  assert.equal(formatTaskState(task, 'running', task.stateAt + 119_000), 'Running 1 min')
 })
 
 test('MANAGER STATUS is empty for a node outside raft', () => {

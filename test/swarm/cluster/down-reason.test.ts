@@ -77,10 +77,7 @@ test('each later startup state names the node', () => {
 test('after a drain, the new task waits until the old one has stopped', () => {
   const waiting = task('ready', { desired: 'ready', node: 'w2', createdAgoMs: 3 * SECOND })
   const stopping = task('running', { desired: 'shutdown', createdAgoMs: HOUR })
-  assert.equal(
-    explain(waiting, stopping),
-    'Waiting to start on w2 (3 s): restart delay, or the old task is still stopping',
-  )
+  assert.equal(explain(waiting, stopping), 'Stopping 3 s on w1: the new task starts afterwards')
 })
 
 test('the node of the task is down or was removed', () => {

@@ -1,13 +1,22 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import fc from 'fast-check'
+import { sum } from '../../../source/basics/amounts.ts'
+import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
 import { diagnosisOf } from '../../../source/dashboard/screens/doctor/diagnosis.ts'
 import { listProblems } from '../../../source/dashboard/screens/problems/problem-list.ts'
+import { drawServiceSigns } from '../../../source/dashboard/screens/services/service-signs.ts'
 import { createFactGatherer } from '../../../source/report/gather-facts.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { NOW } from '../../helpers/api-builders.ts'
 import { Onlookers } from '../../helpers/onlookers.ts'
-import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import {
+  driveSwarm,
+  type SimulatedSwarm,
+  serviceSpec,
+  setHistoryLimit,
+  simulatedSwarm,
+} from '../../helpers/simulated-swarm.ts'
 
 const exitsWith = (code: number, chance: number, maxMs: number) => ({
   exit: { chance, afterMs: [1000, maxMs] as const, code },
@@ -16,12 +25,18 @@ const exitsWith = (code: number, chance: number, maxMs: number) => ({
 const IMAGES = {
   'good:1': {},
   'good:2': {},
+  'stubborn:1': { stopMs: 'ignores-signal' as const },
   'slow:1': { pullMs: [20_000, 45_000] as const },
   'done:1': exitsWith(0, 1, 8000),
   'crash:1': exitsWith(1, 1, 8000),
   'shaky:1': exitsWith(137, 0.7, 25_000),
   'missing:1': { isMissing: true },
 }
+
+const withContainer = (spec: ApiServiceSpec, container: object): ApiServiceSpec => ({
+  ...spec,
+  TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...spec.TaskTemplate?.ContainerSpec, ...container } },
+})
 
 const SERVICES: readonly ApiServiceSpec[] = [
   serviceSpec('web', {
@@ -34,21 +49,41 @@ const SERVICES: readonly ApiServiceSpec[] = [
     image: 'good:1',
     replicas: 2,
     maxReplicasPerNode: 1,
+    constraints: ['node.hostname != node2', 'node.hostname != node3'],
     update: { Parallelism: 1, Order: 'start-first' },
   }),
   serviceSpec('db', {
     image: 'good:1',
     ports: [5432],
     restart: { Condition: 'on-failure' },
-    constraints: ['node.hostname == node2'],
+    constraints: ['node.hostname == node4'],
   }),
-  serviceSpec('edge', { image: 'good:1', replicas: 'global', constraints: ['node.hostname == node3'] }),
+  withContainer(
+    serviceSpec('queue', {
+      image: 'stubborn:1',
+      replicas: 2,
+      constraints: ['node.role == worker'],
+      update: { Parallelism: 1 },
+    }),
+    { StopGracePeriod: 40e9 },
+  ),
+  serviceSpec('edge', { image: 'good:1', replicas: 'global', constraints: ['node.hostname == node5'] }),
   serviceSpec('migrate', { image: 'done:1', restart: { Condition: 'none' } }),
   serviceSpec('timer', { image: 'done:1', restart: { Delay: 60e9 } }),
   { ...serviceSpec('job', { image: 'done:1' }), Mode: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 2 } } },
 ]
 
-const worker = fc.constantFrom('node2', 'node3')
+/** node1 is the first leader. The other two managers keep the quorum, and node2 is read. */
+const machine = fc.constantFrom('node1', 'node4', 'node5')
+const swarms = fc.record({ seed: fc.nat(1000), historyLimit: fc.integer({ min: 1, max: 5 }) })
+
+function startSwarm(context: TestContext, { seed, historyLimit }, specs: readonly ApiServiceSpec[]): Onlookers {
+  const swarm = driveSwarm(simulatedSwarm({ managers: 3, workers: 2, seed, images: IMAGES }).simulator, 'node2')
+  setHistoryLimit(swarm, historyLimit)
+  for (const spec of specs) swarm.create(spec)
+  return new Onlookers(context, swarm).pass(30, 30)
+}
+
 const changes = fc.oneof(
   {
     weight: 4,
@@ -58,8 +93,11 @@ const changes = fc.oneof(
     }),
   },
   { weight: 1, arbitrary: fc.record({ service: fc.constantFrom('web', 'api'), replicas: fc.nat(4) }) },
-  { weight: 2, arbitrary: fc.record({ node: worker, availability: fc.constantFrom('drain', 'pause', 'active') }) },
-  { weight: 2, arbitrary: fc.record({ node: worker, action: fc.constantFrom('kill', 'start', 'cut', 'heal') }) },
+  {
+    weight: 2,
+    arbitrary: fc.record({ node: machine, availability: fc.constantFrom('drain', 'drain', 'pause', 'active') }),
+  },
+  { weight: 2, arbitrary: fc.record({ node: machine, action: fc.constantFrom('kill', 'start', 'cut', 'heal') }) },
 )
 const histories = fc.array(fc.tuple(changes, fc.integer({ min: 1, max: 20 })), { minLength: 6, maxLength: 10 })
 
@@ -68,15 +106,12 @@ function apply(swarm: SimulatedSwarm, { service, image, replicas, node, availabi
   else if (node !== undefined) swarm.changeNode(node, { Availability: availability })
   else if (image === undefined)
     swarm.changeService(service, spec => ({ ...spec, Mode: { Replicated: { Replicas: replicas } } }))
-  else
-    swarm.changeService(service, spec => ({
-      ...spec,
-      TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { Image: image } },
-    }))
+  else swarm.changeService(service, spec => withContainer(spec, { Image: image }))
 }
 
 const STEP_SECONDS = 3
 const STARTUP_STATES = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting']
+const PLACED_STATES = [...STARTUP_STATES.slice(2), 'running']
 
 /** The delays of the manual, read from the engine's answers and not from the findings. */
 function readDelays({ reading, app }: Onlookers, name: string) {
@@ -86,9 +121,9 @@ function readDelays({ reading, app }: Onlookers, name: string) {
   const { State: update = '', CompletedAt } = service?.UpdateStatus ?? {}
   const isRunning = tasks.some(({ Status }) => Status?.State === 'running')
   return {
-    isStarting: tasks.some(({ Status: { State = '', Err, Timestamp } = {} }) => {
+    isStarting: tasks.some(({ Status: { State = '', Err, Timestamp } = {}, UpdatedAt }) => {
       const limitMs = isRunning ? 5 * 60_000 : 30_000
-      return STARTUP_STATES.includes(State) && !Err && ageMs(Timestamp) < limitMs
+      return STARTUP_STATES.includes(State) && !Err && ageMs(State === 'ready' ? UpdatedAt : Timestamp) < limitMs
     }),
     hasJustEnded:
       tasks.some(
@@ -97,6 +132,9 @@ function readDelays({ reading, app }: Onlookers, name: string) {
       ) ||
       update === 'rollback_started' ||
       (update === 'rollback_completed' && ageMs(CompletedAt) < 5 * 60_000),
+    isUnreported: tasks.some(
+      ({ NodeID }) => reading.nodes?.find(({ ID }) => ID === NodeID)?.Status?.State === 'unknown',
+    ),
     isUpdating: update === 'updating' || update === 'rollback_started',
   }
 }
@@ -110,8 +148,12 @@ const nameOf = (object: string) => object.replace(/^\w+ /, '')
 /** Returns the objects with a problem, as the doctor has them. */
 function assertAgreement(seen: Onlookers, met: Set<string>): ReadonlyMap<string, string> {
   const { state } = seen.app
-  const { verdict, problems, services } = seen.json()
+  const { verdict, problems, nodes, services } = seen.json()
   const status = bySeverity(problems.map(({ object, severity }) => [nameOf(object), severity]))
+  assert.equal(
+    verdict,
+    [...status.values()].includes('critical') ? 'critical' : status.size > 0 ? 'degraded' : 'healthy',
+  )
   const screen = bySeverity(listProblems(state).map(({ name, severity }) => [name, severity]))
   const watch = bySeverity(seen.watched.map(({ object, severity }) => [nameOf(object), severity]))
   const findings = diagnosisOf(state)
@@ -121,6 +163,9 @@ function assertAgreement(seen: Onlookers, met: Set<string>): ReadonlyMap<string,
     ),
   )
   for (const { kind } of findings) met.add(kind)
+  // One reading does not show earlier outages, so `status` can't find them.
+  const flapping = findings.flatMap(({ kind, subjects }) => (kind === 'node-flapping' ? subjects : []))
+  for (const { name } of flapping) if (!status.has(name)) status.set(name, 'degraded')
 
   for (const name of new Set([...status.keys(), ...screen.keys(), ...watch.keys(), ...doctor.keys()])) {
     const { isStarting, hasJustEnded, isUpdating } = readDelays(seen, name)
@@ -133,29 +178,46 @@ function assertAgreement(seen: Onlookers, met: Set<string>): ReadonlyMap<string,
       where,
     )
   }
-  assert.equal(
-    verdict,
-    [...status.values()].includes('critical') ? 'critical' : status.size > 0 ? 'degraded' : 'healthy',
-  )
+  assertCounts(seen, { nodes, services }, met)
   for (const { name, running, desired, completed } of services) {
-    if (['web', 'db'].includes(name) && running === 0 && desired > 0) assert.equal(status.get(name), 'critical', name)
+    if (['web', 'db'].includes(name) && running === 0 && desired > 0 && !readDelays(seen, name).isUnreported)
+      assert.equal(status.get(name), 'critical', name)
     if (name === 'migrate' && completed === 1) assert.equal(status.get(name), undefined, name)
   }
   return doctor
 }
 
-function checkHistory(context: TestContext, seed: number, history, met: Set<string>): void {
-  const swarm = simulatedSwarm({ managers: 1, workers: 2, seed, images: IMAGES })
-  for (const spec of SERVICES) swarm.create(spec)
-  const seen = new Onlookers(context, swarm).pass(30, 30)
+/** The numbers of `status` are those of the engine's tasks, and the signs on the screen show the same. */
+function assertCounts({ reading, app: { state } }: Onlookers, { nodes, services }, met: Set<string>): void {
+  for (const { hostname, status, managerStatus, stopping, unknown } of nodes) {
+    const id = reading.nodes?.find(({ Description }) => Description?.Hostname === hostname)?.ID
+    const present =
+      reading.tasks?.filter(({ NodeID, Status }) => NodeID === id && PLACED_STATES.includes(Status?.State ?? '')) ?? []
+    const released = present.filter(({ DesiredState }) => DesiredState === 'shutdown' || DesiredState === 'remove')
+    if (status === 'ready') assert.deepEqual([stopping, unknown], [released.length, 0], hostname)
+    if (status === 'unknown' && managerStatus === 'unreachable')
+      assert.deepEqual([stopping, unknown], [0, present.length], hostname)
+    if (status === 'unknown' && unknown > 0) met.add('unknown tasks')
+  }
+  const countStopping = objects => sum(objects.map(({ stopping }) => stopping))
+  assert.equal(countStopping(services), countStopping(nodes))
+  const signs = state.swarm.reading?.cluster.services.map(entry => textOfRow(drawServiceSigns(state, entry, 100)))
+  assert.deepEqual(
+    signs?.map(text => text.replaceAll(/[^●○]/g, '').length),
+    services.map(({ running }) => running),
+  )
+}
+
+function checkHistory(context: TestContext, settings, history, met: Set<string>): void {
+  const seen = startSwarm(context, settings, SERVICES)
   const span = { from: NOW + 30_000, to: 0 }
   const totalsMs = new Map<string, number>()
   let open = assertAgreement(seen, met)
   for (const [change, steps] of history) {
-    apply(swarm, change)
-    for (let step = 0; step < steps; step++) {
+    apply(seen.swarm, change)
+    for (let step = 0; step < steps || !seen.hasLeader; step++) {
       for (const name of open.keys()) totalsMs.set(name, (totalsMs.get(name) ?? 0) + STEP_SECONDS * 1000)
-      open = assertAgreement(seen.pass(STEP_SECONDS, STEP_SECONDS), met)
+      if (seen.pass(STEP_SECONDS, STEP_SECONDS).hasLeader) open = assertAgreement(seen, met)
     }
   }
   span.to = NOW + seen.seconds * 1000
@@ -168,7 +230,7 @@ function checkHistory(context: TestContext, seed: number, history, met: Set<stri
 test('the screen, the doctor, status, watch and reports agree in random histories', context => {
   const met = new Set<string>()
   fc.assert(
-    fc.property(fc.nat(1000), histories, (seed, history) => checkHistory(context, seed, history, met)),
+    fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
     { seed: Number(process.env.SEED ?? 56), numRuns: Number(process.env.RUNS ?? 20), endOnFailure: true },
   )
   const expected = [
@@ -181,10 +243,43 @@ test('the screen, the doctor, status, watch and reports agree in random historie
     'update-paused',
     'update-rolled-back',
     'recovered',
+    'manager-down',
+    'drained-with-tasks',
+    'unknown tasks',
   ]
   assert.deepEqual(
     expected.filter(kind => !met.has(kind)),
     [],
     'the histories lack these findings',
+  )
+})
+
+const updates = fc.record({
+  replicas: fc.constantFrom(3, 6, 'global' as const),
+  Order: fc.constantFrom('stop-first', 'start-first'),
+  Parallelism: fc.constantFrom(1, 2),
+  graceS: fc.constantFrom(1, 10, 40, 200),
+  image: fc.constantFrom('good:2', 'slow:1'),
+})
+
+test('a rolling update of a healthy swarm raises no alarm', context => {
+  fc.assert(
+    fc.property(swarms, updates, (settings, { replicas, graceS, image, ...update }) => {
+      const spec = serviceSpec('web', { image: 'stubborn:1', replicas, ports: [80], update })
+      const seen = startSwarm(context, settings, [withContainer(spec, { StopGracePeriod: graceS * 1e9 })])
+      seen.swarm.changeService('web', old => withContainer(old, { Image: image }))
+      for (let isDone = false; !isDone; ) {
+        const {
+          verdict,
+          services: [web],
+        } = seen.pass(STEP_SECONDS, STEP_SECONDS).json()
+        assert.deepEqual([listProblems(seen.app.state).map(({ explain }) => explain(seen.app.state).text), seen.watched], [[], []], `after ${seen.seconds} s`)
+        // `status` counts the replicas that a stop-first update takes away.
+        assert.equal(verdict, update.Order === 'stop-first' && web.running < web.desired ? 'degraded' : 'healthy')
+        assert.ok(seen.seconds < 1200, 'the update ends')
+        isDone = web.update === 'completed' && web.stopping === 0
+      }
+    }),
+    { seed: Number(process.env.SEED ?? 90), numRuns: Number(process.env.RUNS ?? 20), endOnFailure: true },
   )
 })

@@ -194,7 +194,7 @@ describe('a start-first update without room', () => {
         },
         { slot: 1, node: 'w1' },
         { slot: 2, node: 'm1', createdAgoMs: 9000 },
-        { slot: 2, node: 'w2', state, desired: 'shutdown' },
+        { slot: 2, node: 'w2', state, desired: 'shutdown', stateAgoMs: 5000 },
       ].map(fields => apiTask({ service: 'web', ...fields }))
       const services = [apiService({ name: 'web', replicas: 2 })]
       return problemsIn(clusterOf({ ...wellReading, services, tasks })).map(({ text }) => text.split(':')[0])

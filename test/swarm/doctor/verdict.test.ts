@@ -183,7 +183,7 @@ test('a drained node that still runs tasks', () => {
     'advice: w1 is drained and still runs 1 task',
   ])
   const stopping = apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown' })
-  assert.deepEqual(problemsOf({ nodes, tasks: [stopping] }), ['healthy'])
+  assert.deepEqual(problemsOf({ nodes, tasks: [stopping] }), ['healthy', 'advice: w1 is drained and still runs 1 task'])
 })
 
 test('a task that stays in a startup state is named as the cause, also for a job; the JSON text does not change', () => {

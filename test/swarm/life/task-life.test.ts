@@ -105,7 +105,7 @@ describe('a dashboard that starts after the event', () => {
     ],
     [
       'ends a stopped task no earlier than its successor was created',
-      '##########+###################',
+      '##########v###################',
       { state: 'shutdown', created: DAY, at: 140, stored: 98 },
       { node: 'w2', created: 100, at: 95 },
     ],

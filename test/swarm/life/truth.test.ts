@@ -264,7 +264,7 @@ function createJudge({ seconds, successors, wrongClockId }: Played, listed: read
       const failedAt = findFirst(second => second.failedTasks.has(life.task.id)) ?? at
       return Math.abs(failedAt - at) > TOLERANCE_S && !between(failedAt - 1, failedAt + 1).some(isSilent(cell))
     }
-    if (moment === 'running') {
+    if (moment === 'running' || moment === 'stopping') {
       if (near(cell).some(({ running }) => running.has(slot)) || isUnnoticedLoss(cell)) return false
       return (
         hasWatched ||

@@ -112,6 +112,8 @@ function drawCell({ moment, life, failures }: TimeLineCell, { versionOf }: BarNa
       return span(glyphs.waiting, WARNING)
     case 'starting':
       return span(glyphs.slot.starting, life !== null && hasRunningPhase(life) ? QUIET : WARNING)
+    case 'stopping':
+      return span(glyphs.leaving, life?.ending === null && life.removedAt === null ? WARNING : QUIET)
     case 'unknown':
       return span(glyphs.slot.unknown, QUIET)
     case 'lost':

@@ -56,7 +56,7 @@ export function drawTimeLine(all: readonly TaskLife[], scale: TimeScale, kind: S
 const EMPTY: TimeLineCell = { moment: 'nothing', life: null, failures: 0 }
 
 /** The later activity is shown if a cell has several. In a start-first update, the old task runs while the new one starts. */
-const PRIORITY: readonly TimeLineMoment[] = ['nothing', 'waiting', 'starting', 'unknown', 'running', 'lost']
+const PRIORITY: readonly TimeLineMoment[] = ['nothing', 'waiting', 'starting', 'stopping', 'unknown', 'running', 'lost']
 
 function findEndMoment(life: TaskLife, kind: ServiceKind): TimeLineMoment | null {
   const { task, ending, lostAt, removedAt, isLast } = life

@@ -1,6 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import type { Slot } from '../../../swarm/cluster/cluster.ts'
 import type { UpdateDescription } from '../../../swarm/cluster/updates.ts'
+import type { TaskActivity } from '../../../swarm/rules/task-activity.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
 import type { NodeAvailability, NodeState } from '../../../swarm/snapshot/node.ts'
 import type { UpdateState } from '../../../swarm/snapshot/service.ts'
@@ -128,6 +129,9 @@ export function nodeStateLook(state: NodeState): Look {
 }
 
 export const availabilityLook = (availability: NodeAvailability): Look => (availability === 'active' ? PLAIN : WARNING)
+
+export const taskLook = (state: TaskState, activity: TaskActivity): Look =>
+  activity === 'stopping' || activity === 'unknown' ? WARNING : taskStateLook(state)
 
 export function taskStateLook(state: TaskState): Look {
   switch (state) {

@@ -195,7 +195,7 @@ function openStoppedUpdate(state: State, services: readonly ClusterService[]): S
   if (cluster === undefined) return null
   // The page of a blocked slot says what each node lacks.
   const stopped = services.find(
-    entry => findWaysToFinish(entry, cluster).length > 0 && findBlockedSlots(entry, cluster).length === 0,
+    entry => findWaysToFinish(entry, cluster).length > 0 && findBlockedSlots(entry).length === 0,
   )
   if (stopped === undefined) return null
   // Otherwise the page would depend on whether `w` is pressed between two failures.

@@ -2,6 +2,7 @@ import { assertNever } from '../../../basics/assert-never.ts'
 import { splitShellCommand } from '../../../basics/shell-command.ts'
 import { suggestWord } from '../../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { findActivity, hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { formatTaskName, type Task } from '../../../swarm/snapshot/task.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findShownService } from '../../screens/shown-service.ts'
@@ -61,8 +62,11 @@ function findTargetTask(state: State): Task | null {
   return findSelectedTask(state) ?? (cluster === undefined ? null : chooseRunningTask(tasks, cluster))
 }
 
-const chooseRunningTask = (tasks: readonly Task[], { nodeById }: Cluster): Task | null =>
-  tasks.find(task => hasContainer(task) && nodeById.get(task.nodeId)?.node.state !== 'down') ?? tasks[0] ?? null
+const chooseRunningTask = (tasks: readonly Task[], cluster: Cluster): Task | null =>
+  tasks.find(task => hasContainer(task) && findActivity(task, cluster) === 'running') ??
+  tasks.find(task => hasWorkingContainer(task, cluster)) ??
+  tasks[0] ??
+  null
 
 const explainNoAccess = (state: State): string | null =>
   explainNoChangeNow(state) ??

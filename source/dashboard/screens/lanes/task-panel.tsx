@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatShortDuration } from '../../../basics/durations.ts'
-import { capitalise } from '../../../basics/text.ts'
 import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
-import { formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { formatShortImage, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
 import {
   createFailureKey,
   type EndedTaskGroup,
@@ -20,12 +19,12 @@ import { Line, Lines } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { Passages } from '../../components/passages.tsx'
 import type { Passage } from '../../components/text/passage.ts'
-import { joinRows, type Row, span } from '../../components/text/row.ts'
+import { joinRows, type Row, type Span, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { DANGER, KEY, PLAIN, QUIET, STRONG, taskStateLook, WARNING } from '../../components/theme/theme.ts'
+import { DANGER, KEY, PLAIN, QUIET, STRONG, taskLook, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate, formatDateTime } from '../../state/calendar.ts'
 import { swarmNow } from '../../state/clock.ts'
-import { formatLastKnownState } from '../../state/last-known.ts'
+import { findShownActivity, formatLastKnownState } from '../../state/last-known.ts'
 import { findSlotLives } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
@@ -85,7 +84,7 @@ function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, cou
       span(task === selected.task ? `${pointer} ` : '  ', KEY),
       span(`${formatTime(task.createdAt, state).padStart(timeWidth)}  `, QUIET),
       ...joinRows([
-        [span(formatStateAndNode(task, state), taskStateLook(task.state))],
+        [drawStateAndNode(task, state)],
         [span(formatShortImage(task.image))],
         ...(task.error === '' ? [] : [[span(task.error, QUIET)]]),
       ]),
@@ -112,16 +111,12 @@ function describeFailures(observed: ObservedTask, groups: readonly EndedTaskGrou
 /** `Failed 12 s ago on w2 · ran 2 s · api:1.9 · 8ub2k…`. */
 function statusRow(life: TaskLife, state: State): Row {
   const { task, removedAt } = life
-  const isStopping = !isTerminal(task.state) && (task.desired === 'shutdown' || task.desired === 'remove')
   const runtime = measureRuntime(life)
   const cluster = state.swarm.reading?.cluster
   const absence = cluster === undefined ? null : explainAbsence(life, cluster, swarmNow(state))
   return joinRows([
     ...(absence === null
-      ? [
-          [span(formatStateAndNode(task, state), taskStateLook(task.state))],
-          ...(isStopping ? [[span('stopping', WARNING)]] : []),
-        ]
+      ? [[drawStateAndNode(task, state)]]
       : [[span(absence, isLive(task.desired) ? DANGER : QUIET)], [span(`last known state: ${task.state}`)]]),
     ...(runtime === null ? [] : [[span(formatRuntime(runtime))]]),
     [span(formatShortImage(task.image))],
@@ -133,13 +128,12 @@ function statusRow(life: TaskLife, state: State): Row {
 const formatRuntime = ({ precision, ms }: Runtime): string =>
   `ran ${precision === 'exact' ? '' : `${precision} `}${formatShortDuration(ms)}`
 
-function formatStateAndNode(task: Task, state: State): string {
+function drawStateAndNode(task: Task, state: State): Span {
   const cluster = state.swarm.reading?.cluster
   const node = task.nodeId === '' || cluster === undefined ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
-  const lastKnown = formatLastKnownState(state, task)
-  if (lastKnown !== null) return `${lastKnown}${node}`
-  const age = formatShortDuration(swarmNow(state) - task.stateAt)
-  return `${capitalise(task.state)} ${age}${isTerminal(task.state) ? ' ago' : ''}${node}`
+  const activity = findShownActivity(state, task)
+  const current = `${formatTaskState(task, activity, swarmNow(state))}${activity === 'ended' ? ' ago' : ''}`
+  return span(`${formatLastKnownState(state, task) ?? current}${node}`, taskLook(task.state, activity))
 }
 
 /** `created 12:03:11 · running 12:03:13 · node lost 12:04:10 · failed`. A state has no time if that is unknown. */

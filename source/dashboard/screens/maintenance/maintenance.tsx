@@ -7,6 +7,7 @@ import {
   isNodeUp,
   type NodeCheck,
 } from '../../../operations/maintenance/maintenance.ts'
+import { formatAvailability } from '../../../swarm/cluster/docker-format.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -33,6 +34,7 @@ import {
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { drawManagerStatus } from '../nodes/manager-status.ts'
+import { drawTaskCount } from '../nodes/nodes.tsx'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findSelectedRow, measureList } from '../panels/rows.ts'
@@ -90,9 +92,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
       rank: 3,
       sortBy: ({ entry }) => entry?.node.availability ?? '',
       cell: ({ entry }) =>
-        entry === null
-          ? span('')
-          : span(capitalise(entry.node.availability), availabilityLook(entry.node.availability)),
+        entry === null ? span('') : span(formatAvailability(entry), availabilityLook(entry.node.availability)),
     },
     {
       name: 'tasks',
@@ -100,7 +100,7 @@ export const MAINTENANCE: PanelDefinition<MaintenanceRow, 'maintenance'> = {
       rank: 5,
       isRight: true,
       sortBy: ({ entry }) => entry?.running ?? 0,
-      cell: ({ entry }) => span(String(entry?.running ?? '')),
+      cell: ({ entry }, { state }) => (entry === null ? span('') : drawTaskCount(state, entry)),
     },
     {
       name: 'step',

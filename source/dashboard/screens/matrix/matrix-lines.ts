@@ -1,4 +1,5 @@
 import type { Cluster, ClusterNode, ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import { rateShortage } from '../../../swarm/doctor/finding.ts'
 import { useTypesetter } from '../../components/contexts.ts'
@@ -126,8 +127,8 @@ function taskCountSpans(entry: ClusterService): Row {
 /** The number of running tasks on each node. A number that is wider than its column is vertical. */
 export function sumLines({ cluster, nodes, layout, stoppedNodes }: MatrixView): readonly MatrixLine[] {
   const { runningOn } = matrixOf(cluster)
-  const sums = nodes.map(({ node }) =>
-    stoppedNodes.has(node.id) && runningOn.has(node.id) ? '?' : String(runningOn.get(node.id) ?? 0),
+  const sums = nodes.map(({ node, unknown }) =>
+    unknown > 0 || (stoppedNodes.has(node.id) && runningOn.has(node.id)) ? '?' : String(runningOn.get(node.id) ?? 0),
   )
   const digits = Math.max(1, ...sums.map(sum => sum.length))
   const isVertical = digits > layout.cellWidth
@@ -182,7 +183,7 @@ function numberLegend(maxCount: number, cellWidth: number): readonly Row[] {
 const SIGN_TEXTS: Readonly<Record<TaskSign, string>> = {
   running: 'running',
   complete: 'complete',
-  leaving: 'stopping',
+  stopping: 'stopping',
   starting: 'starting',
   waiting: 'waiting',
   unknown: 'unknown',
@@ -193,10 +194,10 @@ const SIGN_TEXTS: Readonly<Record<TaskSign, string>> = {
 const SIGN_LOOKS: Readonly<Record<TaskSign, Look>> = {
   running: GOOD,
   complete: QUIET,
-  leaving: QUIET,
+  stopping: WARNING,
   starting: WARNING,
   waiting: WARNING,
-  unknown: QUIET,
+  unknown: WARNING,
   lost: DANGER,
   failed: DANGER,
 }
@@ -206,7 +207,7 @@ function chooseGlyph(sign: TaskSign, glyphs: Glyphs): string {
   return {
     running: dot,
     complete: done,
-    leaving,
+    stopping: leaving,
     starting: halfDot,
     waiting,
     unknown: '?',
@@ -223,9 +224,10 @@ function nodeSign({ node }: ClusterNode): string {
   return { active: '', drain: 'd', pause: 'p' }[node.availability]
 }
 
-function formatNodeState({ node }: ClusterNode): string {
+function formatNodeState(entry: ClusterNode): string {
+  const { node } = entry
   if (node.state !== 'ready') return node.state
-  return { active: '', drain: 'drained', pause: 'paused' }[node.availability]
+  return { active: '', drain: isDraining(entry) ? 'draining' : 'drained', pause: 'paused' }[node.availability]
 }
 
 const canFitNodeState = (node: ClusterNode, { cellWidth }: MatrixLayout): boolean =>

@@ -1,24 +1,26 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { joinedPartsOf } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
+import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { findOldestRecentFailure } from '../../../swarm/cluster/troubled.ts'
-import { hasFailedOrWasLost, isWaiting } from '../../../swarm/life/outcome.ts'
-import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
+import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
+import type { TaskActivity } from '../../../swarm/rules/task-activity.ts'
+import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { layoutMatrix, type MatrixLayout, type MatrixSize } from './matrix-layout.ts'
 
 /**
- * How a task is shown, in the order within a cell. `lost`: on a node that is down or was removed. `unknown`: on a
- * machine that has stopped since the last reading.
+ * How a task is shown, in the order within a cell. `lost`: on a node that is down or was removed. The other words
+ * for a task that has not ended are those of `TaskActivity`.
  */
 export type TaskSign = (typeof TASK_SIGNS)[number]
 
 export const TASK_SIGNS = [
   'running',
   'complete',
-  'leaving',
+  'stopping',
   'starting',
   'waiting',
   'unknown',
@@ -95,6 +97,7 @@ function rowOf(
       const isDown = node === undefined ? task.nodeId !== '' : node.node.state === 'down'
       const sign = signOf(task, {
         isResult: idleReason?.kind === 'completed' && task === tasks[0],
+        activity: findActivity(task, cluster),
         isDown,
         failuresSince,
       })
@@ -134,15 +137,17 @@ function readingTime({ snapshot }: Cluster): number {
 }
 
 /** `isResult`: the task has done the work of its slot. */
-type TaskContext = { readonly isResult: boolean; readonly isDown: boolean; readonly failuresSince: number }
+type TaskContext = {
+  readonly isResult: boolean
+  readonly activity: TaskActivity
+  readonly isDown: boolean
+  readonly failuresSince: number
+}
 
 /** `null` for a task that is over. Only recent failures and results stay visible. */
-function signOf(task: Task, { isResult, isDown, failuresSince }: TaskContext): TaskSign | null {
+function signOf(task: Task, { isResult, activity, isDown, failuresSince }: TaskContext): TaskSign | null {
   if (hasFailedOrWasLost(task)) return task.stateAt >= failuresSince ? 'failed' : null
   if (task.state === 'complete') return isResult ? 'complete' : null
-  if (isTerminal(task.state)) return null
-  if (!isLive(task.desired)) return isDown ? null : 'leaving'
-  if (isDown) return 'lost'
-  if (task.state === 'running') return 'running'
-  return isWaiting(task) ? 'waiting' : 'starting'
+  if (activity === 'unknown' && isDown) return isLive(task.desired) ? 'lost' : null
+  return activity === 'ended' ? null : activity
 }

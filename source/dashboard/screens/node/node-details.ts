@@ -1,6 +1,6 @@
 import { memoizePair } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { formatTaskName } from '../../../swarm/snapshot/task.ts'
 import type { State } from '../../state/state.ts'
 import { factsDetail, tableDetail, textDetail } from '../details/details.tsx'
@@ -30,6 +30,6 @@ export function nodeDetails(state: State, entry: ClusterNode | null | undefined)
 /** The task of a global service does not repeat the name of its node. */
 const listPresentTasks = memoizePair(({ tasks, name }: ClusterNode, cluster: Cluster): readonly TaskRow[] =>
   tasks
-    .filter(({ state }) => !isTerminal(state))
+    .filter(task => findActivity(task, cluster) !== 'ended')
     .map(task => ({ task, name: formatTaskName(task, cluster).replace(`.${name}`, ''), isHistory: false })),
 )

@@ -4,10 +4,10 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import { explainEngineState } from '../../../operations/remedies/remedies-for-nodes.ts'
-import { isNodeAbsent } from '../../../swarm/cluster/absent-node.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, Quorum } from '../../../swarm/cluster/cluster.ts'
-import { formatManagerStatus, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
+import { formatManagerStatus, formatPlatform, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
+import { findActivity, formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { findMember } from '../../../swarm/cluster/quorum.ts'
 import { maskSetting } from '../../../swarm/masking/masking.ts'
 import type { NodeHealth } from '../../../swarm/nodes/health.ts'
@@ -15,7 +15,8 @@ import type { NodeProblem } from '../../../swarm/nodes/node-problem.ts'
 import { type NodeUsage, sumUsage } from '../../../swarm/nodes/usage.ts'
 import { parseConstraints } from '../../../swarm/rules/constraints.ts'
 import { countResourcesOfKind } from '../../../swarm/rules/generic-resources.ts'
-import { holdsResources, isTerminal } from '../../../swarm/rules/task-states.ts'
+import { decideActivity } from '../../../swarm/rules/task-activity.ts'
+import { holdsResources } from '../../../swarm/rules/task-states.ts'
 import { readNodeDetails } from '../../../swarm/snapshot/node.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { FactPart } from '../../components/facts/fact.ts'
@@ -139,10 +140,13 @@ function statusFacts(
     ),
     fact(
       'availability',
-      span(AVAILABILITY_TEXTS[node.availability], node.availability === 'active' ? PLAIN : WARNING),
+      span(
+        isDraining(entry) ? `Draining, ${formatBusyTasks(entry)}` : AVAILABILITY_TEXTS[node.availability],
+        node.availability === 'active' ? PLAIN : WARNING,
+      ),
       agePiece(statusTimes?.availabilitySince),
     ),
-    ...(node.availability === 'drain' ? [remainingTasksFact(entry)] : []),
+    ...(node.availability === 'drain' && !isDraining(entry) ? [remainingTasksFact(entry)] : []),
     ...lockFacts(entry),
     fact('role', span(node.role, STRONG), span(entry.isSelf ? '  swarmtop is connected to it' : '', QUIET)),
     ...managerFacts(entry, quorum, agePiece(isLeader ? leader.since : statusTimes?.reachabilitySince)),
@@ -169,18 +173,15 @@ const AVAILABILITY_TEXTS = {
   drain: 'Drained',
 } as const
 
-/**
- * After a drain, a node still has tasks that are stopping, and tasks of jobs: Swarm leaves those running. It moves a task
- * that waits for its restart delay only when the delay is over.
- */
-function remainingTasksFact({ tasks, node }: ClusterNode): Fact {
-  const unfinished = tasks.filter(task => !isTerminal(task.state) && task.nodeId !== '')
-  const left = unfinished.filter(({ desired }) => desired !== 'ready').length
-  if (unfinished.length === 0) return fact('drained', span('no tasks left', GOOD))
-  if (left === 0)
-    return fact('drained', span(`nothing runs; ${formatCount(unfinished.length, 'task')} to be moved later`, GOOD))
-  const look = node.state === 'down' ? PLAIN : WARNING
-  return fact('drained', span(`${formatCount(left, 'task')} left: stopping, or part of a job`, look))
+/** Swarm moves a task that waits for its restart delay only when the delay is over. */
+function remainingTasksFact({ tasks, isAbsent }: ClusterNode): Fact {
+  const { length } = tasks.filter(task => decideActivity(task, isAbsent) !== 'ended')
+  if (length === 0) return fact('drained', span('no tasks left', GOOD))
+  const count = formatCount(length, 'task')
+  return fact(
+    'drained',
+    isAbsent ? span(`${count} in an unknown state`) : span(`nothing runs; ${count} to be moved later`, GOOD),
+  )
 }
 
 function managerFacts({ node }: ClusterNode, quorum: Quorum, since: FactPart): readonly Fact[] {
@@ -196,8 +197,7 @@ function managerFacts({ node }: ClusterNode, quorum: Quorum, since: FactPart): r
 }
 
 function taskFacts({ tasks, node }: ClusterNode, cluster: Cluster): readonly Fact[] {
-  const isUnknown = isNodeAbsent(node, cluster.snapshot.takenAt)
-  const stateOf = ({ state }: Task) => (isUnknown && !isTerminal(state) ? 'in an unknown state' : state)
+  const stateOf = (task: Task) => nameTaskState(task, findActivity(task, cluster))
   const counts = [...Map.groupBy(tasks, stateOf)].map(([state, group]) => `${group.length} ${state}`)
   const pins = pinnedServices(cluster).get(node.id) ?? []
   return [

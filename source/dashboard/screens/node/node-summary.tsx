@@ -3,13 +3,14 @@ import { formatCores, formatMemory } from '../../../basics/amounts.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { formatLabels, formatPlatform, formatRunningTasks } from '../../../swarm/cluster/docker-format.ts'
+import { formatAvailability, formatLabels, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
+import { formatBusyTasks } from '../../../swarm/cluster/find-activity.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Line } from '../../components/line.tsx'
 import { joinRows, type Row, span } from '../../components/text/row.ts'
 import { availabilityLook, nodeStateLook, QUIET, STRONG } from '../../components/theme/theme.ts'
 import { displayNow } from '../../state/clock.ts'
-import { findStoppedNodes, isStale } from '../../state/last-known.ts'
+import { isStale, withShownCounts } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
 import { drawManagerStatus } from '../nodes/manager-status.ts'
 import { formatMachineState } from '../nodes/nodes.tsx'
@@ -41,7 +42,7 @@ function statusRow(entry: ClusterNode, state: State): Row {
       span(formatMinAge(measureNodeStateAgeMs(state, node.id)), QUIET),
     ],
     [
-      span(capitalise(node.availability), availabilityLook(node.availability)),
+      span(formatAvailability(entry), availabilityLook(node.availability)),
       span(formatMinAge(statusTimes === undefined ? null : displayNow(state) - statusTimes.availabilitySince), QUIET),
     ],
     [span(manager === '' ? node.role : `${node.role}, ${manager}`, STRONG)],
@@ -69,10 +70,9 @@ function machineRow({ node }: ClusterNode): Row {
 const formatMinAge = (ageMs: number | null): string => (ageMs === null ? '' : ` ≥ ${formatShortDuration(ageMs)}`)
 
 function formatTaskCount(entry: ClusterNode, state: State): string {
-  const running = formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
-  const isUnknown = running === '?' || (entry.running > 0 && findStoppedNodes(state).has(entry.node.id))
-  if (isUnknown) return `${formatCount(entry.running, 'task')} in an unknown state`
-  return `${running} running${isStale(state) ? ' (last known)' : ''}`
+  const { unknown } = withShownCounts(state, entry)
+  if (unknown > 0) return `${formatCount(unknown, 'task')} in an unknown state`
+  return `${formatBusyTasks(entry) || '0 running'}${isStale(state) ? ' (last known)' : ''}`
 }
 
 function formatReservation({ reserved, reservedShare }: ClusterNode): string {

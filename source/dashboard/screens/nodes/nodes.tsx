@@ -5,7 +5,7 @@ import { capitalise } from '../../../basics/text.ts'
 import { readLock } from '../../../operations/maintenance/lock.ts'
 import type { ApiSimulation } from '../../../swarm/api/simulation.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
-import { formatLabels, formatPlatform, formatRunningTasks } from '../../../swarm/cluster/docker-format.ts'
+import { formatAvailability, formatLabels, formatPlatform } from '../../../swarm/cluster/docker-format.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { meterRow } from '../../components/meter.ts'
@@ -26,7 +26,7 @@ import {
   STRONG,
   WARNING,
 } from '../../components/theme/theme.ts'
-import { findStoppedNodes } from '../../state/last-known.ts'
+import { withShownCounts } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -83,7 +83,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
       title: 'AVAIL',
       rank: 2,
       sortBy: ({ node }) => node.availability,
-      cell: ({ node }) => span(capitalise(node.availability), availabilityLook(node.availability)),
+      cell: entry => span(formatAvailability(entry), availabilityLook(entry.node.availability)),
     },
     {
       name: 'manager',
@@ -108,7 +108,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
       rank: 4,
       isRight: true,
       sortBy: ({ running }) => running,
-      cell: (entry, { state }) => span(formatTaskCount(state, entry)),
+      cell: (entry, { state }) => drawTaskCount(state, entry),
     },
     {
       name: 'rsvd',
@@ -269,11 +269,14 @@ const machineStates = memoize(
     ),
 )
 
-/** The number of running tasks. */
-const formatTaskCount = (state: State, entry: ClusterNode): string =>
-  lacksTasks(state) || (entry.running > 0 && findStoppedNodes(state).has(entry.node.id))
-    ? '?'
-    : formatRunningTasks(entry, state.swarm.reading?.cluster.snapshot.takenAt ?? 0)
+/** `3`, or `2↓ 3` with two tasks that are stopping. */
+export function drawTaskCount(state: State, entry: ClusterNode): Span {
+  const { running, stopping, unknown } = withShownCounts(state, entry)
+  if (lacksTasks(state) || unknown > 0) return span('?')
+  return stopping === 0
+    ? span(String(running))
+    : span(`${stopping}${typesetterOf(state).glyphs.leaving} ${running}`, WARNING)
+}
 
 function drawReserved({ node, reservedShare }: ClusterNode, { state }: CellContext): Span {
   if (reservedShare === null || node.state === 'down' || lacksTasks(state)) return span('?', QUIET)

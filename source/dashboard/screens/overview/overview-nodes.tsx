@@ -3,9 +3,11 @@ import type { ReactNode } from 'react'
 import { memoize } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import { formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { measureUsedShare } from '../../../swarm/nodes/usage.ts'
-import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
+import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import type { Node } from '../../../swarm/snapshot/node.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -15,14 +17,14 @@ import { Panel } from '../../components/panel.tsx'
 import { visibleWindow } from '../../components/table/list-size.ts'
 import { COLUMN_GAP } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
-import { taskSignsRow } from '../../components/task-signs.ts'
+import { countSigns, taskSignsRow } from '../../components/task-signs.ts'
 import type { Row, Span } from '../../components/text/row.ts'
 import { addMargins, span } from '../../components/text/row.ts'
 import { measureNodeNames } from '../../components/text/short-names.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, nodeStateLook, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { findKeyName } from '../../state/key-hints.ts'
-import { findStoppedNodes } from '../../state/last-known.ts'
+import { withShownCounts } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { isQuorumOutdated, type KnownManager, listKnownManagers } from '../../state/manager-states.ts'
 import { findNodeProblem, isMeasuring } from '../../state/node-reports.ts'
@@ -85,7 +87,7 @@ function OverviewNodes(pane: PaneProps): ReactNode {
   const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, shown, meters, pane.width) }
   const isWide = pane.width >= measureNarrowNodes(state)
   const hasMeters = !isConfigured && (isWide || listVisibleColumns(state, own, pane).includes('cpu'))
-  const advice = explainMeters(state, shown, meters)
+  const advice = explainDraining(shown) ?? explainMeters(state, shown, meters)
   return (
     <Box flexDirection="column">
       <Panel
@@ -124,6 +126,12 @@ const hasReservations = ({ node, reserved }: ClusterNode): boolean =>
   node.state === 'ready' &&
   node.capacity.nanoCpus + node.capacity.memoryBytes > 0 &&
   reserved.nanoCpus + reserved.memoryBytes > 0
+
+/** The numbers come first, because a narrow border cuts the names. */
+function explainDraining(shown: readonly ClusterNode[]): Row | null {
+  const parts = shown.filter(isDraining).map(entry => `${formatBusyTasks(entry)} on ${entry.name}`)
+  return parts.length === 0 ? null : [span(`Draining, ${parts.join('; ')}`, WARNING)]
+}
 
 /** Says how to measure, or why a node reports nothing. The list of nodes has the whole reason. */
 function explainMeters(state: State, shown: readonly ClusterNode[], meters: MeterKind): Row {
@@ -214,7 +222,10 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
   const barWidth = meters !== 'none' && take(2 * MIN_BAR_CELLS) ? MIN_BAR_CELLS : 0
   // The width grows in steps, so that the columns stay when a task moves.
   const allSigns =
-    Math.floor((Math.max(0, ...shown.map(({ running }) => running)) + 1) / MIN_CELL_WIDTH) * MIN_CELL_WIDTH
+    Math.floor(
+      (Math.max(0, ...shown.map(({ running, stopping, unknown }) => running + stopping + unknown)) + 1) /
+        MIN_CELL_WIDTH,
+    ) * MIN_CELL_WIDTH
   const moreSigns = [allSigns, MIN_CELL_WIDTH].find(take) ?? 0
   const longerBar = barWidth === 0 ? 0 : Math.floor(left / 2)
   return {
@@ -233,14 +244,12 @@ const MAX_METER_WIDTH = 22
 const drawShortName = (entry: ClusterNode, { state }: CellContext): Span => drawNodeName(state, entry, '')
 
 /** The worst thing about a node. `machineState`: shown until Swarm notices it. */
-function drawStatus(
-  { node: { state, availability } }: ClusterNode,
-  manager: KnownManager | undefined,
-  machineState: string,
-): Span {
+function drawStatus(entry: ClusterNode, manager: KnownManager | undefined, machineState: string): Span {
+  const { state, availability } = entry.node
   if (state !== 'ready') return span(capitalise(state), nodeStateLook(state))
   if (machineState !== '') return span(machineState.trim(), DANGER)
   if (manager?.canVote === false) return span(manager.successor === null ? 'Unreachable' : 'Left', DANGER)
+  if (isDraining(entry)) return span('Draining', WARNING)
   return availability === 'active'
     ? span('Ready', GOOD)
     : span(availability === 'drain' ? 'Drained' : 'Paused', WARNING)
@@ -277,23 +286,27 @@ const METERS = {
 
 function drawTaskSigns(state: State, entry: ClusterNode, width: number): Row {
   if (lacksTasks(state)) return [span('?', QUIET)]
-  const { running, others } = countTasks(entry)
+  const shown = withShownCounts(state, entry)
+  const { running, stopping, unknown, isAbsent } = shown
   const services = state.swarm.reading?.cluster.serviceById
   // The next task of a timer waits on its node for the whole restart delay.
-  const starting = others.filter(
+  const coming = listComingTasks(shown).filter(
     task => task.desired !== 'ready' || services?.get(task.serviceId)?.kind !== 'timer',
-  ).length
-  const failing = countFailuresByNode(problemsOf(state)).get(entry.node.id) ?? 0
-  const isLost = entry.node.state === 'down' || findStoppedNodes(state).has(entry.node.id)
-  const counts = isLost ? { lost: running + starting } : { running, starting, failing }
+  )
+  const failing = isAbsent ? 0 : (countFailuresByNode(problemsOf(state)).get(entry.node.id) ?? 0)
+  const counts = {
+    ...countSigns(coming.map(task => decideActivity(task, isAbsent))),
+    running,
+    stopping,
+    unknown,
+    failing,
+  }
   return taskSignsRow(counts, typesetterOf(state).glyphs, width)
 }
 
-const countTasks = memoize(({ tasks }: ClusterNode) => {
-  const live = tasks.filter(({ state, desired }) => isLive(desired) && !isTerminal(state))
-  const others = live.filter(({ state }) => state !== 'running')
-  return { running: live.length - others.length, others }
-})
+const listComingTasks = memoize(({ tasks, isAbsent }: ClusterNode): readonly Task[] =>
+  tasks.filter(task => ['waiting', 'starting'].includes(decideActivity(task, isAbsent))),
+)
 
 /** The slots that are down after a failure, by the node on which they failed. */
 const countFailuresByNode = memoize((problems: Problems): ReadonlyMap<string, number> => {

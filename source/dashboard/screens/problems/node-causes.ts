@@ -57,6 +57,8 @@ function formatFinding(finding: Finding, entry: ClusterNode, { snapshot }: Clust
       return `manager is down${finding.vote === 'kept' ? ' but still votes' : ''}${afterComma(formatMaintenance(subject))}${message}`
     case 'dead-double':
       return 'is down, and a newer node has the same host name'
+    case 'node-flapping':
+      return `was down ${subject.detail}: usually packet loss, overload or restarts`
     case 'node-unready':
       return `no reports, state ${state}${message}`
     case 'down-but-answers': {
@@ -92,6 +94,8 @@ function measureFindingAge(state: State, { kind, subjects }: Finding, { node, ta
         ? null
         : { ms: displayNow(state) - since, isMinimum: since <= findFirstReadingTime(statusTimes) }
     }
+    case 'node-flapping':
+      return null
     case 'no-raft-member':
     case 'still-raft-member':
       return measureAge(state, subjects[0].since ?? node.updatedAt, true)

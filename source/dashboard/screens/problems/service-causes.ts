@@ -8,11 +8,13 @@ import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
+import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
+import { swarmNow } from '../../state/clock.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
@@ -61,6 +63,9 @@ function explainOther(state: State, finding: Finding, entry: ClusterService, nee
         : null
     case 'short':
       return needsReason ? { text: 'Swarm has not created its tasks', age: null } : null
+    case 'stop-overdue':
+    case 'duplicate-task':
+      return { text: explainFinding(finding, swarmNow(state)).text, age: since(finding.subjects[0].since ?? 0) }
     case 'no-node':
       return { text: finding.cause, age: null }
     case 'run-overdue':

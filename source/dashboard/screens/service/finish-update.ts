@@ -33,7 +33,7 @@ export function findWaysToFinish(entry: ClusterService, cluster: Cluster): reado
   if (paused !== null) return ['resume-update', ...(paused === 'done' ? [] : rollBack)]
   if (isFailingAfterUpdate(entry)) return rollBack
   const stalled = findStalledUpdate(entry, cluster)
-  if (stalled === null) return findBlockedSlots(entry, cluster).length > 0 ? rollBack : []
+  if (stalled === null) return findBlockedSlots(entry).length > 0 ? rollBack : []
   return stalled.isUnplaced ? rollBack : ['force-update', ...rollBack]
 }
 
@@ -108,5 +108,5 @@ export function isUpdateStopped(entry: ClusterService, cluster: Cluster): boolea
   const state = entry.service.update?.state
   if (state === undefined || state === 'completed' || state === 'rollback_completed') return false
   const isPaused = state === 'paused' || state === 'rollback_paused'
-  return isPaused || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry, cluster).length > 0
+  return isPaused || findStalledUpdate(entry, cluster) !== null || findBlockedSlots(entry).length > 0
 }

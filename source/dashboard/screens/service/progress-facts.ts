@@ -2,8 +2,9 @@ import { formatDockerDuration, formatDuration, formatShortDuration } from '../..
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
+import { formatUpdateState, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
+import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
 import {
   explainStoppedUpdate,
@@ -236,16 +237,19 @@ function formatSlotProgress(progress: SlotProgress, cluster: Cluster, now: numbe
     return slot.downReason === null ? 'no task' : formatSlotDownReason(slot, cluster, now)
   const { task } = progress
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
+  const state = nameTaskState(task, findActivity(task, cluster))
   const age = formatDockerDuration(now - task.stateAt)
   switch (progress.stage) {
     case 'new':
       return `running${where} for ${age}`
     case 'starting':
-      return `${task.state}${where} for ${age}${task.error === '' ? '' : `: ${task.error}`}`
+      if (slot.downReason?.kind === 'stopping')
+        return `old, stopping on ${formatNodeName(slot.downReason.nodeId, cluster)}`
+      return `${state}${where} for ${age}${task.error === '' ? '' : `: ${task.error}`}`
     case 'failed':
       return formatTaskFailure(task, cluster)
     case 'old':
-      return slot.isRunning ? `old, running${where}` : `old, ${task.state}${where}`
+      return `old, ${state}${where}`
   }
 }
 
@@ -334,5 +338,5 @@ function formatJobSlot(slot: Slot, task: Task | undefined, cluster: Cluster, now
   if (slot.downReason !== null) return formatSlotDownReason(slot, cluster, now)
   if (task === undefined) return 'no task'
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`
-  return `${task.state}${where} ${formatDockerDuration(now - task.stateAt)} ago`
+  return `${nameTaskState(task, findActivity(task, cluster))}${where} ${formatDockerDuration(now - task.stateAt)} ago`
 }

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { memoize } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
@@ -275,15 +274,8 @@ const RECENT_UPDATE_MS = 15 * 60_000
 
 /** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
 export function formatChangingTasks(entry: ClusterService, state: State): string {
-  const { service, kind, running, desired, isBelowTarget } = entry
+  const { service, kind, running, stopping, desired, isBelowTarget } = entry
   if (kind !== 'server' || isUpdating(service) || problemsOf(state).has(service.id)) return ''
-  if (isBelowTarget) return `${desired - running} starting`
-  const stopping = countRemovedTasks(entry)
-  return stopping === 0 ? '' : `${stopping} stopping`
+  if (stopping > 0) return `${stopping} stopping`
+  return isBelowTarget ? `${desired - running} starting` : ''
 }
-
-const countRemovedTasks = memoize(({ slots, dockerCounts, running }: ClusterService): number =>
-  dockerCounts.running <= running
-    ? 0
-    : slots.filter(({ tasks: [task] }) => task?.desired === 'remove' && task.state === 'running').length,
-)

@@ -88,7 +88,7 @@ const MAX_FAILURE_GROUPS = 3
 function imageFacts(group: EndedTaskGroup, { service, tasks, cluster }: SlotContext): readonly Fact[] {
   const latest = tasks.find(({ task }) => createFailureKey(task) === group.key)?.task
   if (latest === undefined || explainError(latest, cluster).step !== 'pull') return []
-  const running = service.slots.flatMap(({ liveTask, isRunning }) => (isRunning && liveTask !== null ? [liveTask] : []))
+  const running = service.slots.flatMap(({ runningTasks }) => runningTasks)
   const byImage = [...Map.groupBy(running, ({ image }) => image)]
   const runningImages = byImage.map(([image, tasks]) => {
     const nodes = [...new Set(tasks.map(({ nodeId }) => formatNodeName(nodeId, cluster)))]

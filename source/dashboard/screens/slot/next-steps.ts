@@ -4,10 +4,11 @@ import { formatCount } from '../../../basics/text.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
-import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
+import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate, findStalledUpdate, formatNoProgress } from '../../../swarm/cluster/updates.ts'
+import { MAX_STOP_WAIT_MS } from '../../../swarm/life/task-times.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Network } from '../../../swarm/snapshot/network.ts'
 import { isJob, type Service } from '../../../swarm/snapshot/service.ts'
@@ -56,7 +57,10 @@ function explainNextSteps(
     case 'pending':
       return [explainPendingStart(context)]
     case 'waiting-to-start':
+    case 'stopping':
       return explainDelayedStart(context)
+    case 'unreported':
+      return ['Swarm keeps the task until it marks the node as down, usually within 30 s']
     case 'on-down-node':
       return explainNodeDown(reason.nodeId, context)
     case 'failing':
@@ -77,10 +81,7 @@ function explainPendingStart({ service: { service }, slot: { liveTask }, cluster
     : 'Probably never starts by itself: Swarm drops pending tasks when their service changes'
 }
 
-function explainDelayedStart({ service, slot, tasks, cluster, now }: SlotContext): readonly string[] {
-  const stopping = tasks.find(
-    ({ task, removedAt }) => task !== slot.liveTask && removedAt === null && !isTerminal(task.state),
-  )
+function explainDelayedStart({ service, slot, cluster, now }: SlotContext): readonly string[] {
   const startsBy =
     (slot.liveTask?.createdAt ?? now) + Math.max(service.service.settings.restart.delayMs, MAX_STOP_WAIT_MS)
   if (now - startsBy > SLOW_AFTER_MS) {
@@ -88,8 +89,8 @@ function explainDelayedStart({ service, slot, tasks, cluster, now }: SlotContext
       `It should have started ${formatShortDuration(now - startsBy)} ago. Check the managers, then force update the service.`,
     ]
   }
-  if (stopping !== undefined) {
-    return [`Starts when the task on ${formatNodeName(stopping.task.nodeId, cluster)} has stopped, within a minute`]
+  if (slot.downReason?.kind === 'stopping') {
+    return [`Starts when the task on ${formatNodeName(slot.downReason.nodeId, cluster)} has stopped, within a minute`]
   }
   return [`Starts ${formatStartTime(slot.liveTask?.createdAt ?? now, service.service, now)}`]
 }
@@ -220,7 +221,7 @@ export function updateFacts({ service: entry, cluster, now }: SlotContext): read
   if (update === null || described === null) return []
   if (update.state === 'completed' || update.state === 'rollback_completed') return []
   const stalled = findStalledUpdate(entry, cluster)
-  const isBlocked = findBlockedSlots(entry, cluster).length > 0
+  const isBlocked = findBlockedSlots(entry).length > 0
   const isStopped = isUpdateStopped(entry, cluster)
   const reason =
     stalled !== null ? formatNoProgress(stalled, now) : isBlocked ? '' : explainStoppedUpdate(entry, cluster)

@@ -1,8 +1,8 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
+import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
-import { findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, DownReason, IdleReason, Slot } from '../../../swarm/cluster/cluster.ts'
 import { explainDockerCounts, formatAge, formatIdleReason } from '../../../swarm/cluster/docker-format.ts'
 import {
@@ -11,10 +11,13 @@ import {
   findCurrentDownReason,
   findReplacementBlocker,
 } from '../../../swarm/cluster/down-reason.ts'
+import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/local-data.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
 import { countsAsFailure, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
+import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
+import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import { isStartError } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
@@ -66,10 +69,10 @@ function describeLastKnown(state: State, slot: Slot, cluster: Cluster): Row | nu
     return [span(`Unknown: ${nodeName(task.nodeId)} has stopped. ${slot.name} was ${task.state} there at ${time}`)]
   }
   const reason = findCurrentDownReason(slot, knownUntil)
-  if (reason !== null) {
+  if (reason !== null && reason.kind !== 'unreported') {
     return [span(`${slot.name} was not running at ${time}. ${formatDownReason(reason, nodeName, knownUntil)}`)]
   }
-  if (!slot.isRunning || task === null || findAbsentNodeState(task, cluster) !== null) return null
+  if (!slot.isRunning || task === null) return null
   return [span(`${slot.name} was running on ${nodeName(task.nodeId)} at ${time}. There is no newer data`)]
 }
 
@@ -107,6 +110,7 @@ const factsOf = memoizeLast(
 function explainSlot(context: SlotContext, isLastKnown: boolean): readonly Fact[] {
   return [
     currentStateFact(context),
+    ...extraTaskFacts(context),
     ...missingDataFacts(context),
     ...newTaskFacts(context),
     ...slotPlacementFacts(context),
@@ -128,8 +132,14 @@ function currentStateFact(context: SlotContext): Fact {
   const nodeId = live?.nodeId || (downReason !== null && 'nodeId' in downReason ? downReason.nodeId : '')
   const explainingTask = downReason === null ? live : findMostRelevantTask(slot)
   const hasExited = explainingTask?.state === 'complete' && context.service.kind === 'server'
-  const sign = explainingTask === null ? [] : [{ state: hasExited ? ('failed' as const) : explainingTask.state }]
+  const isUnknown = explainingTask !== null && findActivity(explainingTask, cluster) === 'unknown'
+  const sign =
+    explainingTask === null || isUnknown ? [] : [{ state: hasExited ? ('failed' as const) : explainingTask.state }]
   const opens = nodeId !== '' && cluster.nodeById.has(nodeId) ? { opens: screenOf({ kind: 'node', id: nodeId }) } : {}
+  if (downReason?.kind === 'unreported') {
+    const text = `${slot.name} was ${live?.state} on ${nodeName(nodeId)}, which does not report`
+    return { id: 'now', label: 'now', parts: [span(text, WARNING)], ...opens }
+  }
   if (downReason !== null) {
     const look = rateSlotUrgency(slot) > 2 ? DANGER : WARNING
     return {
@@ -150,11 +160,6 @@ function currentStateFact(context: SlotContext): Fact {
       parts: [...sign, span(explainIdleSlot(context, slot.idleReason), GOOD)],
       ...opens,
     }
-  }
-  const absent = slot.isRunning && live !== null ? findAbsentNodeState(live, cluster) : null
-  if (absent !== null && live !== null) {
-    const text = `${slot.name} was running on ${nodeName(live.nodeId)}, which does not report`
-    return { id: 'now', label: 'now', parts: [...sign, span(text, WARNING)], ...opens }
   }
   const text = slot.isRunning
     ? `${slot.name} is running on ${nodeName(live?.nodeId ?? '')}${hasFailedRecently(context) ? ', but failed recently' : ''}`
@@ -246,7 +251,7 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
   const { service, running, desired } = entry
   const [last] = slot.tasks
   const nodeName = (id: string) => formatNodeName(id, cluster)
-  const stopping = slot.tasks.find(task => !isTerminal(task.state) && findAbsentNodeState(task, cluster) === null)
+  const [stopping] = slot.stoppingTasks
   if (stopping !== undefined) {
     return `${slot.name} is not needed, and its last task is stopping on ${nodeName(stopping.nodeId)}`
   }
@@ -259,6 +264,17 @@ function explainMissingTask({ service: entry, slot, cluster, now }: SlotContext)
 }
 
 const isOnEachNode = ({ mode }: Service): boolean => mode.kind === 'global' || mode.kind === 'global-job'
+
+/** An old task that does not stop, or a second one that runs. */
+const extraTaskFacts = ({ service, slot, cluster, now }: SlotContext): readonly Fact[] =>
+  checkExtraTasks({ ...cluster, services: [{ ...service, slots: [slot] }] }).flatMap(result => {
+    const finding = { ...result, id: result.kind }
+    const { text, why } = explainFinding(finding, now)
+    return [
+      { id: finding.id, label: 'extra task', parts: [span(text, WARNING), span(`. ${why}`)] },
+      ...remedyFacts('remove it', findRemedies(finding, finding.subjects[0], cluster)),
+    ]
+  })
 
 /** Data that the slot left on another node, and how to get it back. */
 function missingDataFacts({ slot, cluster }: SlotContext): readonly Fact[] {

@@ -1,7 +1,7 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
+import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
 import { isUpdateRunning } from '../../../swarm/cluster/update-progress.ts'
 import type { ObservedTask, TaskLife } from '../../../swarm/life/task-life.ts'
 import type { Area } from '../../components/area.ts'
@@ -120,7 +120,7 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   const { slot, tasks } = shown
   const cluster = state.swarm.reading?.cluster
   const names = findBarNames(state, shown.service, columns)
-  const current = slot === null ? null : findCurrentTask(slot)
+  const current = slot === null ? null : findActiveTask(slot)
   // After a scale-down, Swarm deletes the last task of a slot and may keep older ones.
   const last =
     current === null ? tasks.toSorted((one, other) => other.task.createdAt - one.task.createdAt)[0] : undefined

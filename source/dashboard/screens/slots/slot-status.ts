@@ -10,11 +10,12 @@ import {
   findDownReasonFromHistory,
   findReplacementBlocker,
 } from '../../../swarm/cluster/down-reason.ts'
-import { findCurrentTask } from '../../../swarm/cluster/slot-task.ts'
+import { findActivity } from '../../../swarm/cluster/find-activity.ts'
+import { findActiveTask } from '../../../swarm/cluster/slot-task.ts'
+import { formatNodesOf, formatRunCount } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { ObservedTask } from '../../../swarm/life/task-life.ts'
 import type { TaskState } from '../../../swarm/rules/task-states.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
@@ -33,7 +34,7 @@ export function slotStatusRow(
   { service, slot, tasks }: ObservedSlot,
   width: number,
 ): Row {
-  const { back, cross, slot: signs } = typesetterOf(state).glyphs
+  const { back, cross, leaving, slot: signs } = typesetterOf(state).glyphs
   const now = findKnownUntil(state)
   const isNarrow = width < MIN_WIDTH_WITH_REASON
   const downReason = findDownReasonFromHistory(
@@ -41,7 +42,7 @@ export function slotStatusRow(
     tasks.map(observed => observed.task),
     service,
   )
-  const task = findCurrentTask(slot) ?? slot.tasks[0]
+  const task = findActiveTask(slot) ?? slot.tasks[0]
   const present = tasks.find(observed => observed.task === task)
   const absence = present === undefined ? null : explainAbsence(present, cluster, now)
   if (absence !== null && task !== undefined) {
@@ -63,13 +64,28 @@ export function slotStatusRow(
   if (slot.idleReason !== null)
     return [span(capitaliseFirstLetter(formatIdleReason(slot.idleReason, now, width)), QUIET)]
   if (lastKnown !== null) return [span(lastKnown, QUIET)]
-  const taskState = formatTaskState(task, now)
+  const activity = findActivity(task, cluster)
+  const taskState = formatTaskState(task, activity, now)
+  if (activity === 'stopping') return [span(taskState, WARNING)]
+  const { runningTasks, stoppingTasks } = slot
+  if (runningTasks.length > 1)
+    return [
+      span(
+        `Runs ${formatRunCount(runningTasks.length)}${isNarrow ? '' : ` on ${formatNodesOf(runningTasks, cluster)}`}`,
+        WARNING,
+      ),
+    ]
+  if (stoppingTasks.length > 0)
+    return [
+      span(taskState),
+      span(` ${leaving}${isNarrow ? '' : ` old task stopping on ${formatNodesOf(stoppingTasks, cluster)}`}`, WARNING),
+    ]
   const paddedState = taskState.padEnd(task.state.length + 1 + SHORT_DURATION_WIDTH)
   if (slot.liveTask !== null && slot.liveTask !== task) {
     const blocker = findReplacementBlocker(slot)
     const newTask =
       blocker === null
-        ? formatTaskState(slot.liveTask, now)
+        ? formatTaskState(slot.liveTask, findActivity(slot.liveTask, cluster), now)
         : explainDownReason(blocker, nodeId => formatNodeName(nodeId, cluster), now)
     if (isNarrow)
       return [
@@ -87,8 +103,6 @@ export function slotStatusRow(
       hasFailedOrWasLost(observed.task) &&
       now - observed.task.stateAt < RECENT_MS,
   )
-  const isStopping = slot.liveTask === null && !isTerminal(task.state)
-  if (isStopping && isNarrow) return [span('Stopping', WARNING)]
   const formatEarlier = ({ task: failed }: ObservedTask) => {
     const isLost = findSlotLives(state, service, tasks).some(life => life.task === failed && life.lostAt !== null)
     if (isNarrow) return ` ${isLost ? signs.lost : cross} ${formatAge(failed.stateAt, now)}`
@@ -97,10 +111,9 @@ export function slotStatusRow(
   const failureLook = failure !== undefined && now - failure.task.stateAt < LOUD_MS ? WARNING : QUIET
   return [
     span(
-      isStopping || width < MIN_WIDTH_WITH_FAILURE ? taskState : paddedState,
-      task.state === 'running' ? PLAIN : taskStateLook(task.state),
+      width < MIN_WIDTH_WITH_FAILURE ? taskState : paddedState,
+      activity === 'running' ? PLAIN : taskStateLook(task.state),
     ),
-    ...(isStopping ? [span(', stopping', WARNING)] : []),
     ...(failure === undefined || width < MIN_WIDTH_WITH_FAILURE ? [] : [span(formatEarlier(failure), failureLook)]),
   ]
 }
@@ -113,6 +126,10 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
       return withAge(reason.state, now - reason.since, width)
     case 'waiting-to-start':
       return 'Waiting'
+    case 'stopping':
+      return withAge('stopping', now - reason.since, width)
+    case 'unreported':
+      return 'Unknown'
     case 'on-down-node':
       return 'Node down'
     case 'failing':
@@ -126,7 +143,7 @@ function formatShortReason(reason: DownReason, now: number, width: number): stri
   }
 }
 
-function withAge(taskState: TaskState, ageMs: number, width: number): string {
+function withAge(taskState: TaskState | 'stopping', ageMs: number, width: number): string {
   const text = `${capitalise(taskState)} ${formatShortDuration(ageMs)}`
   return text.length <= width ? text : capitalise(taskState)
 }

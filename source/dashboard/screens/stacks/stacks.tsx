@@ -5,7 +5,7 @@ import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { describeUpdate } from '../../../swarm/cluster/updates.ts'
-import { isTerminal } from '../../../swarm/rules/task-states.ts'
+import { decideActivity } from '../../../swarm/rules/task-activity.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
 import { isJob, readStackLabel } from '../../../swarm/snapshot/service.ts'
 import { useDashboardState } from '../../components/contexts.ts'
@@ -179,7 +179,7 @@ function createStackRow(id: string, services: readonly ClusterService[], network
     running: sum(withoutJobs.map(({ running }) => running)),
     desired: sum(withoutJobs.map(({ desired, idle }) => desired - idle)),
     tasks: tasks.length,
-    ended: tasks.filter(({ state }) => isTerminal(state)).length,
+    ended: tasks.filter(task => decideActivity(task, false) === 'ended').length,
     belowTarget: services.filter(({ isBelowTarget }) => isBelowTarget),
     updating: services.filter(({ service }) => isUpdating(service)),
     networks,

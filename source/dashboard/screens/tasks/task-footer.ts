@@ -1,7 +1,7 @@
 import { capitalise } from '../../../basics/text.ts'
 import { explainAbsence } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
-import { formatTaskState } from '../../../swarm/cluster/docker-format.ts'
+import { formatAge } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
@@ -78,7 +78,7 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
   const now = swarmNow(state)
   const absence = explainAbsence(withObservedHistory(state.swarm.taskHistory, task), cluster, now)
   if (absence !== null) {
-    const text = `${name}: ${absence}. Its last known state: ${formatTaskState(task, now)} ago`
+    const text = `${name}: ${absence}. Its last known state: ${capitalise(task.state)} ${formatAge(task.stateAt, now)}`
     return [{ text, look: isLive(task.desired) ? DANGER : PLAIN }]
   }
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)

@@ -3,6 +3,7 @@ import { compareNaturally } from '../../../basics/text.ts'
 import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
+import { hasWorkingContainer } from '../../../swarm/cluster/find-activity.ts'
 import { findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { findOldestRecentFailure, findTroubledServices, findTroubledSlots } from '../../../swarm/cluster/troubled.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
@@ -69,10 +70,9 @@ export function listTaskRows(state: State): readonly TaskRow[] {
 
 export const isTopScreen = (state: State): boolean => currentView(state).screen.kind === 'top'
 
-/** A task on a node that is down only has `running` as its last known state. */
 const runningTasks = memoizeUntilChanged((cluster): readonly TaskRow[] =>
   [...cluster.services.flatMap(tasksOfService), ...tasksWithoutService(cluster)]
-    .filter(({ task }) => task.state === 'running' && cluster.nodeById.get(task.nodeId)?.node.state !== 'down')
+    .filter(({ task }) => hasWorkingContainer(task, cluster))
     .map(clearHistoryMark),
 )
 

@@ -15,9 +15,9 @@ import { Panel } from '../../components/panel.tsx'
 import { Table } from '../../components/table/table.tsx'
 import { type Span, span } from '../../components/text/row.ts'
 import { nodeNames } from '../../components/text/short-names.ts'
-import { DANGER, PLAIN, QUIET, taskStateLook } from '../../components/theme/theme.ts'
+import { DANGER, PLAIN, QUIET, taskLook } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
-import { formatLastKnownState } from '../../state/last-known.ts'
+import { findShownActivity, formatLastKnownState } from '../../state/last-known.ts'
 import { findTaskUsage } from '../../state/node-reports.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -197,7 +197,8 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
   if (absentState !== null) return span(`Node ${absentState}`, isLive(task.desired) ? DANGER : QUIET)
   const lastKnown = formatLastKnownState(state, task)
   if (lastKnown !== null) return span(lastKnown, QUIET)
-  return span(formatTaskState(task, swarmNow(state)), taskStateLook(task.state))
+  const activity = findShownActivity(state, task)
+  return span(formatTaskState(task, activity, swarmNow(state)), taskLook(task.state, activity))
 }
 
 function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {

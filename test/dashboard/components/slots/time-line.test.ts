@@ -41,9 +41,15 @@ test('each rejected task is shown as a failure', () => {
   assert.equal(draw(...tries), '        x x x  ')
 })
 
+const releasedAgo = (ms: number, running) => ({
+  ...running,
+  DesiredState: 'shutdown',
+  UpdatedAt: new Date(NOW - ms).toISOString(),
+})
+
 test('a task that is stopping has its slot until it has ended', () => {
-  const stopping = task({ node: 'w1', desired: 'shutdown', createdAgoMs: HOUR })
-  assert.equal(draw(stopping, task({ state: 'pending', createdAgoMs: 2.5 * MINUTE })), '###############')
+  const stopping = releasedAgo(2.5 * MINUTE, task({ node: 'w1', createdAgoMs: HOUR }))
+  assert.equal(draw(stopping, task({ state: 'pending', createdAgoMs: 2.5 * MINUTE })), '############vvv')
 })
 
 test('a wait between two tasks has a cell from 251 ms on, although a cell is a minute', () => {
@@ -59,7 +65,7 @@ test('the last cell shows the present state, and not a wait that has ended', () 
 })
 
 test('a task that was replaced later keeps its slow start', () => {
-  const old = task({ node: 'w1', desired: 'shutdown', createdAgoMs: 3.5 * MINUTE, stateAgoMs: 90 * SECOND })
+  const old = releasedAgo(0, task({ node: 'w1', createdAgoMs: 3.5 * MINUTE, stateAgoMs: 90 * SECOND }))
   assert.equal(draw(old, task({ node: 'w1', createdAgoMs: 0 })), '          ++###')
 })
 

@@ -16,7 +16,7 @@ test('the nodes and their states are above the services', () => {
 test('the sums and the legend stay at the bottom, whether the list is shorter or longer than its room', () => {
   for (const height of [9, 14]) {
     assert.deepEqual(renderScreen(troubled, height).slice(-3), [
-      '┃ running 2 2 0 0 2 6/10 ┃',
+      '┃ running 2 2 ? 0 2 6/10 ┃',
       '┃ ● running ◐ starting · waiting ! node down ✗ failed ┃',
       '┗━┛',
     ])

@@ -19,7 +19,7 @@ describe('a cell of the matrix', () => {
     ['a running task', {}, ['running']],
     ['a task that is starting', { state: 'preparing' }, ['starting']],
     ['a task that waits for the restart delay', { state: 'ready', desired: 'ready' }, ['waiting']],
-    ['a task that is shutting down', { desired: 'shutdown' }, ['leaving']],
+    ['a task that is shutting down', { desired: 'shutdown' }, ['stopping']],
     ['a stopped task', { state: 'shutdown', desired: 'shutdown' }, []],
     ['a task that failed a minute ago', { state: 'failed', desired: 'shutdown', createdAgoMs: MINUTE }, ['failed']],
     ['a task that failed 20 minutes ago', { state: 'failed', desired: 'shutdown', createdAgoMs: 20 * MINUTE }, []],

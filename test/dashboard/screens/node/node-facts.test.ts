@@ -45,7 +45,7 @@ test('a node that was down before the first reading has an age, and its running 
     stateOf({ reading: { nodes, tasks }, view, change: { taskHistory: app.state.swarm.taskHistory } }),
   )
   assert.deepEqual(textsUnder(facts, 'state'), ['Down: heartbeat failure  for at least 50 min'])
-  assert.deepEqual(textsUnder(facts, 'tasks'), ['1 in an unknown state, 1 failed'])
+  assert.deepEqual(textsUnder(facts, 'tasks'), ['1 unknown, 1 failed'])
 })
 
 test('the age of a leader counts from the start of its leadership, not of its reachability', () => {
@@ -62,9 +62,10 @@ test('a drained node shows how many tasks are left on it', () => {
   const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', availability: 'drain' })]
   const stopping = apiTask({ service: 'api', slot: 1, node: 'w1', desired: 'shutdown' })
   const gone = apiTask({ service: 'api', slot: 1, node: 'w1', state: 'shutdown', createdAgoMs: MINUTE })
-  assert.deepEqual(textsUnder(factsOf('w1', { nodes, tasks: [stopping, gone] }), 'drained'), [
-    '1 task left: stopping, or part of a job',
-  ])
+  assert.match(
+    textsUnder(factsOf('w1', { nodes, tasks: [stopping, gone] }), 'availability').join(),
+    /^Draining, 1 stopping/,
+  )
   assert.deepEqual(textsUnder(factsOf('w1', { nodes, tasks: [gone] }), 'drained'), ['no tasks left'])
   assert.deepEqual(textsUnder(factsOf('m1', { nodes, tasks: [gone] }), 'drained'), [])
   const nextRun = apiTask({ service: 'backup', slot: 1, node: 'w1', state: 'ready', desired: 'ready' })

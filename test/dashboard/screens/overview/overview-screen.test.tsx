@@ -65,7 +65,7 @@ test('a narrow slot has its state in whole words', () => {
     ],
   }
   const states = readPanel(draw({ columns: 80, reading }), 'Slots').rows.map(row => row.slice(-15).trim())
-  assert.deepEqual(states, ['Preparing', 'Preparing 5 s', 'Failed', 'Node down', 'Stopping'])
+  assert.deepEqual(states, ['Preparing', 'Preparing 5 s', 'Failed', 'Node down', 'Stopping 60 min'])
 })
 
 test('the name of a node takes 12 cells of a slot, or a sixth of a wider row', () => {
