@@ -2,6 +2,7 @@ import { formatShellCommand } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
 import type { ApiCluster } from '../swarm/api/info.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
+import { hidesCrashLoops, MIN_USEFUL_HISTORY_LIMIT } from '../swarm/rules/history-limit.ts'
 import { type Calls, updateSpec } from './changes/calls.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import type { ValueOperationDefinition } from './definition.ts'
@@ -42,14 +43,14 @@ function explainLimit({ limit }: SetHistoryLimit, _: null, { snapshot }: Cluster
   const isLower = limit < historyLimit || historyLimit < 0
   const when = limit === 0 ? 'as soon as they have ended' : 'when their slot gets its next task'
   const loss = limit <= 1 ? "you can't check why a task failed" : "you can't get them back"
-  const deletion = danger(
-    'history-deleted',
-    SWARM,
-    `Older tasks of all services are deleted with their logs ${when}: ${loss}`,
-  )
+  const deletion = danger('history-deleted', SWARM, `Older tasks are deleted with their logs ${when}: ${loss}`)
   return [
     info(`Tasks kept per slot, the current one included: ${historyLimit} → ${limit}`),
     ...(isLower ? [deletion] : []),
+    ...(hidesCrashLoops(limit)
+      ? [info(`A limit below ${MIN_USEFUL_HISTORY_LIMIT} hides crash loops from swarmtop`)]
+      : []),
+    info("The limit doesn't apply to jobs, or to services with max_attempts"),
   ]
 }
 

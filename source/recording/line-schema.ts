@@ -220,6 +220,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   program: text,
   arguments: texts,
   count,
+  integer: z.number().int(),
   flag: z.boolean(),
   availability,
   role,

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
 import { followAdvice, listAdvice, skipWithoutCli } from '../helpers/follow-advice.ts'
-import { type SimulatedSwarm, type SwarmOptions, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
+import {
+  type SimulatedSwarm,
+  type SwarmOptions,
+  serviceSpec,
+  setHistoryLimit,
+  simulatedSwarm,
+} from '../helpers/simulated-swarm.ts'
 
 /** Each problem is made on the simulator. The docker CLI runs the command that `status` proposes, and the problem ends. */
 
@@ -93,6 +99,11 @@ const PROBLEMS: Record<string, Problem> = {
     command: /--force/,
     make: swarm =>
       swarm.create(serviceSpec('api', { image: 'crash:once', restart: { Condition: 'none' }, ports: [80] })),
+  },
+  'a history limit that hides crash loops': {
+    kind: 'short-history',
+    command: /--task-history-limit/,
+    make: swarm => setHistoryLimit(swarm, 1),
   },
   'a server that has exited with 0': {
     kind: 'short',

@@ -23,6 +23,7 @@ test('a higher limit shows both limits, and Enter confirms it', () => {
   assert.deepEqual(readQuestion(setLimit(6)), [
     'Keep 6 tasks per slot?',
     'Tasks kept per slot, the current one included: 5 → 6',
+    "The limit doesn't apply to jobs, or to services with max_attempts",
     'Enter: yes',
   ])
 })
@@ -39,6 +40,11 @@ test('the question warns if no failed task is kept', () => {
     [0, 1, 2].map(limit => readQuestion(setLimit(limit))[1].endsWith("you can't check why a task failed")),
     [true, true, false],
   )
+})
+
+test('the question says if the limit hides crash loops', () => {
+  assert.match(readQuestion(setLimit(2)).join(), /hides crash loops/)
+  assert.doesNotMatch(readQuestion(setLimit(3)).join(), /hides crash loops/)
 })
 
 test('the docker command is docker swarm update --task-history-limit 3', () => {

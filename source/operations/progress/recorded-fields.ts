@@ -28,6 +28,7 @@ export type RecordedTypes = {
   program: string
   arguments: readonly string[]
   count: number
+  integer: number
   flag: boolean
   availability: NodeAvailability
   role: NodeRole

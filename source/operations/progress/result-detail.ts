@@ -70,7 +70,7 @@ export const RESULT_DETAILS = {
   ),
   'node-labels-changed': detail({ node: 'node' }, ({ node }) => `the labels of ${node} were changed by someone else`),
   'service-labels-changed': detail({}, () => 'the labels were changed by someone else'),
-  'history-limit-changed': detail({ limit: 'count' }, ({ limit }) => `set to ${limit} by someone else`),
+  'history-limit-changed': detail({ limit: 'integer' }, ({ limit }) => `set to ${limit} by someone else`),
   'replicas-changed': detail({ replicas: 'count' }, ({ replicas }) => `scaled to ${replicas} by someone else`),
   'image-changed': detail({ image: 'image' }, ({ image }) => `the image was changed to ${image} by someone else`),
   /** The counterpart of `value-set`. */

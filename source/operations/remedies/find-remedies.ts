@@ -5,8 +5,10 @@ import { ENABLE_MEMORY_CGROUP } from '../../swarm/cluster/memory-cgroup.ts'
 import { findRejoinedNode } from '../../swarm/doctor/check-nodes.ts'
 import type { Finding } from '../../swarm/doctor/finding.ts'
 import type { Subject } from '../../swarm/doctor/subject.ts'
+import { DEFAULT_HISTORY_LIMIT } from '../../swarm/rules/history-limit.ts'
 import { formatNodeCommand, formatServiceCommand } from '../changes/docker-command.ts'
 import { readLock } from '../maintenance/lock.ts'
+import { formatDockerCommand } from '../operation.ts'
 import { guardRemedies } from './guard-remedies.ts'
 import { remediesForEndedTask, remediesForFailure, remediesForStuckTask } from './remedies-for-failure.ts'
 import {
@@ -110,6 +112,10 @@ function proposeRemedies(finding: Finding, subject: Subject, cluster: Cluster): 
       return [operationRemedy('Start it now', { kind: 'force-update', serviceId, name: finding.service }, cluster)]
     case 'invalid-label':
       return [manualRemedy('Set the label to true or false, or remove it')]
+    case 'short-history': {
+      const raise = { kind: 'set-history-limit', limit: DEFAULT_HISTORY_LIMIT, name } as const
+      return [manualRemedy(`Raise it with :history-limit ${raise.limit}`, formatDockerCommand(raise, cluster), raise)]
+    }
     case 'no-node':
       return [
         manualRemedy(

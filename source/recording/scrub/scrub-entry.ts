@@ -47,6 +47,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     program: () => 'a command',
     arguments: () => [],
     count: keep,
+    integer: keep,
     flag: keep,
     availability: keep,
     role: keep,

@@ -5,7 +5,8 @@ import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { DownReason, Slot, SlotOwner, StartupState } from './cluster.ts'
-import { hasEndedUnexpectedly } from './service-kind.ts'
+import { normaliseError } from './failures.ts'
+import { hasCrashed, hasEndedUnexpectedly } from './service-kind.ts'
 import type { TaskEnd } from './task-end.ts'
 import { describeTaskEnd, formatFailureReason } from './task-end.ts'
 import { isSameVersion } from './task-version.ts'
@@ -81,8 +82,9 @@ export function findDownReasonFromHistory(
 function findFailureSeries(liveTask: Task, tasks: readonly Task[], { service, kind }: SlotOwner): DownReason | null {
   const ended = hasEndedUnexpectedly(liveTask, kind) ? tasks : tasks.filter(({ id }) => id !== liveTask.id)
   const [latest] = ended
+  const error = normaliseError(latest?.error ?? '')
   const isSameFailure = (task: Task) =>
-    hasEndedUnexpectedly(task, kind) && task.error === latest?.error && isSameVersion(task, liveTask, service)
+    hasCrashed(task, kind) && normaliseError(task.error) === error && isSameVersion(task, liveTask, service)
   if (latest === undefined || !isSameFailure(latest)) return null
   const seriesEnd = ended.findIndex(task => !isSameFailure(task))
   const series = seriesEnd < 0 ? ended : ended.slice(0, seriesEnd)

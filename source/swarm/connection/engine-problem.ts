@@ -3,6 +3,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatDockerDuration, formatShortDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
+import { MIN_USEFUL_HISTORY_LIMIT } from '../rules/history-limit.ts'
 import { explainSsh } from './explain-ssh.ts'
 
 /**
@@ -281,17 +282,18 @@ function explainOverLimit({ path, limit, amount }: ProblemOf<'over-limit'>): str
  */
 function explainLargeList({ path, sizeBytes, maxBytes, version, historyLimit }: ProblemOf<'list-too-large'>): string {
   const isOld = /^\d/.test(version) && compareNaturally(version, '18.09.7') < 0
-  const canLower = path === '/tasks' && historyLimit !== 0 && historyLimit !== 1
+  const canLower =
+    path === '/tasks' && (historyLimit === null || historyLimit < 0 || historyLimit > MIN_USEFUL_HISTORY_LIMIT)
   const present = historyLimit === null ? '' : ` (it is ${historyLimit}; a slot drops old tasks when it gets a new one)`
   const remedies = [
     ...(isOld ? [`update the managers from Engine ${version} to 18.09.7 or later`] : []),
     ...(canLower ? [`${LOWER_HISTORY_LIMIT}${present}`] : []),
-    `remove ${path === '/tasks' ? 'services' : path.slice(1)} that you don't need`,
+    `remove ${path === '/tasks' ? 'jobs and services' : path.slice(1)} that you don't need`,
   ]
   return `The list ${path} has ${formatMemory(sizeBytes)}, and the engine accepts only ${formatMemory(maxBytes)} from its manager; ${remedies.join(', or ')}`
 }
 
-const LOWER_HISTORY_LIMIT = 'lower the task history limit with docker swarm update --task-history-limit 1'
+const LOWER_HISTORY_LIMIT = `lower the task history limit with docker swarm update --task-history-limit ${MIN_USEFUL_HISTORY_LIMIT}`
 
 function formatEngineAtStart({ node }: { readonly node: string }): string {
   return node || 'This engine'

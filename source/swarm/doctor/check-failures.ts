@@ -3,33 +3,39 @@ import { memoize } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { createFailureKey } from '../cluster/failures.ts'
-import { hasEndedUnexpectedly } from '../cluster/service-kind.ts'
+import { hasCrashed, hasEndedUnexpectedly } from '../cluster/service-kind.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
 import { describeTaskEnd, formatFailureReason } from '../cluster/task-end.ts'
 import { isSameVersion } from '../cluster/task-version.ts'
 import { findTroubledSlots } from '../cluster/troubled.ts'
 import { explainError } from '../errors/explain-error.ts'
-import { hasFailedToStart } from '../life/outcome.ts'
-import type { Service } from '../snapshot/service.ts'
+import { hasFailedToStart, mayHaveEndedWithEngine } from '../life/outcome.ts'
+import { hidesCrashLoops } from '../rules/history-limit.ts'
+import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { CheckResult, Explanations } from './finding.ts'
 import { groupIntoFinding, rateShortage } from './finding.ts'
 import type { Subject } from './subject.ts'
-import { formatSubjects, slotSubject } from './subject.ts'
+import { formatSubjects, SWARM_SUBJECT, slotSubject } from './subject.ts'
 
 /** Finds the slots of a service that are in a crash loop, and those that run again after failures. */
 export function checkFailures(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const now = cluster.snapshot.takenAt
-  const failing = findRecentlyFailing(entry, now)
+  const failing = findRecentlyFailing(entry, cluster)
   const looping = failing.filter(one => isLooping(one, now))
   if (looping.length > 0) return reportCrashLoop(entry, looping, cluster)
   return entry.isBelowTarget ? [] : reportRecovery(entry, failing, now)
 }
 
+export function checkHistoryLimit({ snapshot }: Cluster): readonly CheckResult[] {
+  const limit = snapshot.swarm.historyLimit
+  return hidesCrashLoops(limit) ? [{ kind: 'short-history', severity: 'advice', subjects: [SWARM_SUBJECT], limit }] : []
+}
+
 /** Whether the slot is in a crash loop, even if it runs at the moment. */
-export const isInCrashLoop = (entry: ClusterService, { key }: Slot, now: number): boolean =>
-  findRecentlyFailing(entry, now).some(one => one.slot.key === key && isLooping(one, now))
+export const isInCrashLoop = (entry: ClusterService, { key }: Slot, cluster: Cluster): boolean =>
+  findRecentlyFailing(entry, cluster).some(one => one.slot.key === key && isLooping(one, cluster.snapshot.takenAt))
 
 /** The slots that had a failure a moment ago, whether they run again or not. */
 export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
@@ -37,6 +43,8 @@ export const findJustFailedSlots = (entry: ClusterService, now: number): readonl
 
 /** The latest failure comes first. */
 type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
+/** `isRepeated`: the failures are enough for a crash loop. */
+type RecentlyFailingSlot = FailingSlot & { readonly isRepeated: boolean }
 
 /** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
 const MIN_LOOP_FAILURES = 3
@@ -51,8 +59,12 @@ const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[]
   return findTroubledSlots(entry).flatMap(slot => {
     const { liveTask, tasks } = slot
     if (liveTask === null || slot.idleReason !== null) return []
+    const latest = tasks.find(task => hasEndedUnexpectedly(task, kind))
+    if (latest === undefined || !hasCrashed(latest, kind)) return []
     const counts = (task: Task) =>
-      hasEndedUnexpectedly(task, kind) &&
+      hasCrashed(task, kind) &&
+      // A quick reboot looks like an exit with 255, so such ends count only with each other.
+      mayHaveEndedWithEngine(task) === mayHaveEndedWithEngine(latest) &&
       isSameVersion(task, liveTask, service) &&
       !(slot.isRunning && hasRecycledItself(task, service))
     return toFailingSlot(slot, tasks.filter(counts)) ?? []
@@ -63,18 +75,29 @@ function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): Faili
   return latest === undefined ? null : { slot, failures: [latest, ...earlier] }
 }
 
-const findRecentlyFailing = (entry: ClusterService, now: number): readonly FailingSlot[] =>
-  listFailingSlots(entry)
-    .map(failing => keepRecentFailures(failing, now))
-    .filter(failing => failing !== null)
+function findRecentlyFailing(entry: ClusterService, { snapshot }: Cluster): readonly RecentlyFailingSlot[] {
+  const keptTasks = countKeptTasks(entry.service, snapshot.swarm.historyLimit)
+  // Two failures are enough if they fill the history beside the current task.
+  const minFailures = keptTasks > MIN_LOOP_FAILURES ? MIN_LOOP_FAILURES : 2
+  return listFailingSlots(entry)
+    .flatMap(failing => keepRecentFailures(failing, minFailures, snapshot.takenAt) ?? [])
+    .map(({ slot, failures }) => ({ slot, failures, isRepeated: failures.length >= minFailures }))
+}
 
-function keepRecentFailures(failing: FailingSlot, now: number): FailingSlot | null {
+/** Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go (tick) */
+function countKeptTasks(service: Service, historyLimit: number): number {
+  const { maxAttempts } = service.settings.restart
+  const limit = maxAttempts > 0 ? maxAttempts + 1 : historyLimit
+  return isJob(service) || limit < 0 ? Number.POSITIVE_INFINITY : limit
+}
+
+function keepRecentFailures(failing: FailingSlot, minFailures: number, now: number): FailingSlot | null {
   const { slot, failures } = failing
   const { downReason } = slot
   const [latest] = failures
   if (
     downReason?.kind === 'failing' &&
-    downReason.times >= MIN_LOOP_FAILURES &&
+    downReason.times >= minFailures &&
     (now - downReason.since) / downReason.times <= MAX_LOOP_INTERVAL_MS
   ) {
     return toFailingSlot(
@@ -96,8 +119,8 @@ const hasRecycledItself = (task: Task, service: Service): boolean =>
 const MIN_WORK_MS = 60_000
 
 /** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
-function isLooping({ slot, failures }: FailingSlot, now: number): boolean {
-  if (failures.length < MIN_LOOP_FAILURES) return false
+function isLooping({ slot, failures, isRepeated }: RecentlyFailingSlot, now: number): boolean {
+  if (!isRepeated) return false
   if (!slot.isRunning) return slot.downReason?.kind === 'failing'
   const last = failures.slice(0, 2)
   if (last.every(task => hasFailedToStart(task))) return false
@@ -132,12 +155,15 @@ function reportCrashLoop(
   })
 }
 
-/** One or two failures are worth a mention only for a moment. */
-function reportRecovery(entry: ClusterService, failing: readonly FailingSlot[], now: number): readonly CheckResult[] {
+/** Failures that were no loop are worth a mention only for a moment. */
+function reportRecovery(
+  entry: ClusterService,
+  failing: readonly RecentlyFailingSlot[],
+  now: number,
+): readonly CheckResult[] {
   const { service } = entry
   const recovered = failing.filter(
-    ({ slot, failures }) =>
-      slot.isRunning && (failures.length >= MIN_LOOP_FAILURES || now - failures[0].stateAt < JUST_FAILED_MS),
+    ({ slot, failures, isRepeated }) => slot.isRunning && (isRepeated || now - failures[0].stateAt < JUST_FAILED_MS),
   )
   const all = listFailures(recovered)
   const [latest] = all
@@ -168,6 +194,13 @@ export const FAILURE_EXPLANATIONS = {
   recovered: ({ service, times, end, since, subjects }, now) => ({
     text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times`}, running for ${formatShortDuration(now - since)}`,
     why: `The last failure: ${formatFailureReason(end)}`,
+  }),
+  'short-history': ({ limit }) => ({
+    text: `The task history limit of ${limit} hides crash loops`,
+    why:
+      limit > 1
+        ? 'Swarm keeps only the last failure of a slot, so a service that keeps failing looks healthy while a task runs'
+        : 'Swarm deletes a failed task at once, with its error and its log. A service that keeps failing seems to be starting or healthy, and a timer seems to be down',
   }),
 } satisfies Partial<Explanations>
 

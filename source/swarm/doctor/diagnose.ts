@@ -2,6 +2,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { checkAgents } from './check-agents.ts'
+import { checkHistoryLimit } from './check-failures.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
@@ -84,7 +85,7 @@ const TROUBLE_CHECKS: readonly Check[] = [checkManagers, checkAgents, checkRootC
 
 /** These checks need only the cluster, so their results are memoized. */
 const CLUSTER_CHECKS: readonly Check[] = [
-  ...[...TROUBLE_CHECKS, checkLocalData, checkRootRotation].map(check => memoize(check)),
+  ...[...TROUBLE_CHECKS, checkLocalData, checkRootRotation, checkHistoryLimit].map(check => memoize(check)),
   ...[checkRedundancy, checkImages, checkLabels, checkNodeSetup].map(check => memoizeUntilChanged(check)),
 ]
 
@@ -135,6 +136,7 @@ const RANKS: Readonly<Record<FindingKind, number>> = {
   'node-unready': 17,
   'few-addresses': 17,
   'invalid-label': 17,
+  'short-history': 17,
   'clock-off': 17,
   'no-memory-cgroup': 17,
   'no-spare-node': 18,

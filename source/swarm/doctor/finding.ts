@@ -165,6 +165,8 @@ type FindingData =
   | { readonly kind: 'removed-counted' }
   | { readonly kind: 'mixed-digests'; readonly service: string; readonly image: string }
   | { readonly kind: 'moved-tag'; readonly image: string }
+  /** The task history limit is too low to show a crash loop. */
+  | { readonly kind: 'short-history'; readonly limit: number }
   /** The label `swarmtop.keeps-running` is neither `true` nor `false`. */
   | { readonly kind: 'invalid-label'; readonly value: string }
   /** `services`: the names of those without a reservation or limit, by the ID of the manager. */

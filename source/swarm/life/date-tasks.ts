@@ -3,23 +3,35 @@ import { compareTexts } from '../../basics/text.ts'
 import { readService, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { findDatedTogetherInService, findDatedTogetherOnNode, findNodeClock } from './node-times.ts'
-import { dateState, findEnding, findStart, type PlacedTask, placeTask, type Surroundings } from './task-times.ts'
+import {
+  dateState,
+  findEnding,
+  findStart,
+  hasEndedWithEngine,
+  type PlacedTask,
+  placeTask,
+  type Surroundings,
+} from './task-times.ts'
 
-/** Sets `stateAt` of the tasks of one slot. They keep their order, and stay the same objects if their time is right. */
+/** Sets `stateAt` and `isLost` of the tasks of one slot. They keep their order, and stay the same objects if both are right. */
 export function dateSlot(tasks: readonly Task[], surroundings: Surroundings): readonly Task[] {
   const slot = tasks.length === 1 ? tasks : tasks.toSorted((one, other) => one.createdAt - other.createdAt)
   const dated = new Map<Task, Task>()
   for (const [index, task] of slot.entries()) {
-    const stateAt = findStateTime(placeTask(surroundings, slot, index))
-    if (stateAt !== task.stateAt) dated.set(task, { ...task, stateAt })
+    const { stateAt, isLost } = dateTask(placeTask(surroundings, slot, index))
+    if (stateAt !== task.stateAt || isLost !== task.isLost) dated.set(task, { ...task, stateAt, isLost })
   }
   return dated.size === 0 ? tasks : tasks.map(task => dated.get(task) ?? task)
 }
 
-function findStateTime(placed: PlacedTask): number {
+function dateTask(placed: PlacedTask): Pick<Task, 'stateAt' | 'isLost'> {
   const { task } = placed
-  if (task.state === 'running') return findStart(placed, null)?.earliest ?? task.createdAt
-  return (findEnding(placed) ?? dateState(placed, task.sighting)).latest
+  if (task.state === 'running') return { stateAt: findStart(placed, null)?.earliest ?? task.createdAt, isLost: false }
+  const ending = findEnding(placed)
+  return {
+    stateAt: (ending ?? dateState(placed, task.sighting)).latest,
+    isLost: ending?.isLost === true || hasEndedWithEngine(placed),
+  }
 }
 
 /** The tasks of a reading, grouped by node and by service. */

@@ -105,6 +105,19 @@ function findLastSignOfLife(placed: PlacedTask, reported: Bounds): number {
   return !isFollowed && isDatedTogether(placed) ? task.createdAt : reported.earliest
 }
 
+/**
+ * Whether other tasks prove that the engine stopped: they ended in the same instant, or the next task of a global service
+ * had no restart delay, because Swarm created it for a node that returned.
+ */
+export function hasEndedWithEngine(placed: PlacedTask): boolean {
+  const { task, service } = placed
+  if (!mayHaveEndedWithEngine(task)) return false
+  if (isDatedTogether(placed)) return true
+  const next = findSuccessor(placed)
+  if (service.mode.kind !== 'global' || next?.desired !== 'running' || !isSameProgram(task, next)) return false
+  return next.updatedAt - next.createdAt < task.template.restartDelayMs
+}
+
 /** Whether a task ended as in an update: on its own, and before the start of a task with another spec. */
 function isStoppedFor(placed: PlacedTask, successor: Task | null): boolean {
   const { task } = placed

@@ -3,9 +3,10 @@ import { type ConvertedList, convertList, NOTHING_CONVERTED } from '../../basics
 import { runToEnd } from '../../basics/steps.ts'
 import type { ApiReading } from '../api/info.ts'
 import type { ClusterVolume } from '../rules/cluster-volumes.ts'
+import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
 import { holdsResources } from '../rules/task-states.ts'
 import { type Node, readNode } from './node.ts'
-import { asCount, asList, asObject, asText, asTexts } from './read-field.ts'
+import { asCount, asList, asNumber, asObject, asText, asTexts } from './read-field.ts'
 import { readService, type Service } from './service.ts'
 import { followTask, readTask, type Task } from './task.ts'
 import { readClusterVolume } from './volume.ts'
@@ -18,7 +19,7 @@ export type Snapshot = {
    */
   readonly takenAt: number
   readonly clusterId: string
-  /** `historyLimit`: the number of ended tasks that each slot keeps. */
+  /** `historyLimit`: the number of tasks that each slot keeps; negative for all. */
   readonly swarm: { readonly version: number; readonly historyLimit: number; readonly isAutolocked: boolean }
   readonly engineVersion: string
   readonly apiVersion: string
@@ -74,7 +75,10 @@ export function* readSnapshotInSteps(
     clusterId: asText(cluster.ID),
     swarm: {
       version: asCount(asObject(cluster.Version).Index),
-      historyLimit: asCount(asObject(asObject(cluster.Spec).Orchestration).TaskHistoryRetentionLimit),
+      historyLimit: asNumber(
+        asObject(asObject(cluster.Spec).Orchestration).TaskHistoryRetentionLimit,
+        DEFAULT_HISTORY_LIMIT,
+      ),
       isAutolocked: asObject(asObject(cluster.Spec).EncryptionConfig).AutoLockManagers === true,
     },
     engineVersion: asText(info.ServerVersion) || asText(version.Version),

@@ -1,5 +1,6 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { ApiSwarm } from '../api/info.ts'
+import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
 import { asCount, asLabels, asList, asNumber, asObject, asText, asTexts } from './read-field.ts'
 
 /** The settings of the whole swarm, including its join tokens. */
@@ -10,7 +11,7 @@ export type SwarmSettings = {
   /** Milliseconds since 1970, by the managers' clocks. */
   readonly createdAt: number
   readonly updatedAt: number
-  /** The number of ended tasks that each slot keeps. */
+  /** The number of tasks that each slot keeps; negative for all. */
   readonly historyLimit: number
   readonly raft: {
     readonly electionTick: number
@@ -61,7 +62,7 @@ export function readSwarmSettings(answer: unknown): SwarmSettings | null {
     labels: asLabels(spec.Labels),
     createdAt: parseTime(asText(swarm.CreatedAt)),
     updatedAt: parseTime(asText(swarm.UpdatedAt)),
-    historyLimit: asCount(asObject(spec.Orchestration).TaskHistoryRetentionLimit),
+    historyLimit: asNumber(asObject(spec.Orchestration).TaskHistoryRetentionLimit, DEFAULT_HISTORY_LIMIT),
     raft: {
       electionTick: asCount(raft.ElectionTick),
       heartbeatTick: asCount(raft.HeartbeatTick),

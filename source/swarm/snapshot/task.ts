@@ -26,6 +26,8 @@ export type Task = {
    * clock, the earliest possible start of a running task, and the latest possible end of an ended one.
    */
   readonly stateAt: number
+  /** Whether the task ended because its node was lost. Like `stateAt`, it is decided by `life/`. */
+  readonly isLost: boolean
   readonly sighting: Sighting
   readonly template: TaskTemplate
   readonly message: string
@@ -73,6 +75,7 @@ export function readTask(raw: ApiTask): Task {
     state,
     desired,
     stateAt: sighting.at,
+    isLost: false,
     sighting,
     template: readTaskTemplate(task.Spec),
     message: asText(status.Message),

@@ -82,10 +82,10 @@ test('a list that is too large names only the remedies that can help', () => {
     explainEngineProblem(
       addNodeDetails(diagnoseErrorAnswer({ status: 429, path, body }, { address: '' }), apiInfo(info)),
     )
-  assert.match(explain('/tasks'), /^The list \/tasks has 5\.1 MiB, .* only 4 MiB .*--task-history-limit 1 \(it is 5;/)
+  assert.match(explain('/tasks'), /^The list \/tasks has 5\.1 MiB, .* only 4 MiB .*--task-history-limit 3 \(it is 5;/)
   assert.doesNotMatch(explain('/tasks', { ServerVersion: '18.09.7' }), /update the managers/)
   assert.match(explain('/tasks', { ServerVersion: '18.06.1-ce' }), /update the managers/)
-  const Cluster = { Spec: { Orchestration: { TaskHistoryRetentionLimit: 1 } } }
+  const Cluster = { Spec: { Orchestration: { TaskHistoryRetentionLimit: 3 } } }
   assert.doesNotMatch(explain('/tasks', { Swarm: { Cluster } }), /history/)
   assert.match(explain('/configs'), /manager; remove configs that you don't need$/)
   assert.match(explain('/services/api/update'), /^The engine returned error 429/)

@@ -145,7 +145,7 @@ const sentences: readonly (readonly [EngineProblem, string])[] = [
   ],
   [
     { kind: 'over-limit', path: '/tasks', limit: 'size', amount: 2 ** 28 },
-    'The answer to /tasks is larger than 256 MiB; lower the task history limit with docker swarm update --task-history-limit 1, or check the engine, and any proxy before it',
+    'The answer to /tasks is larger than 256 MiB; lower the task history limit with docker swarm update --task-history-limit 3, or check the engine, and any proxy before it',
   ],
   [
     { kind: 'over-limit', path: '/tasks', limit: 'time', amount: 600_000 },

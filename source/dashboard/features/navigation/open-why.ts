@@ -199,7 +199,7 @@ function openStoppedUpdate(state: State, services: readonly ClusterService[]): S
   )
   if (stopped === undefined) return null
   // Otherwise the page would depend on whether `w` is pressed between two failures.
-  const crashing = stopped.slots.find(slot => isInCrashLoop(stopped, slot, cluster.snapshot.takenAt))
+  const crashing = stopped.slots.find(slot => isInCrashLoop(stopped, slot, cluster))
   return crashing === undefined ? openProgress(state, stopped) : openSlot(state, stopped.service.id, crashing.key)
 }
 

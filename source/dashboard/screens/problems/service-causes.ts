@@ -2,7 +2,7 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
+import { hasCrashed, hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
@@ -134,7 +134,7 @@ function findFailureSeries(tasks: readonly Task[], kind: ServiceKind): readonly 
     const isConnected =
       newer === undefined ||
       (newer.template.version === task.template.version && newer.stateAt - task.stateAt < MAX_FAILURE_GAP_MS)
-    return !hasEndedUnexpectedly(task, kind) || !isConnected
+    return !hasCrashed(task, kind) || !isConnected
   })
   return end < 0 ? ended : ended.slice(0, end)
 }

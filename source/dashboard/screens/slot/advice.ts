@@ -75,9 +75,9 @@ function listSlotRemedies(context: SlotContext): readonly Proposal[] {
 }
 
 /** The task whose end keeps the slot down or the update paused, or the last failure of a crash loop. */
-function findEndedTask({ service: entry, slot, tasks, now }: SlotContext): Task | null {
+function findEndedTask({ service: entry, slot, tasks, cluster }: SlotContext): Task | null {
   const kind = slot.downReason?.kind
-  if (kind === 'failing' || kind === 'ended' || isInCrashLoop(entry, slot, now))
+  if (kind === 'failing' || kind === 'ended' || isInCrashLoop(entry, slot, cluster))
     return tasks.find(({ task }) => isTerminal(task.state))?.task ?? null
   // With start-first, the old task keeps the slot running.
   const failed = slot.isRunning ? findPausingFailure(entry) : null

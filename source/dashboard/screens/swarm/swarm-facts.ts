@@ -202,7 +202,11 @@ function raftFacts({ raft, heartbeatMs, historyLimit, isAutolocked }: SwarmSetti
       ),
     ),
     fact('heartbeat', 'node heartbeat', ...knownParts(heartbeatMs, span(`every ${heartbeatMs / 1000} s`))),
-    fact('history', 'history', span(`${formatCount(historyLimit, 'task')} kept per slot`)),
+    fact(
+      'history',
+      'history',
+      span(`${historyLimit < 0 ? 'all tasks' : formatCount(historyLimit, 'task')} kept per slot`),
+    ),
   ]
 }
 
