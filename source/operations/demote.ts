@@ -4,6 +4,7 @@ import type { Node } from '../swarm/snapshot/node.ts'
 import { formatNodeCommand } from './changes/docker-command.ts'
 import { followNode, type OnNode, updateNode } from './changes/node-operation.ts'
 import { type Consequence, guess, info } from './consequences/consequence.ts'
+import { explainRepeatedJobs } from './consequences/new-leader.ts'
 import { explainExpelled, hasExpelled } from './consequences/tasks-on-node.ts'
 import {
   explainManagerCount,
@@ -119,6 +120,7 @@ export function explainDemotion(entry: ClusterNode, cluster: Cluster): readonly 
           ),
         ]
       : []),
+    ...explainRepeatedJobs(member.nodeId, cluster),
     ...(entry.isSelf
       ? [
           warning(

@@ -4,6 +4,7 @@ import type { Cluster, ClusterNode, QuorumMember } from '../swarm/cluster/cluste
 import { type AvailabilityChange, defineAvailabilityChange } from './changes/availability.ts'
 import { type Consequence, guess, info, remark } from './consequences/consequence.ts'
 import { explainEviction } from './consequences/eviction.ts'
+import { explainRepeatedJobs } from './consequences/new-leader.ts'
 import { checkOtherNodes, findOpenNodes } from './consequences/open-nodes.ts'
 import { findNextRuns, listAllTasks, type TaskOnNode, tasksOnNode } from './consequences/tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from './consequences/tolerance.ts'
@@ -53,6 +54,9 @@ export function explainDrains(nodes: readonly ClusterNode[], cluster: Cluster): 
     ),
     ...nodes.flatMap(node => explainNextRuns(node, closed, cluster)),
     ...explainShutdown(nodes, cluster).map(one => (isRisk(one) ? { ...one, assumesShutdown: true } : one)),
+    ...nodes
+      .flatMap(({ node }) => explainRepeatedJobs(node.id, cluster))
+      .map(risk => ({ ...risk, assumesShutdown: true })),
     remark(max => `Containers started outside the swarm keep running on ${formatList(names, max)}`),
   ]
 }

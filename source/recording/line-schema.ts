@@ -186,6 +186,7 @@ const problem = unionOf<EngineProblem>({
 
 const placed = { nodeId: text, since: timeSchema }
 const isProbablyUnhealthy = z.literal(true).exactOptional()
+const isLastRun = z.literal(true).exactOptional()
 const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
   reason: unionOf<SlotState['reason']>({
@@ -194,7 +195,7 @@ const slotState: z.ZodType<SlotState> = z.object({
     'waiting-to-start': placed,
     'on-down-node': placed,
     failing: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, times: count },
-    ended: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, state: taskState },
+    ended: { ...placed, error: text, exitCode: count.nullable(), isProbablyUnhealthy, isLastRun, state: taskState },
     'no-task': {},
     'new-task': { state: taskState, error: text },
   }),

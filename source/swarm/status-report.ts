@@ -172,8 +172,10 @@ function createNodeReport({ node, name, running }: ClusterNode, hasLeader: boole
 }
 
 /** With a task history limit of 1, the last run of a timer is not known. */
-const hasCompleted = ({ idleReason, tasks }: Slot): boolean =>
-  idleReason !== null && tasks.some(({ state }) => state === 'complete')
+const hasCompleted = ({ idleReason, downReason, tasks }: Slot): boolean =>
+  downReason?.kind === 'ended'
+    ? downReason.state === 'complete'
+    : idleReason !== null && tasks.some(({ state }) => state === 'complete')
 
 /** `update`: the engine's own word, also for an update that is paused only because a task has completed. */
 function createServiceReport(entry: ClusterService, update: UpdateState | null): ServiceReport {

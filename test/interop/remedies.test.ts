@@ -22,6 +22,7 @@ const IMAGES = {
   'hungry:1': { memoryBytes: 400 * 2 ** 20 },
   'crash:late': exits(1, 20_000),
   'crash:once': exits(1, 2000, [true, false, false, false]),
+  'done:1': exits(0, 2000),
   'done:once': exits(0, 2000, [true, false]),
 }
 
@@ -110,6 +111,14 @@ const PROBLEMS: Record<string, Problem> = {
     command: /--restart-condition/,
     make: swarm =>
       swarm.create(serviceSpec('api', { image: 'done:once', restart: { Condition: 'on-failure' }, ports: [80] })),
+  },
+  'a timer that has used its restarts': {
+    kind: 'short',
+    command: /--restart-max-attempts/,
+    make: swarm => {
+      swarm.create(serviceSpec('api', { image: 'done:1', restart: { Delay: 60e9, MaxAttempts: 1 } }))
+      swarm.pass(90_000)
+    },
   },
   'a task that has used its restarts': {
     kind: 'short',

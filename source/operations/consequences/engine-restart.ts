@@ -6,6 +6,7 @@ import { explainDataEffect } from '../data/explain-data-effects.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import { danger, isRisk, type Risk, warning } from '../risks/risk.ts'
 import { explainEviction } from './eviction.ts'
+import { explainRepeatedJobs } from './new-leader.ts'
 import { tasksOnNode } from './tasks-on-node.ts'
 import { formatTolerance, toleranceWithoutHosts } from './tolerance.ts'
 
@@ -21,6 +22,7 @@ export function explainEngineRestart({ nodeId }: EngineRestart, cluster: Cluster
   return [
     ...explainLock(entry),
     ...explainMissingVote(entry, cluster),
+    ...explainRepeatedJobs(nodeId, cluster),
     ...explainEviction([entry], cluster, 'restart').filter(isRisk),
     ...explainDataEffect([findDataEffectOfRestart(entry, cluster)]),
     ...(jobs.length === 0 ? [] : [warning('stops-run', jobs, max => `Stops the jobs ${formatNames(names, max)}`)]),

@@ -7,7 +7,7 @@ import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { inspectHealthCheck } from '../../swarm/errors/exit-errors.ts'
 import { explainError } from '../../swarm/errors/explain-error.ts'
 import type { Fix } from '../../swarm/errors/known-error.ts'
-import { hasEndedByItself, hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
+import { hasEndedByItself, hasFailed, hasFailedToStart, isEvicted } from '../../swarm/life/outcome.ts'
 import { isJob, type Service } from '../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../swarm/snapshot/task.ts'
 import { formatServiceCommand } from '../changes/docker-command.ts'
@@ -29,6 +29,14 @@ export function remediesForEndedTask(task: Task, service: Service, cluster: Clus
     operationRemedy(`${words}${replacing}`, { kind: 'force-update', serviceId, name }, cluster)
   const update = (words: string, ...flags: readonly string[]): Proposal =>
     updateRemedy(`${words}${replacing}`, service, { flags, tasks: 'replaced' }, cluster)
+  // A forced update would give a timer only the same number of runs again.
+  const isLimitedTimer =
+    cluster.serviceById.get(serviceId)?.kind === 'timer' && service.settings.restart.maxAttempts > 0
+  if (isLimitedTimer)
+    return [
+      ...(hasFailed(task) ? remediesForFailure(task, service, cluster) : []),
+      update('Remove the limit', '--restart-max-attempts', '0'),
+    ]
   if (task.state === 'failed' || task.state === 'rejected') {
     const remedies = [...listFixes(task, service, cluster), ...offerLogs(task, service, cluster)]
     // The swarm refuses a forced update of a service with a removed secret or config.

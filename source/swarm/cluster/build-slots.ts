@@ -156,6 +156,9 @@ function findIdleReason(
 function explainEndedSlot({ service, kind }: SlotOwner, slot: Slot): Slot {
   const [last] = slot.tasks
   if (slot.liveTask !== null || last === undefined) return slot
+  // Only max_attempts leaves a timer without a next task.
+  if (last.state === 'complete' && kind === 'timer' && service.settings.restart.maxAttempts > 0)
+    return { ...slot, downReason: { ...createEndedReason(last, service), isLastRun: true } }
   return last.state === 'complete' && kind !== 'server'
     ? { ...slot, idleReason: { kind: 'completed', at: last.stateAt } }
     : { ...slot, downReason: createEndedReason(last, service) }

@@ -122,6 +122,7 @@ export type DownReason =
       readonly error: string
       readonly exitCode: number | null
       readonly isProbablyUnhealthy?: true
+      readonly isLastRun?: true
       readonly nodeId: string
       readonly since: number
     }

@@ -121,7 +121,7 @@ function findStartupReason(liveTask: Task): DownReason {
 }
 
 /** The reason for a slot whose last task has ended and is not replaced. */
-export const createEndedReason = (task: Task, service: Service | null): DownReason => ({
+export const createEndedReason = (task: Task, service: Service | null): Extract<DownReason, { kind: 'ended' }> => ({
   kind: 'ended',
   state: task.state,
   ...describeTaskEnd(task, service),

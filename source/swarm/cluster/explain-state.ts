@@ -172,11 +172,12 @@ function explainComplete({ service }: TaskContext): StateExplanation {
     return { meaning: 'It has done its work', causes: '', next: 'To run the job again, force update it' }
   }
   const isRestarted = service.restartCondition === 'any'
+  const limit = service.settings.restart.maxAttempts > 0 ? ' until max_attempts is used up' : ''
   return {
     meaning: 'Its program ended with exit code 0',
     causes: 'a program that has done its work, or a health check or a shutdown of the machine that stopped it',
     next: isRestarted
-      ? 'Swarm starts it again; if it should run only once, make it a job'
+      ? `Swarm starts it again${limit}; if it should run only once, make it a job`
       : `Not restarted: the restart condition is ${service.restartCondition}. To run it again, force update the service`,
   }
 }

@@ -2,7 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { capitalise } from '../../basics/text.ts'
 import { isLive } from '../rules/task-states.ts'
-import type { Service } from '../snapshot/service.ts'
+import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import type { Cluster, ClusterService, ComparableCluster, DownReason, Slot } from './cluster.ts'
@@ -56,11 +56,15 @@ const listSlotsWithBlocker = memoize(({ slots }: ClusterService): readonly Slot[
   slots.filter(slot => findReplacementBlocker(slot) !== null),
 )
 
-type Shortage = Pick<ClusterService, 'kind' | 'running' | 'desired'> & { readonly cause: string }
+type Shortage = Pick<ClusterService, 'kind' | 'running' | 'desired'> & {
+  readonly cause: string
+  readonly lastTask?: Task | null
+}
 
 /** `web: 2 of 3 running; m3 is down`. A service that is not meant to keep running has no such numbers. */
-export function formatShortage(name: string, { kind, running, desired, cause }: Shortage): string {
+export function formatShortage(name: string, { kind, running, desired, cause, lastTask }: Shortage): string {
   if (kind === 'server') return `${name}: ${running} of ${desired} running${cause && `; ${cause}`}`
+  if (kind === 'timer' && lastTask) return `${name} has no next run${cause && `: ${cause}`}`
   return `${kind === 'job' ? `Job ${name} is stuck` : `${name} has not completed its run`}${cause && `: ${cause}`}`
 }
 
@@ -102,7 +106,7 @@ function formatCause(name: string, reason: DownReason, service: Service, cluster
       return formatFailure(reason)
     case 'ended':
       if (!isSlow) return formatFailure(reason)
-      return `${name} is not restarted: ${[capitalise(reason.state), formatFailure(reason)].filter(Boolean).join(', ')}`
+      return `${name} is not restarted${isJob(service) ? ' for now' : ''}: ${[capitalise(reason.state), formatFailure(reason)].filter(Boolean).join(', ')}`
     case 'no-task':
       return ''
     default:

@@ -5,7 +5,13 @@ import type { Task } from '../snapshot/task.ts'
 import { hasHealthCheck } from './service-kind.ts'
 
 /** How a task ended. `isProbablyUnhealthy`: it has no error, but ended when its health check would have stopped it. */
-export type TaskEnd = { readonly error: string; readonly exitCode: number | null; readonly isProbablyUnhealthy?: true }
+export type TaskEnd = {
+  readonly error: string
+  readonly exitCode: number | null
+  readonly isProbablyUnhealthy?: true
+  /** The task of a timer has completed, and no run follows. */
+  readonly isLastRun?: true
+}
 
 export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd => ({
   error: task.error,
@@ -38,7 +44,8 @@ const USUAL_PULL_MS = 10 * 60_000
  * Formats an error and the meaning of its exit code: `task: non-zero exit (137), killed, often out of memory`.
  * Untrusted text.
  */
-export function formatFailureReason({ error, exitCode, isProbablyUnhealthy }: TaskEnd): string {
+export function formatFailureReason({ error, exitCode, isProbablyUnhealthy, isLastRun }: TaskEnd): string {
+  if (isLastRun) return 'max_attempts is used up'
   const code = exitCode === null || isCodeRedundant(exitCode, error) ? '' : `exit code ${exitCode}`
   const failure = [error, code].filter(Boolean).join(', ')
   const meaning = isProbablyUnhealthy ? 'probably stopped by its health check' : explainExitCode(exitCode, error)

@@ -187,9 +187,14 @@ const listSubjects = (entry: ClusterService, slots: readonly FailingSlot[]): rea
   slots.map(({ slot, failures }) => slotSubject(entry, slot, { count: failures.length }))
 
 export const FAILURE_EXPLANATIONS = {
-  'crash-loop': ({ service, times, withinMs, end, cause, task, subjects }) => ({
+  'crash-loop': ({ service, times, withinMs, end, cause, task, spec, subjects }) => ({
     text: `${formatSubjects(subjects, 'slot', 'keeps', `of ${service} keep`)} failing: ${formatFailureReason(end)}`,
-    why: `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}. ${cause || explainLoop(end, task)}`,
+    why: [
+      `${formatCount(times, 'failure')} in ${formatShortDuration(withinMs)}`,
+      ...(isJob(spec) ? [cause, JOB_KEEPS_TASKS] : [cause || explainLoop(end, task)]),
+    ]
+      .filter(Boolean)
+      .join('. '),
   }),
   recovered: ({ service, times, end, since, subjects }, now) => ({
     text: `${formatSubjects(subjects, 'slot', 'failed', `of ${service} failed`)} ${times === 1 ? 'once' : `${times} times`}, running for ${formatShortDuration(now - since)}`,
@@ -203,6 +208,8 @@ export const FAILURE_EXPLANATIONS = {
         : 'Swarm deletes a failed task at once, with its error and its log. A service that keeps failing seems to be starting or healthy, and a timer seems to be down',
   }),
 } satisfies Partial<Explanations>
+
+const JOB_KEEPS_TASKS = "Each attempt leaves a task behind: the task history limit doesn't apply to jobs"
 
 function explainLoop({ error, exitCode, isProbablyUnhealthy }: TaskEnd, task: Task): string {
   if (hasFailedToStart(task)) return 'Its container does not start, so it has no log'

@@ -5,7 +5,7 @@ import type { Cluster, ClusterNode, JoinedParts } from '../cluster/cluster.ts'
 import { findTasksOfRemovedNodes, formatDockerRatio } from '../cluster/docker-format.ts'
 import { findMember } from '../cluster/quorum.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
-import { isLive } from '../rules/task-states.ts'
+import { isLive, isTerminal } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import {
   type CheckResult,
@@ -105,13 +105,15 @@ export const checkNodeSetup = (cluster: JoinedParts): readonly CheckResult[] => 
 
 /** Summarizes how Swarm replaces the tasks of these nodes. */
 function summarizeReplacement(downWorkers: readonly ClusterNode[], { serviceById }: Cluster) {
-  const ids = new Set(downWorkers.flatMap(({ tasks }) => tasks.map(({ serviceId }) => serviceId)))
-  const services = [...ids].flatMap(id => serviceById.get(id) ?? [])
-  const movable = services.filter(({ service: { mode } }) => mode.kind !== 'global' && mode.kind !== 'global-job')
+  const tasks = downWorkers.flatMap(entry => entry.tasks)
+  const ids = new Set(tasks.map(({ serviceId }) => serviceId))
+  const services = [...ids].flatMap(id => serviceById.get(id) ?? []).filter(({ kind }) => kind !== 'job')
+  const movable = services.filter(({ service: { mode } }) => mode.kind !== 'global')
   const hasGlobal = movable.length < services.length
   return {
     isReplaced: movable.every(({ isBelowTarget }) => !isBelowTarget),
     modes: !hasGlobal ? ('replicated' as const) : movable.length === 0 ? ('global' as const) : ('mixed' as const),
+    hasJobs: tasks.some(({ state, desired }) => desired === 'complete' && !isTerminal(state)),
   }
 }
 
@@ -243,7 +245,7 @@ export const NODE_EXPLANATIONS = {
       `is down${afterComma(formatMaintenance(finding.subjects[0]))}`,
       `are down${finding.subjects[0].detail === undefined ? '' : ', in maintenance'}`,
     ),
-    why: `${explainReplacement(finding)}. This leaves less room for the next failure`,
+    why: `${finding.hasJobs ? "Swarm doesn't replace the tasks of jobs. " : ''}${explainReplacement(finding)}. This leaves less room for the next failure`,
   }),
   'node-unready': ({ subjects }) => ({
     text: formatSubjects(subjects, 'node', `is ${subjects[0].detail}`, 'are not ready'),
@@ -315,13 +317,13 @@ export const NODE_EXPLANATIONS = {
 } satisfies Partial<Explanations>
 
 /** Source: moby/swarmkit manager/orchestrator/global/global.go: a global service has one task on each node. */
-function explainReplacement({ isReplaced, modes, subjects }: FindingOf<'node-down'>): string {
+function explainReplacement({ isReplaced, modes, hasJobs, subjects }: FindingOf<'node-down'>): string {
   const back = subjects.length === 1 ? 'the node is' : 'the nodes are'
   const global = `Global services run there again when ${back} back`
   if (modes === 'global') return global
   const isMixed = modes === 'mixed'
   const replaced = isReplaced
-    ? `${isMixed ? 'Replicated services' : 'Services'} that ran there have all their tasks on other nodes`
-    : `Swarm replaces ${isMixed ? 'the tasks of replicated services' : 'its tasks'} on other nodes that have room`
+    ? `${isMixed || hasJobs ? 'Replicated services' : 'Services'} that ran there have all their tasks on other nodes`
+    : `Swarm replaces ${isMixed || hasJobs ? 'the tasks of replicated services' : 'its tasks'} on other nodes that have room`
   return isMixed ? `${replaced}. ${global}` : replaced
 }

@@ -2,6 +2,7 @@ import { capitalise, formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
+import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../cluster/jobs.ts'
 import { explainPendingTasks, findUnusedNode } from '../cluster/pending-tasks.ts'
 import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
 import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
@@ -120,6 +121,7 @@ function findBelowTarget(entry: ClusterService, cluster: Cluster, isExplained: b
       cause: formatShortageCause(ended.length > 0 ? { service, slots: ended } : entry, cluster),
       lastTask,
       lastCause: lastTask === null ? '' : explainError(lastTask, cluster).cause,
+      hasTaskOnDownNode: broken.some(({ downReason }) => downReason?.kind === 'on-down-node'),
       spec: service,
     },
   ]
@@ -184,7 +186,7 @@ export const SLOT_EXPLANATIONS = {
   }),
   short: finding => ({
     text: formatShortage(finding.subjects[0].name, { ...finding, kind: finding.serviceKind }),
-    why: `${explainShortage(finding)}${explainNoRestart(finding)}${finding.lastCause && `. ${finding.lastCause}`}`,
+    why: [...explainShortage(finding), finding.lastCause].filter(Boolean).join('. '),
   }),
   'no-node': ({ cause, subjects: [first] }) => ({
     text: `${first.name} runs on no node: ${cause}`,
@@ -196,21 +198,31 @@ export const SLOT_EXPLANATIONS = {
   }),
 } satisfies Partial<Explanations>
 
-function explainShortage({ serviceKind, running }: FindingOf<'short'>): string {
-  if (serviceKind === 'job') return 'Fewer of its tasks are running than allowed, and some are not finished'
-  if (serviceKind !== 'server') return 'Its tasks are meant to end with exit code 0, and the last one has not'
-  return running === 0 ? 'The service is down' : 'The remaining replicas take all the load'
+function explainShortage(finding: FindingOf<'short'>): readonly string[] {
+  const { serviceKind, running, lastTask, hasTaskOnDownNode, spec } = finding
+  const noRestart = explainNoRestart(finding)
+  if (serviceKind === 'server')
+    return [running === 0 ? 'The service is down' : 'The remaining replicas take all the load', noRestart]
+  if (serviceKind === 'timer' && lastTask !== null) return ['Each run of a timer counts as a restart', noRestart]
+  if (serviceKind !== 'job') return ['Its tasks are meant to end with exit code 0, and the last one has not', noRestart]
+  if (noRestart !== '') return [noRestart, FAILED_JOB_RUNS_AGAIN]
+  return [
+    hasTaskOnDownNode
+      ? explainJobOnDownNode(spec)
+      : 'Fewer of its tasks are running than allowed, and some are not finished',
+  ]
 }
 
 /** Source: moby/swarmkit manager/orchestrator/restart/restart.go (shouldRestart) */
-function explainNoRestart({ lastTask, spec }: FindingOf<'short'>): string {
+function explainNoRestart({ lastTask, serviceKind, spec }: FindingOf<'short'>): string {
   if (lastTask === null) return ''
   const { restartCondition: condition, settings } = spec
   if (condition === 'none' || (condition === 'on-failure' && lastTask.state === 'complete')) {
-    return `. Swarm doesn't restart it: the restart condition is ${condition}`
+    return `Swarm doesn't restart it: the restart condition is ${condition}`
   }
   const { maxAttempts, windowMs } = settings.restart
   if (maxAttempts === 0) return ''
-  const span = windowMs === 0 ? '. Every move counts, and without --restart-window none expires' : ''
-  return `. Swarm stopped restarting it after ${formatCount(maxAttempts, 'attempt')} (max_attempts)${span}`
+  const span =
+    windowMs === 0 && serviceKind === 'server' ? '. Every move counts, and without --restart-window none expires' : ''
+  return `Swarm stopped restarting it after ${formatCount(maxAttempts, 'attempt')} (max_attempts)${span}`
 }

@@ -132,6 +132,7 @@ type FindingData =
       readonly lastTask: Task | null
       /** The cause of the error of `lastTask`; `''` if it is unknown. */
       readonly lastCause: string
+      readonly hasTaskOnDownNode: boolean
       readonly spec: Service
     }
   | {
@@ -149,12 +150,13 @@ type FindingData =
   | { readonly kind: 'data-left'; readonly service: string; readonly missing: readonly [MissingData, ...MissingData[]] }
   /**
    * `isReplaced`: the replicated services that had tasks there run all their tasks elsewhere. `modes`: the modes of all
-   * services that had tasks there. Global jobs count as global.
+   * services that had tasks there, without jobs. `hasJobs`: jobs have unfinished tasks there.
    */
   | {
       readonly kind: 'node-down'
       readonly isReplaced: boolean
       readonly modes: 'replicated' | 'global' | 'mixed'
+      readonly hasJobs: boolean
     }
   | { readonly kind: 'node-unready' }
   /** A node that is down, and whose hostname a newer node has. */

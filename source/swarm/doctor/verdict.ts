@@ -178,7 +178,8 @@ function findJsonText(finding: Finding, { name, update }: Service): Pick<SwarmPr
 }
 
 /** A job is not below its target while all its tasks are starting, although one of them may be stuck. */
-function describeShortage(entry: ClusterService, { severity, phase }: Finding, cluster: Cluster): ProblemLine {
+function describeShortage(entry: ClusterService, finding: Finding, cluster: Cluster): ProblemLine {
+  const { severity, phase } = finding
   const { service, kind, slots, running, desired, isBelowTarget } = entry
   const [stuck] = findStuckSlots(entry, cluster.snapshot.takenAt)
   const cause = stuck === undefined ? formatShortageCause(entry, cluster) : formatStuckTask(stuck, cluster)
@@ -186,7 +187,11 @@ function describeShortage(entry: ClusterService, { severity, phase }: Finding, c
   const counts = running === 0 ? `has nothing running, ${desired} wanted` : `runs ${running} of ${desired}`
   return {
     severity,
-    text: formatShortage(service.name, { ...entry, cause }),
+    text: formatShortage(service.name, {
+      ...entry,
+      cause,
+      lastTask: finding.kind === 'short' ? finding.lastTask : null,
+    }),
     jsonText: `${kind === 'job' ? `Job ${service.name} does not get on` : `${service.name} ${counts}`}${jsonCause && `: ${jsonCause}`}`,
     ...(phase === 'starting' && { isStarting: true }),
   }
@@ -198,6 +203,7 @@ function formatJsonCause(slots: readonly Slot[], cluster: Pick<Cluster, 'nodeByI
     if (downReason === null) continue
     if (downReason.kind === 'on-down-node') return `${formatNodeName(downReason.nodeId, cluster)} is down`
     if ('error' in downReason && downReason.error !== '') return downReason.error
+    if (downReason.kind === 'ended' && downReason.isLastRun) return formatFailureReason(downReason)
     if (downReason.kind === 'failing' && downReason.exitCode === 0) return formatFailureReason(downReason)
   }
   return ''

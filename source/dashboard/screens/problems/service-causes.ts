@@ -82,7 +82,7 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
   if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
     const hasCause = reason.error !== '' || reason.state === 'complete'
-    return `not restarted: ${hasCause ? shortenStartError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
+    return `not restarted${kind === 'job' ? ' for now' : ''}: ${hasCause ? shortenStartError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
   }
   // A slot in a crash loop runs between two failures.
   const isFailing = reason === null || reason.kind === 'failing'

@@ -3,6 +3,7 @@ import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
+import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
 import { findUnusedNode, mayBeDropped } from '../../../swarm/cluster/pending-tasks.ts'
 import { findBlockedSlots, MAX_STOP_WAIT_MS } from '../../../swarm/cluster/shortage.ts'
 import { isSameVersion } from '../../../swarm/cluster/task-version.ts'
@@ -62,7 +63,7 @@ function explainNextSteps(
     case 'failing':
       return explainNextAttempt(context)
     case 'ended':
-      return [explainNoRestart(context)]
+      return [explainNoRestart(context), ...(context.service.kind === 'job' ? [FAILED_JOB_RUNS_AGAIN] : [])]
     case 'no-task':
       return ['Swarm creates tasks only while it has a leader. Check whether an update is running.']
     default:
@@ -112,9 +113,7 @@ function explainNodeDown(nodeId: string, { service, cluster }: SlotContext): rea
   }
   const message = node.node.stateMessage === '' ? '' : ` (${node.node.stateMessage})`
   const warning = `${name} can't be reached${message}. The container may still be running there.`
-  if (spec.mode.kind === 'global-job') return [warning, `The job has one task for each node, so it waits for ${name}`]
-  if (isJob(spec))
-    return [warning, 'The job waits for the node. After 24 hours, Swarm starts a new task on another node.']
+  if (isJob(spec)) return [warning, explainJobOnDownNode(spec)]
   if (spec.mode.kind === 'global')
     return [warning, `Global service, one task per node: it runs again when ${name} is back`]
   if (spec.restartCondition === 'none') return [warning, 'Not replaced: the restart condition is none']
@@ -141,6 +140,7 @@ function explainNextAttempt(context: SlotContext): readonly string[] {
 
 /** Swarm counts every replacement, whatever its cause. A new spec restarts the count. */
 function formatUsedAttempts({ service, slot, tasks }: SlotContext): string {
+  if (service.service.mode.kind === 'global-job') return 'max_attempts has no effect on a global job'
   const { maxAttempts, windowMs } = service.service.settings.restart
   const latest = slot.liveTask ?? slot.tasks[0]
   const created = tasks.filter(
