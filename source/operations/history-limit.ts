@@ -7,7 +7,7 @@ import { type Calls, updateSpec } from './changes/calls.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { AWAITING_READING, converged, failed, type Progress, type WatchedOperation } from './progress/progress.ts'
-import { danger, SWARM } from './risks/risk.ts'
+import { danger, SWARM, warning } from './risks/risk.ts'
 import { formatPresentValues, parseCount } from './values/typed-value.ts'
 
 /** `limit`: how many tasks Swarm keeps for each slot. The current one counts. */
@@ -48,7 +48,7 @@ function explainLimit({ limit }: SetHistoryLimit, _: null, { snapshot }: Cluster
     info(`Tasks kept per slot, the current one included: ${historyLimit} → ${limit}`),
     ...(isLower ? [deletion] : []),
     ...(hidesCrashLoops(limit)
-      ? [info(`A limit below ${MIN_USEFUL_HISTORY_LIMIT} hides crash loops from swarmtop`)]
+      ? [warning('hides-failures', SWARM, `A limit below ${MIN_USEFUL_HISTORY_LIMIT} hides crash loops from swarmtop`)]
       : []),
     info("The limit doesn't apply to jobs, or to services with max_attempts"),
   ]

@@ -43,7 +43,7 @@ test('the question warns if no failed task is kept', () => {
 })
 
 test('the question says if the limit hides crash loops', () => {
-  assert.match(readQuestion(setLimit(2)).join(), /hides crash loops/)
+  assert.match(readQuestion(setLimit(2)).join(), /! A limit below 3 hides crash loops/)
   assert.doesNotMatch(readQuestion(setLimit(3)).join(), /hides crash loops/)
 })
 

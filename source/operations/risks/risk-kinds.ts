@@ -57,7 +57,13 @@ type UpdateRisk =
   | 'not-graceful'
   | 'not-reverted'
 
-type DataRisk = 'data-unused' | 'missing-files' | 'history-deleted' | 'labels-deleted' | 'images-deleted'
+type DataRisk =
+  | 'data-unused'
+  | 'missing-files'
+  | 'history-deleted'
+  | 'hides-failures'
+  | 'labels-deleted'
+  | 'images-deleted'
 
 type NodeRisk =
   | 'no-spare-manager'

@@ -1,6 +1,5 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { ApiSwarm } from '../api/info.ts'
-import { DEFAULT_HISTORY_LIMIT } from '../rules/history-limit.ts'
 import { asCount, asLabels, asList, asNumber, asObject, asText, asTexts } from './read-field.ts'
 
 /** The settings of the whole swarm, including its join tokens. */
@@ -62,7 +61,7 @@ export function readSwarmSettings(answer: unknown): SwarmSettings | null {
     labels: asLabels(spec.Labels),
     createdAt: parseTime(asText(swarm.CreatedAt)),
     updatedAt: parseTime(asText(swarm.UpdatedAt)),
-    historyLimit: asNumber(asObject(spec.Orchestration).TaskHistoryRetentionLimit, DEFAULT_HISTORY_LIMIT),
+    historyLimit: asNumber(asObject(spec.Orchestration).TaskHistoryRetentionLimit),
     raft: {
       electionTick: asCount(raft.ElectionTick),
       heartbeatTick: asCount(raft.HeartbeatTick),
