@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
 import { followAdvice, listAdvice, skipWithoutCli } from '../helpers/follow-advice.ts'
-import { type SimulatedSwarm, type SwarmOptions, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
+import {
+  type SimulatedSwarm,
+  type SwarmOptions,
+  serviceSpec,
+  setHistoryLimit,
+  simulatedSwarm,
+} from '../helpers/simulated-swarm.ts'
 
 /** Each problem is made on the simulator. The docker CLI runs the command that `status` proposes, and the problem ends. */
 
@@ -16,6 +22,7 @@ const IMAGES = {
   'hungry:1': { memoryBytes: 400 * 2 ** 20 },
   'crash:late': exits(1, 20_000),
   'crash:once': exits(1, 2000, [true, false, false, false]),
+  'done:1': exits(0, 2000),
   'done:once': exits(0, 2000, [true, false]),
 }
 
@@ -94,11 +101,24 @@ const PROBLEMS: Record<string, Problem> = {
     make: swarm =>
       swarm.create(serviceSpec('api', { image: 'crash:once', restart: { Condition: 'none' }, ports: [80] })),
   },
+  'a history limit that hides crash loops': {
+    kind: 'short-history',
+    command: /--task-history-limit/,
+    make: swarm => setHistoryLimit(swarm, 1),
+  },
   'a server that has exited with 0': {
     kind: 'short',
     command: /--restart-condition/,
     make: swarm =>
       swarm.create(serviceSpec('api', { image: 'done:once', restart: { Condition: 'on-failure' }, ports: [80] })),
+  },
+  'a timer that has used its restarts': {
+    kind: 'short',
+    command: /--restart-max-attempts/,
+    make: swarm => {
+      swarm.create(serviceSpec('api', { image: 'done:1', restart: { Delay: 60e9, MaxAttempts: 1 } }))
+      swarm.pass(90_000)
+    },
   },
   'a task that has used its restarts': {
     kind: 'short',

@@ -5,8 +5,9 @@ import { isTerminal, isUnassigned } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { DownReason, NodeIndex, Slot, SlotOwner, StartupState } from './cluster.ts'
+import { normaliseError } from './failures.ts'
 import { findActivity } from './find-activity.ts'
-import { hasEndedUnexpectedly } from './service-kind.ts'
+import { hasCrashed, hasEndedUnexpectedly } from './service-kind.ts'
 import type { TaskEnd } from './task-end.ts'
 import { describeTaskEnd, formatFailureReason } from './task-end.ts'
 import { isSameVersion } from './task-version.ts'
@@ -101,8 +102,9 @@ export function findDownReasonFromHistory(
 function findFailureSeries(liveTask: Task, tasks: readonly Task[], { service, kind }: SlotOwner): DownReason | null {
   const ended = hasEndedUnexpectedly(liveTask, kind) ? tasks : tasks.filter(({ id }) => id !== liveTask.id)
   const [latest] = ended
+  const error = normaliseError(latest?.error ?? '')
   const isSameFailure = (task: Task) =>
-    hasEndedUnexpectedly(task, kind) && task.error === latest?.error && isSameVersion(task, liveTask, service)
+    hasCrashed(task, kind) && normaliseError(task.error) === error && isSameVersion(task, liveTask, service)
   if (latest === undefined || !isSameFailure(latest)) return null
   const seriesEnd = ended.findIndex(task => !isSameFailure(task))
   const series = seriesEnd < 0 ? ended : ended.slice(0, seriesEnd)
@@ -140,7 +142,7 @@ function findStartupReason(liveTask: Task): DownReason {
 }
 
 /** The reason for a slot whose last task has ended and is not replaced. */
-export const createEndedReason = (task: Task, service: Service | null): DownReason => ({
+export const createEndedReason = (task: Task, service: Service | null): Extract<DownReason, { kind: 'ended' }> => ({
   kind: 'ended',
   state: task.state,
   ...describeTaskEnd(task, service),

@@ -132,6 +132,7 @@ type FindingData =
       readonly lastTask: Task | null
       /** The cause of the error of `lastTask`; `''` if it is unknown. */
       readonly lastCause: string
+      readonly hasTaskOnDownNode: boolean
       readonly spec: Service
     }
   | {
@@ -149,12 +150,13 @@ type FindingData =
   | { readonly kind: 'data-left'; readonly service: string; readonly missing: readonly [MissingData, ...MissingData[]] }
   /**
    * `isReplaced`: the replicated services that had tasks there run all their tasks elsewhere. `modes`: the modes of all
-   * services that had tasks there. Global jobs count as global.
+   * services that had tasks there, without jobs. `hasJobs`: jobs have unfinished tasks there.
    */
   | {
       readonly kind: 'node-down'
       readonly isReplaced: boolean
       readonly modes: 'replicated' | 'global' | 'mixed'
+      readonly hasJobs: boolean
     }
   | { readonly kind: 'node-unready' }
   /** The `detail` of each node says how often it was down. */
@@ -170,6 +172,8 @@ type FindingData =
   | { readonly kind: 'removed-counted' }
   | { readonly kind: 'mixed-digests'; readonly service: string; readonly image: string }
   | { readonly kind: 'moved-tag'; readonly image: string }
+  /** The task history limit is too low to show a crash loop. */
+  | { readonly kind: 'short-history'; readonly limit: number }
   /** The label `swarmtop.keeps-running` is neither `true` nor `false`. */
   | { readonly kind: 'invalid-label'; readonly value: string }
   /** `services`: the names of those without a reservation or limit, by the ID of the manager. */

@@ -10,7 +10,7 @@ export type SwarmSettings = {
   /** Milliseconds since 1970, by the managers' clocks. */
   readonly createdAt: number
   readonly updatedAt: number
-  /** The number of ended tasks that each slot keeps. */
+  /** The number of tasks that each slot keeps; negative for all. */
   readonly historyLimit: number
   readonly raft: {
     readonly electionTick: number
@@ -61,7 +61,7 @@ export function readSwarmSettings(answer: unknown): SwarmSettings | null {
     labels: asLabels(spec.Labels),
     createdAt: parseTime(asText(swarm.CreatedAt)),
     updatedAt: parseTime(asText(swarm.UpdatedAt)),
-    historyLimit: asCount(asObject(spec.Orchestration).TaskHistoryRetentionLimit),
+    historyLimit: asNumber(asObject(spec.Orchestration).TaskHistoryRetentionLimit),
     raft: {
       electionTick: asCount(raft.ElectionTick),
       heartbeatTick: asCount(raft.HeartbeatTick),

@@ -273,7 +273,11 @@ test('a rolling update of a healthy swarm raises no alarm', context => {
           verdict,
           services: [web],
         } = seen.pass(STEP_SECONDS, STEP_SECONDS).json()
-        assert.deepEqual([listProblems(seen.app.state).map(({ explain }) => explain(seen.app.state).text), seen.watched], [[], []], `after ${seen.seconds} s`)
+        assert.deepEqual(
+          [listProblems(seen.app.state).map(({ explain }) => explain(seen.app.state).text), seen.watched],
+          [[], []],
+          `after ${seen.seconds} s`,
+        )
         // `status` counts the replicas that a stop-first update takes away.
         assert.equal(verdict, update.Order === 'stop-first' && web.running < web.desired ? 'degraded' : 'healthy')
         assert.ok(seen.seconds < 1200, 'the update ends')

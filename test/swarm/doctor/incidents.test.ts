@@ -98,7 +98,12 @@ describe('a task too many', () => {
   })
   const textsOf = reading => problemsIn(clusterOf(reading)).map(({ text }) => text)
   const screenOf = (reading, ...keys: string[]) =>
-    frameOf(new App({}, { columns: 120, rows: 36 }).pass(1000).answer(reading).press(...keys).state)
+    frameOf(
+      new App({}, { columns: 120, rows: 36 })
+        .pass(1000)
+        .answer(reading)
+        .press(...keys).state,
+    )
   const stoppingFor = (stateAgoMs: number) =>
     readingWith([
       { ...task({ node: 'w1', desired: 'shutdown', createdAgoMs: 9 * HOUR, stateAgoMs }), ID: 'old' },

@@ -2,7 +2,7 @@ import { memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
+import { hasCrashed, hasEndedUnexpectedly } from '../../../swarm/cluster/service-kind.ts'
 import { formatShortageCause } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot } from '../../../swarm/cluster/slot-task.ts'
 import { describeTaskEnd, formatFailureReason, shortenStartError } from '../../../swarm/cluster/task-end.ts'
@@ -87,7 +87,7 @@ export function formatSlotCause(slot: Slot, { service, kind }: ClusterService, c
   const reason = findCurrentDownReason(slot, cluster.snapshot.takenAt)
   if (reason?.kind === 'ended' && cluster.snapshot.takenAt - reason.since >= SLOW_STARTUP_MS) {
     const hasCause = reason.error !== '' || reason.state === 'complete'
-    return `not restarted: ${hasCause ? shortenStartError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
+    return `not restarted${kind === 'job' ? ' for now' : ''}: ${hasCause ? shortenStartError(formatFailureReason(reason)) : `its task ended as ${reason.state}`}`
   }
   // A slot in a crash loop runs between two failures.
   const isFailing = reason === null || reason.kind === 'failing'
@@ -139,7 +139,7 @@ function findFailureSeries(tasks: readonly Task[], kind: ServiceKind): readonly 
     const isConnected =
       newer === undefined ||
       (newer.template.version === task.template.version && newer.stateAt - task.stateAt < MAX_FAILURE_GAP_MS)
-    return !hasEndedUnexpectedly(task, kind) || !isConnected
+    return !hasCrashed(task, kind) || !isConnected
   })
   return end < 0 ? ended : ended.slice(0, end)
 }
