@@ -133,7 +133,7 @@ export class IncrementalCluster {
   /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
   get troubledParts(): Cluster {
     this.#troubledList ??= [...this.#troubled.values()].sort(compareServices)
-    const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info) }
+    const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info), nodes: this.#ofNodes.snapshot.nodes }
     return { ...this.#ofNodes, snapshot, services: this.#troubledList, serviceById: this.#clusterServices }
   }
 

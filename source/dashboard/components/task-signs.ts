@@ -27,13 +27,15 @@ export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number):
   if (sum(kinds.map(({ count }) => count)) <= width)
     return kinds.map(({ count, sign, look }) => span(sign.repeat(count), look))
   const counted = kinds.toReversed().map(({ count, sign, look }) => span(`${count}${sign}`, look))
+  // Without a space, the sign of waiting tasks would read as a decimal point.
+  const tight = counted.filter(({ text }, index) => !text.endsWith(glyphs.waiting) || index === counted.length - 1)
   const choices = [
     joinRows(
       counted.map(part => [part]),
       span(' '),
     ),
-    counted,
-    [...counted.slice(0, 1), ...counted.slice(1).slice(-1)],
+    tight,
+    [...tight.slice(0, 1), ...tight.slice(1).slice(-1)],
   ]
   return choices.find(row => textOfRow(row).length <= width) ?? counted.slice(0, 1)
 }

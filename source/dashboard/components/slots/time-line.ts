@@ -1,5 +1,6 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { countsAsFailure, type ServiceKind } from '../../../swarm/cluster/service-kind.ts'
+import { SLACK_MS } from '../../../swarm/life/node-times.ts'
 import type { TaskLife, TaskPhase } from '../../../swarm/life/task-life.ts'
 import { scaleStart, type TimeScale } from './time-scale.ts'
 
@@ -73,6 +74,7 @@ type Wait = Pick<TaskPhase, 'doing' | 'from'> & { readonly life: TaskLife }
 function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
   const waits: Wait[] = []
   let stoppedAt: number | null = null
+  let stop: Wait | undefined
   for (const life of lives) {
     const { start, phases, lostAt, endsAt } = life
     if (start === null) continue
@@ -80,7 +82,9 @@ function findWaits(lives: readonly TaskLife[]): readonly Wait[] {
     if (start.earliest - from > MIN_WAIT_MS) {
       const hasWaited = phases.some(({ doing, to }) => doing === 'waiting' && to - from > MIN_WAIT_MS)
       waits.push({ life, doing: hasWaited ? 'waiting' : 'starting', from })
-    }
+    } else if (stop !== undefined && start.earliest - stop.from > SLACK_MS) waits.push(stop)
+    const stopping = phases.find(({ doing }) => doing === 'stopping')
+    stop = stopping && { ...stopping, life }
     stoppedAt = Math.max(stoppedAt ?? 0, lostAt ?? endsAt)
   }
   return waits

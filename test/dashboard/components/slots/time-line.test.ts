@@ -59,6 +59,12 @@ test('a wait between two tasks has a cell from 251 ms on, although a cell is a m
   assert.equal(after(251), '########+######')
 })
 
+test('a slow stop has a cell, although the next task runs at once after it', () => {
+  const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: 5.5 * MINUTE })
+  const next = task({ node: 'w1', createdAgoMs: 5.5 * MINUTE + 10 * SECOND, stateAgoMs: 5.5 * MINUTE })
+  assert.equal(draw(old, next), '########v######')
+})
+
 test('the last cell shows the present state, and not a wait that has ended', () => {
   const old = task({ node: 'w1', state: 'shutdown', stateAgoMs: -SECOND })
   assert.equal(draw(old, task({ node: 'w1', createdAgoMs: -5 * SECOND })), '###############')
