@@ -7,13 +7,18 @@ export type Clock = {
   readonly now: () => number
   /**
    * Fractional milliseconds of a monotonic clock, for measuring durations. Setting the system's time does not change
-   * it.
+   * it. Like the timers, it stands still during a pause.
    */
   readonly monotonicNow: () => number
+  /** The sum of all pauses so far: the process was stopped, or its machine suspended. */
+  readonly pausedMs: () => number
   readonly after: (delayMs: number, call: () => void) => { readonly cancel: () => void }
 }
 
-export const SYSTEM_CLOCK: Clock = {
+const HEARTBEAT_MS = 1000
+const MIN_PAUSE_MS = 3 * HEARTBEAT_MS
+
+const NODE_CLOCK: Omit<Clock, 'pausedMs'> = {
   now: () => Date.now(),
   monotonicNow: () => performance.now(),
   after: (delayMs, call) => {
@@ -21,6 +26,56 @@ export const SYSTEM_CLOCK: Clock = {
     return { cancel: () => clearTimeout(timer) }
   },
 }
+
+export const SYSTEM_CLOCK: Clock = skipPauses(NODE_CLOCK, readCpuMs)
+setInterval(SYSTEM_CLOCK.pausedMs, HEARTBEAT_MS).unref()
+
+/**
+ * Takes each long gap between two uses of the clock for a pause, so it needs a heartbeat. The source's monotonic time
+ * continues after SIGSTOP, but may stand still in a suspended machine. A gap that the process spent computing is no pause.
+ */
+export function skipPauses(source: Omit<Clock, 'pausedMs'>, cpuMs: () => number): Clock {
+  const read = () => ({ wall: source.now(), monotonic: source.monotonicNow(), cpu: cpuMs() })
+  let last = read()
+  let pausedMs = 0
+  let skippedMs = 0
+
+  function measurePauses(): number {
+    const next = read()
+    const gapMs = Math.max(next.wall - last.wall, next.monotonic - last.monotonic)
+    if (gapMs - (next.cpu - last.cpu) >= MIN_PAUSE_MS) {
+      pausedMs += Math.floor(gapMs)
+      skippedMs += next.monotonic - last.monotonic
+    }
+    last = next
+    return pausedMs
+  }
+
+  function monotonicNow(): number {
+    measurePauses()
+    return last.monotonic - skippedMs
+  }
+
+  const after: Clock['after'] = (delayMs, call) => {
+    const dueAt = monotonicNow() + delayMs
+    const pausedBeforeMs = pausedMs
+    let timer = source.after(delayMs, () => {
+      if (measurePauses() === pausedBeforeMs) call()
+      else timer = after(Math.max(0, dueAt - monotonicNow()), call)
+    })
+    return { cancel: () => timer.cancel() }
+  }
+
+  return { now: source.now, monotonicNow, pausedMs: measurePauses, after }
+}
+
+function readCpuMs(): number {
+  const { user, system } = process.cpuUsage()
+  return (user + system) / 1000
+}
+
+/** Monotonic time that includes pauses, for the age of an answer. */
+export const elapsedNow = (clock: Clock): number => clock.monotonicNow() + clock.pausedMs()
 
 /** Resolves after this time, or when the signal aborts. */
 export function sleep(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {

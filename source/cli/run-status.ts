@@ -1,7 +1,7 @@
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
 import { visibleJson, visibleText } from '../dashboard/components/text/visible-text.ts'
 import { explainFailure } from '../dashboard/features/connection/explain-failure.ts'
-import { connect } from '../dashboard/runtime/connect.ts'
+import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
@@ -34,9 +34,17 @@ export async function runStatus(
   { asJson, waitMs }: { readonly asJson: boolean; readonly waitMs: number },
 ): Promise<number> {
   const connection = connect({ options, source, columns: 80, rows: 24 })
-  const state = await waitForNetworks(connection.program, await waitForVerdict(connection, { waitMs }))
+  const state = await readStatus(connection, waitMs)
   await connection.close()
   return printVerdict(state, findReadingSource(state), { asJson, isAscii: options.isAscii })
+}
+
+/** A verdict from before a pause is outdated. */
+async function readStatus(connection: EngineConnection, waitMs: number): Promise<State> {
+  const verdict = await waitForVerdict(connection, { waitMs })
+  const pausedMs = SYSTEM_CLOCK.pausedMs()
+  const state = await waitForNetworks(connection.program, verdict)
+  return SYSTEM_CLOCK.pausedMs() === pausedMs ? state : readStatus(connection, waitMs)
 }
 
 /**

@@ -1,5 +1,5 @@
-import { setTimeout } from 'node:timers/promises'
 import packageJson from '../../package.json' with { type: 'json' }
+import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { readingFactsOf } from '../dashboard/features/history/recorder/observe-step.ts'
 import type { EngineConnection } from '../dashboard/runtime/connect.ts'
@@ -23,7 +23,7 @@ const MAX_SNAPSHOT_MS = 99_000
 
 /** Reads a swarm once, as `status` does, and its other lists. `waitMs`: how long to wait for a leader. */
 export async function takeSnapshot(options: Options, source: Source, waitMs: number): Promise<TakenSnapshot> {
-  const startedAt = performance.now()
+  const startedAt = SYSTEM_CLOCK.monotonicNow()
   const { connection, read } = startReading(options, source)
   try {
     const found = await read(waitMs)
@@ -32,7 +32,7 @@ export async function takeSnapshot(options: Options, source: Source, waitMs: num
     const { answers, notices } = await readLists(
       connection,
       shown.host,
-      Math.min(LIMITS.callsMs.lists, MAX_SNAPSHOT_MS - (performance.now() - startedAt)),
+      Math.min(LIMITS.callsMs.lists, MAX_SNAPSHOT_MS - (SYSTEM_CLOCK.monotonicNow() - startedAt)),
     )
     const at = shown.receivedAt
     const header: HeaderLine = {
@@ -67,10 +67,7 @@ async function readLists(
   limitMs: number,
 ): Promise<{ readonly answers: Partial<Record<RecordedResource, unknown>>; readonly notices: readonly string[] }> {
   const limit = new AbortController()
-  void setTimeout(limitMs, undefined, { signal: limit.signal, ref: false }).then(
-    () => limit.abort(),
-    () => {},
-  )
+  const timer = SYSTEM_CLOCK.after(Math.max(0, limitMs), () => limit.abort())
   const read = await Promise.all(
     RECORDED_RESOURCES.map(async kind => ({
       kind,
@@ -78,6 +75,7 @@ async function readLists(
     })),
   )
   const isLate = limit.signal.aborted
+  timer.cancel()
   limit.abort()
   return {
     answers: Object.fromEntries(read.flatMap(({ kind, answer }) => (answer.ok ? [[kind, answer.value]] : []))),

@@ -2,6 +2,7 @@ import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../basics/clock.ts
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { withPolling } from '../dashboard/features/connection/polling.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
+import { withSwarm } from '../dashboard/state/change-state.ts'
 import { findReadingSource, haveAllHostsFailed } from '../dashboard/state/hosts.ts'
 import {
   isLeaderUncertain,
@@ -38,12 +39,13 @@ type PolledConnection = {
 /**
  * Resolves with the first state that can be reported: a reading, a failure of all hosts, or a swarm without a leader.
  * Waits for the end of an election, unless a majority of the managers is lost. The link's phase is `no-quorum` then.
+ * After a pause, the wait starts again, and an earlier reading is dropped.
  */
 export function waitForVerdict(
   { program, engines }: PolledConnection,
   { waitMs = MAX_ELECTION_MS, onWait = printNotice, clock = SYSTEM_CLOCK }: WaitOptions = {},
 ): Promise<State> {
-  const startedAt = clock.now()
+  let startedAt = clock.now()
   const end = new AbortController()
   /** The number of hosts that do not answer a ping. Null before the first pings are done. */
   let silentHosts: number | null = null
@@ -51,21 +53,25 @@ export function waitForVerdict(
   const announced = new Set<WaitReason>()
 
   return new Promise(resolve => {
-    const unsubscribe = program.subscribe(state => {
+    const unsubscribe = program.subscribe((state, event) => {
+      if (event.kind === 'resumed') {
+        startedAt = state.now
+        silentHosts = null
+      }
       const verdict = judge(state)
       if (verdict === null) return announceWait(state)
       unsubscribe()
       end.abort()
-      resolve(verdict)
+      resolve(verdict.swarm.polling.pause === null ? verdict : withSwarm(verdict, { reading: null }))
     })
   })
 
   function judge(state: State): State | null {
-    const { link, inFlight } = state.swarm.polling
+    const { link, inFlight, pause } = state.swarm.polling
     const { hosts: known, namedHostCount: hosts = known.length } = state.settings
     const waitedMs = state.now - startedAt
     if (haveAllHostsFailed(state) || waitedMs >= MAX_WAIT_MS) return state
-    if (state.swarm.reading !== null && !isLeaderUncertain(state)) return state
+    if (state.swarm.reading !== null && pause === null && !isLeaderUncertain(state)) return state
     if (link.kind === 'live' && waitedMs >= Math.min(waitMs, MAX_STEP_DOWN_MS)) return state
     if (link.kind !== 'no-leader') return null
     // Data arrives again. A large swarm may need the rest of the time to send it.
@@ -89,7 +95,7 @@ export function waitForVerdict(
     const { inFlight } = state.swarm.polling
     const silentSince = inFlight?.hasData === true ? inFlight.lastDataAt : startedAt
     if (announced.size > 0) return
-    if (state.swarm.reading !== null) announce('majority', state)
+    if (isLeaderUncertain(state)) announce('majority', state)
     else if (state.now - silentSince >= NOTICE_AFTER_MS) announce('data', state)
   }
 

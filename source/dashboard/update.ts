@@ -46,6 +46,7 @@ import { ringIfWorse } from './features/readings/bell.ts'
 import { freeMemory } from './features/readings/free-memory.ts'
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onNewClusterAnswered } from './features/recovery/recovery.ts'
+import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
 import { runDueTimers } from './features/time/timers.ts'
 import { readNeededNodes } from './frame/find-node-needs.ts'
@@ -89,7 +90,7 @@ function updateInPast(before: State, event: AppEvent): Step {
 
 function handleInPast(state: State, event: AppEvent, isBehind: boolean): Step {
   if (event.kind === 'ticked') return onPastTicked(state)
-  return isBehind ? stay(state) : dispatch(state, event)
+  return isBehind || event.kind === 'resumed' ? stay(state) : dispatch(state, event)
 }
 
 function handleLive(before: State, event: AppEvent): Step {
@@ -106,6 +107,8 @@ function dispatch(state: State, event: AppEvent): Step {
   switch (event.kind) {
     case 'ticked':
       return runDueTimers(state)
+    case 'resumed':
+      return onResumed(state, event.pausedMs)
     case 'resized':
       return stay(withUi(state, { size: { columns: event.columns, rows: event.rows } }))
     case 'terminal-detected':

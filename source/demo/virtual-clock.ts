@@ -25,6 +25,7 @@ export function createVirtualClock(startAt: number): VirtualClock {
   return {
     now: () => now,
     monotonicNow: () => now - startAt,
+    pausedMs: () => 0,
     after: (delayMs, call) => {
       const timer = { at: now + Math.max(0, Math.ceil(delayMs)), call }
       timers.add(timer)

@@ -1,5 +1,5 @@
 import { type Duplex, PassThrough } from 'node:stream'
-import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { type Clock, elapsedNow, SYSTEM_CLOCK } from '../basics/clock.ts'
 import { isCountedLogin } from '../swarm/connection/engine-problem.ts'
 import { SshError } from './ssh-connection.ts'
 
@@ -52,11 +52,11 @@ export class LoginGuard {
 
   #findRefusal(): SshError | null {
     const refusal = this.#refusal
-    return refusal !== null && this.#clock.monotonicNow() - refusal.at < this.#pauseMs ? refusal.error : null
+    return refusal !== null && elapsedNow(this.#clock) - refusal.at < this.#pauseMs ? refusal.error : null
   }
 
   #onError(error: unknown): void {
-    if (error instanceof SshError && this.#isRefusal(error)) this.#refusal = { error, at: this.#clock.monotonicNow() }
+    if (error instanceof SshError && this.#isRefusal(error)) this.#refusal = { error, at: elapsedNow(this.#clock) }
   }
 }
 

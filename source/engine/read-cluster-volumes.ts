@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { type Clock, withTimeout } from '../basics/clock.ts'
+import { type Clock, elapsedNow, withTimeout } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { memoize } from '../basics/memoize.ts'
 import type { ApiService } from '../swarm/api/service.ts'
@@ -26,9 +26,9 @@ export class ClusterVolumeReader {
   /** Returns `null` if the volumes are not needed or not known. */
   async read(services: readonly ApiService[], signal: AbortSignal): Promise<readonly ApiVolume[] | null> {
     if (!needsVolumes(services)) return null
-    if (this.#last === null || this.#clock.monotonicNow() >= this.#last.validUntil) {
+    if (this.#last === null || elapsedNow(this.#clock) >= this.#last.validUntil) {
       const volumes = await this.#request(signal)
-      this.#last = { volumes, validUntil: this.#clock.monotonicNow() + (volumes === null ? RETRY_MS : MAX_AGE_MS) }
+      this.#last = { volumes, validUntil: elapsedNow(this.#clock) + (volumes === null ? RETRY_MS : MAX_AGE_MS) }
     }
     return this.#last.volumes
   }

@@ -3,6 +3,7 @@ import { accessSync, closeSync, constants, statSync } from 'node:fs'
 import { constants as system } from 'node:os'
 import { delimiter, resolve } from 'node:path'
 import timers from 'node:timers/promises'
+import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { LIMITS, type Limit } from '../basics/limits.ts'
 import { type OutputPipe, OutputTail, openOutputPipe } from './program-output.ts'
 import { signalGroup } from './stop-process.ts'
@@ -38,7 +39,7 @@ export async function runProgram(words: readonly string[], options: ProgramOptio
   const pipe = await openOutputPipe()
   const output = new OutputTail()
   const overLimit = new AbortController()
-  const timer = setTimeout(() => overLimit.abort('time'), limit.ms).unref()
+  const timer = startTimeLimit(limit.ms, () => overLimit.abort('time'))
   const closed = new AbortController()
   pipe.stream.on('close', () => closed.abort())
   pipe.stream.on('data', (chunk: Buffer) => {
@@ -53,11 +54,17 @@ export async function runProgram(words: readonly string[], options: ProgramOptio
     const exceededLimit = overLimit.signal.reason ?? null
     return { exitCode, output: output.toString(), exceededLimit, hasLeftProcess: !closed.signal.aborted }
   } finally {
-    clearTimeout(timer)
+    clearInterval(timer)
     // The relay discards the output of processes that may continue.
     if (signal === undefined) pipe.stream.destroy()
     else pipe.destroy()
   }
+}
+
+/** Leaves out pauses as the clock's timers do, but does not keep this process alive. */
+function startTimeLimit(limitMs: number, onExceeded: () => void): NodeJS.Timeout {
+  const endAt = SYSTEM_CLOCK.monotonicNow() + limitMs
+  return setInterval(() => SYSTEM_CLOCK.monotonicNow() >= endAt && onExceeded(), Math.min(limitMs, 1000)).unref()
 }
 
 function startProgram(

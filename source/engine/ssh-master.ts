@@ -3,7 +3,7 @@ import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Clock } from '../basics/clock.ts'
+import { type Clock, elapsedNow } from '../basics/clock.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
 import type { SshEndpoint } from './endpoint.ts'
@@ -53,7 +53,7 @@ export class SshMaster {
     while (!login.destroyed && !(await this.isListening()))
       await delay(LOGIN_POLL_MS, null, { signal }).catch(() => login.destroy(CLOSED))
     if (login.errored !== null) throw login.errored
-    this.#answeredAt = this.#clock.monotonicNow()
+    this.#answeredAt = elapsedNow(this.#clock)
   }
 
   isListening(): Promise<boolean> {
@@ -72,7 +72,7 @@ export class SshMaster {
 
   /** Whether the server answers through this master. Without recent output, an empty command tests that. */
   async isAnswering(): Promise<boolean> {
-    if (this.#clock.monotonicNow() - this.#answeredAt < RECENT_ANSWER_MS) return true
+    if (elapsedNow(this.#clock) - this.#answeredAt < RECENT_ANSWER_MS) return true
     // A refused session is an answer too. The proxy command prevents the login that would follow it.
     this.#probe ??= run(this.endpoint, { options: ['-T', '-o', 'ProxyCommand=false'], words: ['true'] }).once(
       'close',
@@ -99,7 +99,7 @@ export class SshMaster {
   }
 
   #onAnswer(): void {
-    this.#answeredAt = this.#clock.monotonicNow()
+    this.#answeredAt = elapsedNow(this.#clock)
     this.#probe?.destroy()
     this.#probe = null
   }

@@ -55,7 +55,7 @@ export class SwarmCalls {
 
   /**
    * The engine's time, counted from its last `/info`: each of these calls starts two processes there. `null` if that
-   * answer was late, if the clock is simulated, or if this machine has slept or its clock was set since.
+   * answer was late, if the clock is simulated, or if this process was paused or its clock was set since.
    */
   estimateTime(): number | null {
     if (this.#lastInfo === null) return null

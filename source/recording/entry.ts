@@ -58,9 +58,12 @@ export type ConnectionStatus =
     }
   | { readonly kind: 'failed'; readonly problem: EngineProblem; readonly since: number; readonly retryAt: number }
 
-/** An entry of the journal. `at`: by this machine's clock, or by the clock of the simulation. */
+/**
+ * An entry of the journal. `at`: by this machine's clock, or by the clock of the simulation. `isInPause`: the event
+ * happened at an unknown time while swarmtop was paused.
+ */
 export type RecordedEntry = { readonly at: number } & (
-  | { readonly kind: 'happening'; readonly happening: SwarmEvent }
+  | { readonly kind: 'happening'; readonly happening: SwarmEvent; readonly isInPause?: true }
   | {
       readonly kind: 'operation'
       readonly operation: Operation
@@ -90,6 +93,8 @@ export type RecordedEntry = { readonly at: number } & (
   | { readonly kind: 'leader-lost' }
   | { readonly kind: 'quorum-lost' }
   | { readonly kind: 'answers-again'; readonly afterMs: number }
+  /** The first reading after a pause of swarmtop. */
+  | { readonly kind: 'resumed'; readonly pausedMs: number }
   /** `text`: a sentence that says which recording stopped, and why. */
   | { readonly kind: 'recording-stopped'; readonly text: string }
   /** `text`: a sentence that says which part of the history was deleted to free memory. */

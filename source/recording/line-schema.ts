@@ -295,7 +295,7 @@ const fault: z.ZodType<Fault> = z.object({
 })
 
 const currentEntry = unionOf<RecordedEntry>({
-  happening: { at: timeSchema, happening },
+  happening: { at: timeSchema, happening, isInPause: z.exactOptional(z.literal(true)) },
   operation: {
     at: timeSchema,
     operation,
@@ -359,6 +359,7 @@ const currentEntry = unionOf<RecordedEntry>({
   'leader-lost': { at: timeSchema },
   'quorum-lost': { at: timeSchema },
   'answers-again': { at: timeSchema, afterMs: span },
+  resumed: { at: timeSchema, pausedMs: span },
   'recording-stopped': { at: timeSchema, text },
   'memory-short': { at: timeSchema, text },
 })

@@ -71,6 +71,12 @@ export class App {
     return this.happen({ kind: 'ticked' })
   }
 
+  /** Advances the clock while the process does not run. */
+  pause(ms: number): this {
+    this.now += ms
+    return this.happen({ kind: 'resumed', pausedMs: ms })
+  }
+
   press(...keys: string[]): this {
     for (const key of keys) this.happen({ kind: 'key-pressed', key })
     return this

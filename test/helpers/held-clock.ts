@@ -3,13 +3,16 @@ import type { Clock } from '../../source/basics/clock.ts'
 /** A clock that only `advance` moves. It then runs the calls that are due, in order. */
 export class HeldClock implements Clock {
   #now: number
+  #pausedMs = 0
   #calls: { at: number; call: () => void }[] = []
 
   constructor(now = 0) {
     this.#now = now
   }
 
-  now = () => this.#now
+  now = () => this.#now + this.#pausedMs
+
+  pausedMs = () => this.#pausedMs
 
   monotonicNow = () => this.#now
 
@@ -21,6 +24,11 @@ export class HeldClock implements Clock {
         this.#calls = this.#calls.filter(other => other !== entry)
       },
     }
+  }
+
+  /** Only the time of day moves. */
+  pause(ms: number): void {
+    this.#pausedMs += ms
   }
 
   advance(ms: number): void {

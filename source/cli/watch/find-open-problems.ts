@@ -20,11 +20,13 @@ import { type Observation, type OpenProblem, QUIET_MS } from './follow-problems.
 export function findOpenProblems(machine: string): (state: State, now: number) => Observation | null {
   let lastReading: Reading | null = null
   let silentSince: number | null = null
+  let pausedMs = 0
 
   return (state, now) => {
     const { reading, polling } = state.swarm
     if (reading !== null && reading !== lastReading) {
-      const isResumed = silentSince !== null && now - silentSince >= QUIET_MS
+      const isResumed = silentSince !== null && now - silentSince + pausedMs >= QUIET_MS
+      pausedMs = 0
       lastReading = reading
       silentSince = null
       return {
@@ -36,6 +38,10 @@ export function findOpenProblems(machine: string): (state: State, now: number) =
     }
     if (polling.link.kind === 'live' && silentSince === null) return null
     silentSince ??= now
+    if (polling.pause !== null && polling.pause.durationMs > pausedMs) {
+      pausedMs = polling.pause.durationMs
+      silentSince = now
+    }
     const problem = explainMissingData(state, machine, now - silentSince)
     return problem === null ? null : { now, time: state.now, data: 'missing', problems: [problem] }
   }

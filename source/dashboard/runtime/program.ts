@@ -49,9 +49,18 @@ export function startProgram(options: {
   let state = options.state
   let pendingEffects = 0
   let isStopped = false
+  let knownPausedMs = clock.pausedMs()
   let timer = clock.after(0, tick)
 
+  /** A pause is reported before any other event, which would take it for a time without answers. */
   function dispatch(event: Event): void {
+    const pausedMs = clock.pausedMs() - knownPausedMs
+    knownPausedMs += pausedMs
+    if (pausedMs > 0) handle({ kind: 'resumed', pausedMs })
+    handle(event)
+  }
+
+  function handle(event: Event): void {
     if (isStopped) return
     const timedEvent = { ...event, now: clock.now() } as AppEvent
     const before = state

@@ -27,6 +27,8 @@ import type { Terminal } from './terminal.ts'
  */
 export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'ticked' }
+  /** The process was stopped, or its machine suspended. */
+  | { readonly kind: 'resumed'; readonly pausedMs: number }
   | { readonly kind: 'resized'; readonly columns: number; readonly rows: number }
   | { readonly kind: 'terminal-detected'; readonly terminal: Terminal }
   /**

@@ -62,6 +62,7 @@ export function createInitialState(options: {
         needsAnotherReading: false,
         link: { kind: 'connecting', since: now },
         leaderless: null,
+        pause: null,
         consecutiveFailures: 0,
         maybeSlowHosts: [],
         isWatching: false,

@@ -48,6 +48,8 @@ export function describeEntry(entry: DescribedEntry): EntryText {
       return danger('quorum lost')
     case 'answers-again':
       return good(`connected again after ${formatDuration(1000 * Math.max(1, Math.round(entry.afterMs / 1000)))}`)
+    case 'resumed':
+      return info(`swarmtop was paused for ${formatShortDuration(entry.pausedMs)}`)
     case 'recording-stopped':
       return danger(entry.text)
     case 'memory-short':

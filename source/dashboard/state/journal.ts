@@ -67,9 +67,17 @@ type Merge = { readonly existing: JournalEntry; readonly merged: JournalEntry }
 function mergeWithRecent(recent: readonly JournalEntry[], entry: RecordedEntry, copies: CopyOnWrite): Merge | null {
   if (entry.kind !== 'happening') return null
   const { at, happening } = entry
-  if ('count' in happening) return mergeRoutineEvent(recent, at, happening)
-  return isFailure(happening) ? mergeFailure(recent, at, happening, copies) : null
+  // Entries with and without a known time stay apart.
+  const similar = recent.slice(recent.findLastIndex(other => isInPause(other) !== isInPause(entry)) + 1)
+  if ('count' in happening) return mergeRoutineEvent(similar, at, happening)
+  return isFailure(happening) ? mergeFailure(similar, at, happening, copies) : null
 }
+
+export const isInPause = (entry: RecordedEntry): boolean => entry.kind === 'happening' && entry.isInPause === true
+
+/** Whether this is the time of the first reading after a pause. A status with this time may be older. */
+export const isEndOfPause = (journal: readonly JournalEntry[], at: number): boolean =>
+  journal.some(entry => entry.kind === 'resumed' && entry.at === at)
 
 type EventEntry<Of extends SwarmEvent> = JournalEntry & { readonly kind: 'happening'; readonly happening: Of }
 type RoutineEvent = Extract<SwarmEvent, { readonly count: number }>

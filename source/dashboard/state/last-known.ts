@@ -7,11 +7,15 @@ import { swarmNow } from './clock.ts'
 import type { State } from './state.ts'
 
 /** Whether the reading is only the last known one. A late reading is still on its way, unless pings get no answer. */
-export function isStale({ now, swarm: { polling } }: State): boolean {
-  const { link, inFlight } = polling
-  if (link.kind === 'late') return inFlight?.ping === 'asked' && now - inFlight.pingAt >= MAX_PING_MS
-  return link.kind === 'no-leader' || link.kind === 'failed'
+export function isStale(state: State): boolean {
+  const { link, inFlight } = state.swarm.polling
+  if (link.kind === 'late') return inFlight?.ping === 'asked' && state.now - inFlight.pingAt >= MAX_PING_MS
+  return link.kind === 'no-leader' || link.kind === 'failed' || isResuming(state)
 }
+
+/** Whether the first request after a pause has no result yet. */
+export const isResuming = ({ swarm: { polling } }: State): boolean =>
+  polling.pause !== null && polling.link.kind === 'connecting'
 
 const MAX_PING_MS = 5000
 

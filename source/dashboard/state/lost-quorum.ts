@@ -95,6 +95,10 @@ export function addLeaderlessSign(
   }
 }
 
+/** A pause does not count as time without a leader. After a long one, a missing leader is another election. */
+export const skipLeaderlessPause = (leaderless: LeaderlessTime, pausedMs: number): LeaderlessTime | null =>
+  pausedMs < MAX_GAP_MS ? { ...leaderless, lastSignAt: leaderless.lastSignAt + pausedMs } : null
+
 /**
  * A call waits this long for a leader. A longer silence has another cause.
  * Source: moby/moby daemon/cluster/cluster.go (swarmRequestTimeout)
@@ -148,8 +152,8 @@ export function listLockedManagers({ swarm: { simulation, polling } }: State): r
  * time without a leader, because the managers that it reaches cannot elect another one.
  */
 function measureLostMajorityMs(state: State): number {
-  const { reading, statusTimes } = state.swarm
-  if (reading === null || reading.cluster.quorum.hasQuorum) return 0
+  const { reading, statusTimes, polling } = state.swarm
+  if (reading === null || reading.cluster.quorum.hasQuorum || polling.pause !== null) return 0
   const { members, majority } = reading.cluster.quorum
   const lost = members.filter(({ canVote }) => !canVote)
   const times = lost

@@ -19,6 +19,8 @@ export type Polling = {
   readonly link: ConnectionStatus
   /** `null` if the swarm has a leader, or if no engine was reached that could report one. */
   readonly leaderless: LeaderlessTime | null
+  /** The pauses of this process since the last reading, taken together. */
+  readonly pause: { readonly durationMs: number; readonly endedAt: number } | null
   /** Failures in a row, of all hosts together, since the last successful reading. */
   readonly consecutiveFailures: number
   /** Hosts that failed after a short timeout, which applies while other hosts can be asked. They may only be slow. */

@@ -64,7 +64,7 @@ export function addCountsToTrends(
 ): readonly TrendSample[] {
   const { at, isSameSwarm, link, loads = [], counts } = next
   const before = isSameSwarm ? dropLaterSamples(trends, at) : []
-  const wasGone = link.kind === 'no-leader' || link.kind === 'failed'
+  const wasGone = link.kind !== 'live' && link.kind !== 'late'
   const last = before.at(-1)
   return appendTrendSample(last?.loads === undefined ? before : before.with(-1, withoutLoads(last)), {
     from: wasGone ? at : (last?.at ?? at),

@@ -133,6 +133,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
       case 'leader-lost':
       case 'quorum-lost':
       case 'answers-again':
+      case 'resumed':
         return entry
       // The text contains a time in the time zone of the user.
       case 'memory-short':

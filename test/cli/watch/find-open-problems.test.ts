@@ -15,8 +15,10 @@ function watch(hosts: readonly string[] = ['unix:///m1.sock']) {
   const changes: string[] = []
   const observe = findOpenProblems('here')
   const follow = followProblems(30_000)
-  app.observe = (_event, _before, state) => {
-    const observation = observe(state, state.now)
+  let pausedMs = 0
+  app.observe = (cause, _before, state) => {
+    if (cause.kind === 'resumed') pausedMs += cause.pausedMs
+    const observation = observe(state, state.now - pausedMs)
     for (const { event, problem } of observation === null ? [] : follow(observation)) {
       changes.push(`${(state.now - NOW) / 1000} ${event} ${problem.severity} ${problem.object}: ${problem.text}`)
     }
@@ -143,4 +145,33 @@ test('a problem is identified by the swarm or the host, and by this machine only
     keysOn('one', remote, app => app.refuse(100)),
     ['quorum ssh://ops@m1'],
   )
+})
+
+for (const [pauseMs, second] of [
+  [10_000, 41],
+  [MINUTE, 111],
+] as const) {
+  test(`with a pause of ${pauseMs} ms after 20 s, a problem begins at ${second} s`, () => {
+    const { app, changes, read } = watch()
+    read(20, apiWith(2))
+    app.pause(pauseMs)
+    read(40, apiWith(2))
+    assert.deepEqual(changes, [`${second} begin degraded service api: api runs 2 of 3`])
+  })
+}
+
+test('an engine that failed before a pause is asked again before it is reported', () => {
+  const { app, changes, read } = watch()
+  app.pass(1000).fail(REFUSED).pass(29_000).pause(MINUTE).pass(1500)
+  read(5)
+  assert.deepEqual(changes, [])
+})
+
+test('a pause adds no alert to a lost quorum', () => {
+  const { app, changes } = watch()
+  app
+    .refuse(200)
+    .pause(10 * MINUTE)
+    .refuse(200)
+  assert.equal(changes.length, 1)
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { NOW } from '../../helpers/api-builders.ts'
-import { type Reply, startFakeEngine } from '../../helpers/fake-engine.ts'
+import { MANAGER, type Reply, startFakeEngine } from '../../helpers/fake-engine.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { statusOn } from '../../helpers/program-on-engines.ts'
 
@@ -19,4 +19,24 @@ for (const path of ['/info', '/version', '/nodes', '/services', '/tasks']) {
       assert.ok(seconds <= 100, `${seconds} s`)
     })
   }
+}
+
+for (const path of ['/info', '/tasks']) {
+  test(`status asks again after a pause during ${path}`, async context => {
+    const clock = new HeldClock(NOW)
+    const reply: Reply = (_request, response) =>
+      clock.pausedMs() === 0 ? clock.pause(600_000) : response.end(JSON.stringify(MANAGER[path]))
+    const { endpoint } = await startFakeEngine(context, { [path]: reply })
+    const { said } = await statusOn(context, [endpoint], clock)
+    assert.match(said, /^m1: /)
+  })
+
+  test(`status finds an engine that still hangs in ${path} after a pause`, async context => {
+    const clock = new HeldClock(NOW)
+    clock.after(10_000, () => clock.pause(600_000))
+    const { endpoint } = await startFakeEngine(context, { [path]: () => {} })
+    const { said, seconds } = await statusOn(context, [endpoint], clock)
+    assert.match(said, /has not answered/)
+    assert.ok(seconds >= 25 && seconds <= 110, `${seconds} s`)
+  })
 }

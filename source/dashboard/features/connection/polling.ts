@@ -6,6 +6,7 @@ import { withSwarm } from '../../state/change-state.ts'
 import { isReadFromSimulation } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { chooseNextHost, isDiscoveredHost, listUsableHosts } from '../../state/hosts.ts'
+import { isResuming } from '../../state/last-known.ts'
 import { addLeaderlessSign, isEngineHanging, judgeLeaderlessPhase, MAX_ELECTION_MS } from '../../state/lost-quorum.ts'
 import type { Polling, ReadingInFlight } from '../../state/polling.ts'
 import type { State } from '../../state/state.ts'
@@ -76,8 +77,9 @@ export function onReadingFailed(state: State, requestId: number, problem: Engine
 export function onPingAnswered(state: State, requestId: number): Step {
   const { inFlight, link } = state.swarm.polling
   if (inFlight?.requestId !== requestId || inFlight.ping !== 'asked') return stay(state)
-  // After a slow ping, too, the engine may have just come back.
-  const wasGone = link.kind === 'failed' || (!inFlight.hasData && inFlight.lastDataAt > inFlight.startedAt)
+  // After a slow ping, too, the engine may have just come back. A pause may have broken the reading's connection.
+  const wasGone =
+    link.kind === 'failed' || isResuming(state) || (!inFlight.hasData && inFlight.lastDataAt > inFlight.startedAt)
   if (wasGone && !inFlight.followsPing) {
     return andThen(abandonReading(state), rest => startReading(rest, { followsPing: true }))
   }
@@ -151,6 +153,7 @@ export function finishReading(state: State): State {
       : Math.max(usual, Math.min(soonest, state.now + settings.intervalMs)),
     link: polling.link.kind === 'live' ? polling.link : { kind: 'live' },
     leaderless: null,
+    pause: null,
     consecutiveFailures: 0,
     maybeSlowHosts: [],
     ...(Object.keys(polling.lockedHosts).length > 0 && { lockedHosts: {} }),
@@ -179,7 +182,7 @@ export function failOver(state: State, problem: EngineProblem): Step {
   const host = settings.hosts[polling.host] ?? ''
   const isExpected = problem.kind === 'not-a-swarm' && state.swarm.operations.pendingMembership?.action === 'leave'
   const logged =
-    isAnswering(polling.link) && !isExpected
+    (isAnswering(polling.link) || isResuming(state)) && !isExpected
       ? addToJournal(failed, [{ kind: 'no-answer', host, problem, isSimulated: isReadFromSimulation(state) }])
       : failed
   return andThen(stopWatching(logged), readIfDue)

@@ -46,6 +46,7 @@ function onOperationDone(state: State, run: MaintenanceRun, { cluster }: Reading
 }
 
 function takeNextAction(state: State, run: MaintenanceRun, reading: Reading): Step {
+  if (state.swarm.polling.pause !== null) return stay(state)
   if (isFullReadingAwaited(state, reading.receivedAt))
     return state.swarm.polling.needsFullReading ? stay(state) : readNow(state)
   const next = decideNextAction(run.maintenance, maintenanceInputOf(state, reading))

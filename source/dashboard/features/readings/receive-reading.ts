@@ -8,7 +8,7 @@ import { findSelectedRow } from '../../screens/panels/rows.ts'
 import { allIds, focusedPanel } from '../../screens/registry.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
 import { notify, withNavigation, withSwarm, withView } from '../../state/change-state.ts'
-import { displayNow, isReadFromSimulation } from '../../state/clock.ts'
+import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOtherSwarm } from '../../state/hosts.ts'
 import type { Reading } from '../../state/observations.ts'
@@ -29,6 +29,7 @@ import { confirmIfDue, refreshQuestion } from '../operations/ask-question.ts'
 import { followOperations } from '../operations/send-operation.ts'
 import { withdrawFailures } from '../operations/withdraw-failures.ts'
 import { updateRecovery } from '../recovery/recovery.ts'
+import { dateEvents } from './date-events.ts'
 
 type ReceivedReading = {
   readonly requestId: number
@@ -137,18 +138,13 @@ function removeStaleMarks(state: State): State {
   return withView(state, { marks: Object.fromEntries(remaining) })
 }
 
-/**
- * Events of a simulation keep their own times. The clocks of real engines differ from ours, so their events get our
- * time.
- */
 function addChangesToJournal(state: State, next: Reading, events: readonly SwarmEvent[]): State {
   const { now } = state
   const { reading, polling } = state.swarm
   if (reading === null) return state
-  const { link } = polling
+  const { link, pause } = polling
   const wasDisconnected = link.kind === 'no-leader' || link.kind === 'failed'
-  const after = withSwarm(state, { reading: next })
-  const at = displayNow(after)
+  const at = displayNow(withSwarm(state, { reading: next }))
   return addToJournal(state, [
     ...(reading.host === next.host
       ? []
@@ -161,10 +157,7 @@ function addChangesToJournal(state: State, next: Reading, events: readonly Swarm
           },
         ]),
     ...(wasDisconnected ? [{ kind: 'answers-again' as const, at, afterMs: now - link.since }] : []),
-    ...events.map(event => ({
-      kind: 'happening' as const,
-      at: isReadFromSimulation(after) ? event.at : at,
-      happening: event,
-    })),
+    ...dateEvents(state, next, events),
+    ...(pause === null ? [] : [{ kind: 'resumed' as const, at, pausedMs: pause.durationMs }]),
   ])
 }

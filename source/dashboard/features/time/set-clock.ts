@@ -1,7 +1,7 @@
 import { moveLinkBack } from '../../state/clock.ts'
 import type { MaintenanceState } from '../../state/maintenance.ts'
 import type { Resource } from '../../state/observations.ts'
-import type { OpenQuestion } from '../../state/operations.ts'
+import type { OpenQuestion, OperationsState } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 
 /**
@@ -16,7 +16,7 @@ export function setClock(before: State, now: number): State {
 function moveTimesBack(state: State, byMs: number): State {
   const { polling, reading, simulation, operations, log, inspectBaseline } = state.swarm
   const { contexts, contextChange, navigation } = state.ui
-  const { inFlight, leaderless } = polling
+  const { inFlight, leaderless, pause } = polling
   return {
     ...state,
     swarm: {
@@ -30,6 +30,7 @@ function moveTimesBack(state: State, byMs: number): State {
         nextProbeAt: polling.nextProbeAt - byMs,
         link: moveLinkBack(polling.link, byMs),
         leaderless: leaderless && { ...leaderless, lastSignAt: leaderless.lastSignAt - byMs },
+        pause: pause && { ...pause, endedAt: pause.endedAt - byMs },
         inFlight:
           inFlight === null
             ? null
@@ -56,13 +57,7 @@ function moveTimesBack(state: State, byMs: number): State {
         clock: simulation.clock && { ...simulation.clock, at: simulation.clock.at - byMs },
       },
       maintenance: moveMaintenanceBack(state.swarm.maintenance, byMs),
-      operations: {
-        ...operations,
-        question: operations.question === null ? null : moveQuestionBack(operations.question, byMs),
-        running: operations.running.map(running => ({ ...running, startedAt: running.startedAt - byMs })),
-        sequences: operations.sequences.map(running => ({ ...running, startedAt: running.startedAt - byMs })),
-        quitWarnedAt: operations.quitWarnedAt === null ? null : operations.quitWarnedAt - byMs,
-      },
+      operations: moveOperationsBack(operations, byMs),
     },
     ui: {
       ...state.ui,
@@ -71,6 +66,16 @@ function moveTimesBack(state: State, byMs: number): State {
         contextChange?.kind === 'warned' ? { ...contextChange, at: contextChange.at - byMs } : contextChange,
       navigation: { ...navigation, noticeShownAt: navigation.noticeShownAt - byMs },
     },
+  }
+}
+
+export function moveOperationsBack(operations: OperationsState, byMs: number): OperationsState {
+  return {
+    ...operations,
+    question: operations.question === null ? null : moveQuestionBack(operations.question, byMs),
+    running: operations.running.map(running => ({ ...running, startedAt: running.startedAt - byMs })),
+    sequences: operations.sequences.map(running => ({ ...running, startedAt: running.startedAt - byMs })),
+    quitWarnedAt: operations.quitWarnedAt === null ? null : operations.quitWarnedAt - byMs,
   }
 }
 

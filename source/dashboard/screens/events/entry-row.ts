@@ -3,6 +3,7 @@ import { type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { QUIET, weightLook } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
+import { isInPause } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
 import type { State } from '../../state/state.ts'
@@ -11,10 +12,13 @@ import type { State } from '../../state/state.ts'
 export function entryRow(state: State, entry: JournalEntry, gap: string, width: number): Row {
   const { measure, fitDomain, toPrintable } = typesetterOf(state)
   const { text, weight } = describeEntry(entry)
-  const time = span(`${formatClockTime(entry.at, state.ui.preferences.timeZone)}${gap}`, QUIET)
+  const time = span(`${formatEntryTime(entry, state.ui)}${gap}`, QUIET)
   const room = width - measure(time.text)
   const look = weightLook(weight)
   if (entry.kind !== 'operation' || entry.result.kind !== 'asked') return [time, ...fitDomain([span(text, look)], room)]
   const command = toPrintable(text)
   return [time, span(measure(command) <= room ? command : formatOperation(entry.operation), look)]
 }
+
+export const formatEntryTime = (entry: JournalEntry, { preferences }: State['ui']): string =>
+  isInPause(entry) ? 'in pause' : formatClockTime(entry.at, preferences.timeZone)

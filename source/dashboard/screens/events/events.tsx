@@ -4,7 +4,6 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
-import { formatClockTime } from '../../state/calendar.ts'
 import { isRoutine } from '../../state/journal.ts'
 import { describeEntry } from '../../state/journal-text.ts'
 import type { JournalEntry } from '../../state/observations.ts'
@@ -12,7 +11,7 @@ import { currentView } from '../../state/screen.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { measureList } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
-import { entryRow } from './entry-row.ts'
+import { entryRow, formatEntryTime } from './entry-row.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
 
 /** The events of the swarm and the user's operations, the newest first. Only the events screen has routine events. */
@@ -25,7 +24,7 @@ export const EVENTS: PanelDefinition<JournalEntry, 'events'> = {
   idOf: ({ number }) => String(number),
   fieldsOf: (entry, { ui }) => ({
     name: [describeEntry(entry).text, ...(entry.repeated?.tasks ?? [])].join(' '),
-    time: formatClockTime(entry.at, ui.preferences.timeZone),
+    time: formatEntryTime(entry, ui),
   }),
   columns: [{ name: 'time', sortBy: ({ at }) => at }],
   preselected: ({ past }) => (past === null || past.foundEntry === null ? null : String(past.foundEntry)),

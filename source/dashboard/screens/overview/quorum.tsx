@@ -17,6 +17,7 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import { ALARM, DANGER, GOOD, PLAIN, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { Unfaded } from '../../components/unfaded.tsx'
 import { formatClockTime } from '../../state/calendar.ts'
+import { isEndOfPause } from '../../state/journal.ts'
 import { isQuorumLost } from '../../state/lost-quorum.ts'
 import { isMajorityMissing, isQuorumOutdated, listKnownManagers, mayVote } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
@@ -120,7 +121,8 @@ function formatMissingVotes(state: State, { members, majority }: Quorum): string
 function drawMajority(state: State, { members, majority }: Quorum): Row {
   const { leader } = state.swarm.statusTimes
   const needed = [span(`${majority} of ${members.length} must be up`, QUIET)]
-  if (leader?.isExact !== true || isQuorumOutdated(state)) return needed
+  if (leader?.isExact !== true || isQuorumOutdated(state) || isEndOfPause(state.swarm.journal, leader.since))
+    return needed
   return joinRows([needed, [span(`elected at ${formatClockTime(leader.since, state.ui.preferences.timeZone)}`, QUIET)]])
 }
 

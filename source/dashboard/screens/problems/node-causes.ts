@@ -5,6 +5,7 @@ import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { afterComma, formatMaintenance } from '../../../swarm/doctor/subject.ts'
 import { displayNow, swarmNow } from '../../state/clock.ts'
+import { isEndOfPause } from '../../state/journal.ts'
 import type { State } from '../../state/state.ts'
 import { findFirstReadingTime } from '../../state/status-times.ts'
 import { measureNodeStateAgeMs } from '../node/node-state-age.ts'
@@ -90,7 +91,10 @@ function measureFindingAge(state: State, { kind, subjects }: Finding, { node, ta
       const since = statusTimes.nodes[node.id]?.reachabilitySince
       return since === undefined
         ? null
-        : { ms: displayNow(state) - since, isMinimum: since <= findFirstReadingTime(statusTimes) }
+        : {
+            ms: displayNow(state) - since,
+            isMinimum: since <= findFirstReadingTime(statusTimes) || isEndOfPause(state.swarm.journal, since),
+          }
     }
     case 'no-raft-member':
     case 'still-raft-member':

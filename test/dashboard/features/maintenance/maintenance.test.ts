@@ -522,3 +522,14 @@ test('the maintenance screen selects the node that is in progress', () => {
   })
   assert.equal(selectedId(state, 'maintenance'), second)
 })
+
+test('a node that is back is monitored again after a pause of swarmtop', () => {
+  const swarm = busySwarm()
+  const session = openNodes(swarm, 'node4').press('M', 'enter')
+  session.passUntil('node4 is in hand', () => session.steps().includes('node4 in-hand'))
+  session.press('enter').pass(10)
+  swarm.pass(60_000)
+  session.app.pause(60_000)
+  assert.deepEqual(session.pass(10).steps(), ['node4 returning'])
+  finishNode(session, 'node4')
+})

@@ -64,7 +64,9 @@ export function createVisibilityTracker() {
   return {
     add(line: RecordedLine, at: number): void {
       if (header === null) periodStart = at
-      checkGap(at, line.kind === 'header' && line.begunAt !== header?.begunAt, visibility === 'seen')
+      const isNewRun = line.kind === 'header' && line.begunAt !== header?.begunAt
+      const isResumed = line.kind === 'link' && line.link.kind === 'connecting'
+      checkGap(at, isNewRun || isResumed, visibility === 'seen')
       if (line.kind === 'header') header = line
       if (line.kind === 'full' || (line.kind === 'difference' && line.reading !== null)) {
         setVisibility('seen', at, (line.reading?.short ?? 0) > 0)
