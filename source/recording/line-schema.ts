@@ -76,8 +76,9 @@ const updateState = oneOf<UpdateState>({
 })
 
 const taskState = z.enum(TASK_STATES)
+const isProbablyUnhealthy = z.literal(true).exactOptional()
 const updateStop = unionOf<UpdateStop>({
-  task: { task: text, state: taskState, node: text, error: text },
+  task: { task: text, state: taskState, node: text, error: text, isProbablyUnhealthy },
   message: { message: text },
 })
 
@@ -111,6 +112,7 @@ const happening = unionOf<SwarmEvent>({
     state: oneOf({ failed: true, rejected: true, orphaned: true, complete: true }),
     error: text,
     exitCode: count.nullable(),
+    isProbablyUnhealthy,
   },
   'task-pending': { at: timeSchema, task: text, error: text },
   'tasks-started': taskCount,
@@ -185,7 +187,6 @@ const problem = unionOf<EngineProblem>({
 })
 
 const placed = { nodeId: text, since: timeSchema }
-const isProbablyUnhealthy = z.literal(true).exactOptional()
 const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
   reason: unionOf<SlotState['reason']>({

@@ -65,6 +65,7 @@ export type ServiceFailures = {
 
 /** The failures of one service that have the same cause. `slots`: their names. */
 export type FailureGroup = EndedTaskGroup & {
+  readonly isProbablyUnhealthy?: true
   /** When the first failure was reported, if its node had been away; otherwise `null`. */
   readonly reportedAt: number | null
   readonly slots: readonly string[]

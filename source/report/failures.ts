@@ -7,7 +7,7 @@ import type { ClusterService, ComparableCluster, Slot } from '../swarm/cluster/c
 import { createFailureKey, formatFailureTiming, groupEndedTasks } from '../swarm/cluster/failures.ts'
 import { countsAsFailure } from '../swarm/cluster/service-kind.ts'
 import { findCurrentTask } from '../swarm/cluster/slot-task.ts'
-import { formatFailureReason } from '../swarm/cluster/task-end.ts'
+import { formatFailureReason, hasProbablyFailedHealthCheck } from '../swarm/cluster/task-end.ts'
 import { SLACK_MS } from '../swarm/life/node-times.ts'
 import type { TaskState } from '../swarm/rules/task-states.ts'
 import { formatTaskName, type Task } from '../swarm/snapshot/task.ts'
@@ -161,7 +161,13 @@ function groupByCause(failures: readonly Failure[], names: ReadonlyMap<string, {
       const members = byKey.get(group.key) ?? []
       const slots = new Set(members.map(({ slot }) => slot))
       const reportedAt = members.find(({ at }) => at === group.firstAt)?.reportedAt ?? null
-      return { ...group, reportedAt, slots: [...slots].toSorted(compareNaturally), recovery: measureRecovery(members) }
+      return {
+        ...group,
+        ...(members.every(({ task }) => hasProbablyFailedHealthCheck(task)) && { isProbablyUnhealthy: true }),
+        reportedAt,
+        slots: [...slots].toSorted(compareNaturally),
+        recovery: measureRecovery(members),
+      }
     })
     .toSorted((one, other) => other.count - one.count || one.firstAt - other.firstAt)
 }

@@ -9,7 +9,7 @@ import { activeKeyGroups } from '../features/navigation/active-keys.ts'
 import { copySelected } from '../features/navigation/copy.ts'
 import { openLanes } from '../features/navigation/open-history.ts'
 import { findTarget } from '../features/navigation/open-item.ts'
-import { isHealthyTaskSelected, openWhy, openWhyOf } from '../features/navigation/open-why.ts'
+import { isHealthyTaskSelected, openWhy, openWhyOf, openWhyOrWorst } from '../features/navigation/open-why.ts'
 import { flipSort, markSelected, sortByNext } from '../features/navigation/sorting.ts'
 import {
   goBack,
@@ -85,7 +85,7 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('why', ['w'], "why it isn't running", {
     barLabel: 'why',
     menuLabel: 'explain why',
-    run: state => stay(openWhy(state)),
+    run: state => stay(openWhyOrWorst(state)),
     whyNot: explainMissingTasks,
     isUseful: canExplain,
     isUrgent: isWhyUrgent,

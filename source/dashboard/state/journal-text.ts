@@ -9,6 +9,7 @@ import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts
 import type { OperationResult, RecordedEntry } from '../../recording/entry.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
+import { PROBABLY_UNHEALTHY } from '../../swarm/cluster/task-end.ts'
 import { explainUpdateChange } from '../../swarm/cluster/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { JournalEntry, RepeatedFailure } from './observations.ts'
@@ -240,7 +241,11 @@ function describeDataLeft({ task, from, to, what, isBack }: SwarmEvent & { kind:
 }
 
 /** Adds the exit code unless the error contains it. */
-function formatTaskEnd({ task, state, error, exitCode }: SwarmEvent & { kind: 'task-ended' }, where: string): string {
+function formatTaskEnd(
+  { task, state, error, exitCode, isProbablyUnhealthy }: SwarmEvent & { kind: 'task-ended' },
+  where: string,
+): string {
+  if (isProbablyUnhealthy) return `${task} exited${where} with code 0, ${PROBABLY_UNHEALTHY}`
   if (state === 'complete') return `${task} exited${where} with code 0`
   const why = error === '' ? '' : `: ${error}`
   const needsNoExitCode = exitCode === null || exitCode === 0 || error.includes(String(exitCode))

@@ -149,7 +149,11 @@ function isSameFailure(one: SwarmEvent, other: FailureEvent): boolean {
   if (!isFailure(one)) return false
   if (one.error !== other.error && normaliseError(one.error) !== normaliseError(other.error)) return false
   if (one.kind === 'task-pending' || other.kind === 'task-pending') return one.kind === other.kind
-  return one.state === other.state && one.exitCode === other.exitCode
+  return (
+    one.state === other.state &&
+    one.exitCode === other.exitCode &&
+    one.isProbablyUnhealthy === other.isProbablyUnhealthy
+  )
 }
 
 /** The entries after the last change of a service. Earlier failures belong to another version of it. */

@@ -214,6 +214,7 @@ export type UpdateStop =
       readonly state: TaskState
       readonly node: string
       readonly error: string
+      readonly isProbablyUnhealthy?: true
     }
   | { readonly kind: 'message'; readonly message: string }
 
@@ -264,6 +265,7 @@ export type SwarmEvent = { readonly at: number } & (
       readonly state: 'failed' | 'rejected' | 'orphaned' | 'complete'
       readonly error: string
       readonly exitCode: number | null
+      readonly isProbablyUnhealthy?: true
     }
   | { readonly kind: 'task-pending'; readonly task: string; readonly error: string }
   /** Tasks of one service that started, were stopped by Swarm, or ended without an error. */

@@ -8,6 +8,7 @@ import { diffTasks } from './build-cluster.ts'
 import type { ClusterNode, ClusterService, ComparableCluster, QuorumMember, SwarmEvent } from './cluster.ts'
 import { findDataLeftEvents } from './local-data.ts'
 import { countsAsFailure, type ServiceKind } from './service-kind.ts'
+import { hasProbablyFailedHealthCheck } from './task-end.ts'
 import { findUpdateStop, readUpdateMessage } from './update-progress.ts'
 import { isFailingAfterUpdate } from './updates.ts'
 
@@ -240,7 +241,12 @@ function compareTask(
   if (countsAsFailure(current, kind) && (previous === undefined || !countsAsFailure(previous, kind))) {
     const state = hasFailedOrWasLost(current) ? current.state : 'complete'
     const node = formatNodeName(current.nodeId, names)
-    return [{ at, kind: 'task-ended', task: formatTaskName(current, names), node, state, error, exitCode }]
+    const end = {
+      error,
+      exitCode,
+      ...(hasProbablyFailedHealthCheck(current) && { isProbablyUnhealthy: true as const }),
+    }
+    return [{ at, kind: 'task-ended', task: formatTaskName(current, names), node, state, ...end }]
   }
   const isRejectedByScheduler = isUnassigned(current.state) && error !== '' && isLive(current.desired)
   const wasRejectedByScheduler = previous !== undefined && previous.error !== ''

@@ -1,8 +1,8 @@
 import { isStartError } from '../life/outcome.ts'
-import type { Service } from '../snapshot/service.ts'
+import { measureSeenRuntime } from '../life/task-life.ts'
+import { isJob, type Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { Task } from '../snapshot/task.ts'
-import { hasHealthCheck } from './service-kind.ts'
 
 /** How a task ended. `isProbablyUnhealthy`: it has no error, but ended when its health check would have stopped it. */
 export type TaskEnd = { readonly error: string; readonly exitCode: number | null; readonly isProbablyUnhealthy?: true }
@@ -10,7 +10,7 @@ export type TaskEnd = { readonly error: string; readonly exitCode: number | null
 export const describeTaskEnd = (task: Task, service: Service | null): TaskEnd => ({
   error: task.error,
   exitCode: task.state === 'complete' ? 0 : task.exitCode,
-  ...(service !== null && hasProbablyFailedHealthCheck(task, service) && { isProbablyUnhealthy: true }),
+  ...(service !== null && !isJob(service) && hasProbablyFailedHealthCheck(task) && { isProbablyUnhealthy: true }),
 })
 
 /** Removes the names of the layers through which the error of a start has passed, for a line that has little room. */
@@ -22,17 +22,21 @@ const START_LAYERS =
 /**
  * The engine stops an unhealthy container. If the program then exits with 0, the task is Complete and has no error.
  * Only its lifetime shows the cause: a container that never becomes healthy lives until the last retry.
+ * The check is the task's own, because a rollback may have changed that of the service.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Start, Wait)
  */
-function hasProbablyFailedHealthCheck({ state, createdAt, stateAt }: Task, service: Service): boolean {
-  const { healthCheck: check, restart } = service.settings
-  if (state !== 'complete' || check === null || !hasHealthCheck(service)) return false
+export function hasProbablyFailedHealthCheck(task: Task): boolean {
+  const { state, createdAt, stateAt, template } = task
+  const { healthCheck: check, restartDelayMs } = template
+  if (state !== 'complete' || check === null) return false
   const shortestMs = (check.retries || 3) * (check.intervalMs || 30_000)
-  const longestMs = restart.delayMs + USUAL_PULL_MS + longestHealthCheckMs(check)
-  return stateAt - createdAt >= shortestMs && stateAt - createdAt <= longestMs
+  const longestMs = restartDelayMs + USUAL_PULL_MS + longestHealthCheckMs(check)
+  return (measureSeenRuntime(task) ?? stateAt - createdAt) >= shortestMs && stateAt - createdAt <= longestMs
 }
 
 const USUAL_PULL_MS = 10 * 60_000
+
+export const PROBABLY_UNHEALTHY = 'probably stopped by its health check'
 
 /**
  * Formats an error and the meaning of its exit code: `task: non-zero exit (137), killed, often out of memory`.
@@ -41,7 +45,7 @@ const USUAL_PULL_MS = 10 * 60_000
 export function formatFailureReason({ error, exitCode, isProbablyUnhealthy }: TaskEnd): string {
   const code = exitCode === null || isCodeRedundant(exitCode, error) ? '' : `exit code ${exitCode}`
   const failure = [error, code].filter(Boolean).join(', ')
-  const meaning = isProbablyUnhealthy ? 'probably stopped by its health check' : explainExitCode(exitCode, error)
+  const meaning = isProbablyUnhealthy ? PROBABLY_UNHEALTHY : explainExitCode(exitCode, error)
   return [failure || 'no reason given', meaning].filter(Boolean).join(', ')
 }
 

@@ -4,6 +4,7 @@ import { isLive } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import { formatNodeName, type NameLookup, type Task } from '../snapshot/task.ts'
 import type { ClusterService, Slot, SwarmEvent, UpdateStop } from './cluster.ts'
+import { hasProbablyFailedHealthCheck } from './task-end.ts'
 import { createWantedFilter } from './task-version.ts'
 
 /**
@@ -98,15 +99,24 @@ export function findUpdateStop(
   if (failure === null) return { kind: 'message', message: readUpdateMessage(entry.service) }
   const { state, error, nodeId } = failure.task
   const node = nodeId === '' || names === null ? '' : formatNodeName(nodeId, names)
-  return { kind: 'task', task: failure.name, state, node, error }
+  return {
+    kind: 'task',
+    task: failure.name,
+    state,
+    node,
+    error,
+    ...(hasProbablyFailedHealthCheck(failure.task) && { isProbablyUnhealthy: true }),
+  }
 }
 
 /** `web.2 rejected on w1: No such image: web:2`. Untrusted text. */
 export function formatUpdateStop(stop: UpdateStop): string {
   if (stop.kind === 'message') return stop.message
+  const where = stop.node === '' ? '' : ` on ${stop.node}`
+  if (stop.isProbablyUnhealthy) return `${stop.task} probably unhealthy${where}`
   // While Swarm monitors a new task, even an exit without an error counts as a failure.
   const end = stop.state === 'complete' ? 'exited without an error' : stop.state
-  return `${stop.task} ${end}${stop.node === '' ? '' : ` on ${stop.node}`}${stop.error === '' ? '' : `: ${stop.error}`}`
+  return `${stop.task} ${end}${where}${stop.error === '' ? '' : `: ${stop.error}`}`
 }
 
 type UpdateEvent = SwarmEvent & { readonly kind: 'update-changed' }

@@ -30,6 +30,18 @@ import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
 import { push, selectProblemObject } from './views.ts'
 
+/** Like `openWhy`. If the overview or the list of services has a healthy item selected, explains the worst service. */
+export function openWhyOrWorst(state: State): State {
+  const { screen, focus } = currentView(state)
+  const own = openWhy(state)
+  const isOfSwarm = (screen.kind === 'overview' && focus !== 'problems') || screen.kind === 'services'
+  const [worst] = [...problemsOf(state).keys()].flatMap(id => state.swarm.reading?.cluster.serviceById.get(id) ?? [])
+  if (!isOfSwarm || worst === undefined || currentView(own).screen !== screen) return own
+  const other = openWorstSlot(state, [worst], '')
+  if (currentView(other).screen === screen) return own
+  return notify(other, 'info', `${own.ui.navigation.notice?.text}. Showing ${worst.service.name}`)
+}
+
 /**
  * Explains why the selected slot is not running, or the worst slot of the selected object. Shows a notice if there is
  * no problem.
@@ -147,9 +159,13 @@ function openWorstSlot(
   if (isIncluded !== ANY_SLOT) return notify(state, 'info', healthyText)
   const unplaced = services.find(entry => hasNoNode(entry) && problemsOf(state).has(entry.service.id))
   if (unplaced !== undefined) return openPlacement(state, unplaced)
+  // An old rollback is explained only for its own service.
+  for (const entry of services.filter(({ service }) => services.length === 1 || problemsOf(state).has(service.id))) {
+    const failed = findSlotThatStoppedUpdate(entry)
+    if (failed !== undefined) return openSlot(state, entry.service.id, failed.key)
+  }
   const [only, ...others] = services
   if (only === undefined || others.length > 0) return notify(state, 'info', healthyText)
-  if (isRolledBack(only)) return openProgress(state, only)
   const idle = only.kind === 'job' ? undefined : only.slots.find(({ idleReason }) => idleReason !== null)
   return idle === undefined ? notify(state, 'info', healthyText) : openSlot(state, only.service.id, idle.key)
 }
@@ -200,7 +216,8 @@ function openStoppedUpdate(state: State, services: readonly ClusterService[]): S
   if (stopped === undefined) return null
   // Otherwise the page would depend on whether `w` is pressed between two failures.
   const crashing = stopped.slots.find(slot => isInCrashLoop(stopped, slot, cluster.snapshot.takenAt))
-  return crashing === undefined ? openProgress(state, stopped) : openSlot(state, stopped.service.id, crashing.key)
+  const failed = crashing ?? findSlotThatStoppedUpdate(stopped)
+  return failed === undefined ? openProgress(state, stopped) : openSlot(state, stopped.service.id, failed.key)
 }
 
 const openProgress = (state: State, { service }: ClusterService): State =>
@@ -214,9 +231,11 @@ const openPlacement = (state: State, { service }: ClusterService): State =>
     `${service.name} has no task: ${formatProblem(state, service.id)}`,
   )
 
-/** Whether Swarm rolled back the last update and the failed task still exists. */
-const isRolledBack = (entry: ClusterService): boolean =>
-  entry.service.update?.state === 'rollback_completed' && findTaskThatStoppedUpdate(entry) !== null
+/** Its page has the log of the failed task. */
+function findSlotThatStoppedUpdate(entry: ClusterService): Slot | undefined {
+  const task = findTaskThatStoppedUpdate(entry)?.task
+  return task && entry.slots.find(({ tasks }) => tasks.includes(task))
+}
 
 /** `taskId`: the task to select on the new screen. */
 function openSlot(state: State, serviceId: string, slot: string, taskId?: string): State {
@@ -231,6 +250,6 @@ export const openWhyOf = (state: State, named: NamedRef): State =>
 function slotScreen(state: State, { id, slot }: NamedRef): ScreenRef {
   if (slot !== undefined) return screenOf(slot)
   const service = state.swarm.reading?.cluster.serviceById.get(id)
-  const worst = service && (findSlotToExplain(service, state) ?? service.slots[0])
+  const worst = service && (findSlotToExplain(service, state) ?? findSlotThatStoppedUpdate(service) ?? service.slots[0])
   return screenOf(worst === undefined ? { kind: 'service', id } : { kind: 'slot', serviceId: id, slot: worst.key })
 }

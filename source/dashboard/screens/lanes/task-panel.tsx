@@ -9,10 +9,11 @@ import {
   formatFailureCount,
   formatFailureTiming,
 } from '../../../swarm/cluster/failures.ts'
-import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { measureRuntime, type ObservedTask, type Runtime, type TaskLife } from '../../../swarm/life/task-life.ts'
 import { isLive, isTerminal } from '../../../swarm/rules/task-states.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
 import { BORDER_COLUMNS } from '../../components/area.ts'
 import { useDashboardState, useTypesetter, useWidth } from '../../components/contexts.ts'
@@ -63,7 +64,10 @@ export function TaskPanel({ height, lane, observed }: TaskPanelProps): ReactNode
     <Panel width={width} height={height} title={title}>
       <Line>{fitDomain(statusRow(life, state), width - BORDER_COLUMNS)}</Line>
       <Line>{historyRow(life, state)}</Line>
-      <Passages passages={describeFailures(observed, groupRecentFailures(state, service))} maxRows={height} />
+      <Passages
+        passages={describeFailures(observed, service.service, groupRecentFailures(state, service))}
+        maxRows={height}
+      />
       {lane.tasks.length > 1 && height >= MIN_HEIGHT_WITH_TASKS && (
         <Lines rows={[[], ...listTaskRows(state, lane, observed, height)]} />
       )}
@@ -92,13 +96,19 @@ function listTaskRows(state: State, { tasks }: Lane, selected: ObservedTask, cou
     ])
 }
 
-function describeFailures(observed: ObservedTask, groups: readonly EndedTaskGroup[]): readonly Passage[] {
+function describeFailures(
+  observed: ObservedTask,
+  service: Service,
+  groups: readonly EndedTaskGroup[],
+): readonly Passage[] {
   const { task } = observed
   const hasFailed = hasFailedOrWasLost(task)
   const same = hasFailed ? groups.find(({ key }) => key === createFailureKey(task)) : undefined
   const hasError = task.error !== '' || task.exitCode !== null
   return [
-    ...(hasError ? [{ text: formatFailureReason(task), look: hasFailed ? DANGER : WARNING }] : []),
+    ...(hasError
+      ? [{ text: formatFailureReason(describeTaskEnd(task, service)), look: hasFailed ? DANGER : WARNING }]
+      : []),
     ...(same === undefined ? [] : [{ line: sameFailureRow(same) }]),
     ...groups
       .filter(group => group !== same)

@@ -4,7 +4,7 @@ import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatUpdateState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
-import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
+import { explainExitCode, hasProbablyFailedHealthCheck, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/task-end.ts'
 import {
   explainStoppedUpdate,
   findPausingFailure,
@@ -182,7 +182,9 @@ function failureFacts(failures: readonly Task[], cluster: Cluster, now: number):
 const MAX_FAILURES = 5
 const MAX_NODES = 4
 
-function formatTaskEnd({ state, error, exitCode }: Task): string {
+function formatTaskEnd(task: Task): string {
+  const { state, error, exitCode } = task
+  if (hasProbablyFailedHealthCheck(task)) return PROBABLY_UNHEALTHY
   return [error || (exitCode === null ? state : `exit code ${exitCode}`), explainExitCode(exitCode, error)]
     .filter(Boolean)
     .join(', ')
@@ -256,15 +258,18 @@ const formatSlotDownReason = (slot: Slot, cluster: Cluster, now: number): string
 function idleFacts(entry: ClusterService, cluster: Cluster, now: number): readonly Fact[] {
   const { running, desired, service } = entry
   const hasAllTasks = running >= desired
+  const isRolledBack = findTaskThatStoppedUpdate(entry) !== null
   return [
-    hasAllTasks ? heading('Idle') : heading('Below target', span('  no update running', QUIET)),
+    hasAllTasks
+      ? heading(isRolledBack ? 'Rolled back' : 'Idle')
+      : heading('Below target', span('  no update running', QUIET)),
     fact(
       'running',
       meter(desired === 0 ? 1 : running / desired, hasAllTasks ? GOOD : running === 0 ? DANGER : WARNING),
       span(`${running} of ${desired}`),
     ),
     fact('last update', ...lastUpdateParts(service, now)),
-    ...(findTaskThatStoppedUpdate(entry) === null ? messageFacts(service) : causeFacts(entry, cluster)),
+    ...(isRolledBack ? causeFacts(entry, cluster) : messageFacts(service)),
     ...notRunningFacts(entry, cluster, now),
   ]
 }

@@ -18,7 +18,7 @@ import { QUIET, WARNING } from '../../components/theme/theme.ts'
 import { listRemedyLines } from '../problems/remedy-lines.ts'
 import { isUpdateStopped, listFinishSteps } from '../service/finish-update.ts'
 import { findHeldUpTask, hasExhaustedNetwork } from './next-steps.ts'
-import type { SlotContext } from './slot-context.ts'
+import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
 /** The cause of the slot's problem if the data shows one, then one list of remedies. */
 export function adviceFacts(context: SlotContext): readonly Fact[] {
@@ -44,7 +44,7 @@ export const remedyFacts = (label: string, remedies: readonly Remedy[]): readonl
 function findCause(context: SlotContext): string {
   const { service, cluster, networks } = context
   const heldUp = findHeldUpTask(context)
-  const task = heldUp ?? findEndedTask(context)
+  const task = heldUp ?? findEndedTask(context) ?? (context.slot.isRunning ? findOwnUpdateFailure(context) : null)
   if (task === null) return ''
   const { cause } = explainError(task, cluster, networks)
   if (cause !== '' || heldUp === null || hasExhaustedNetwork(context)) return cause

@@ -16,15 +16,15 @@ import type { Fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { DANGER, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { healthCheckFacts } from '../service/service-facts.ts'
-import type { SlotContext } from './slot-context.ts'
+import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
-/** The slot's failures, equal errors in one group. Hides old failures if the slot is running. */
+/** The slot's failures, equal errors in one group. */
 export function failureFacts(context: SlotContext): readonly Fact[] {
   const { service, slot, tasks, cluster, now } = context
   const groups = groupFailures(
     tasks.map(({ task }) => task),
     cluster,
-  ).filter(({ lastAt }) => slot.downReason !== null || now - lastAt < MAX_FAILURE_AGE_MS)
+  ).filter(group => isRelevant(group, context))
   return groups.slice(0, MAX_FAILURE_GROUPS).flatMap((group, index) => {
     const timing = formatFailureTiming(group)
     const look = slot.downReason !== null && index === 0 ? DANGER : WARNING
@@ -49,21 +49,17 @@ export function failureFacts(context: SlotContext): readonly Fact[] {
  * The tasks of a server that exited with code 0. A task that fails its health check ends like this too, if its program
  * handles SIGTERM.
  */
-export function completedTaskFacts({
-  service: { service, kind },
-  slot,
-  tasks,
-  cluster,
-  now,
-}: SlotContext): readonly Fact[] {
+export function completedTaskFacts(context: SlotContext): readonly Fact[] {
+  const { slot, tasks, cluster, now } = context
+  const { service, kind } = context.service
   const group = groupCompletedTasks(
     tasks.map(({ task }) => task),
     cluster,
   )
-  if (group === null || kind !== 'server') return []
-  if (slot.downReason === null && now - group.lastAt >= MAX_FAILURE_AGE_MS) return []
+  if (group === null || kind !== 'server' || !isRelevant(group, context)) return []
   const timing = formatFailureTiming(group)
   const last = tasks.find(({ task }) => task.state === 'complete')?.task
+  const check = last?.template.healthCheck ?? (hasHealthCheck(service) ? service.settings.healthCheck : null)
   const end = last === undefined ? group : describeTaskEnd(last, service)
   return [
     {
@@ -77,8 +73,14 @@ export function completedTaskFacts({
       ],
       opens: { kind: 'lanes', ref: { kind: 'service', id: service.id } },
     },
-    ...(hasHealthCheck(service) ? healthCheckFacts(service.settings.healthCheck, false) : []),
+    ...(check === null ? [] : healthCheckFacts(check, false)),
   ]
+}
+
+/** Old failures of a running slot are hidden, unless they explain its last update. */
+function isRelevant({ lastAt }: EndedTaskGroup, context: SlotContext): boolean {
+  if (context.slot.downReason !== null || context.now - lastAt < MAX_FAILURE_AGE_MS) return true
+  return lastAt >= (findOwnUpdateFailure(context)?.stateAt ?? Number.POSITIVE_INFINITY)
 }
 
 const MAX_FAILURE_AGE_MS = 3_600_000

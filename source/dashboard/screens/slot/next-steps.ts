@@ -17,7 +17,7 @@ import { span } from '../../components/text/row.ts'
 import { DANGER, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import { isUpdateStopped } from '../service/finish-update.ts'
-import type { SlotContext } from './slot-context.ts'
+import { findOwnUpdateFailure, type SlotContext } from './slot-context.ts'
 
 /**
  * The next steps of Swarm.
@@ -156,7 +156,7 @@ function explainNoRestart(context: SlotContext): string {
   const state = tasks[0]?.task.state
   if (condition === 'none') return 'Not restarted: the restart condition is none'
   if (state === 'complete' && condition === 'on-failure') {
-    return 'Not restarted: it exited without an error, and the restart condition is on-failure'
+    return 'Not restarted: it exited with code 0, and the restart condition is on-failure'
   }
   if (settings.restart.maxAttempts > 0) {
     return `Not restarted: ${formatUsedAttempts(context)} (max_attempts)`
@@ -214,11 +214,13 @@ function addressUsePiece({ name, subnets, total, free, isEstimated }: AddressUse
  * How an update of the service affects the slot.
  * Source: moby/swarmkit manager/orchestrator/update/updater.go
  */
-export function updateFacts({ service: entry, cluster, now }: SlotContext): readonly Fact[] {
+export function updateFacts(context: SlotContext): readonly Fact[] {
+  const { service: entry, cluster, now } = context
   const { id: serviceId, update } = entry.service
   const described = describeUpdate(entry, cluster)
   if (update === null || described === null) return []
-  if (update.state === 'completed' || update.state === 'rollback_completed') return []
+  const isOver = update.state === 'completed' || update.state === 'rollback_completed'
+  if (isOver && findOwnUpdateFailure(context) === null) return []
   const stalled = findStalledUpdate(entry, cluster)
   const isBlocked = findBlockedSlots(entry, cluster).length > 0
   const isStopped = isUpdateStopped(entry, cluster)
@@ -240,6 +242,7 @@ export function updateFacts({ service: entry, cluster, now }: SlotContext): read
 
 function explainUpdateEffect({ service }: ClusterService, isStopped: boolean): string {
   if (isStopped) return 'the other slots keep their old tasks'
+  if (service.update?.state === 'rollback_completed') return 'the service has its previous version'
   if (service.update?.state === 'rollback_started') return 'tasks go back to the previous version'
   return service.settings.updateConfig.order === 'start-first'
     ? 'each new task starts before the old one stops, so there must be room for both'

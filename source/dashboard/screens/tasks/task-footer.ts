@@ -5,7 +5,7 @@ import { formatTaskState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { explainTaskState } from '../../../swarm/cluster/explain-state.ts'
 import { createFailureKey, formatFailureCount, formatFailureTiming } from '../../../swarm/cluster/failures.ts'
-import { formatFailureReason } from '../../../swarm/cluster/task-end.ts'
+import { describeTaskEnd, formatFailureReason } from '../../../swarm/cluster/task-end.ts'
 import { explainError } from '../../../swarm/errors/explain-error.ts'
 import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
@@ -81,10 +81,11 @@ function listReasons(state: State, { task, name }: TaskRow): readonly Prose[] {
     const text = `${name}: ${absence}. Its last known state: ${formatTaskState(task, now)} ago`
     return [{ text, look: isLive(task.desired) ? DANGER : PLAIN }]
   }
+  const end = describeTaskEnd(task, service?.service ?? null)
   const isExplained = why === null || why.kind === 'failing' || (why.kind === 'pending' && why.error === task.error)
   return [
-    ...(hasFailedOrWasLost(task) || task.error !== ''
-      ? [{ text: `${name}: ${formatFailureReason(task)}`, look: hasFailedOrWasLost(task) ? DANGER : WARNING }]
+    ...(hasFailedOrWasLost(task) || task.error !== '' || end.isProbablyUnhealthy
+      ? [{ text: `${name}: ${formatFailureReason(end)}`, look: hasFailedOrWasLost(task) ? DANGER : WARNING }]
       : []),
     ...(group === undefined || group.count < 2
       ? []

@@ -7,6 +7,7 @@ import {
   formatTaskState,
   TASK_STATE_WIDTH,
 } from '../../../swarm/cluster/docker-format.ts'
+import { describeTaskEnd } from '../../../swarm/cluster/task-end.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import { formatNodeName, type Task } from '../../../swarm/snapshot/task.ts'
@@ -203,6 +204,8 @@ function drawCurrentState({ task }: TaskRow, { state }: CellContext): Span {
 function drawError({ task }: TaskRow, { state, isNarrow }: CellContext): Span {
   const hasService = state.swarm.reading?.cluster.serviceById.has(task.serviceId) ?? true
   if (task.error === '' && task.serviceId !== '' && !hasService) return span('service removed', QUIET)
+  const service = state.swarm.reading?.cluster.serviceById.get(task.serviceId)?.service ?? null
+  if (describeTaskEnd(task, service).isProbablyUnhealthy) return span('probably unhealthy', DANGER)
   return span(isNarrow ? shortenError(task) : task.error, DANGER)
 }
 

@@ -6,6 +6,7 @@ import { apiService, apiTask, apiTasks, MINUTE, timeAgo } from '../../../helpers
 import { appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { textsUnder } from '../../../helpers/fact-lines.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
 import { MOCK_CASES } from '../../../mock-cases/cases.ts'
 
 /** All replicas run, because the new task that failed was replaced. */
@@ -33,8 +34,7 @@ const paused: Partial<ApiReading> = {
 describe('w on a service whose replicas all run', () => {
   test('says why its update is paused, and how to finish it', () => {
     const app = appWith(paused, {}, { screen: 'services' }).press('w')
-    assert.deepEqual(app.view.screen, { kind: 'service', ref: { kind: 'service', id: 'service-web' } })
-    assert.equal(app.view.focus, 'progress')
+    assert.match(frameOf(app.state), /Why: web\.1.*log +Reading.*update +paused.*docker service rollback web/s)
     const facts = progressFacts(app.state)
     assert.deepEqual(textsUnder(facts, 'cause'), ['web.1 failed on w1: task: non-zero exit (1)'])
     assert.deepEqual(textsUnder(facts, 'what to do'), [

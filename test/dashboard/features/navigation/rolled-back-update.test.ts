@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { describe, test } from 'node:test'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
+import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiService, apiTask, MINUTE, SECOND, timeAgo } from '../../../helpers/api-builders.ts'
 import { appWith } from '../../../helpers/app.ts'
@@ -69,8 +70,62 @@ test('a rollback has no cause if no task failed during its update', () => {
   )
 })
 
-test('w on a service shows the cause of its rollback', () => {
-  const pressWhy = (reading: Partial<ApiReading>) => appWith(reading, {}, { screen: 'services' }).press('w')
-  assert.equal(pressWhy(readingAfterRollback(firstFailure)).view.focus, 'progress')
-  assert.equal(pressWhy(readingAfterRollback()).notice, 'No problems in web')
+const openServices = (reading: Partial<ApiReading>) => appWith(reading, {}, { screen: 'services' })
+
+for (const keys of [['w'], [...':why', 'space', ...'web', 'enter']]) {
+  test(`${keys.join(' ')} explains a rollback with the log of the failed task, also hours later`, () => {
+    const app = openServices(readingAfterRollback({ ...firstFailure, slot: 2 }))
+      .press(...keys)
+      .pass(0)
+    assert.match(frameOf(app.state), /failed +once on w1.*log +Reading.*update +rolled back/s)
+    assert.ok(app.effects.some(one => one.kind === 'fetch' && one.ref.kind === 'log-tail' && one.ref.taskId === 'bad0'))
+    assert.match(frameOf(app.pass(180 * MINUTE).state), /failed +once on w1/)
+  })
+}
+
+test('a rollback without a failed task is no problem', () =>
+  assert.equal(openServices(readingAfterRollback()).press('w').notice, 'No problems in web'))
+
+test('w on a healthy service explains the service that has a problem', () => {
+  const { services = [], tasks = [] } = readingAfterRollback(firstFailure)
+  const app = appWith(wellReading).readNext({
+    ...wellReading,
+    services: [...(wellReading.services ?? []), ...services],
+    tasks: [...(wellReading.tasks ?? []), ...tasks],
+  })
+  assert.equal(app.press('w').notice, 'No problems in api. Showing web')
+  assert.match(frameOf(app.state), /update +rolled back/)
+  assert.match(frameOf(app.press('6', 'w').state), /update +rolled back/)
+})
+
+describe('a new task that exits with 0', () => {
+  const Healthcheck = { Test: ['CMD', 'check'], Interval: 6e9, Retries: 2 }
+  const CASES = [
+    ['after the last retry of its health check', { Healthcheck }, 'starting', 15, true],
+    ['before that retry', { Healthcheck }, 'starting', 5, false],
+    ['soon after it was seen healthy', { Healthcheck }, 'running', 15, false],
+    ['without a health check', {}, 'starting', 15, false],
+  ] as const
+
+  for (const [name, container, earlierState, seconds, isNamed] of CASES) {
+    test(`${name}: the health check is ${isNamed ? 'named everywhere' : 'not named'}`, () => {
+      const { createdAgoMs } = firstFailure
+      const read = (fields: TaskFields) => {
+        const { tasks = [], ...rest } = readingAfterRollback({ createdAgoMs, ...fields })
+        const Spec = { ContainerSpec: { Image: 'web:2', ...container } }
+        return { ...rest, tasks: tasks.map(task => (task.ID === 'bad0' ? { ...task, Spec } : task)) }
+      }
+      const open = () =>
+        openServices(read({ state: earlierState, stateAgoMs: createdAgoMs - 4 * SECOND })).readNext(
+          read({ state: 'complete', exitCode: 0, stateAgoMs: createdAgoMs - seconds * SECOND }),
+        )
+      const texts = [
+        open().journal().join(),
+        textsUnder(progressFacts(open().press('enter').state), 'cause').join(),
+        textsUnder(slotFacts(open().press('w').state), 'exited').join(),
+        frameOf(open().press('1').state).split('\n').slice(0, 4).join(),
+      ]
+      for (const text of texts) assert.equal(/health check|unhealthy/.test(text), isNamed, text)
+    })
+  }
 })

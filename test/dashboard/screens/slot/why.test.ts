@@ -244,7 +244,7 @@ describe('a slot that fails', () => {
     const done = { node: 'w1', state: 'complete', desired: 'shutdown', exitCode: 0 }
     assert.equal(
       last({ service: { restartCondition: 'on-failure', ports: [{ PublishedPort: 80 }] }, tasks: [done] }),
-      'next: Not restarted: it exited without an error, and the restart condition is on-failure',
+      'next: Not restarted: it exited with code 0, and the restart condition is on-failure',
     )
   })
 })
