@@ -76,8 +76,9 @@ const updateState = oneOf<UpdateState>({
 })
 
 const taskState = z.enum(TASK_STATES)
+const isProbablyUnhealthy = z.literal(true).exactOptional()
 const updateStop = unionOf<UpdateStop>({
-  task: { task: text, state: taskState, node: text, error: text },
+  task: { task: text, state: taskState, node: text, error: text, isProbablyUnhealthy },
   message: { message: text },
 })
 
@@ -111,6 +112,7 @@ const happening = unionOf<SwarmEvent>({
     state: oneOf({ failed: true, rejected: true, orphaned: true, complete: true }),
     error: text,
     exitCode: count.nullable(),
+    isProbablyUnhealthy,
   },
   'task-pending': { at: timeSchema, task: text, error: text },
   'tasks-started': taskCount,
@@ -185,7 +187,6 @@ const problem = unionOf<EngineProblem>({
 })
 
 const placed = { nodeId: text, since: timeSchema }
-const isProbablyUnhealthy = z.literal(true).exactOptional()
 const isLastRun = z.literal(true).exactOptional()
 const slotState: z.ZodType<SlotState> = z.object({
   slot: text,
@@ -299,7 +300,7 @@ const fault: z.ZodType<Fault> = z.object({
 })
 
 const currentEntry = unionOf<RecordedEntry>({
-  happening: { at: timeSchema, happening },
+  happening: { at: timeSchema, happening, isInPause: z.exactOptional(z.literal(true)) },
   operation: {
     at: timeSchema,
     operation,
@@ -363,6 +364,7 @@ const currentEntry = unionOf<RecordedEntry>({
   'leader-lost': { at: timeSchema },
   'quorum-lost': { at: timeSchema },
   'answers-again': { at: timeSchema, afterMs: span },
+  resumed: { at: timeSchema, pausedMs: span },
   'recording-stopped': { at: timeSchema, text },
   'memory-short': { at: timeSchema, text },
 })

@@ -5,7 +5,7 @@ import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/clust
 import { formatUpdateState, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
-import { explainExitCode } from '../../../swarm/cluster/task-end.ts'
+import { explainExitCode, hasProbablyFailedHealthCheck, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/task-end.ts'
 import {
   explainStoppedUpdate,
   findPausingFailure,
@@ -183,7 +183,9 @@ function failureFacts(failures: readonly Task[], cluster: Cluster, now: number):
 const MAX_FAILURES = 5
 const MAX_NODES = 4
 
-function formatTaskEnd({ state, error, exitCode }: Task): string {
+function formatTaskEnd(task: Task): string {
+  const { state, error, exitCode } = task
+  if (hasProbablyFailedHealthCheck(task)) return PROBABLY_UNHEALTHY
   return [error || (exitCode === null ? state : `exit code ${exitCode}`), explainExitCode(exitCode, error)]
     .filter(Boolean)
     .join(', ')
@@ -260,15 +262,18 @@ const formatSlotDownReason = (slot: Slot, cluster: Cluster, now: number): string
 function idleFacts(entry: ClusterService, cluster: Cluster, now: number): readonly Fact[] {
   const { running, desired, service } = entry
   const hasAllTasks = running >= desired
+  const isRolledBack = findTaskThatStoppedUpdate(entry) !== null
   return [
-    hasAllTasks ? heading('Idle') : heading('Below target', span('  no update running', QUIET)),
+    hasAllTasks
+      ? heading(isRolledBack ? 'Rolled back' : 'Idle')
+      : heading('Below target', span('  no update running', QUIET)),
     fact(
       'running',
       meter(desired === 0 ? 1 : running / desired, hasAllTasks ? GOOD : running === 0 ? DANGER : WARNING),
       span(`${running} of ${desired}`),
     ),
     fact('last update', ...lastUpdateParts(service, now)),
-    ...(findTaskThatStoppedUpdate(entry) === null ? messageFacts(service) : causeFacts(entry, cluster)),
+    ...(isRolledBack ? causeFacts(entry, cluster) : messageFacts(service)),
     ...notRunningFacts(entry, cluster, now),
   ]
 }
