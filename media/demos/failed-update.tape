@@ -22,6 +22,6 @@ Sleep 3s
 Wait+Screen@60s /rolled back .* ago/
 Sleep 3s
 
-# Why, in one line.
+# Why, with the log of the task that failed.
 Type "w"
 Sleep 6s

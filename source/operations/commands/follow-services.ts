@@ -188,6 +188,6 @@ function formatState(entry: ClusterService, before: Cluster): string {
   if (kind !== 'server' || service.update === null || service.update.state.endsWith('completed'))
     return formatReplicaProgress(entry)
   const isNew = createNewTaskCheck(entry, before)
-  const replaced = slots.filter(({ tasks }) => tasks.some(task => isNew(task) && task.state === 'running')).length
+  const replaced = slots.filter(({ runningTasks }) => runningTasks.some(isNew)).length
   return `${replaced} of ${formatCount(desired, 'task')} replaced`
 }

@@ -76,7 +76,7 @@ function findOwnerId(subject: Subject): string {
 }
 
 /** The slots of these findings work: they only have a task too many. */
-export const isAboutExtraTask = (kind: Finding['kind']): boolean => kind === 'stop-overdue' || kind === 'duplicate-task'
+const isAboutExtraTask = (kind: Finding['kind']): boolean => kind === 'stop-overdue' || kind === 'duplicate-task'
 
 function collectSlots(entry: ClusterService, findings: readonly Finding[], cluster: Cluster): readonly Slot[] {
   const subjects = findings.flatMap(({ kind, subjects }) => (isAboutExtraTask(kind) ? [] : subjects))

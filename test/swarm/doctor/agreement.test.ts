@@ -227,11 +227,19 @@ function checkHistory(context: TestContext, settings, history, met: Set<string>)
   assert.deepEqual(new Map(reported), totalsMs)
 }
 
+/** Too rare in random histories. */
+const ROLLBACK = [{ seed: 1, historyLimit: 5 }, [[{ service: 'web', image: 'missing:1' }, 15]]]
+
 test('the screen, the doctor, status, watch and reports agree in random histories', context => {
   const met = new Set<string>()
   fc.assert(
     fc.property(swarms, histories, (settings, history) => checkHistory(context, settings, history, met)),
-    { seed: Number(process.env.SEED ?? 56), numRuns: Number(process.env.RUNS ?? 20), endOnFailure: true },
+    {
+      seed: Number(process.env.SEED ?? 56),
+      numRuns: Number(process.env.RUNS ?? 21),
+      examples: [ROLLBACK],
+      endOnFailure: true,
+    },
   )
   const expected = [
     'crash-loop',

@@ -169,7 +169,7 @@ describe('a node that goes down again and again', () => {
     const seen = start(context)
     assert.match(flap(seen, 2).screen(), /No problems/)
     assert.match(flap(seen, 1).screen(), /▲ node2 +was down 3 times in 6 min/)
-    assert.match(seen.screen(...':doctor', 'enter'), /Usual causes: packet loss/)
+    assert.match(seen.screen('w'), /Usual causes: packet loss/)
     assert.deepEqual(seen.alerts, ['begin degraded node node2'])
     assert.match(await seen.report(), /not ended: `node2/)
     assert.match(seen.pass(24 * 60, 60).screen(), /was down 3 times in 30 min/)

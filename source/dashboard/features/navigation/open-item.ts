@@ -4,12 +4,11 @@ import { NO_LEADER_ID } from '../../screens/problems/problem-list.ts'
 import { problemsOf } from '../../screens/problems/problems.ts'
 import { findPanel, selectedId, selectedRow } from '../../screens/registry.ts'
 import { notify, withSwarm, withView } from '../../state/change-state.ts'
-import { NO_FILTER } from '../../state/filter.ts'
 import { isQuorumLost } from '../../state/lost-quorum.ts'
 import { isMajorityMissing, NO_MAJORITY_HINT } from '../../state/manager-states.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { openWhy } from './open-why.ts'
+import { openInDoctor, openWhy } from './open-why.ts'
 import { goTo, hasOtherScreen, push, selectProblemObject } from './views.ts'
 
 /** Opens the selected item of the panel that has the focus. */
@@ -42,9 +41,8 @@ function explainSelectedProblem(state: State): State {
   }
   const explained = problem.kind === 'service' ? openWhy(state) : state
   if (hasOtherScreen(state, explained)) return explained
-  const { findings: [finding] = [] } = problemsOf(state).get(problem.id) ?? {}
-  if (finding === undefined) return push(state, screenOf({ kind: 'service', id: problem.id }))
-  return push(state, { kind: 'doctor' }, { selection: { doctor: finding.id }, filter: NO_FILTER })
+  const broken = problemsOf(state).get(problem.id)
+  return broken === undefined ? push(state, screenOf({ kind: 'service', id: problem.id })) : openInDoctor(state, broken)
 }
 
 const ELECTION_HINT = 'The managers are electing a leader. Running tasks keep running, and changes must wait.'

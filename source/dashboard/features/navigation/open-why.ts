@@ -8,6 +8,7 @@ import { findBlockedSlots } from '../../../swarm/cluster/shortage.ts'
 import { findWorstSlot, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { hasNoNode } from '../../../swarm/cluster/troubled.ts'
 import { findTaskThatStoppedUpdate } from '../../../swarm/cluster/update-progress.ts'
+import type { BrokenObject } from '../../../swarm/doctor/broken-objects.ts'
 import { isInCrashLoop } from '../../../swarm/doctor/check-failures.ts'
 import type { Finding } from '../../../swarm/doctor/finding.ts'
 import { isLastingProblem } from '../../../swarm/doctor/finding.ts'
@@ -25,22 +26,34 @@ import { findShownNodeId, findShownService, findShownSubject } from '../../scree
 import { explainNoService } from '../../screens/tasks/tasks.tsx'
 import type { NamedRef } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
+import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, type ScreenRef, screenOf, serviceIdOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { slotKeyOf } from '../../state/task-history.ts'
-import { push, selectProblemObject } from './views.ts'
+import { hasOtherScreen, push, selectProblemObject } from './views.ts'
 
-/** Like `openWhy`. If the overview or the list of services has a healthy item selected, explains the worst service. */
+/**
+ * Like `openWhy`. If that finds nothing on the overview or in the list of services, explains the selected or the worst
+ * problem: a service by its slot, and all others in the doctor.
+ */
 export function openWhyOrWorst(state: State): State {
   const { screen, focus } = currentView(state)
   const own = openWhy(state)
-  const isOfSwarm = (screen.kind === 'overview' && focus !== 'problems') || screen.kind === 'services'
-  const [worst] = [...problemsOf(state).keys()].flatMap(id => state.swarm.reading?.cluster.serviceById.get(id) ?? [])
-  if (!isOfSwarm || worst === undefined || currentView(own).screen !== screen) return own
-  const other = openWorstSlot(state, [worst], '')
-  if (currentView(other).screen === screen) return own
-  return notify(other, 'info', `${own.ui.navigation.notice?.text}. Showing ${worst.service.name}`)
+  if ((screen.kind !== 'overview' && screen.kind !== 'services') || hasOtherScreen(state, own)) return own
+  const problems = problemsOf(state)
+  const selected = problems.get(selectedId(state, focus) ?? '')
+  const [problem] = selected === undefined ? problems.values() : [selected]
+  if (problem === undefined) return own
+  const service = state.swarm.reading?.cluster.serviceById.get(problem.id)
+  const ofSlot = service === undefined ? state : openWorstSlot(state, [service], '')
+  const opened = hasOtherScreen(state, ofSlot) ? ofSlot : openInDoctor(state, problem)
+  return problem === selected
+    ? opened
+    : notify(opened, 'info', `${own.ui.navigation.notice?.text}. Showing ${problem.name}`)
 }
+
+export const openInDoctor = (state: State, { findings: [finding] }: BrokenObject): State =>
+  push(state, { kind: 'doctor' }, { selection: { doctor: finding?.id ?? '' }, filter: NO_FILTER })
 
 /**
  * Explains why the selected slot is not running, or the worst slot of the selected object. Shows a notice if there is

@@ -304,11 +304,10 @@ function notRunningFacts(entry: ClusterService, cluster: Cluster, now: number): 
 
 /** Slots also keep tasks from earlier iterations of the job. Only the current iteration counts. */
 function jobFacts(entry: ClusterService, cluster: Cluster, now: number): readonly Fact[] {
-  const { service, slots, desired } = entry
+  const { service, slots, running, desired } = entry
   const tasks = slots.flatMap(slot => slot.tasks).filter(task => task.jobIteration === service.jobIteration)
   const failed = tasks.filter(hasFailed)
   const completed = Math.max(service.status?.completed ?? 0, tasks.filter(({ state }) => state === 'complete').length)
-  const running = tasks.filter(({ state }) => state === 'running').length
   const isDone = completed >= desired
   const atOnce = service.mode.kind === 'replicated-job' ? `, ${service.mode.maxConcurrent} at a time` : ''
   return [

@@ -113,8 +113,11 @@ function explainUnreadable({ latest: { task, removedAt }, cluster }: Failure): s
   if (setting !== null) return `No lines: ${setting}`
   const entry = cluster.nodeById.get(task.nodeId)
   if (entry === undefined) return 'No lines: its node has left the swarm'
-  if (removedAt !== null)
-    return `Deleted with its task: the task history limit is ${cluster.snapshot.swarm.historyLimit}`
+  if (removedAt !== null) {
+    const owner = cluster.serviceById.get(task.serviceId)
+    const isLimited = owner?.kind !== 'job' && owner?.service.settings.restart.maxAttempts === 0
+    return `Deleted with its task${isLimited ? `: the task history limit is ${cluster.snapshot.swarm.historyLimit}` : ''}`
+  }
   const { name, node } = entry
   return node.state === 'ready' ? null : `Can't be read while ${name} is ${node.state}`
 }

@@ -14,7 +14,7 @@ import {
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { explainMissingData, findMissingData } from '../../../swarm/cluster/local-data.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
-import { countsAsFailure, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
+import { hasCrashed, KEEPS_RUNNING_LABEL } from '../../../swarm/cluster/service-kind.ts'
 import { findCurrentTask, findMostRelevantTask, rateSlotUrgency } from '../../../swarm/cluster/slot-task.ts'
 import { checkExtraTasks } from '../../../swarm/doctor/check-extra-tasks.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
@@ -200,7 +200,7 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
 
 /** After a recent failure, a running task may be between two crashes of a crash loop. */
 const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
-  tasks.some(({ task }) => countsAsFailure(task, service.kind) && now - task.stateAt < RECENT_FAILURE_MS)
+  tasks.some(({ task }) => hasCrashed(task, service.kind) && now - task.stateAt < RECENT_FAILURE_MS)
 
 const RECENT_FAILURE_MS = 300_000
 
