@@ -38,7 +38,7 @@ export class Onlookers {
     return this
   }
 
-  /** Without a leader, time passes without readings. */
+  /** Without a leader, the readings fail. */
   get hasLeader(): boolean {
     const { world } = this.swarm.simulator
     return Object.values(world.swarms).every(store => findLeader(world, store) !== undefined && canCommit(world, store))
@@ -48,11 +48,13 @@ export class Onlookers {
     const { swarm, app } = this
     swarm.pass(seconds * 1000)
     this.seconds += seconds
-    app.pass(seconds * 1000)
-    if (!this.hasLeader) return
+    if (!this.hasLeader) {
+      app.refuse(seconds)
+      return
+    }
     const info = swarm.call('GET', '/info').value as ApiReading['info']
     this.reading = { info, nodes: swarm.nodes(), services: swarm.services(), tasks: swarm.tasks() }
-    app.answer(this.reading)
+    app.pass(seconds * 1000).answer(this.reading)
     app.effects = []
     this.recording.read(this.seconds, this.reading)
     const observation = this.#observe(app.state, app.now)
