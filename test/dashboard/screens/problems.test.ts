@@ -100,7 +100,12 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'stuck-promotion': [/^m3 60 min\+ manager is down$/, /^w1 60 min\+ promoted, but has not joined the managers/],
   'data-on-nodes': [/^paused 60 min update paused: a new task failed$/],
   'stalled-update': [/^shop 2 d update stalled at 1\/4/],
-  'global-on-absent-nodes': [/^w1 60 min\+ node is down/, /^w2 5 min\+ no reports/, /^w3 5 min\+ no reports/],
+  'global-on-absent-nodes': [
+    /^agent 5 min w2 does not report/,
+    /^w1 60 min\+ node is down/,
+    /^w2 5 min\+ no reports/,
+    /^w3 5 min\+ no reports/,
+  ],
   'two-managers-off': [/^m2 60 min\+ manager is down$/, /^web 60 min update paused/, /^m3 60 min\+ manager is down$/],
 }
 
@@ -269,7 +274,7 @@ test('tasks that start or stop normally are counted, and are no problem', () => 
         apiTask({ service: 'new', slot, node: 'm1', state: 'preparing', createdAgoMs: 5 * SECOND }),
       ),
       ...apiTasks('old', ['m1']),
-      apiTask({ service: 'old', slot: 2, node: 'm1', desired: 'remove' }),
+      apiTask({ service: 'old', slot: 2, node: 'm1', desired: 'remove', stateAgoMs: 5 * SECOND }),
     ],
   }
   const [small, wide] = [SMALL, {}].map(size => frameOf(stateOf({ ...size, reading })))
