@@ -96,6 +96,7 @@ export class SshMaster {
     for (const session of this.#sessions) if (!session.hasOwnLogin) session.destroy(reason)
     this.#probe?.destroy()
     this.#login?.destroy()
+    this.#removeSocket?.()
   }
 
   #onAnswer(): void {

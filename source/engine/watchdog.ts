@@ -16,7 +16,11 @@ export function killOnExit(child: ChildProcess): void {
  * absolute and have no spaces or wildcards.
  */
 export function removeSocketOnExit(path: string): () => void {
-  const remove = (): void => rmSync(dirname(path), { recursive: true, force: true })
+  const remove = (): void => {
+    // ssh also removes its socket when it ends. A recursive `rmSync` stops silently at a file that has just vanished.
+    rmSync(path, { force: true })
+    rmSync(dirname(path), { recursive: true, force: true })
+  }
   const unregister = register(path, remove)
   return () => {
     remove()

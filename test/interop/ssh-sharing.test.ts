@@ -103,8 +103,8 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
       [0o600, 0o700],
     )
     await engines.close()
-    await waitForOpenLogins(0)
     assert.equal(existsSync(dirname(socket)), false)
+    await waitForOpenLogins(0)
   })
 
   test('is tried once if the key is refused', async t => {
