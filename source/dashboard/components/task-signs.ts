@@ -12,8 +12,11 @@ export type TaskCounts = Readonly<Partial<Record<SignKind, number>>>
 export const countSigns = (kinds: readonly SignKind[]): TaskCounts =>
   Object.fromEntries([...Map.groupBy(kinds, kind => kind)].map(([kind, all]) => [kind, all.length]))
 
-/** A sign for each task: `●●●◐✗`. Too many for `width` are counted, the worst first: `2✗ 1◐ 97●`. */
-export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number): Row {
+/**
+ * A sign for each task: `●●●◐✗`. Too many for `width` are counted, the worst first: `2✗ 1◐ 97●`. If that is too long as
+ * well, the result is `summary`, or the first counts.
+ */
+export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number, summary?: Row): Row {
   const kinds = [
     { count: counts.completed ?? 0, sign: glyphs.done, look: QUIET },
     { count: counts.running ?? 0, sign: glyphs.dot, look: GOOD },
@@ -26,16 +29,10 @@ export function taskSignsRow(counts: TaskCounts, glyphs: Glyphs, width: number):
   ].filter(({ count }) => count > 0)
   if (sum(kinds.map(({ count }) => count)) <= width)
     return kinds.map(({ count, sign, look }) => span(sign.repeat(count), look))
-  const counted = kinds.toReversed().map(({ count, sign, look }) => span(`${count}${sign}`, look))
-  // Without a space, the sign of waiting tasks would read as a decimal point.
-  const tight = counted.filter(({ text }, index) => !text.endsWith(glyphs.waiting) || index === counted.length - 1)
-  const choices = [
-    joinRows(
-      counted.map(part => [part]),
-      span(' '),
-    ),
-    tight,
-    [...tight.slice(0, 1), ...tight.slice(1).slice(-1)],
-  ]
-  return choices.find(row => textOfRow(row).length <= width) ?? counted.slice(0, 1)
+  const counted = kinds.toReversed().map(({ count, sign, look }) => [span(`${count}${sign}`, look)])
+  const [whole = [], ...cut] = counted.map((_, dropped) =>
+    joinRows(counted.slice(0, counted.length - dropped), span(' ')),
+  )
+  const choices = [whole, ...(summary === undefined ? [] : [summary]), ...cut]
+  return choices.find(row => textOfRow(row).length <= width) ?? cut.at(-1) ?? whole
 }

@@ -63,7 +63,13 @@ export const explainMissingNodes = memoizeLast((service: Service, nodeById: Clus
   return unmet === undefined ? `no node meets ${all} together` : `no node meets ${unmet.text}`
 })
 
-const formatUnavailability = ({ state, availability }: Node): string =>
+/** The only node that meets the constraints of a service, if it is down, drained or paused. */
+export const findAwaitedNode = memoizeLast((service: Service, nodeById: Cluster['nodeById']): ClusterNode | null => {
+  const { availableNodes, unavailableNodes } = evaluatePlacement(service, [...nodeById.values()])
+  return availableNodes.length === 0 && unavailableNodes.length === 1 ? (unavailableNodes[0] ?? null) : null
+})
+
+export const formatUnavailability = ({ state, availability }: Node): string =>
   state === 'down' ? 'down' : availability === 'drain' ? 'drained' : 'paused'
 
 /** Whether the state and availability of a node allow new tasks. */

@@ -22,14 +22,14 @@ test('tasks are counted if their signs do not fit', () => {
 test('a count of waiting tasks never reads as a decimal number', () => {
   assert.deepEqual(
     [6, 5].map(width => draw({ running: 15, waiting: 1 }, width)),
-    ['1· 15●', '15●'],
+    ['1· 15●', '1·'],
   )
   assert.equal(draw({ waiting: 15 }, 5), '15·')
 })
 
 test('the worst tasks come first, and stay longest in little room', () => {
   assert.deepEqual(
-    [9, 8, 7, 6, 5, 4].map(width => draw({ running: 97, starting: 1, failing: 2 }, width)),
-    ['2✗ 1◐ 97●', '2✗1◐97●', '2✗1◐97●', '2✗97●', '2✗97●', '2✗'],
+    [9, 8, 5, 4].map(width => draw({ running: 97, starting: 1, failing: 2 }, width)),
+    ['2✗ 1◐ 97●', '2✗ 1◐', '2✗ 1◐', '2✗'],
   )
 })

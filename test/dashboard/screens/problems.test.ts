@@ -28,27 +28,14 @@ function readProblems(frame: string): readonly string[] {
     .slice(0, Number(/\d+/.exec(heading)))
 }
 
-/** The first two problems have rows. The others are named in the border, and get a row when they are selected. */
 function assertProblems(state: State, expected: readonly RegExp[]): void {
   const frame = frameOf(state)
-  const rows = [...readProblems(frame)]
+  const rows = readProblems(frame)
   const { heading, caption } = readPanel(frame, 'Problems')
   assert.match(heading, new RegExp(`^Problems ${expected.length} `), frame)
-  assert.equal(rows.length, Math.min(2, expected.length), frame)
-  const app = new App()
-  app.state = state
-  app.now = state.now
-  if (expected.length > 2) {
-    while (app.view.focus !== 'problems') app.press('tab')
-    app.press('down')
-    while (rows.length < expected.length) {
-      const problems = readProblems(frameOf(app.press('down').state))
-      rows.push(problems.find(row => !rows.includes(row)) ?? '')
-    }
-  }
-  const hidden = rows.slice(2).map(row => row.split(' ')[0])
-  assert.equal(caption, hidden.length === 0 ? '' : `and ${hidden.length} more: ${hidden.join(', ')}`)
-  for (const [index, pattern] of expected.entries()) assert.match(rows[index] ?? '', pattern)
+  assert.equal(rows.length, expected.length, frame)
+  assert.equal(caption, '')
+  for (const [index, pattern] of expected.entries()) assert.match(rows[index], pattern)
 }
 
 /** Their names come first in the list. */
@@ -185,7 +172,7 @@ const failing = (name: string) =>
 test('problems that do not fit are named in the lower border', () => {
   const names = Array.from({ length: 9 }, (_, index) => `s${index}`)
   const reading = { services: names.map(name => apiService({ name, status: [0, 1] })), tasks: names.map(failing) }
-  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s1 .*\n└─ and 7 more: s2, s3, s4, s5, s6, s7, s8 ─/)
+  assert.match(frameOf(stateOf({ ...SMALL, reading })), /▲ s3 .*\n└─ and 5 more: s4, s5, s6, s7, s8 ─/)
 })
 
 test('a node that is down is shown among many broken services', () => {

@@ -16,6 +16,8 @@ export type SlotParts = {
   readonly service: Row
   readonly number: string
   readonly node: string
+  /** Replaces the number and the node in a row that stands for several slots: `4 slots`. */
+  readonly folded?: string
   readonly bar: Row
   readonly status: Row
 }
@@ -24,12 +26,18 @@ export type SlotParts = {
 export function SlotRow({ columns, parts }: { readonly columns: SlotColumns; readonly parts: SlotParts }): ReactNode {
   const { fit, fitDomain } = useTypesetter()
   const cell = (row: Row, width: number): Row => (width === 0 ? [] : [...fit(row, width), span(' ')])
+  const place =
+    parts.folded === undefined
+      ? [
+          ...cell([span(parts.number.padStart(columns.number), QUIET)], columns.number),
+          ...cell([span(parts.node)], columns.node),
+        ]
+      : fit([span(parts.folded, QUIET)], measureBeforeBar({ ...columns, service: 0 }))
   return (
     <ListRow>
       {[
         ...cell(parts.service, columns.service),
-        ...cell([span(parts.number.padStart(columns.number), QUIET)], columns.number),
-        ...cell([span(parts.node)], columns.node),
+        ...place,
         ...cell(parts.bar, columns.bar),
         span(' '),
         ...fitDomain(parts.status, columns.status),
@@ -43,7 +51,7 @@ export function placeSlotColumns(others: Omit<SlotColumns, 'bar'>, width: number
   return { ...others, bar: Math.max(0, width - measureBeforeBar(others) - others.status - 2) }
 }
 
-export const measureBeforeBar = ({ service, number, node }: Omit<SlotColumns, 'bar'>): number =>
+export const measureBeforeBar = ({ service, number, node }: Omit<SlotColumns, 'bar' | 'status'>): number =>
   sum([service, number, node].map(width => (width === 0 ? 0 : width + 1)))
 
 /** The signs of a time line with their meanings. */

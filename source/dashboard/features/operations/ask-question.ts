@@ -299,8 +299,17 @@ function execute(state: State, action: RequestedAction): Step {
     case 'sequence':
       return startSequence(state, action)
     default:
-      return sendOperation(state, action)
+      return sendOperation(selectWithdrawnNode(state, action), action)
   }
+}
+
+/** A command can drain or pause any node. Selecting that node lets one key undo the change. */
+function selectWithdrawnNode(state: State, operation: Operation): State {
+  const { screen, selection } = currentView(state)
+  const isWithdrawn = operation.kind === 'drain' || operation.kind === 'pause'
+  return isWithdrawn && screen.kind === 'overview'
+    ? withView(state, { selection: { ...selection, nodes: operation.nodeId } })
+    : state
 }
 
 const refuse = (state: State, reason: string): State => notifyNotDone(decline(state), 'warning', `Not done. ${reason}`)

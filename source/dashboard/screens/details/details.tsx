@@ -13,7 +13,7 @@ import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { State } from '../../state/state.ts'
 import type { Detail, PanelDefinition } from '../panels/panel.ts'
 import { listColumns } from '../panels/table-columns.ts'
-import { countSlots } from '../slots/other-slots.ts'
+import { countSlots } from '../slots/share-rows.ts'
 import { SlotsOfServices } from '../slots/slots-panel.tsx'
 
 /** Facts in columns, below a text. */

@@ -36,8 +36,8 @@ type Curve = {
   readonly note: (state: State) => string
 }
 
-const CPU_CHART = chartPanel('cpu-chart', 'CPU in use', usageCurve('usedCpu', CPU_LOOK))
-const MEMORY_CHART = chartPanel('memory-chart', 'Memory in use', usageCurve('usedMemory', MEMORY_LOOK))
+const CPU_CHART = chartPanel('cpu-chart', 'CPU used', usageCurve('usedCpu', CPU_LOOK))
+const MEMORY_CHART = chartPanel('memory-chart', 'Memory used', usageCurve('usedMemory', MEMORY_LOOK))
 const TASKS_CHART = chartPanel('tasks-chart', 'Running tasks', {
   numberOf: ({ running }) => running,
   topOf: highest => roundUp(COUNT, highest),

@@ -23,7 +23,7 @@ import { addMargins, span } from '../../components/text/row.ts'
 import { measureNodeNames } from '../../components/text/short-names.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { CPU_LOOK, DANGER, GOOD, MEMORY_LOOK, nodeStateLook, QUIET, WARNING } from '../../components/theme/theme.ts'
-import { findKeyName } from '../../state/key-hints.ts'
+import { findKeyName, keyHint } from '../../state/key-hints.ts'
 import { withShownCounts } from '../../state/last-known.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { isQuorumOutdated, type KnownManager, listKnownManagers } from '../../state/manager-states.ts'
@@ -109,9 +109,9 @@ function OverviewNodes(pane: PaneProps): ReactNode {
 type MeterKind = 'used' | 'reserved' | 'mixed' | 'none'
 
 const METER_NOTES: Readonly<Record<MeterKind, string>> = {
-  used: 'in use',
-  reserved: 'reserved',
-  mixed: 'in use (reserved)',
+  used: 'CPU, MEM used',
+  reserved: 'CPU, MEM reserved',
+  mixed: 'used (reserved)',
   none: '',
 }
 
@@ -138,13 +138,13 @@ function explainMeters(state: State, shown: readonly ClusterNode[], meters: Mete
   const isPartial = isMeasuring(state) && isSortedByUsage(state, NODES) && NODES.rows(state).length > MAX_READ_NODES
   if (isPartial) return [span('only visible nodes are measured', WARNING)]
   if (state.past !== null || meters === 'used') return []
-  const hint = (name: string, label: string) => {
-    const key = findKeyName(state.settings.bindings, name)
-    return key === '' ? [] : keyHintsRow([[key, label]], { labelLook: QUIET })
+  if (!isMeasuring(state)) {
+    const key = findKeyName(state.settings.bindings, 'measure')
+    return key === '' ? [] : keyHintsRow([[key, 'measure CPU and memory']], { labelLook: QUIET })
   }
-  if (!isMeasuring(state)) return hint('measure', 'measure CPU and memory')
+  const hint = keyHint(state, 'nodes', key => `: press ${key} to see why`)
   const failedCount = shown.filter(({ node }) => findNodeProblem(state, node.id, 'usage') !== null).length
-  return failedCount === 0 ? [] : [span(`${failedCount} not measured  `, WARNING), ...hint('nodes', 'says why')]
+  return failedCount === 0 ? [] : [span(`${failedCount} not measured`, WARNING), span(hint, QUIET)]
 }
 
 function chooseColumns(
@@ -301,7 +301,9 @@ function drawTaskSigns(state: State, entry: ClusterNode, width: number): Row {
     unknown,
     failing,
   }
-  return taskSignsRow(counts, typesetterOf(state).glyphs, width)
+  const total = running + stopping + unknown + Math.max(coming.length, failing)
+  const ratio = [span(`${running}/${total}`, failing > 0 ? DANGER : WARNING)]
+  return taskSignsRow(counts, typesetterOf(state).glyphs, width, ratio)
 }
 
 const listComingTasks = memoize(({ tasks, isAbsent }: ClusterNode): readonly Task[] =>

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react'
-import { memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   findServiceIdleReason,
@@ -9,14 +8,14 @@ import {
 } from '../../../swarm/cluster/docker-format.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import { isJob } from '../../../swarm/snapshot/service.ts'
+import { BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
-import { listWidth } from '../../components/table/list-size.ts'
-import { COLUMN_GAP } from '../../components/table/place-columns.ts'
+import { formatPosition, listWidth, type Window } from '../../components/table/list-size.ts'
+import { COLUMN_GAP, measureColumns, placeColumns } from '../../components/table/place-columns.ts'
 import { Table } from '../../components/table/table.tsx'
 import type { Row, Span } from '../../components/text/row.ts'
 import { addMargins, span } from '../../components/text/row.ts'
-import type { Typesetter } from '../../components/text/typesetter.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { isStale } from '../../state/last-known.ts'
@@ -24,12 +23,14 @@ import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { CellContext, Column } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow } from '../panels/rows.ts'
-import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
-import { useTable } from '../panels/use-list.ts'
+import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
+import { listColumns } from '../panels/table-columns.ts'
+import { useClickableRows } from '../panels/use-list.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { countMostTasks, drawServiceSigns } from '../services/service-signs.ts'
 import { drawUpdate, formatChangingTasks, formatIdleState, lookOfService, SERVICES } from '../services/services.tsx'
+import type { ServiceLine } from './service-lines.ts'
+import { findServiceWindow, listServiceLines, listWholeNames, measureLabels, toLineColumn } from './service-lines.ts'
 
 /** The services on the overview, with a sign for each task. */
 export const OVERVIEW_SERVICES: PanelDefinition<ClusterService, 'services'> = {
@@ -42,39 +43,68 @@ export function measureNarrowServices(state: State): number {
   const services = state.swarm.reading?.cluster.services ?? []
   return services.length === 0
     ? EMPTY_WIDTH
-    : Math.min(MAX_NAME_WIDTH, measureLongestName(services, typesetterOf(state))) + BESIDE_NAME
+    : Math.min(MAX_NAME_WIDTH, measureLabels(listWholeNames(services), typesetterOf(state))) + BESIDE_NAME
 }
 
 /** Fits the hint that creates a service. */
 const EMPTY_WIDTH = 36
 
-const measureLongestName = memoizeLast((services: readonly ClusterService[], { measure }: Typesetter): number =>
-  services.reduce((longest, { service }) => Math.max(longest, measure(service.name)), MIN_NAME_WIDTH),
-)
-
-const MIN_NAME_WIDTH = 'NAME'.length
 const MAX_NAME_WIDTH = 40
 const BESIDE_NAME = 24
 
 function OverviewServices(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const table = useTable(SERVICES, pane)
+  const typesetter = typesetterOf(state)
   const isConfigured = state.ui.preferences.columns.services !== undefined
-  const own = isConfigured ? SERVICES : { ...SERVICES, columns: chooseColumns(state, pane.width) }
+  const lines = listServiceLines(state, Math.max(pane.width - BESIDE_NAME, READABLE_NAME_WIDTH))
+  const nameWidth = measureLabels(lines, typesetter)
+  const own = isConfigured ? SERVICES : { ...SERVICES, columns: chooseColumns(state, pane.width, nameWidth) }
+  const selectedId = findSelectedId(state, SERVICES)
+  const selected = Math.max(
+    0,
+    lines.findIndex(line => idOfLine(line) === selectedId),
+  )
+  const window = findServiceWindow(state, lines, pane.height - BORDER_ROWS - 1, selected)
+  // A click on a stack selects its first service.
+  const ids = lines
+    .slice(window.first, window.end)
+    .map((line, index) => idOfLine(line) || idOfLine(lines[window.first + index + 1] ?? line))
+  useClickableRows(SERVICES.name, { top: BORDER_ROWS / 2 + 1, ids })
+  const columns = listColumns(state, own, pane.width).map(column => toLineColumn(state, column, lines, window))
   const hasChanges =
     isConfigured ||
     pane.width >= measureNarrowServices(state) + MIN_SPARE_FOR_CHANGES ||
-    listVisibleColumns(state, own, pane).some(name => name === 'image' || name === 'update')
+    placeColumns(measureColumns(typesetter, columns, lines), listWidth(pane)).some(
+      ({ column: { name } }) => name === 'image' || name === 'update',
+    )
+  const position = formatServicePosition(lines, window)
   return (
     <Panel
       {...pane}
-      note={table.position === '' || pane.width >= MIN_WIDTH_WITH_BOTH_NOTES ? noteTasks(state) : ''}
-      position={table.position}
-      caption={hasChanges ? [] : noteChange(state, table.rows, listWidth(pane))}
+      note={position === '' || pane.width >= MIN_WIDTH_WITH_BOTH_NOTES ? noteTasks(state) : ''}
+      position={position}
+      caption={hasChanges ? [] : noteChange(state, listRows(state, SERVICES), listWidth(pane))}
     >
-      <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
+      <Table
+        columns={columns}
+        rows={lines}
+        idOf={idOfLine}
+        window={window}
+        selectedId={selectedId}
+        marks={pane.isFocused ? (currentView(state).marks.services ?? []) : []}
+        isFocused={pane.isFocused}
+        emptyText={emptyText(state, SERVICES)}
+      />
     </Panel>
   )
+}
+
+const idOfLine = ({ entry }: ServiceLine): string => entry?.service.id ?? ''
+
+/** The headings of stacks do not count. */
+function formatServicePosition(lines: readonly ServiceLine[], { first, end }: Window): string {
+  const countBefore = (index: number) => lines.slice(0, index).filter(({ entry }) => entry !== null).length
+  return formatPosition({ first: countBefore(first), end: countBefore(end) }, countBefore(lines.length))
 }
 
 const MIN_WIDTH_WITH_BOTH_NOTES = 56
@@ -100,8 +130,7 @@ function noteTasks(state: State): Row {
 }
 
 /** A column for updates would push the others aside when one begins. So a narrow table has them in place of the image. */
-function chooseColumns(state: State, width: number): readonly Column<ClusterService>[] {
-  const nameWidth = measureLongestName(SERVICES.rows(state), typesetterOf(state))
+function chooseColumns(state: State, width: number, nameWidth: number): readonly Column<ClusterService>[] {
   const spare = Math.max(0, width - BESIDE_NAME - Math.min(MAX_NAME_WIDTH, nameWidth))
   const mostTasks = countMostTasks(SERVICES.rows(state))
   const changeWidth = `updating ${mostTasks}/${mostTasks}`.length
@@ -131,7 +160,7 @@ function chooseColumns(state: State, width: number): readonly Column<ClusterServ
   return [
     ...ofList('name').map(column => ({
       ...column,
-      minWidth: Math.min(READABLE_NAME_WIDTH, width - BESIDE_NAME + MIN_SIGNS),
+      minWidth: Math.min(MAX_NAME_WIDTH, width - BESIDE_NAME + MIN_SIGNS),
     })),
     ...(sorted === 'mode' ? ofList(sorted) : []),
     ...tasks,
@@ -144,13 +173,13 @@ const MIN_SIGNS = 7
 const MAX_SIGNS = 30
 /** Fits `1x 2+ 97*`. */
 const COUNTED_SIGNS_WIDTH = 10
-/** A name is cut to this before the signs are left out. */
+/** Names up to this width are not worth a heading for their stack. */
 const READABLE_NAME_WIDTH = 20
 const MIN_SPARE_FOR_CHANGES = 32
 
 function drawRatio(entry: ClusterService, { state }: CellContext): Span {
   const { id } = entry.service
-  const ratio = formatRatio(entry)
+  const ratio = formatCompletions(entry) ?? formatRatio(entry)
   if (problemsOf(state).has(id)) return span(`▲ ${ratio}`, lookOfService(state, id))
   if (entry.isBelowTarget) return span(`  ${ratio}`, PLAIN)
   const isIdle = entry.desired === 0 || (entry.running === 0 && entry.kind !== 'job')
@@ -168,7 +197,9 @@ function drawChange(entry: ClusterService, context: CellContext): Span {
   if (update.text !== '') return update
   const changing = formatChangingTasks(entry, context.state)
   if (changing !== '') return span(changing, WARNING)
-  return span(isJob(entry.service) ? `job, ${formatCompletions(entry)}` : '', QUIET)
+  if (!isJob(entry.service)) return span('')
+  const isDone = !entry.isBelowTarget && entry.slots.every(({ idleReason }) => idleReason !== null)
+  return span(isDone ? 'job done' : `job, ${entry.running} running`, QUIET)
 }
 
 function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {

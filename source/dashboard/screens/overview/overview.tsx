@@ -9,13 +9,13 @@ import { NODES } from '../nodes/nodes.tsx'
 import { placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { SERVICES } from '../services/services.tsx'
-import { countSlots } from '../slots/other-slots.ts'
+import { countSlots } from '../slots/share-rows.ts'
 import { countRemovedSlots } from '../slots/slot-order.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
 import { listCharts } from './overview-charts.tsx'
 import { measureChartsBelowNodes, measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
-import { PROBLEMS } from './problems-panel.tsx'
+import { measureProblems, PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
 
 /** The first screen: quorum and problems, nodes and services, slots, and charts and events if there is room. */
@@ -27,10 +27,15 @@ export const OVERVIEW_SCREEN = {
   layout: layoutOverview,
 } as const satisfies ScreenDefinition
 
-/** The sizes depend on the terminal and on the size of the swarm, never on its health. So no panel jumps. */
+/** The sizes depend on the terminal and on the size of the swarm. Only problems that do not fit take rows from the slots. */
 function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
-  const healthHeight = height < MIN_ROWS_FOR_TWO_PROBLEMS ? 3 : height < MIN_ROWS_FOR_THREE_PROBLEMS ? 4 : 5
-  const listsHeight = measureListsHeight(state, height - healthHeight)
+  const minHealthHeight = height < MIN_ROWS_FOR_TWO_PROBLEMS ? 3 : height < MIN_ROWS_FOR_THREE_PROBLEMS ? 4 : 5
+  const listsHeight = measureListsHeight(state, height - minHealthHeight)
+  const hasQuorum = width >= MIN_COLUMNS_FOR_QUORUM && minHealthHeight >= MIN_QUORUM_HEIGHT
+  const quorumWidth = hasQuorum ? measureQuorumWidth(state, Math.floor(width * 0.45)) : 0
+  const maxHealthHeight = Math.min(Math.floor(height * 0.3), height - listsHeight - MIN_BAND_HEIGHT)
+  const limit = { width: width - quorumWidth, height: Math.max(minHealthHeight, maxHealthHeight) }
+  const healthHeight = Math.max(minHealthHeight, measureProblems(state, limit, listsHeight - TABLE_ROWS))
   const nodesWidth = measureNodesWidth(state, width)
   const lists = [
     placeAlone(OVERVIEW_NODES, { width: nodesWidth, height: listsHeight }),
@@ -40,7 +45,7 @@ function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
   const hasCharts = measureChartsBelowNodes(state, listsHeight) === 0
   return {
     top: 0,
-    bands: [placeHealth(state, { width, height: healthHeight }), lists, ...placeRest(state, rest, hasCharts)],
+    bands: [placeHealth({ width, height: healthHeight }, quorumWidth), lists, ...placeRest(state, rest, hasCharts)],
   }
 }
 
@@ -48,9 +53,8 @@ const MIN_ROWS_FOR_TWO_PROBLEMS = 18
 const MIN_ROWS_FOR_THREE_PROBLEMS = 40
 
 /** Without a panel of its own, the quorum is in the border of the problems. */
-function placeHealth(state: State, { width, height }: Area): Band {
-  if (width < MIN_COLUMNS_FOR_QUORUM || height < MIN_QUORUM_HEIGHT) return [placeAlone(PROBLEMS, { width, height })]
-  const quorumWidth = measureQuorumWidth(state, Math.floor(width * 0.45))
+function placeHealth({ width, height }: Area, quorumWidth: number): Band {
+  if (quorumWidth === 0) return [placeAlone(PROBLEMS, { width, height })]
   return [
     placeAlone(QUORUM, { width: quorumWidth, height }),
     placeAlone(PROBLEMS, { width: width - quorumWidth, height }),

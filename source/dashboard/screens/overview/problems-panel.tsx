@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import { createContext, use } from 'react'
-import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
+import { sum } from '../../../basics/amounts.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
 import { explainFinding } from '../../../swarm/doctor/explain-finding.ts'
@@ -10,24 +10,32 @@ import { BORDER_ROWS, titleWidth } from '../../components/area.ts'
 import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow, ListRows } from '../../components/table/list.tsx'
-import { listWidth } from '../../components/table/list-size.ts'
+import { listWidth, visibleWindow } from '../../components/table/list-size.ts'
 import type { Row } from '../../components/text/row.ts'
-import { addMargins, span, textOfRow } from '../../components/text/row.ts'
+import { addMargins, joinRows, span, textOfRow } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
-import { GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { GOOD, KEY, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { Unfaded } from '../../components/unfaded.tsx'
+import { findKeyName, listChangeBindings } from '../../state/key-hints.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { findSelectedRow } from '../panels/rows.ts'
-import { useList } from '../panels/use-list.ts'
+import { emptyText, findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
+import { useClickableRows } from '../panels/use-list.ts'
+import type { ProblemGroup } from '../problems/problem-groups.ts'
+import { groupProblems, listNodesToActivate } from '../problems/problem-groups.ts'
 import type { ListedProblem } from '../problems/problem-list.ts'
 import { listProblems } from '../problems/problem-list.ts'
 import { problemLook } from '../problems/problems.ts'
+import { findShownNodeId } from '../shown-service.ts'
+import { drawProblems, measureProblem } from './problem-lines.ts'
 import { drawQuorumNote, isQuorumAlarming, NOTE_MARGIN, quorumAdviceRows } from './quorum.tsx'
 
-/** Names each broken service and node, with the age and the cause of its problem. Tips fill the rows that are left. */
+/**
+ * Names each broken service and node, with the age and the cause of its problem, and tips below them. Problems with one
+ * cause share an entry until the panel has the focus.
+ */
 export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
   name: 'problems',
   title: 'Problems',
@@ -60,13 +68,14 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
   const isBannerFirst = state.swarm.polling.link.kind === 'no-leader' && !pane.isFocused
   const maxBannerRows = isBannerFirst ? room : Math.max(1, room - Math.min(1, PROBLEMS.rows(state).length))
   const bannerRows = banner === null ? [] : wrap([span('▲ ', WARNING), ...banner], width, { maxRows: maxBannerRows })
-  const list = useList(PROBLEMS, pane, { above: bannerRows.length, ...(!pane.isFocused && { selectedId: null }) })
-  const shown = list.rows.slice(list.window.first, list.window.end)
-  const rows = drawProblems(state, shown, { width, height: list.height })
+  const height = room - bannerRows.length
+  const { lines, hidden } = layOutProblems(state, { width, height }, pane.isFocused)
+  useClickableRows(PROBLEMS.name, { top: BORDER_ROWS / 2 + bannerRows.length, ids: lines.map(({ id }) => id) })
   const [worst] = PROBLEMS.rows(state)
   const title = pane.isFocused || worst === undefined ? pane.title : [span(textOfRow(pane.title), problemLook(worst))]
   const hasQuorumPanel = pane.width < state.ui.size.columns
-  const hidden = [...list.rows.slice(list.window.end), ...list.rows.slice(0, list.window.first)]
+  const captions = [drawActivateHint(state), nameHidden(hidden, width)].filter(({ length }) => length > 0)
+  const caption = truncate(fitDomain(joinRows(captions), width), width)
   return (
     <Unfaded>
       <Panel
@@ -74,16 +83,21 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
         title={title}
         isAlarming={!hasQuorumPanel && isQuorumAlarming(state)}
         note={hasQuorumPanel ? noteTips(state) : drawQuorumNote(state, titleWidth(pane) - measure(title) - NOTE_MARGIN)}
-        caption={hidden.length === 0 ? [] : addMargins(truncate(nameHidden(state, hidden, width), width))}
+        caption={captions.length === 0 ? [] : addMargins(caption)}
       >
         <ListRows rows={bannerRows} />
-        {shown.length > 0 && (
-          <List {...list} height={0} marks={[]}>
-            {problem => <ListRow>{rows[shown.indexOf(problem)] ?? []}</ListRow>}
+        {lines.length > 0 && (
+          <List
+            rows={lines}
+            idOf={({ id, index }) => (index === 0 ? id : `${id} ${index}`)}
+            selectedId={pane.isFocused ? findSelectedId(state, PROBLEMS) : null}
+            isFocused={pane.isFocused}
+          >
+            {({ row }) => <ListRow>{row}</ListRow>}
           </List>
         )}
-        {list.rows.length === 0 && banner === null && <ListRow>{drawEmpty(state, list.emptyText)}</ListRow>}
-        <ListRows rows={[...rows.slice(shown.length), ...listTips(state, room).map(tip => fitDomain(tip, width))]} />
+        {lines.length === 0 && banner === null && <ListRow>{drawEmpty(state, emptyText(state, PROBLEMS))}</ListRow>}
+        <ListRows rows={listTips(state, room).map(tip => fitDomain(tip, width))} />
       </Panel>
     </Unfaded>
   )
@@ -92,39 +106,53 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
 const drawEmpty = (state: State, text: string): Row =>
   PROBLEMS.rows(state).length > 0 ? [span(text, QUIET)] : [span(`${typesetterOf(state).glyphs.done} ${text}`, GOOD)]
 
-function nameHidden(state: State, hidden: readonly ListedProblem[], width: number): Row {
+/** `id`: of the problem. `index`: the number of its lines above this one. */
+type ProblemLine = { readonly id: string; readonly index: number; readonly row: Row }
+type ProblemLayout = { readonly lines: readonly ProblemLine[]; readonly hidden: readonly ProblemGroup[] }
+
+function layOutProblems(state: State, area: Area, isFocused: boolean): ProblemLayout {
+  const problems = isFocused ? listRows(state, PROBLEMS) : groupProblems(state)
+  const selected = isFocused ? findSelectedRow(state, PROBLEMS) : null
+  const { first, end } = visibleWindow(problems.length, area.height, selected === null ? 0 : problems.indexOf(selected))
+  const shown = problems.slice(first, end)
+  const drawn = drawProblems(state, shown, area)
+  return {
+    lines: shown.flatMap(({ id }, place) => (drawn[place] ?? []).map((row, index) => ({ id, index, row }))),
+    hidden: [...problems.slice(end), ...problems.slice(0, first)],
+  }
+}
+
+/**
+ * The height that shows every cause, within `limit`. One problem asks for none, so that it moves no panel. A group names
+ * all its services only if the list of services, with `serviceRows` rows, is too short for them.
+ */
+export function measureProblems(state: State, limit: Area, serviceRows: number): number {
+  const problems = listProblems(state)
+  if (problems.length < 2) return 0
+  const inner = { width: listWidth(limit), height: limit.height - BORDER_ROWS }
+  const hasMembers = problems.filter(({ kind }) => kind === 'service').length >= serviceRows
+  const groups = groupProblems(state).slice(0, inner.height)
+  return Math.min(limit.height, BORDER_ROWS + sum(groups.map(group => measureProblem(state, group, inner, hasMembers))))
+}
+
+function nameHidden(hidden: readonly ProblemGroup[], width: number): Row {
   const names = hidden.slice(0, width).map(({ name }) => name)
-  return typesetterOf(state).fitDomain([span(`and ${hidden.length} more: ${names.join(', ')}`, WARNING)], width)
+  return hidden.length === 0 ? [] : [span(`and ${hidden.length} more: ${names.join(', ')}`, WARNING)]
 }
 
-/** A row for each problem. Rows that are left continue the cause of the last one. */
-function drawProblems(state: State, problems: readonly ListedProblem[], { width, height }: Area): readonly Row[] {
-  const { measure, fit, fitDomain, shorten, wrap } = typesetterOf(state)
-  const shortName = shorten(
-    problems.map(({ name }) => name),
-    Math.max(MIN_NAME_WIDTH, Math.floor(width / 4)),
-  )
-  const names = problems.map(problem => [span(`▲ ${shortName(problem.name)} `, problemLook(problem))])
-  const nameWidth = Math.max(0, ...names.map(measure))
-  return problems.flatMap((problem, index) => {
-    const { text, age } = problem.explain(state)
-    const time = age === null ? '' : `${formatShortDuration(age.ms)}${age.isMinimum ? '+' : ''}`
-    // The causes begin in the same column at every age.
-    const start = [...fit(names[index] ?? [], nameWidth), span(`${time.padStart(AGE_WIDTH)}  `, QUIET)]
-    const indent = measure(start)
-    const cause = fitDomain([span(text.slice(0, MAX_CAUSE_LENGTH))], width - indent)
-    const maxRows = index === problems.length - 1 ? height - index : 1
-    return wrap(cause, width - indent, { maxRows }).map((line, number) => [
-      ...(number === 0 ? start : [span(' '.repeat(indent))]),
-      ...line,
-    ])
-  })
+/** The key acts on the selected or the marked nodes. Any other node needs the command. */
+function drawActivateHint(state: State): Row {
+  const nodes = listNodesToActivate(state)
+  const bindings = listChangeBindings(state)
+  const selected = nodes.find(({ node }) => node.id === findShownNodeId(state))
+  const name = (selected ?? nodes[0])?.name
+  if (name === undefined || bindings.length === 0) return []
+  const key = findKeyName(bindings, 'activate')
+  const hasKey = key !== '' && selected !== undefined && (currentView(state).marks.nodes ?? []).length === 0
+  return hasKey
+    ? [span('press '), span(key, KEY), span(` to activate ${name}`)]
+    : [span('type '), span(`:activate ${name}`, KEY)]
 }
-
-const MIN_NAME_WIDTH = 16
-const AGE_WIDTH = SHORT_DURATION_WIDTH + '+'.length
-/** Errors can have thousands of characters. */
-const MAX_CAUSE_LENGTH = 1_000
 
 /** A problem that has just ended is still in the list above. */
 const findTips = (state: State): readonly Finding[] =>

@@ -37,15 +37,20 @@ const appendSlots = memoizePair((present: readonly Slot[], removed: readonly Slo
   removed.length === 0 ? present : [...present, ...removed],
 )
 
-export function findRemovedSlots(state: State, entry: ClusterService): readonly Slot[] {
+function findRemovedSlots(state: State, entry: ClusterService): readonly Slot[] {
   const deleted = state.swarm.taskHistory.services.get(entry.service.id)?.slots
   const removed = deleted === undefined ? [] : listRemovedSlots(entry, deleted)
   if (removed.length === 0) return NO_SLOTS
+  const since = findSpanStart(state, entry, removed[0]?.at)
+  return takeLatest(removed, removed.filter(({ at }) => at >= since).length)
+}
+
+/** Later changes are in the time span of this screen. `removedAt`: a change that the present slots do not show. */
+export function findSpanStart(state: State, entry: ClusterService, removedAt = 0): number {
   const { windowMs } = state.ui.preferences
   const now = swarmNow(state)
-  const lastChange = removed.reduce((last, { at }) => Math.max(last, at), findNewsStart(state, entry) + NEWS_MS)
-  const since = windowMs === 'latest' ? findLatestStart(lastChange, now) : now - (windowMs ?? now)
-  return takeLatest(removed, removed.filter(({ at }) => at >= since).length)
+  const lastChange = Math.max(removedAt, findNewsStart(state, entry) + NEWS_MS)
+  return windowMs === 'latest' ? findLatestStart(lastChange, now) : now - (windowMs ?? now)
 }
 
 export const countRemovedSlots = (state: State): number =>
@@ -87,13 +92,13 @@ const takeLatest = memoizeLast((removed: readonly RemovedSlot[], count: number):
 )
 
 /** Later changes are likely to be in a time span that follows the changes on this screen. */
-export function findNewsStart(state: State, entry: ClusterService): number {
+function findNewsStart(state: State, entry: ClusterService): number {
   const onScreen = currentView(state).screen.kind === 'overview' ? state.swarm.reading?.cluster.services : undefined
   return (onScreen === undefined ? findLastChange(entry) : findLastChangeOfAll(onScreen)) - NEWS_MS
 }
 
 /** About as long as an update stays in a time span that follows later events. */
-const NEWS_MS = 3 * MINUTE_MS
+export const NEWS_MS = 3 * MINUTE_MS
 
 const sortByUpdate = memoizePair(
   ({ service, slots }: ClusterService, bySlot: ReadonlyMap<string, readonly ObservedTask[]>) => {

@@ -1,3 +1,4 @@
+import { sum } from '../../../basics/amounts.ts'
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { ClusterNode, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
@@ -36,6 +37,8 @@ export type ShownSlot = {
   readonly key: string
   readonly slot: Slot | null
   readonly tasks: readonly ObservedTask[]
+  /** The row stands for this many unchanged slots, of which this one is the youngest. */
+  readonly foldedCount?: number
 }
 
 export const showSlot = (state: State, service: ClusterService, slot: Slot): ShownSlot => ({
@@ -55,24 +58,38 @@ export function planPicture(state: State, slots: readonly ShownSlot[], area: Are
   const widest = (texts: readonly string[], max: number) => Math.min(max, Math.max(0, ...texts.map(measure)))
   const byService = Map.groupBy(slots, ({ service }) => service)
   const maxNameWidth = Math.max(MIN_NAME_WIDTH, Math.floor(width / 6))
-  const columns = placeSlotColumns(
-    {
-      service:
-        byService.size < 2
-          ? 0
-          : widest([PARTIAL_NOTE, ...[...byService.keys()].map(({ service }) => service.name)], maxNameWidth),
-      number: widest(slots.map(formatNumber), maxNameWidth),
-      node: Math.min(maxNameWidth, measureNodeNames(state)),
-      status: Math.max(
-        width >= MIN_WIDTH_FOR_IDLE && hasServicesThatEnd(state) ? IDLE_STATUS_WIDTH : MIN_STATUS_WIDTH,
-        statusWidth,
-      ),
-    },
-    width,
-  )
+  const number = widest(slots.map(formatNumber), maxNameWidth)
+  const foldedWidth = widest(slots.map(formatFolded), maxNameWidth) - measureBeforeBar({ service: 0, number, node: 0 })
+  const others = {
+    number,
+    node: Math.max(foldedWidth, Math.min(maxNameWidth, measureNodeNames(state))),
+    status: Math.max(
+      width >= MIN_WIDTH_FOR_IDLE && slots.some(({ service }) => service.kind !== 'server')
+        ? IDLE_STATUS_WIDTH
+        : MIN_STATUS_WIDTH,
+      statusWidth,
+    ),
+  }
+  const labels = [...byService].map(([{ service }, shown]) => service.name + formatLeftOut(shown))
+  const labelRoom = placeSlotColumns({ ...others, service: 0 }, width).bar - MIN_BAR_CELLS
+  const service = byService.size < 2 ? 0 : widest([PARTIAL_NOTE, ...labels], Math.max(MIN_NAME_WIDTH, labelRoom))
+  const columns = placeSlotColumns({ ...others, service }, width)
   return { columns, scale: chooseScale(state, byService, columns.bar) }
 }
 
+/** The slots of a service that its rows do not stand for. */
+export const countLeftOut = (shown: readonly ShownSlot[]): number =>
+  Math.max(0, (shown[0]?.service.slots.length ?? 0) - sum(shown.map(({ foldedCount = 1 }) => foldedCount)))
+
+/** Follows the name of a service that has only one row, and so no room for a note below its name. */
+export const formatLeftOut = (shown: readonly ShownSlot[]): string =>
+  shown.length === 1 && countLeftOut(shown) > 0 ? ` +${countLeftOut(shown)}` : ''
+
+const formatFolded = ({ foldedCount, service }: ShownSlot): string =>
+  foldedCount === undefined ? '' : `${foldedCount} ${foldedCount === service.slots.length ? 'slots' : 'more'}`
+
+/** The time lines keep this width, however long the names are. */
+const MIN_BAR_CELLS = 22
 /** Stands below the name of a service that is shown in part. */
 const PARTIAL_NOTE = '6 of 100'
 const MIN_NAME_WIDTH = 12
@@ -81,13 +98,6 @@ const MIN_STATUS_WIDTH = 15
 /** Fits `Completed 119 min ago`. */
 const IDLE_STATUS_WIDTH = 21
 const MIN_WIDTH_FOR_IDLE = 96
-
-/** All services count, so that the time lines keep their width when other slots become visible. */
-const hasServicesThatEnd = ({ swarm: { reading } }: State): boolean =>
-  reading !== null && includesOtherKinds(reading.cluster.services)
-const includesOtherKinds = memoize((services: readonly ClusterService[]) =>
-  services.some(({ kind }) => kind !== 'server'),
-)
 
 function chooseScale(
   state: State,
@@ -128,6 +138,7 @@ export function drawSlot(state: State, { columns, scale }: SlotPicture, shown: S
   const nodeId = (current ?? last?.task)?.nodeId ?? ''
   return {
     number: formatNumber(shown),
+    ...(shown.foldedCount !== undefined && { folded: formatFolded(shown) }),
     node: nodeId === '' ? '-' : names.nodeName(nodeId),
     bar: drawBar(
       findSlotLives(state, shown.service, tasks),

@@ -1,18 +1,19 @@
 import type { ReactNode } from 'react'
+import { memoize } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentTask, findMostRelevantTask } from '../../../swarm/cluster/slot-task.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
-import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
+import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { SlotRow } from '../../components/slots/slots.tsx'
 import { List } from '../../components/table/list.tsx'
 import { visibleWindow } from '../../components/table/list-size.ts'
 import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
-import type { ShortName } from '../../components/text/short-names.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
 import { QUIET, STRONG } from '../../components/theme/theme.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -24,10 +25,18 @@ import { formatProblem, formatSlotProblem } from '../problems/explain-problem.ts
 import { problemLook, problemsOf } from '../problems/problems.ts'
 import { findShownService } from '../shown-service.ts'
 import { taskFields } from '../tasks/task-rows.ts'
-import { chooseOtherSlots, countSlots, rankSlots } from './other-slots.ts'
+import { countSlots, fitSlots, rankSlots, shareRows } from './share-rows.ts'
 import { listShownSlots, orderSlots } from './slot-order.ts'
 import type { ShownSlot, SlotPicture } from './slot-picture.ts'
-import { drawAxisCaption, drawSlot, formatScale, planPicture, showSlot } from './slot-picture.ts'
+import {
+  countLeftOut,
+  drawAxisCaption,
+  drawSlot,
+  formatLeftOut,
+  formatScale,
+  planPicture,
+  showSlot,
+} from './slot-picture.ts'
 import { MIN_WIDTH_WITH_FAILURE } from './slot-status.ts'
 
 /** The slots of the shown service, each with its history and its state. On the overview, other services follow. */
@@ -82,10 +91,10 @@ function openSlot({ key }: Slot, state: State): ScreenRef | null {
 
 function SlotsPanel(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const { picture, anchorId, own, others } = planSlots(state, pane)
-  const list = useList(SLOTS, pane, { selectedId: anchorId })
+  const { picture, listed, anchorId, own, others } = planSlots(state, pane)
+  const list = useList({ ...SLOTS, rows: () => listed }, pane, { selectedId: anchorId })
   const services = [...new Set([...own, ...others].map(({ service }) => service))]
-  const drawRow = useSlotRows(picture, services)
+  const drawRow = useSlotRows(picture)
   const more = services.length < 2 ? [] : [span(` and ${formatCount(services.length - 1, 'other service')}`, QUIET)]
   return (
     <Panel
@@ -121,7 +130,7 @@ export function SlotsOfServices({ services, ...panel }: SlotsOfServicesProps): R
       .map(slot => showSlot(state, service, slot)),
   )
   const picture = planPicture(state, slots, panel, panel.width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0)
-  const drawRow = useSlotRows(picture, first)
+  const drawRow = useSlotRows(picture)
   return (
     <Panel
       {...panel}
@@ -136,59 +145,73 @@ export function SlotsOfServices({ services, ...panel }: SlotsOfServicesProps): R
 
 type DrawRow = (shown: ShownSlot, index: number, all: readonly ShownSlot[]) => ReactNode
 
-function useSlotRows(picture: SlotPicture, services: readonly ClusterService[]): DrawRow {
+function useSlotRows(picture: SlotPicture): DrawRow {
   const state = useDashboardState()
-  const shortName = useTypesetter().shorten(
-    services.map(({ service }) => service.name),
-    picture.columns.service,
-  )
   return (shown, index, all) => {
-    const service = drawServiceLabel(state, all, index, shortName)
+    const service = drawServiceLabel(state, all, index, picture.columns.service)
     return <SlotRow key={index} columns={picture.columns} parts={{ service, ...drawSlot(state, picture, shown) }} />
   }
 }
 
 /** The name beside the first slot of a service. The second row says if slots are left out. */
-function drawServiceLabel(state: State, all: readonly ShownSlot[], index: number, shortName: ShortName): Row {
+function drawServiceLabel(state: State, all: readonly ShownSlot[], index: number, width: number): Row {
   const entry = all[index]?.service
   const first = all.findIndex(({ service }) => service === entry)
-  if (entry === undefined || index > first + 1) return []
-  if (index === first) {
-    const problem = problemsOf(state).get(entry.service.id)
-    return [span(shortName(entry.service.name), problem === undefined ? STRONG : problemLook(problem))]
-  }
-  const count = all.filter(({ service }) => service === entry).length
-  return count < entry.slots.length ? [span(`${count} of ${entry.slots.length}`, QUIET)] : []
+  if (entry === undefined || width === 0 || index > first + 1) return []
+  const shown = all.filter(({ service }) => service === entry)
+  if (index > first) return countLeftOut(shown) > 0 ? [span(`${shown.length} of ${entry.slots.length}`, QUIET)] : []
+  const problem = problemsOf(state).get(entry.service.id)
+  const leftOut = formatLeftOut(shown)
+  const name = shortenServiceName(state, entry, width - leftOut.length)
+  return [span(name, problem === undefined ? STRONG : problemLook(problem)), span(leftOut, QUIET)]
 }
 
-/** `own`: the visible slots of the shown service. `anchorId`: the slot that the list scrolls to. */
+/** The name must also differ from those of the services that are out of sight. */
+function shortenServiceName(state: State, { service: { name } }: ClusterService, width: number): string {
+  const { measure, shorten } = typesetterOf(state)
+  return measure(name) <= width ? name : shorten(namesOf(state.swarm.reading?.cluster.services ?? []), width)(name)
+}
+
+const namesOf = memoize((services: readonly ClusterService[]) => services.map(({ service }) => service.name))
+
+/** `listed`: the rows of the shown service, and `own`: the visible ones. `anchorId`: the slot that the list scrolls to. */
 type SlotsPlan = {
   readonly picture: SlotPicture
+  readonly listed: readonly Slot[]
   readonly anchorId: string | null
   readonly own: readonly ShownSlot[]
   readonly others: readonly ShownSlot[]
 }
 
 function planSlots(state: State, area: Area): SlotsPlan {
-  const { screen, focus } = currentView(state)
+  const { screen, focus, sorts } = currentView(state)
   const service = findShownService(state)
-  const slots = listRows(state, SLOTS)
   const room = area.height - BORDER_ROWS
-  const anchorId = focus === SLOTS.name ? findSelectedId(state, SLOTS) : findSlotToWatch(state, slots, room)
-  const { first, end } = visibleWindow(
-    slots.length,
-    room,
-    Math.max(
-      0,
-      slots.findIndex(({ key }) => key === anchorId),
-    ),
-  )
+  const whole = scrollSlots(state, service, room)
+  const hasOthers = screen.kind === 'overview' && service !== null && findFilter(state, SLOTS.name).text === ''
+  const staysWhole = focus === SLOTS.name || sorts[SLOTS.name] !== undefined
+  const [ownShare, ...shares] = hasOthers ? shareRows(state, service, room, staysWhole ? whole.own.length : 0) : []
+  const shown = ownShare !== undefined && ownShare[1] < whole.own.length ? foldSlots(state, ...ownShare) : whole
+  const others = shares.flatMap(([entry, count]) => fitSlots(state, entry, count))
+  const picture = planPicture(state, [...shown.own, ...others], area, measureStatus(state, service, area))
+  return { ...shown, others, picture }
+}
+
+type OwnSlots = Pick<SlotsPlan, 'listed' | 'anchorId' | 'own'>
+
+function scrollSlots(state: State, service: ClusterService | null, room: number): OwnSlots {
+  const slots = listRows(state, SLOTS)
+  const isFocused = currentView(state).focus === SLOTS.name
+  const anchorId = isFocused ? findSelectedId(state, SLOTS) : findSlotToWatch(state, slots, room)
+  const anchor = slots.findIndex(({ key }) => key === anchorId)
+  const { first, end } = visibleWindow(slots.length, room, Math.max(0, anchor))
   const own = service === null ? [] : slots.slice(first, end).map(slot => showSlot(state, service, slot))
-  const isOverview = screen.kind === 'overview'
-  const hasOthers = isOverview && service !== null && findFilter(state, SLOTS.name).text === ''
-  const others = hasOthers ? chooseOtherSlots(state, service, room - Math.max(1, own.length)) : []
-  const picture = planPicture(state, [...own, ...others], area, measureStatus(state, service, area))
-  return { picture, anchorId, own, others }
+  return { listed: SLOTS.rows(state), anchorId, own }
+}
+
+function foldSlots(state: State, service: ClusterService, count: number): OwnSlots {
+  const own = fitSlots(state, service, count)
+  return { listed: own.flatMap(({ slot }) => slot ?? []), anchorId: null, own }
 }
 
 /** The overview has the causes in its problems. A narrow page of a service has room for them only while there are any. */
