@@ -2,7 +2,6 @@ import { lazy, memoize } from '../../../basics/memoize.ts'
 import { textWidth } from '../text/cells.ts'
 import type { Row, Span } from '../text/row.ts'
 import { joinRows, span } from '../text/row.ts'
-import type { ShortName } from '../text/short-names.ts'
 import type { Typesetter } from '../text/typesetter.ts'
 import { QUIET } from '../theme/theme.ts'
 import type { Window } from './list-size.ts'
@@ -27,7 +26,7 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
   const { measure, fit, fitDomain, keepEnds, keepTag, shorten, toVisible, glyphs } = typesetter
   const placed = placeColumns(measureColumns(typesetter, columns, rows, visible), width).map(place => ({
     ...place,
-    shortName: lazy(() => createShortName(place)),
+    nameWidth: lazy(() => measureNameRoom(place)),
   }))
   type Placed = (typeof placed)[number]
   const joinCells = (cellOf: (place: Placed) => Span | Row): Row =>
@@ -40,24 +39,29 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
     rowOf: row => joinCells(place => shortenCell(place, row)),
   }
 
-  function createShortName({ column: { name, cell, nameOf, among }, width }: PlacedColumn<T>): ShortName {
-    if (nameOf === undefined) return whole => whole
-    const widthsBesideName = rows
-      .slice(0, MEASURED_ROWS)
-      .map(row => measure(textOfCell(cell(row))) - measure(nameOf(row)))
-    return shorten(among ?? listNames(allRows, name, nameOf), width - Math.max(0, ...widthsBesideName))
+  /** If a mark after a name makes its cell too wide, all names get less room, so that they are cut alike. */
+  function measureNameRoom({ column: { cell, nameOf }, width }: PlacedColumn<T>): number {
+    const suffixWidths = rows.slice(0, MEASURED_ROWS).map(row => {
+      const text = textOfCell(cell(row))
+      const suffix = splitAround(text, nameOf?.(row) ?? '')?.suffix ?? ''
+      return suffix !== '' && measure(text) > width ? measure(suffix) : 0
+    })
+    return width - Math.max(0, ...suffixWidths)
   }
 
-  function shortenCell({ column, width, shortName }: Placed, row: T): Span | Row {
-    const { nameOf, hasNodeNames = false, separator } = column
+  function shortenCell({ column, width, isCut, nameWidth }: Placed, row: T): Span | Row {
+    const { nameOf, among, hasNodeNames = false, separator } = column
     const cell = column.cell(row)
     if (!('text' in cell)) return cell
-    if (nameOf === undefined && !hasNodeNames && separator === undefined) return cell
-    if (measure(cell.text) <= width) return cell
-    if (nameOf !== undefined) {
+    if (nameOf !== undefined && (isCut || measure(cell.text) > width)) {
       const name = nameOf(row)
-      return { ...cell, text: cell.text.replace(name, () => shortName()(name)) }
+      const around = splitAround(cell.text, name)
+      if (around === null) return cell
+      const room = nameWidth() - measure(around.prefix)
+      const shortName = shorten(among ?? listNames(allRows, column.name, nameOf), room)
+      return { ...cell, text: around.prefix + shortName(name) + around.suffix }
     }
+    if ((!hasNodeNames && separator === undefined) || measure(cell.text) <= width) return cell
     const [short = cell] = hasNodeNames ? fitDomain([cell], width) : [cell]
     if (separator === undefined || measure(short.text) <= width) return short
     return { ...short, text: cutNameList(toVisible(short.text), separator, width, glyphs.cut) }
@@ -74,6 +78,11 @@ export function layOutCells<T>(typesetter: Typesetter, content: TableContent<T>,
     if (column.isImage) return keepTag(text, width)
     return column.keepsEnds ? keepEnds(text, width) : text
   }
+}
+
+function splitAround(text: string, name: string): { readonly prefix: string; readonly suffix: string } | null {
+  const start = name === '' ? -1 : text.indexOf(name)
+  return start < 0 ? null : { prefix: text.slice(0, start), suffix: text.slice(start + name.length) }
 }
 
 const GAP = span(' '.repeat(COLUMN_GAP))

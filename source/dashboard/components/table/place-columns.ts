@@ -39,7 +39,8 @@ export type TableColumn<T> = {
   readonly isMinor?: boolean
 }
 
-export type PlacedColumn<T> = { readonly column: TableColumn<T>; readonly width: number }
+/** `isCut`: the widest cell does not fit. */
+export type PlacedColumn<T> = { readonly column: TableColumn<T>; readonly width: number; readonly isCut: boolean }
 
 /**
  * `fullWidth`: the width of the widest cell. `wholeWidth`: no name or image is cut, but domains may be left out.
@@ -70,7 +71,10 @@ export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: nu
       left -= more
     }
   }
-  return kept.map(({ column }) => ({ column, width: widths.get(column) ?? 0 }))
+  return kept.map(({ column, fullWidth }) => {
+    const width = widths.get(column) ?? 0
+    return { column, width, isCut: width < fullWidth }
+  })
 }
 
 export const COLUMN_GAP = 2

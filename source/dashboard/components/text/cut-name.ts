@@ -1,26 +1,28 @@
 import { memoize } from '../../../basics/memoize.ts'
-import { cutEnd, cutMiddle, takeCells, textWidth } from './cells.ts'
+import { cutEnd, cutMiddle, cutStart, takeCells, textWidth } from './cells.ts'
 
 /**
- * Cuts a visible name where it says the least among `names`: in the prefix of its stack (`inv…_mariadb`), in the start
- * that all names share (`…app-01`), or else in its middle.
+ * Cuts a visible name once, where it says the least among `names`: in the prefix of its stack (`inv…_mariadb`), in the
+ * start that all names share (`…app-01`), or else in its middle. All names lose the same shared words, even those that fit.
  */
 export function cutName(name: string, names: readonly string[], width: number, cutSign: string): string {
-  if (width < MIN_WIDTH || textWidth(name) <= width) return cutMiddle(name, width, cutSign)
+  if (width < MIN_WIDTH) return cutMiddle(name, width, cutSign)
   const parts = splitStack(name)
-  if (parts !== null) return cutInStack(parts, listStacks(names), width, cutSign)
-  const shared = findSharedStart(names)
-  if (shared === '' || !name.startsWith(shared)) return cutMiddle(name, width, cutSign)
-  const rest = name.slice(shared.length)
-  return textWidth(rest) < width ? keepLastWords(name, width, cutSign) : cutMiddle(rest, width, cutSign)
+  if (parts !== null) return textWidth(name) <= width ? name : cutInStack(parts, listStacks(names), width, cutSign)
+  const starts = listSharedStarts(names)
+  const shared = starts.at(-1)
+  if (shared === undefined || !name.startsWith(shared)) return cutMiddle(name, width, cutSign)
+  const excess = Math.max(measureWidest(names), textWidth(name)) - width
+  if (excess <= 0) return name
+  const dropped = starts.find(start => textWidth(start) > excess)
+  return dropped === undefined
+    ? cutMiddle(name.slice(shared.length), width, cutSign)
+    : cutSign + name.slice(dropped.length)
 }
 
-/** A part of a number would be another number. */
-function keepLastWords(name: string, width: number, cutSign: string): string {
-  const words = name.split('-')
-  const ends = words.map((_, index) => words.slice(index).join('-'))
-  return cutSign + (ends.find(end => textWidth(end) < width) ?? '')
-}
+export const measureWidest = memoize((texts: readonly string[]): number =>
+  texts.reduce((widest, text) => Math.max(widest, textWidth(text)), 0),
+)
 
 const MIN_WIDTH = 3
 
@@ -32,44 +34,44 @@ function splitStack(name: string): StackParts | null {
   return end <= 0 ? null : { stack: name.slice(0, end), rest: name.slice(end) }
 }
 
-/** `repeated`: the rests that occur in several stacks. */
-type Stacks = { readonly names: readonly string[]; readonly repeated: ReadonlySet<string> }
+type Stacks = { readonly names: readonly string[]; readonly byRest: ReadonlyMap<string, readonly StackParts[]> }
 
 const listStacks = memoize((names: readonly string[]): Stacks => {
   const parts = [...new Set(names)].flatMap(name => splitStack(name) ?? [])
-  const repeated = [...Map.groupBy(parts, ({ rest }) => rest)].flatMap(([rest, all]) => (all.length > 1 ? rest : []))
-  return { names: [...new Set(parts.map(({ stack }) => stack))], repeated: new Set(repeated) }
+  return { names: [...new Set(parts.map(({ stack }) => stack))], byRest: Map.groupBy(parts, ({ rest }) => rest) }
 })
 
-/** The same service in several stacks keeps a part of its prefix. */
+/** Cuts the stack if the remainder identifies the service. Otherwise a short stack stays, and the service is cut. */
 function cutInStack({ stack, rest }: StackParts, stacks: Stacks, width: number, cutSign: string): string {
-  const minRoom = stacks.repeated.has(rest) ? Math.min(MIN_PREFIX_WIDTH, Math.floor(width / 2)) : 0
-  const room = Math.max(minRoom, width - textWidth(rest))
-  if (room <= 1) return cutSign + cutMiddle(rest.slice(1), width - 1, cutSign)
-  const prefix = cutPrefix(stack, stacks.names, room, cutSign)
-  return prefix + cutMiddle(rest, width - textWidth(prefix), cutSign)
+  const room = width - textWidth(rest)
+  const start = takeCells(stack, Math.max(0, room - 1))
+  const looksAlike = (other: string) => other !== stack && `${other}-`.startsWith(start)
+  // `…staging` for `billing-staging`, because `billing…` would look like the stack `billing`.
+  if (room >= MIN_PART_WIDTH && stack.includes('-') && stacks.names.some(looksAlike))
+    return keepLastWords(stack, room, cutSign) + rest
+  const isAmbiguous = stacks.byRest.get(rest)?.some(other => looksAlike(other.stack)) ?? false
+  if (!isAmbiguous && room >= 0) return start + cutSign + (start === '' ? rest.slice(1) : rest)
+  const restRoom = width - textWidth(stack)
+  const cutRest = NUMBER_OR_NODE.test(rest) ? cutMiddle : cutEnd
+  if (restRoom >= (isAmbiguous ? MIN_PART_WIDTH : width / 2)) return stack + cutRest(rest, restRoom, cutSign)
+  return (isAmbiguous ? cutMiddle : cutStart)(stack + rest, width, cutSign)
 }
 
-const MIN_PREFIX_WIDTH = 5
+const MIN_PART_WIDTH = 5
+const NUMBER_OR_NODE = /[\d.]/
 
-/** `…staging` for `billing-staging`, because `billing…` would look like the stack `billing`. */
-function cutPrefix(stack: string, stacks: readonly string[], room: number, cutSign: string): string {
-  if (textWidth(stack) <= room) return stack
-  const start = takeCells(stack, room - 1)
-  const lastWord = stack.slice(stack.lastIndexOf('-') + 1)
-  const isAmbiguous = stacks.some(
-    other => other !== stack && (other.startsWith(start) || `${other}-`.startsWith(start.slice(0, -1))),
-  )
-  if (!isAmbiguous || lastWord === stack || room <= MIN_WIDTH) return start + cutSign
-  return textWidth(lastWord) < room
-    ? keepLastWords(stack, room, cutSign)
-    : cutSign + cutEnd(lastWord, room - 1, cutSign)
+function keepLastWords(name: string, width: number, cutSign: string): string {
+  const words = name.split('-')
+  const end = words.map((_, index) => words.slice(index).join('-')).find(end => textWidth(end) < width)
+  return end === undefined ? cutStart(name, width, cutSign) : cutSign + end
 }
 
-/** The words with which all names begin: `prod-`. */
-const findSharedStart = memoize(([first = '', ...others]: readonly string[]): string => {
+/** The words with which all names begin: `prod-`, `prod-app-`. A part of a number would be another number. */
+export const listSharedStarts = memoize((names: readonly string[]): readonly string[] => {
+  const [first = ''] = names
+  if (names.every(name => name === first)) return []
   const starts = Array.from(first.matchAll(/-/g), ({ index }) => first.slice(0, index + 1))
-  return (others.length > 0 && starts.findLast(start => others.every(name => name.startsWith(start)))) || ''
+  return starts.filter(start => names.every(name => name.startsWith(start) && name !== start))
 })
 
 /** Cuts a visible image: its registry and path first, then the end of its name. A text with blanks loses its middle. */

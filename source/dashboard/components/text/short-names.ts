@@ -2,7 +2,7 @@ import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { State } from '../../state/state.ts'
 import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from './cells.ts'
-import { cutName } from './cut-name.ts'
+import { cutName, measureWidest } from './cut-name.ts'
 import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Returns a name as it is drawn. */
@@ -12,9 +12,9 @@ export type ShortName = (name: string) => string
 export type Spelling = { readonly isAscii: boolean; readonly cutSign: string; readonly domain: string }
 
 /**
- * Shortens names to `width` cells so that no two of `names` look alike. A name that fits is kept. Others lose the
- * domain that all nodes share, then the prefix of their stack, then their middle. Names that are equal after that keep
- * the part that differs. The number of a slot is never cut.
+ * Shortens names to `width` cells, with one cut sign at most, so that no two of `names` look alike. If a name is too
+ * long, all lose the domain of the nodes, and `cutName` does the rest. Names that are equal after that keep the part
+ * that differs. The number of a slot is never cut.
  */
 export function shortenNames(names: readonly string[], width: number, spelling: Spelling): ShortName {
   const { stems, numberWidth } = splitNumbers(names)
@@ -43,9 +43,16 @@ const splitNumbers = memoize((names: readonly string[]) => {
 })
 
 function shortenWhole(names: readonly string[], width: number, spelling: Spelling): ShortName {
-  const short = names.length > MAX_COMPARED ? null : shortenTogether(names, width, spelling)
+  const cache = shortNamesByWidth(names, spelling)
+  if (!cache.has(width) && names.length <= MAX_COMPARED) cache.set(width, shortenTogether(names, width, spelling))
+  const short = cache.get(width)
   return name => short?.get(name) ?? cutName(dropDomainIfTooLong(name, width, spelling), names, width, spelling.cutSign)
 }
+
+/** One frame can show the same names in several widths. */
+const shortNamesByWidth = memoizeLast(
+  (_names: readonly string[], _spelling: Spelling) => new Map<number, ReadonlyMap<string, string>>(),
+)
 
 /** Comparing more names delays a frame. Only lists of tasks are longer, and their nodes are at the end. */
 const MAX_COMPARED = 2_000
@@ -78,13 +85,16 @@ const findDomain = memoize((nodes: Cluster['snapshot']['nodes']): string => {
   return ''
 })
 
-const shortenTogether = memoizeLast((names: readonly string[], width: number, spelling: Spelling) => {
-  const { cutSign } = spelling
-  const texts = new Map([...new Set(names)].map(name => [name, dropDomainIfTooLong(name, width, spelling)]))
-  const nonAsciiCount = [...texts.values()].filter(text => !PRINTABLE.test(text)).length
+function shortenTogether(names: readonly string[], width: number, spelling: Spelling): ReadonlyMap<string, string> {
+  const { cutSign, isAscii } = spelling
+  const hasLongName = () => measureWidest(names.map(name => visibleText(name, isAscii))) > width
+  const domain = spelling.domain !== '' && hasLongName() ? spelling.domain : ''
+  const texts = new Map(names.map(name => [name, dropDomain(visibleText(name, isAscii), domain)]))
+  const all = [...texts.values()]
+  const nonAsciiCount = all.filter(text => !PRINTABLE.test(text)).length
   const short = new Map<string, string>()
   if (nonAsciiCount > MAX_NON_ASCII) return short
-  for (const [name, text] of texts) short.set(name, cutName(text, names, width, cutSign))
+  for (const [name, text] of texts) short.set(name, cutName(text, all, width, cutSign))
   for (const name of findEqual(short).flat()) short.set(name, cutMiddle(texts.get(name) ?? name, width, cutSign))
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     for (const alike of findEqual(short)) {
@@ -97,7 +107,7 @@ const shortenTogether = memoizeLast((names: readonly string[], width: number, sp
     short.set(name, cutEnd(`${texts.get(name)} `, width - number.length, cutSign) + number)
   }
   return short
-})
+}
 
 function dropDomainIfTooLong(name: string, width: number, { isAscii, domain }: Spelling): string {
   const whole = visibleText(name, isAscii)
@@ -141,17 +151,15 @@ function countEqual(
   return index < 0 ? shortest : Math.min(index, shortest)
 }
 
-/** The part that differs, with as much text before it as fits. */
+/** Keeps the part that differs. If it is far from both ends, the common end is dropped without a second sign. */
 function cutAround({ before, different, after }: Parts, width: number, cutSign: string): string {
-  const end = after === '' ? '' : cutSign
-  const room = width - end.length
-  const start = before + different
-  if (textWidth(start) <= room)
-    return start + (after === '' ? '' : cutEnd(`${after} `, width - textWidth(start), cutSign))
-  return (
-    (textWidth(different) < room ? cutStart(start, room, cutSign) : cutSign + cutMiddle(different, room - 1, cutSign)) +
-    end
-  )
+  const whole = before + different + after
+  if (textWidth(whole) <= width) return whole
+  if (textWidth(before + different) < width) return cutEnd(whole, width, cutSign)
+  if (textWidth(different + after) < width) return cutStart(whole, width, cutSign)
+  return textWidth(different) < width
+    ? cutStart(cutSign + before + different, width, cutSign)
+    : cutMiddle(different, width, cutSign)
 }
 
 export const dropDomain = (text: string, domain: string): string => (domain === '' ? text : text.replaceAll(domain, ''))

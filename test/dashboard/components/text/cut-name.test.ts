@@ -18,13 +18,21 @@ for (const [rule, names, width, expected] of [
     'a service of two stacks keeps both',
     ['blog_invoice-worker', 'shop_invoice-worker'],
     12,
-    ['blog_inv…ker', 'shop_inv…ker'],
+    ['blog_invoic…', 'shop_invoic…'],
   ],
   [
     'the start of all names goes by words',
     ['prod-app-fsn1-01', 'prod-db-fsn1-01'],
     13,
     ['…app-fsn1-01', '…db-fsn1-01'],
+  ],
+  ['a name that fits loses the same words', ['prod-app-01', 'prod-db-01'], 10, ['…app-01', '…db-01']],
+  ['no name has a sign if one has no room for it', ['prod-app-01', 'prod-db-01'], 6, ['app-01', 'db-01']],
+  [
+    'a cut prefix fits only one stack',
+    ['billing_postgres', 'billing-staging_postgres', 'shop_postgres'],
+    15,
+    ['billing_postgr…', '…aging_postgres', 'shop_postgres'],
   ],
 ] as const) {
   test(`${rule}: ${expected.join(' ')}`, () => assert.deepEqual(names.map(shorten(names, width)), expected))

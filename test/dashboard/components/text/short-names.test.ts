@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { span } from '../../../../source/dashboard/components/text/row.ts'
 import { nodeDomain } from '../../../../source/dashboard/components/text/short-names.ts'
 import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
+import { drawBelow, seedRandom } from '../../../../source/simulator/state/random.ts'
 import { apiNode } from '../../../helpers/api-builders.ts'
 import { clusterOf } from '../../../helpers/cluster-builders.ts'
 
@@ -34,13 +35,13 @@ const CASES: readonly {
     rule: 'names that differ only in the middle keep it',
     names: ['shop_payment-processor-a-canary-v1', 'shop_payment-processor-b-canary-v1'],
     width: 14,
-    short: ['…-processor-a…', '…-processor-b…'],
+    short: ['…r-a-canary-v1', '…r-b-canary-v1'],
   },
   {
     rule: 'names that differ in two places keep both',
     names: ['1', '2'].flatMap(one => ['1', '2'].map(other => `production-${one}-the-same-for-all-${other}-internal`)),
     width: 12,
-    short: ['…1-the…ll-1…', '…1-the…ll-2…', '…2-the…ll-1…', '…2-the…ll-2…'],
+    short: ['1-the-…all-1', '1-the-…all-2', '2-the-…all-1', '2-the-…all-2'],
   },
   {
     rule: 'names that would become equal are numbered',
@@ -60,6 +61,36 @@ for (const { rule, names, width, nodeDomain = '', short } of CASES) {
     const result = names.map(createTypesetter('unicode', nodeDomain).shorten(names, width))
     assert.deepEqual(result, short)
     assert.equal(new Set(result).size, names.length)
+  })
+}
+
+const NAME_PARTS = {
+  tasks: [
+    ['', 'shop_', 'billing_', 'billing-staging_', 'shop-staging_', 'customer-analytics_', '商店_'],
+    ['api', 'postgres', 'postgres-backup', 'invoice-worker', 'order-confirmation-mailer', 'order-cancellation-mailer'],
+    ['', '', '.1', '.12', '.prod-app-fsn1-01', '.prod-mgr-fsn1-01'],
+  ],
+  nodes: [['prod-'], ['db', 'app', 'application-server'], ['-fsn1', '-nbg1'], ['-1', '-01', '-11'], [DOMAIN]],
+}
+
+for (const [kind, parts] of Object.entries(NAME_PARTS)) {
+  test(`random names of ${kind} fit, differ, and have one cut sign at most`, () => {
+    const { shorten, measure } = createTypesetter('unicode', DOMAIN)
+    for (let seed = 1; seed <= 60; seed++) {
+      const random = seedRandom(seed)
+      const drawName = () => parts.map(choices => choices[drawBelow(random, choices.length)]).join('')
+      const names = [...new Set(Array.from({ length: seed }, drawName))]
+      for (let width = 6; width <= 30; width++) {
+        const short = names.map(shorten(names, width))
+        const place = `seed ${seed}, width ${width}: ${short.join(' ')}`
+        assert.equal(new Set(short).size, names.length, place)
+        assert.deepEqual(
+          short.filter(name => measure(name) > width || /….*…/.test(name)),
+          [],
+          place,
+        )
+      }
+    }
   })
 }
 
