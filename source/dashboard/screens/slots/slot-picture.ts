@@ -85,8 +85,10 @@ export const countLeftOut = (shown: readonly ShownSlot[]): number =>
 export const formatLeftOut = (shown: readonly ShownSlot[]): string =>
   shown.length === 1 && countLeftOut(shown) > 0 ? ` +${countLeftOut(shown)}` : ''
 
-const formatFolded = ({ foldedCount, service }: ShownSlot): string =>
-  foldedCount === undefined ? '' : `${foldedCount} ${foldedCount === service.slots.length ? 'slots' : 'more'}`
+function formatFolded({ foldedCount, service }: ShownSlot): string {
+  if (foldedCount === undefined) return ''
+  return foldedCount === service.slots.length ? `${foldedCount} slots` : `+${foldedCount} more`
+}
 
 /** The time lines keep this width, however long the names are. */
 const MIN_BAR_CELLS = 22

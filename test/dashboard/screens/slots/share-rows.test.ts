@@ -77,7 +77,7 @@ test('at 80x24 an update gets the rows of unchanged slots, and every slot is acc
   assert.match(readPanel(program.screen(), 'Slots').heading, /^Slots of checkout and 2 other services /)
   assert.match(
     readLabels(program.screen()).join('|'),
-    /^checkout 4 slots.*\|mailer \+1 1\|storefront \d\|\d\|\d\|3 more/,
+    /^checkout 4 slots.*\|mailer \+1 1\|storefront \d\|\d\|\d\|\+3 more/,
   )
   await program.pass(25_000)
   assert.match(readLabels(program.screen()).join('|'), /storefront \d\|\d of 6 \d\|/)
