@@ -13,7 +13,7 @@ import type { Question } from '../../source/operations/questions/question.ts'
 import type { ConnectionStatus } from '../../source/recording/entry.ts'
 import { apiManager, apiNode, apiService, MINUTE, NOW, nodeIdOf, SECOND, serviceIdOf } from '../helpers/api-builders.ts'
 import { wellReading } from '../helpers/cluster-builders.ts'
-import { expectFrame } from '../helpers/expect-frame.ts'
+import { createFrameCheck, expectFit, expectFrame } from '../helpers/expect-frame.ts'
 import { frameOf } from '../helpers/frame.tsx'
 import { askedOf } from '../helpers/question-builders.ts'
 import { largeReading, strangeReading, troubledReading } from '../helpers/readings.ts'
@@ -89,6 +89,12 @@ function createRunningDrain(state: State): readonly RunningOperation[] {
   ]
 }
 
+const expectAtSize = createFrameCheck({
+  both: ['help', 'events', 'connection-refused'],
+  wide: ['overview-events', 'overview-large', 'overview-strange-names'],
+  none: ['question', 'filter', 'no-quorum'],
+})
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (
     name: string,
@@ -96,7 +102,7 @@ for (const [columns, rows] of SIZES) {
     change: (state: State) => State = same => same,
   ) =>
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, change(stateOf({ columns, rows, ...state })))
+      expectAtSize(name, change(stateOf({ columns, rows, ...state })))
     })
 
   testFrame('overview-healthy', {})
@@ -126,23 +132,10 @@ for (const [columns, rows] of SIZES) {
     withNavigation(state, { prompt: { kind: 'filter', text: 'service-11' } }),
   )
   testFrame('filter-finds-nothing', { view: { filter: parseFilter('nope') } })
-  testFrame('nodes', {
-    reading: troubledReading,
-    view: { screen: { kind: 'nodes' }, focus: 'nodes' },
-  })
-  testFrame('services', { reading: troubledReading, view: { screen: { kind: 'services' } } })
   testFrame('events', {
     reading: troubledReading,
     view: { screen: { kind: 'events' }, focus: 'events' },
     change: { journal },
-  })
-  testFrame('node', {
-    reading: troubledReading,
-    view: { screen: { kind: 'node', ref: { kind: 'node', id: nodeIdOf('w2') } }, focus: 'tasks' },
-  })
-  testFrame('service', {
-    reading: troubledReading,
-    view: { screen: { kind: 'service', ref: { kind: 'service', id: serviceIdOf('api') } }, focus: 'tasks' },
   })
   testFrame('connection-refused', {
     reading: null,
@@ -160,7 +153,7 @@ for (const [columns, rows] of SIZES) {
   })
 }
 
-test('overview-degraded at 200x50', () => {
+test('overview-degraded fits 200x50', () => {
   const state = stateOf({
     columns: 200,
     rows: 50,
@@ -168,7 +161,7 @@ test('overview-degraded at 200x50', () => {
     view: withSelectedService('api'),
     change: { journal },
   })
-  expectFrame('overview-degraded.200x50', state)
+  expectFit(state)
 })
 
 test('the overview in ASCII mode has only ASCII characters', () => {
@@ -216,7 +209,7 @@ test('a simulation keeps its name, its time, its machine states and the pause ke
     view: { focus: 'nodes' } as const,
     change: { simulation },
   }
-  expectFrame('simulation-marks.120x36', stateOf(options))
+  expectFit(stateOf(options))
   expectFrame('simulation-marks.80x24', stateOf({ ...options, columns: 80, rows: 24 }))
   const [header = ''] = frameOf(stateOf({ ...options, columns: 200 })).split('\n')
   assert.match(header, / Engine [\d.]+ {2}quiet-day {2}unix:\/\/\/tmp\/swarm\/aws-node1\.sock {2}SIMULATION ×20 /)

@@ -12,7 +12,7 @@ import {
   serviceIdOf,
   timeAgo,
 } from '../helpers/api-builders.ts'
-import { expectFrame } from '../helpers/expect-frame.ts'
+import { createFrameCheck } from '../helpers/expect-frame.ts'
 import { frameOf } from '../helpers/frame.tsx'
 import { resourcesWith } from '../helpers/resource-builders.ts'
 import { stateOf } from '../helpers/state-builders.ts'
@@ -155,6 +155,8 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
 /** The text on the screen without frames and line ends. */
 const textOf = (frame: string) => frame.replace(/[^\p{L}\p{N}\p{P}\p{Sm}$ ]|[│┃]/gu, ' ').replace(/\s+/g, ' ')
 
+const expectAtSize = createFrameCheck({ none: ['trouble-failed', 'trouble-pending', 'trouble-node-down'] })
+
 for (const [name, { reading, replies = {}, service = 'shop', expectedTexts }] of Object.entries(TROUBLES)) {
   for (const [columns, rows] of [
     [80, 24],
@@ -172,7 +174,7 @@ for (const [name, { reading, replies = {}, service = 'shop', expectedTexts }] of
       )
       const frame = frameOf(state)
       for (const text of expectedTexts) assert.match(textOf(frame), text)
-      expectFrame(`trouble-${name}.${columns}x${rows}`, state)
+      expectAtSize(`trouble-${name}`, state)
     })
   }
 }

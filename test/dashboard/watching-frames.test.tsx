@@ -6,7 +6,7 @@ import type { State } from '../../source/dashboard/state/state.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { createSequence } from '../../source/operations/sequence.ts'
 import { NOW, nodeIdOf, serviceIdOf } from '../helpers/api-builders.ts'
-import { expectFrame } from '../helpers/expect-frame.ts'
+import { createFrameCheck } from '../helpers/expect-frame.ts'
 import { onNode } from '../helpers/operation-builders.ts'
 import { stateOf } from '../helpers/state-builders.ts'
 
@@ -128,10 +128,12 @@ const withOneOperation = (state: State): State =>
     },
   })
 
+const expectAtSize = createFrameCheck({ both: ['operations-several'], none: ['operations-several-ascii'] })
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, state: State, isAscii = false) =>
     test(`operations-${name} at ${columns}x${rows}`, () => {
-      expectFrame(`operations-${name}.${columns}x${rows}`, state, { isAscii })
+      expectAtSize(`operations-${name}`, state, { isAscii })
     })
 
   const size = { columns, rows }

@@ -5,7 +5,7 @@ import type { State } from '../../../source/dashboard/state/state.ts'
 import { apiManager, apiService, apiTasks } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../helpers/expect-frame.ts'
 import type { FrameOptions } from '../../helpers/frame.tsx'
 import { frameOf } from '../../helpers/frame.tsx'
 import { largeReading, strangeReading } from '../../helpers/readings.ts'
@@ -27,11 +27,13 @@ const PROMPTS: Readonly<Record<string, (app: App) => App>> = {
   'prompt-filter-unknown': app => app.press('3', '/').type('nod:w1'),
 }
 
+const expectAtSize = createFrameCheck({ both: ['prompt-candidates'] })
+
 for (const [columns, rows] of SIZES) {
   for (const [name, openPrompt] of Object.entries(PROMPTS)) {
     test(`${name} at ${columns}x${rows}`, () => {
       const app = openPrompt(appWith(largeReading).happen({ kind: 'resized', columns, rows }))
-      expectFrame(`${name}.${columns}x${rows}`, app.state)
+      expectAtSize(name, app.state)
     })
   }
 }

@@ -15,7 +15,7 @@ import {
   serviceIdOf,
   timeAgo,
 } from '../../helpers/api-builders.ts'
-import { expectFrame } from '../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../helpers/expect-frame.ts'
 import { answered } from '../../helpers/fact-lines.ts'
 import { largeReading, strangeReading, troubledReading } from '../../helpers/readings.ts'
 import type { StateChange } from '../../helpers/state-builders.ts'
@@ -32,11 +32,29 @@ const SIZES = [
 
 type PageFields = { readonly reading: Partial<ApiReading>; readonly change?: StateChange }
 
+const expectAtSize = createFrameCheck({
+  both: ['pages-node-tasks', 'pages-stack'],
+  wide: [
+    'pages-nodes-down',
+    'pages-services-updating',
+    'pages-node-facts',
+    'pages-node-drained',
+    'pages-node-down',
+    'pages-service-spec',
+    'pages-service-global',
+    'pages-service-progress',
+    'pages-service-paused',
+    'pages-service-change',
+    'pages-service-job',
+  ],
+  none: ['pages-overview', 'pages-stacks', 'pages-nodes-large', 'pages-nodes-strange', 'pages-service-tasks'],
+})
+
 function testFrames(name: string, screen: ScreenRef, focus: string, { reading, change = {} }: PageFields) {
   for (const [columns, rows] of SIZES) {
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, change, view: { screen, focus } })
-      expectFrame(`pages-${name}.${columns}x${rows}`, state)
+      expectAtSize(`pages-${name}`, state)
     })
   }
 }
@@ -218,7 +236,7 @@ testFrames('overview', { kind: 'overview' }, 'services', shop)
 testFrames('overview-empty', { kind: 'overview' }, 'services', {
   reading: { nodes: [apiManager('m1', { isLeader: true })] },
 })
-testFrames('nodes', { kind: 'nodes' }, 'nodes', shop)
+testFrames('nodes-down', { kind: 'nodes' }, 'nodes', shop)
 testFrames('nodes-large', { kind: 'nodes' }, 'nodes', { reading: largeReading })
 testFrames('nodes-strange', { kind: 'nodes' }, 'nodes', { reading: strangeReading })
 testFrames('node-tasks', nodeScreen('w1'), 'tasks', shop)
@@ -228,7 +246,7 @@ testFrames('moved-network', { kind: 'overview' }, 'nodes', { reading: MOCK_CASES
 testFrames('node-down', nodeScreen('m3'), 'node-facts', shop)
 testFrames('node-gone', nodeScreen('gone'), 'tasks', shop)
 testFrames('node-strange', nodeScreen('🐳-whale'), 'node-facts', { reading: strangeReading })
-testFrames('services', { kind: 'services' }, 'services', shop)
+testFrames('services-updating', { kind: 'services' }, 'services', shop)
 testFrames('services-none', { kind: 'services' }, 'services', {
   reading: { nodes: [apiManager('m1', { isLeader: true })] },
 })

@@ -20,7 +20,7 @@ import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
-for (const size of [SMALL, { columns: 160, rows: 44 }]) {
+for (const size of [SMALL, { columns: 120, rows: 36 }]) {
   test(`the frames of 60 services in real stacks at ${size.columns}x${size.rows}`, async t => {
     const program = await startSimulatedProgram(t, 'real-stacks', { ...size, preferences: { timeZone: 'utc' } })
     await program.pass(30_000)

@@ -9,7 +9,7 @@ import { readSnapshot } from '../../../../source/swarm/snapshot/snapshot.ts'
 import { apiReading, apiService, apiTasks } from '../../../helpers/api-builders.ts'
 import { App, appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../../helpers/expect-frame.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 
 const reading = {
@@ -29,13 +29,15 @@ function receiveEarlyReading(app: App): App {
 const appWithEarlyReading = (screen = 'overview') =>
   receiveEarlyReading(new App({ showsEarlyReading: true }, { screen }).pass(0))
 
+const expectAtSize = createFrameCheck()
+
 for (const [columns, rows] of [
   [80, 24],
   [120, 36],
 ] as const) {
   test(`nodes and services are shown while the tasks are read, at ${columns}x${rows}`, () => {
     const { state } = appWithEarlyReading().happen({ kind: 'resized', columns, rows })
-    expectFrame(`early-reading.${columns}x${rows}`, state)
+    expectAtSize('early-reading', state)
   })
 }
 

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import { FormCard } from '../../../../source/dashboard/features/forms/form-card.tsx'
 import { type App, appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { expectFrame } from '../../../helpers/expect-frame.ts'
 import { renderCard } from '../../../helpers/render-component.tsx'
 
 const cardOf = ({ state }: App, height = 16) =>
@@ -26,3 +27,13 @@ test('a low form shows no part of its command', () => {
   assert.match(cardOf(app, 11).slice(-2).join('\n'), /^\$ docker service create .* \\\n {2}nginx:1+$/)
   assert.equal(cardOf(app, 10).at(-1), 'make the window taller to see the command')
 })
+
+for (const [columns, rows] of [
+  [80, 24],
+  [120, 36],
+] as const) {
+  test(`the form of a new service at ${columns}x${rows}`, () => {
+    const app = appWith(wellReading).happen({ kind: 'resized', columns, rows }).press('n').type('nginx:1')
+    expectFrame(`form.${columns}x${rows}`, app.state)
+  })
+}

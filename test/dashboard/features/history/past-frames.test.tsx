@@ -7,7 +7,7 @@ import type { State } from '../../../../source/dashboard/state/state.ts'
 import { apiManager, apiNode, apiReading, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
 import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { simulatedReading } from '../../../helpers/simulation-builders.ts'
 
@@ -72,13 +72,15 @@ const lookBackInSize = (columns: number, rows: number) =>
     rows,
   )
 
+const expectAtSize = createFrameCheck({ both: ['past-replay'] })
+
 describe('the frame of the past', () => {
   for (const [columns, rows] of SIZES) {
     test(`in a replay, ${columns}×${rows}`, () => {
-      expectFrame(`past-replay-${columns}`, replayInSize(columns, rows))
+      expectAtSize('past-replay', replayInSize(columns, rows))
     })
     test(`while the user looks back, ${columns}×${rows}`, () => {
-      expectFrame(`past-looking-back-${columns}`, lookBackInSize(columns, rows))
+      expectAtSize('past-looking-back', lookBackInSize(columns, rows))
     })
   }
 

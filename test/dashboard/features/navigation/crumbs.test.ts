@@ -10,7 +10,7 @@ import type { ScreenRef } from '../../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../../helpers/expect-frame.ts'
 import { withTerminal } from '../../../helpers/frame.tsx'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -77,6 +77,8 @@ test('breadcrumbs in ASCII mode are separated by >', () => {
   assert.equal(drawCrumbs(withTerminal(state, { isAscii: true }), 120), '[3 Services > api]')
 })
 
+const expectAtSize = createFrameCheck()
+
 for (const [columns, rows] of [
   [80, 24],
   [120, 36],
@@ -84,6 +86,6 @@ for (const [columns, rows] of [
 ] as const) {
   test(`the current tab continues with the breadcrumbs at ${columns}x${rows}`, () => {
     const state = openScreens([{ kind: 'services' }, service('api'), slot], { columns, rows })
-    expectFrame(`crumbs.${columns}x${rows}`, state)
+    expectAtSize('crumbs', state)
   })
 }

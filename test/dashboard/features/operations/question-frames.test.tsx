@@ -11,7 +11,7 @@ import type { Question } from '../../../../source/operations/questions/question.
 import { createSequence, type Sequence } from '../../../../source/operations/sequence.ts'
 import { apiManager, apiNode, apiService, apiTasks, NOW, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../../helpers/expect-frame.ts'
 import { onNode } from '../../../helpers/operation-builders.ts'
 import { gap, move, planOf, stop, update, wait } from '../../../helpers/plan-builders.ts'
 import { askedOf } from '../../../helpers/question-builders.ts'
@@ -34,6 +34,8 @@ function withQuestion(state: State, question: Question, change: Partial<OpenQues
   })
 }
 
+const expectAtSize = createFrameCheck({ both: ['question-good'], none: ['question-strange-names-ascii'] })
+
 function testFrame(
   name: string,
   question: Question,
@@ -43,7 +45,7 @@ function testFrame(
   for (const [columns, rows] of SIZES) {
     test(`question-${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, view: { screen: { kind: 'nodes' }, focus: 'nodes' } })
-      expectFrame(`question-${name}.${columns}x${rows}`, withQuestion(state, question, change), { isAscii })
+      expectAtSize(`question-${name}`, withQuestion(state, question, change), { isAscii })
     })
   }
 }

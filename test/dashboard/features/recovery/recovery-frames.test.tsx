@@ -4,7 +4,7 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { findForcedCluster } from '../../../../source/swarm/cluster/recovery.ts'
 import { apiManager, apiNode, NOW, SECOND } from '../../../helpers/api-builders.ts'
 import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -59,14 +59,16 @@ const after: Partial<ApiReading> = {
 }
 const forcedCluster = findForcedCluster(clusterOf(before), clusterOf(after))
 
+const expectAtSize = createFrameCheck({ both: ['recovery-choices'] })
+
 describe('the recovery card', () => {
   for (const [columns, rows] of SIZES) {
     test(`offers choices in a simulation at ${columns}×${rows}`, () => {
-      expectFrame(`recovery-choices-${columns}`, stateWithoutQuorum(columns, rows))
+      expectAtSize('recovery-choices', stateWithoutQuorum(columns, rows))
     })
     test(`lists the remaining steps after a new cluster at ${columns}×${rows}`, () => {
       const change = { recovery: { forcingOn: null, forcedCluster, selectedLine: null, isCardClosed: false } }
-      expectFrame(`recovery-remaining-${columns}`, stateOf({ columns, rows, reading: after, change }))
+      expectAtSize('recovery-remaining', stateOf({ columns, rows, reading: after, change }))
     })
   }
 

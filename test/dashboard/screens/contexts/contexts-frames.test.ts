@@ -1,6 +1,6 @@
 import { test } from 'node:test'
 import type { ListedContext } from '../../../../source/swarm/connection/docker-context.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../../helpers/expect-frame.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
 process.env.TZ = 'UTC'
@@ -30,6 +30,8 @@ const CONTEXT_LISTS: Readonly<Record<string, readonly ListedContext[] | null>> =
   ],
 }
 
+const expectAtSize = createFrameCheck({ both: ['contexts'] })
+
 for (const [columns, rows] of [
   [80, 24],
   [120, 36],
@@ -44,7 +46,7 @@ for (const [columns, rows] of [
         view: { screen: { kind: 'contexts' }, focus: 'contexts' },
         change: { contexts: { list, isRequesting: list === null, requestedAt: 0 } },
       })
-      expectFrame(`${name}.${columns}x${rows}`, state)
+      expectAtSize(name, state)
     })
   }
 }

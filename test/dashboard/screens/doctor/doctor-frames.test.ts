@@ -3,7 +3,7 @@ import type { View } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
 import { resourcesWith } from '../../../helpers/resource-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
@@ -56,17 +56,19 @@ const networks = [
   network('metrics', '10.0.3.0/24', 40),
 ]
 
+const expectAtSize = createFrameCheck({ both: ['doctor-troubled'], wide: ['doctor-neglected'] })
+
 for (const [columns, rows] of SIZES) {
   test(`doctor-few-addresses at ${columns}x${rows}`, () => {
     const view = { ...doctor, selectedParts: { doctor: 'few-addresses' } }
     const change = resourcesWith({ kind: 'networks' }, { value: networks })
     const state = stateOf({ columns, rows, reading: healthy, view, change })
-    expectFrame(`doctor-few-addresses.${columns}x${rows}`, state)
+    expectAtSize('doctor-few-addresses', state)
   })
   const testFrame = (name: string, reading: Partial<ApiReading>, view: Partial<View> = {}) =>
     test(`doctor-${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, view: { ...doctor, ...view } })
-      expectFrame(`doctor-${name}.${columns}x${rows}`, state)
+      expectAtSize(`doctor-${name}`, state)
     })
   testFrame('well', healthy)
   testFrame('neglected', neglected, {

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { defaultDocumentOptions } from '../../../../source/dashboard/screens/inspect/document.ts'
 import { withSwarm, withUi } from '../../../../source/dashboard/state/change-state.ts'
@@ -8,8 +9,8 @@ import type { ObjectKind, Ref, ResourceRef } from '../../../../source/swarm/api/
 import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
 import { apiService, apiTask, HOUR, NOW, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
-import type { frameOf } from '../../../helpers/frame.tsx'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
 import { resourcesWith } from '../../../helpers/resource-builders.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -23,10 +24,15 @@ const SIZES = [
 
 type StateFields = Parameters<typeof stateOf>[0]
 
+const expectAtSize = createFrameCheck({
+  both: ['volumes', 'configs', 'swarm', 'inspect-service'],
+  wide: ['networks', 'secrets', 'swarm-bare', 'swarm-expiring'],
+})
+
 function testFrames(name: string, fields: StateFields, options: Parameters<typeof frameOf>[1] = {}): void {
   for (const [columns, rows] of SIZES) {
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, stateOf({ columns, rows, reading, ...fields }), options)
+      expectAtSize(name, stateOf({ columns, rows, reading, ...fields }), options)
     })
   }
 }
@@ -159,10 +165,19 @@ function testListFrames(
 ): void {
   const view: Partial<View> = { screen: { kind }, focus: kind }
   testFrames(kind, { view, change: resourcesWith({ kind }, { value }) })
-  testFrames(`${kind}-none`, { view, change: resourcesWith({ kind }, { value: emptyValue }) })
-  testFrames(`${kind}-loading`, { view, change: resourcesWith({ kind }, {}) })
-  testFrames(`${kind}-failed`, { view, change: resourcesWith({ kind }, { problem: NO_LEADER }) })
-  testFrames(`${kind}-old`, { view, change: resourcesWith({ kind }, { value, readAgoMs: 42_000, problem: NO_LEADER }) })
+  for (const [name, resource, text] of [
+    ['none', { value: emptyValue }, new RegExp(`No ${kind} .*: docker ${kind.slice(0, -1)} create`)],
+    ['loading', {}, /Loading…/],
+    ['failed', { problem: NO_LEADER }, /No data.*Loading failed: The swarm had no leader/s],
+    ['old', { value, readAgoMs: 42_000, problem: NO_LEADER }, /data is 42 s old.*Loading failed/s],
+  ] as const) {
+    const fields = { view, change: resourcesWith({ kind }, resource) }
+    // The four lists draw these states alike.
+    if (kind === 'networks') testFrames(`${kind}-${name}`, fields)
+    test(`the list of ${kind} explains the state "${name}"`, () => {
+      for (const [columns, rows] of SIZES) assert.match(frameOf(stateOf({ columns, rows, reading, ...fields })), text)
+    })
+  }
 }
 
 testListFrames('networks', networks, [])

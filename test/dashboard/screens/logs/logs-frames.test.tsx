@@ -13,7 +13,7 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { LogLine } from '../../../../source/swarm/logs/line.ts'
 import { apiManager, apiNode, apiService, apiTask, NOW, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { App } from '../../../helpers/app.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { logLine } from '../../../helpers/log-lines.ts'
 import { openScreen } from '../../../helpers/memory-screen.tsx'
@@ -101,10 +101,12 @@ const manyLines: readonly LogLine[] = Array.from({ length: 200 }, (_, index) => 
   return logLine(text, fields)
 })
 
+const expectAtSize = createFrameCheck({ both: ['logs-followed'], wide: ['logs-wrapped'] })
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: LogFields) =>
     test(`${name} at ${columns}x${rows}`, () => {
-      expectFrame(`${name}.${columns}x${rows}`, logState({ columns, rows, ...fields }))
+      expectAtSize(name, logState({ columns, rows, ...fields }))
     })
 
   testFrame('logs-followed', { lines: manyLines })
@@ -121,7 +123,8 @@ for (const [columns, rows] of SIZES) {
     change: { topLine: 100, pausedAtLine: 120, currentHit: 105 },
   })
   testFrame('logs-only-hits', { lines: manyLines, options: { search: '/1\\d7/', showsOnlyHits: true, since: 3 } })
-  testFrame('logs-strange-lines', { lines: strangeLines(), options: { isWrapped: columns === 120 } })
+  testFrame('logs-strange-lines', { lines: strangeLines(), options: { isWrapped: false } })
+  testFrame('logs-wrapped', { lines: strangeLines(), options: { isWrapped: true } })
 }
 
 test('logs-whole-screen at 80x24', () => {

@@ -23,7 +23,7 @@ import {
   nodeIdOf,
   serviceIdOf,
 } from '../../../helpers/api-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -81,6 +81,8 @@ const SIZES = [
   [200, 50],
 ] as const
 
+const expectAtSize = createFrameCheck({ both: ['maintenance-in-hand'] })
+
 describe('the maintenance screen', () => {
   for (const size of SIZES) {
     const at = size.join('x')
@@ -88,14 +90,11 @@ describe('the maintenance screen', () => {
     const inHand = { step: 'in-hand', before: 'active', handedOver } as const
 
     test(`shows a proposed maintenance at ${at}`, () =>
-      expectFrame(
-        `maintenance-proposed.${at}`,
-        openMaintenance({ size, manner: 'graceful', run: { phase: 'proposed' } }),
-      ))
+      expectAtSize('maintenance-proposed', openMaintenance({ size, manner: 'graceful', run: { phase: 'proposed' } })))
 
     test(`shows that it is the turn of the user, at ${at}`, () =>
-      expectFrame(
-        `maintenance-in-hand.${at}`,
+      expectAtSize(
+        'maintenance-in-hand',
         openMaintenance({ size, nodes: nodesWith({ availability: 'drain', labels: OUR_LOCK }), first: inHand }),
       ))
   }

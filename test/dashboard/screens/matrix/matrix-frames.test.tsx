@@ -12,7 +12,7 @@ import {
   nodeIdOf,
   serviceIdOf,
 } from '../../../helpers/api-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
@@ -73,11 +73,13 @@ const crowdedReading: Partial<ApiReading> = {
   ],
 }
 
+const expectAtSize = createFrameCheck({ wide: ['matrix-crowded'] })
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: Parameters<typeof stateOf>[0], isAscii = false) =>
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, ...fields, view: { ...matrix, ...fields?.view } })
-      expectFrame(`${name}.${columns}x${rows}`, state, { isAscii })
+      expectAtSize(name, state, { isAscii })
     })
 
   testFrame('matrix-troubled', { reading: troubledReading, view: { selection: { matrix: serviceIdOf('backup') } } })

@@ -3,7 +3,7 @@ import type { State } from '../../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
 import { appWith } from '../../../helpers/app.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 
 const repeat = (name: string, count: number): readonly string[] => Array.from({ length: count }, () => name)
 
@@ -54,6 +54,8 @@ const openPlanner = (fields: Partial<ApiReading>, columns: number, rows: number,
   return app.press('B', ...keys).state
 }
 
+const expectAtSize = createFrameCheck({ both: ['rebalance-returned'] })
+
 describe('the rebalance planner', () => {
   for (const [columns, rows] of [
     [80, 24],
@@ -61,10 +63,10 @@ describe('the rebalance planner', () => {
     [200, 50],
   ] as const) {
     test(`proposes moves to a node that has returned, ${columns}×${rows}`, () => {
-      expectFrame(`rebalance-returned-${columns}`, openPlanner(returned, columns, rows))
+      expectAtSize('rebalance-returned', openPlanner(returned, columns, rows))
     })
     test(`shows unusual names and 300 services, ${columns}×${rows}`, () => {
-      expectFrame(`rebalance-strange-${columns}`, openPlanner(strange, columns, rows))
+      expectAtSize('rebalance-strange', openPlanner(strange, columns, rows))
     })
   }
 

@@ -15,7 +15,7 @@ import {
   serviceIdOf,
 } from '../../../helpers/api-builders.ts'
 import { clusterOf } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck } from '../../../helpers/expect-frame.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { stateOf } from '../../../helpers/state-builders.ts'
 
@@ -129,11 +129,13 @@ test('the history and the page of a slot can be drawn in ASCII', () => {
   }
 })
 
+const expectAtSize = createFrameCheck({ both: ['lanes', 'slot-failing'], wide: ['tasks-problems'] })
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, view: Partial<View>, change: Parameters<typeof stateOf>[0] = {}) =>
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, reading, view, ...change, change: { taskHistory, ...change?.change } })
-      expectFrame(`${name}.${columns}x${rows}`, state)
+      expectAtSize(name, state)
     })
 
   testFrame('lanes', { ...lanes, selection: { lanes: '2' } })

@@ -3,7 +3,7 @@ import { loadCharts } from '../../../../source/dashboard/components/chart/load-c
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
 import { MINUTE } from '../../../helpers/api-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
 import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
 import { stateOf } from '../../../helpers/state-builders.ts'
 import { eventfulTrends, measure, measuredShop, trendSample } from '../../../helpers/trend-builders.ts'
@@ -26,11 +26,13 @@ const trendsWithRequests = eventfulTrends.map(sample => {
   return { ...sample, requests: { served: 1200 - failed, failed } }
 })
 
+const expectAtSize = createFrameCheck({ both: ['trends'], wide: ['trends-large'] })
+
 for (const [columns, rows] of SIZES) {
   const testFrame = (name: string, fields: Parameters<typeof stateOf>[0], isAscii = false) =>
     test(`${name} at ${columns}x${rows}`, () => {
       const state = stateOf({ columns, rows, view: trends, ...fields })
-      expectFrame(`${name}.${columns}x${rows}`, state, { isAscii })
+      expectAtSize(name, state, { isAscii })
     })
 
   testFrame('trends', measuredShop)
