@@ -8,7 +8,7 @@ import { openTerminal, type Terminal } from '../helpers/terminal.ts'
 import { openProgram, temporaryFolder } from '../helpers/whole-program.ts'
 
 const LIVE = /● live/
-const CHARTS = /CPU in use by node[\s\S]*[\u2801-\u28ff]/
+const CHARTS = /CPU used by node[\s\S]*[\u2801-\u28ff]/
 
 describe('the trends screen', () => {
   test('does not change the modes of the terminal at any size', async t => {

@@ -9,6 +9,7 @@ import type { Look } from '../components/theme/theme.ts'
 import { BADGE, DANGER, QUIET, STRONG, WARNING } from '../components/theme/theme.ts'
 import { pastBadge } from '../features/history/past-text.ts'
 import { formatClockTime } from '../state/calendar.ts'
+import { displayNow } from '../state/clock.ts'
 import { formatHostNumber } from '../state/hosts.ts'
 import { machineOfSocket } from '../state/journal-text.ts'
 import { isSimulated } from '../state/simulation.ts'
@@ -55,7 +56,9 @@ function statusRow(state: State): Row {
   const { polling } = state.swarm
   if (past === null) return linkRow(state)
   const link = polling.link.kind === 'live' || past.moment === null ? [] : [...linkRow(state), span(' ')]
-  return [...link, pastBadge(state, past)]
+  // The badge of a replay ends with its time.
+  const hasZone = past.live === null && past.moment !== null && state.ui.preferences.timeZone === 'utc'
+  return [...link, pastBadge(state, past), ...(hasZone ? [span('UTC ', BADGE)] : [])]
 }
 
 /** Parts with the highest rank are left out first. Parts with a `minWidth` are cut to that before. */
@@ -65,10 +68,6 @@ type Part = { readonly rank: number; readonly row: Row; readonly minWidth?: numb
 function headerParts(state: State): readonly Part[] {
   const { settings } = state
   const { reading } = state.swarm
-  const time = parseTime(state.swarm.simulation?.status?.now)
-  // The user steps through a paused simulation, and needs its clock.
-  const { isPaused = false } = state.swarm.simulation?.status ?? {}
-  const { timeZone } = state.ui.preferences
   return [
     {
       rank: isSimulated(state) && state.ui.size.columns >= USUAL_COLUMNS ? NEEDED_RANK : 4,
@@ -77,11 +76,25 @@ function headerParts(state: State): readonly Part[] {
     ...(reading === null ? [] : [{ rank: 6, row: [span(`Engine ${reading.cluster.snapshot.engineVersion}`, QUIET)] }]),
     ...nameParts(state),
     ...(isSimulated(state) ? [{ rank: 0, row: simulationRow(state) }] : []),
-    ...(time === 0 ? [] : [{ rank: isPaused ? NEEDED_RANK : 5, row: [span(formatClockTime(time, timeZone), QUIET)] }]),
-    ...(timeZone === 'utc' ? [{ rank: NEEDED_RANK, row: [span('UTC')] }] : []),
+    ...clockParts(state),
     ...recordingParts(state),
     ...(settings.isReadOnly ? [{ rank: 1, row: [span(' read-only ', BADGE)] }] : []),
   ]
+}
+
+/** The clock of a simulation. A real swarm has a clock only to name UTC, without seconds: each would cost a frame. */
+function clockParts(state: State): readonly Part[] {
+  const { timeZone } = state.ui.preferences
+  const zone = timeZone === 'utc' ? ' UTC' : ''
+  const { now, isPaused = false } = state.swarm.simulation?.status ?? {}
+  const time = parseTime(now)
+  if (time !== 0) {
+    // The user steps through a paused simulation, and needs its clock.
+    return [{ rank: isPaused ? NEEDED_RANK : 5, row: [span(`${formatClockTime(time, timeZone)}${zone}`, QUIET)] }]
+  }
+  if (zone === '' || state.past !== null) return []
+  const minute = formatClockTime(displayNow(state), timeZone).slice(0, 'hh:mm'.length)
+  return [{ rank: isSimulated(state) ? 5 : NEEDED_RANK, row: [span(`${minute}${zone}`, QUIET)] }]
 }
 
 /** Shows that the session is being recorded, or that the recording has stopped. */

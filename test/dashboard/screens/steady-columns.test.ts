@@ -101,6 +101,6 @@ test('ports give way to a long image, and the domain of host names takes no empt
   }
   const frameOn = (key: string) => frameOf(withUi(appWith(long).press(key).state, { size: { columns: 80, rows: 24 } }))
   assert.match(frameOn('1'), /ip-10-20-130-11 {2}Ready/)
-  assert.match(frameOn('2'), /ip-10-20-130-11 {2}Ready +Active +Leader +0 +0%/)
+  assert.match(frameOn('2'), /ip-10-20-130-11 {2}Ready +Active +Leader +0 +\? +\?/)
   assert.ok(frameOn('3').includes(image), frameOn('3'))
 })

@@ -33,7 +33,7 @@ import {
 } from '../../components/theme/theme.ts'
 import { screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { drawManagerStatus } from '../nodes/manager-status.ts'
+import { drawManagerRole } from '../nodes/manager-status.ts'
 import { drawTaskCount } from '../nodes/nodes.tsx'
 import type { CellContext } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
@@ -167,7 +167,7 @@ const NOW_STEP_ROWS = 6
 
 function drawRole({ entry }: MaintenanceRow, { state }: CellContext): Span {
   if (entry === null) return span('')
-  return entry.node.manager === null ? span('Worker') : drawManagerStatus(state, entry.node)
+  return entry.node.manager === null ? span('Worker') : drawManagerRole(state, entry.node)
 }
 
 function stepLook({ node }: MaintenanceRow): Look {

@@ -242,11 +242,11 @@ function resourceFacts(entry: ClusterNode, usage: NodeUsage | null): readonly Fa
   return [
     heading('Resources', span('  of tasks', QUIET)),
     amountFact('CPU reserved', entry.reserved.nanoCpus, capacity.nanoCpus, formatCores),
-    ...(used === null ? [] : [usedFact('CPU in use', used.nanoCpus, capacity.nanoCpus, formatCores, CPU_LOOK)]),
+    ...(used === null ? [] : [usedFact('CPU used', used.nanoCpus, capacity.nanoCpus, formatCores, CPU_LOOK)]),
     amountFact('memory reserved', entry.reserved.memoryBytes, capacity.memoryBytes, formatMemory),
     ...(used === null
       ? []
-      : [usedFact('memory in use', used.memoryBytes, capacity.memoryBytes, formatMemory, MEMORY_LOOK)]),
+      : [usedFact('memory used', used.memoryBytes, capacity.memoryBytes, formatMemory, MEMORY_LOOK)]),
     ...genericResourceFacts(entry),
   ]
 }

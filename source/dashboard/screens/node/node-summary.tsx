@@ -77,5 +77,5 @@ function formatTaskCount(entry: ClusterNode, state: State): string {
 
 function formatReservation({ reserved, reservedShare }: ClusterNode): string {
   if (reservedShare === null) return 'reserved ?'
-  return `reserved ${formatCores(reserved.nanoCpus)} CPU, ${formatMemory(reserved.memoryBytes)} (${Math.round(reservedShare * 100)}%)`
+  return `reserved ${formatCores(reserved.nanoCpus)} CPU, ${formatMemory(reserved.memoryBytes)}`
 }

@@ -14,3 +14,12 @@ export function drawManagerStatus(state: State, node: Node): Span {
   const look = quorum.leader?.nodeId === node.id ? GOOD : findMember(quorum, node.id)?.canVote ? PLAIN : DANGER
   return span(formatManagerStatus(node, quorum), look)
 }
+
+/** The role of a node in raft: `Leader`, `Manager`, or `Manager, no vote`. */
+export function drawManagerRole(state: State, node: Node): Span {
+  const { reading } = state.swarm
+  if (reading === null) return span('')
+  const quorum = toKnownQuorum(state, reading.cluster.quorum)
+  if (quorum.leader?.nodeId === node.id) return span('Leader', GOOD)
+  return findMember(quorum, node.id)?.canVote ? span('Manager') : span('Manager, no vote', DANGER)
+}

@@ -36,7 +36,13 @@ import { findSelectedRow, labelField, listRows } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
 import { formatProblem } from '../problems/explain-problem.ts'
 import { MAX_FIXED_ROWS, problemLook, problemsOf, putProblemsFirst } from '../problems/problems.ts'
-import { drawReservedAndUsed, drawUsedShare, findUsedShare } from '../usage/node-usage.ts'
+import {
+  drawReservedAndUsed,
+  drawUsedShare,
+  findUsedShare,
+  formatReservedShare,
+  hasKnownReservations,
+} from '../usage/node-usage.ts'
 import { explainMissingUsage, isSortedByUsage, listMeasuredNodes, notePartialOrder } from '../usage/usage-table.ts'
 import { drawManagerStatus } from './manager-status.ts'
 
@@ -112,7 +118,7 @@ export const NODES: PanelDefinition<ClusterNode, 'nodes'> = {
     },
     {
       name: 'rsvd',
-      title: 'RESERVED',
+      title: 'CPU/MEM RESERVED',
       rank: 5,
       isMinor: true,
       isRight: true,
@@ -173,7 +179,6 @@ function usageColumn(name: string, resource: keyof Usage): Column<ClusterNode> {
   return {
     name,
     title: `${name.toUpperCase()} USED`,
-    narrowTitle: name.toUpperCase(),
     rank: state => (isSortedByUsage(state, NODES) ? 0.5 : 5.5),
     isUsage: true,
     isRight: true,
@@ -269,16 +274,15 @@ const machineStates = memoize(
     ),
 )
 
-/** `3`, or `2↓ 3` with two tasks that are stopping. */
+/** The running tasks. A node with only stopping tasks must not look empty: `2 stopping`. */
 export function drawTaskCount(state: State, entry: ClusterNode): Span {
   const { running, stopping, unknown } = withShownCounts(state, entry)
   if (lacksTasks(state) || unknown > 0) return span('?')
-  return stopping === 0
-    ? span(String(running))
-    : span(`${stopping}${typesetterOf(state).glyphs.leaving} ${running}`, WARNING)
+  return running === 0 && stopping > 0 ? span(`${stopping} stopping`, WARNING) : span(String(running))
 }
 
-function drawReserved({ node, reservedShare }: ClusterNode, { state }: CellContext): Span {
-  if (reservedShare === null || node.state === 'down' || lacksTasks(state)) return span('?', QUIET)
-  return span(`${Math.round(reservedShare * 100)}%`, reservedShare > 0.9 ? WARNING : PLAIN)
+function drawReserved(entry: ClusterNode, { state }: CellContext): Span {
+  if (!hasKnownReservations(state, entry)) return span('?', QUIET)
+  const text = `${formatReservedShare(entry, 'nanoCpus')} /${formatReservedShare(entry, 'memoryBytes').padStart(4)}`
+  return span(text, (entry.reservedShare ?? 0) > 0.9 ? WARNING : PLAIN)
 }

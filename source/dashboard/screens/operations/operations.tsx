@@ -150,7 +150,7 @@ function createTrackedRow(tracked: TrackedOperation): OperationRow {
 
 function formatStep({ sequence }: TrackedOperation): string {
   const of = sequence?.sequence.operations.length ?? 0
-  return `${Math.min((sequence?.operationIndex ?? 0) + 1, of)} of ${of}: `
+  return `step ${Math.min((sequence?.operationIndex ?? 0) + 1, of)}/${of}: `
 }
 
 function createEndedRows(entry: JournalEntry): readonly OperationRow[] {

@@ -5,7 +5,7 @@ import { QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import type { State } from '../../state/state.ts'
 import { formatTrackedProgress, type TrackedOperation } from './tracked-operations.ts'
 
-/** `drain w1 [####......] 3/5 moving its tasks 12 s`, for a sequence `drain w1 and w2 1/2 [#.........] drain w2: …`. */
+/** `drain w1 [####......] 3 of 5 tasks moved 12 s`, for a sequence `drain w1 and w2 step 1/2 …`. */
 export function progressRow(state: State, tracked: TrackedOperation): Row {
   return [
     span(`${tracked.name} `, STRONG),
@@ -16,21 +16,21 @@ export function progressRow(state: State, tracked: TrackedOperation): Row {
   ]
 }
 
-/** `1/2`: the running operation of a sequence. */
+/** `step 1/2`: the running operation of a sequence. */
 function sequenceStepSpans({ sequence }: TrackedOperation): Row {
   if (sequence === null) return []
   const { operations } = sequence.sequence
-  return [span(`${Math.min(sequence.operationIndex + 1, operations.length)}/${operations.length} `, STRONG)]
+  return [span(`step ${Math.min(sequence.operationIndex + 1, operations.length)}/${operations.length} `, STRONG)]
 }
 
-/** The progress of the running operation. Empty if it has a single step. */
+/** The progress of the running operation. Its text has the numbers. Empty for a single change. */
 export function formatProgressBar(state: State, { running }: TrackedOperation): string {
   const progress = running?.progress
   if (progress?.kind !== 'running' || progress.total <= 1) return ''
   const { done, total } = progress
   const { barStart, barEnd, running: filled, waiting } = typesetterOf(state).glyphs
   const cells = Math.round((Math.min(done, total) / total) * BAR_CELLS)
-  return `${barStart}${filled.repeat(cells)}${waiting.repeat(BAR_CELLS - cells)}${barEnd} ${done}/${total} `
+  return `${barStart}${filled.repeat(cells)}${waiting.repeat(BAR_CELLS - cells)}${barEnd} `
 }
 
 const BAR_CELLS = 10

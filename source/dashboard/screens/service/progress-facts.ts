@@ -2,7 +2,12 @@ import { formatDockerDuration, formatDuration, formatShortDuration } from '../..
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
-import { formatUpdateState, nameTaskState } from '../../../swarm/cluster/docker-format.ts'
+import {
+  findServiceIdleReason,
+  formatIdleReason,
+  formatUpdateState,
+  nameTaskState,
+} from '../../../swarm/cluster/docker-format.ts'
 import { explainDownReason } from '../../../swarm/cluster/down-reason.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
 import { explainExitCode, hasProbablyFailedHealthCheck, PROBABLY_UNHEALTHY } from '../../../swarm/cluster/task-end.ts'
@@ -261,17 +266,20 @@ const formatSlotDownReason = (slot: Slot, cluster: Cluster, now: number): string
 /** For a service without an update: the result of the last update, and the slots that are not running. */
 function idleFacts(entry: ClusterService, cluster: Cluster, now: number): readonly Fact[] {
   const { running, desired, service } = entry
-  const hasAllTasks = running >= desired
+  const idle = findServiceIdleReason(entry)
+  const hasAllTasks = running + entry.idle >= desired
   const isRolledBack = findTaskThatStoppedUpdate(entry) !== null
   return [
     hasAllTasks
-      ? heading(isRolledBack ? 'Rolled back' : 'Idle')
+      ? heading(isRolledBack ? 'Rolled back' : 'No update running')
       : heading('Below target', span('  no update running', QUIET)),
-    fact(
-      'running',
-      meter(desired === 0 ? 1 : running / desired, hasAllTasks ? GOOD : running === 0 ? DANGER : WARNING),
-      span(`${running} of ${desired}`),
-    ),
+    idle !== null
+      ? fact('tasks', span(formatIdleReason(idle, now)))
+      : fact(
+          'running',
+          meter(desired === 0 ? 1 : running / desired, hasAllTasks ? GOOD : running === 0 ? DANGER : WARNING),
+          span(`${running} of ${desired}`),
+        ),
     fact('last update', ...lastUpdateParts(service, now)),
     ...(isRolledBack ? causeFacts(entry, cluster) : messageFacts(service)),
     ...notRunningFacts(entry, cluster, now),

@@ -3,6 +3,9 @@ import { formatDockerDuration } from '../../../basics/durations.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   explainDockerCounts,
+  findServiceIdleReason,
+  formatCompletions,
+  formatIdleReason,
   formatImage,
   formatOwnLabels,
   formatReplicas,
@@ -63,11 +66,21 @@ function statusRow(entry: ClusterService, cluster: Cluster, image: string): Row 
   const replicas = explainDockerCounts(entry, cluster)
   const look = isBelowTarget || hasNoNode(entry) ? (rateShortage(entry) === 'critical' ? DANGER : WARNING) : GOOD
   return joinRows([
-    [span(`${formatServiceMode(service)} ${formatReplicas(entry, cluster.snapshot.takenAt)}`, look)],
+    [span(formatModeAndCounts(entry, cluster.snapshot.takenAt), look)],
     [span(image)],
     ...(ports === '' ? [] : [[span(ports)]]),
     ...(replicas === '' ? [] : [[span(replicas, QUIET)]]),
   ])
+}
+
+/** Docker's `0/1` would make a service that has done its work look down. */
+function formatModeAndCounts(entry: ClusterService, now: number): string {
+  const mode = formatServiceMode(entry.service)
+  const completions = formatCompletions(entry)
+  if (completions !== null)
+    return `${mode}, ${completions} completed${entry.running === 0 ? '' : `, ${entry.running} running`}`
+  const idle = findServiceIdleReason(entry)
+  return idle === null ? `${mode} ${formatReplicas(entry, now)}` : `${mode}, ${formatIdleReason(idle, now)}`
 }
 
 function settingsRow({ service }: ClusterService): Row {
@@ -93,10 +106,12 @@ function updateRow(entry: ClusterService, cluster: Cluster, state: State): Row {
   const { text, counts, problem } = described
   const keys = formatWaysToFinish(findWaysToFinish(entry, cluster), listChangeBindings(state))
   const reason = explainUpdate(entry, cluster, problem)
+  const isFailing = problem === 'failing'
+  const change = update.state === 'completed' ? 'update' : 'rollback'
   return [
-    span(`${text}${counts}`, updateLook(update.state, problem)),
+    span(isFailing ? `failing after the ${change}` : `${text}${counts}`, updateLook(update.state, problem)),
     ...(keys === ''
-      ? [span(ageOfUpdate(update, counts, swarmNow(state)), QUIET)]
+      ? [span(ageOfUpdate(update, isFailing ? '' : counts, swarmNow(state)), QUIET)]
       : [span(' (', QUIET), span(keys, KEY), span(')', QUIET)]),
     span(reason && `: ${reason}`, PLAIN),
   ]

@@ -98,8 +98,8 @@ function isUnmeasured(state: State): boolean {
 
 function explainNoCharts(state: State, width: number): readonly Row[] {
   const passages: readonly Passage[] = isUnmeasured(state)
-    ? [{ text: 'CPU and memory in use were not measured', look: QUIET }, ...explainMissingUsage(state, '')]
-    : [{ text: 'Measuring CPU and memory in use…', look: QUIET }]
+    ? [{ text: 'Used CPU and memory were not measured', look: QUIET }, ...explainMissingUsage(state, '')]
+    : [{ text: 'Measuring used CPU and memory…', look: QUIET }]
   return typesetterOf(state)
     .layOut(passages, width - BORDER_COLUMNS)
     .slice(0, MAX_EXPLANATION_ROWS)

@@ -20,15 +20,15 @@ type UsageChartProps = ChartPlace & { readonly resource: keyof Usage }
 
 const RESOURCES = {
   nanoCpus: {
-    nodesTitle: 'CPU in use by node',
-    servicesTitle: 'CPU cores in use by service',
+    nodesTitle: 'CPU used by node',
+    servicesTitle: 'CPU cores used by service',
     quantity: NANO_CPUS,
     other: 'memoryBytes',
     format: (used: number) => (used / 1e9).toFixed(2),
   },
   memoryBytes: {
-    nodesTitle: 'Memory in use by node',
-    servicesTitle: 'Memory in use by service',
+    nodesTitle: 'Memory used by node',
+    servicesTitle: 'Memory used by service',
     quantity: BYTES,
     other: 'nanoCpus',
     format: formatMemory,

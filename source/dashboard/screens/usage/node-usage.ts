@@ -4,6 +4,7 @@ import type { NodeUsage } from '../../../swarm/nodes/usage.ts'
 import { measureUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
 import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { lacksTasks } from '../../state/live-state.ts'
 import { findNodeUsage, isMeasuring } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
@@ -18,15 +19,19 @@ export function drawUsedShare(state: State, entry: ClusterNode, name: keyof Usag
   return share === null ? span('?', QUIET) : span(formatPercent(share), share > 0.9 ? WARNING : PLAIN)
 }
 
-/** `CPU reserved 80%, used 12%   memory reserved 50%, used 31%`. Empty if the node was not measured. */
+export const hasKnownReservations = (state: State, { node, reservedShare }: ClusterNode): boolean =>
+  reservedShare !== null && node.state !== 'down' && !lacksTasks(state)
+
+export const formatReservedShare = ({ node, reserved }: ClusterNode, name: keyof Usage): string =>
+  node.capacity[name] === 0 ? '?' : formatPercent(reserved[name] / node.capacity[name])
+
+/** `CPU reserved 80%, used 12%   memory reserved 50%, used 31%`. Without `used` if the node was not measured. */
 export function drawReservedAndUsed(state: State, entry: ClusterNode): Row {
-  const { node, reserved } = entry
-  if (findNodeUsage(state, node.id) === null) return []
+  const isMeasured = findNodeUsage(state, entry.node.id) !== null
+  if (!isMeasured && !hasKnownReservations(state, entry)) return []
   const drawPart = (label: string, name: keyof Usage): Row => [
-    span(
-      `${label} reserved ${node.capacity[name] === 0 ? '?' : formatPercent(reserved[name] / node.capacity[name])}, used `,
-    ),
-    drawUsedShare(state, entry, name),
+    span(`${label} reserved ${formatReservedShare(entry, name)}`),
+    ...(isMeasured ? [span(', used '), drawUsedShare(state, entry, name)] : []),
   ]
   return [...drawPart('CPU', 'nanoCpus'), span('   '), ...drawPart('memory', 'memoryBytes')]
 }

@@ -67,7 +67,7 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
     const top = Math.max(peak, task.limit[name], name === 'nanoCpus' ? MIN_CPU_TOP : 0)
     const text = known.length === 0 ? '?' : ` peak ${FORMATS[name](peak)}`
     return [
-      span(`${label} `, QUIET),
+      span(`${label} used `, QUIET),
       span(formatBars(values, top, typesetterOf(state).isCoarse), name === 'nanoCpus' ? CPU_LOOK : MEMORY_LOOK),
       span(`${text}   `),
     ]
@@ -76,7 +76,7 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
   return [{ line: [...drawPart('CPU', 'nanoCpus'), ...drawPart('MEM', 'memoryBytes'), span(during, QUIET)] }]
 }
 
-const TEXT_COLUMNS = 46
+const TEXT_COLUMNS = 56
 /** Longer than the time between two measurements, so that a late one leaves no gap. */
 const MIN_CELL_MS = 15_000
 /** The noise of an idle task must not fill the bars. */

@@ -23,9 +23,9 @@ test('a task shows its use beside its limit, and a mark near the limit', async t
 test('a node shows its use beside its reservations', async t => {
   const program = await startSimulatedProgram(t, 'full-disk')
   await program.press('2')
-  assert.match(program.screen(), row('node1', 'Ready', 'Active', 'Leader', '2', '78%', '\\d\\d%', '15%'))
-  assert.match(program.screen(), /CPU reserved +\S+ +63% .*\n.*CPU in use +\S+ +\d\d% /)
-  assert.match(program.screen(), /memory reserved +\S+ +78% .*\n.*memory in use +\S+ +15% /)
+  assert.match(program.screen(), row('node1', 'Ready', 'Active', 'Leader', '2', '63% / 78%', '\\d\\d%', '15%'))
+  assert.match(program.screen(), /CPU reserved +\S+ +63% .*\n.*CPU used +\S+ +\d\d% /)
+  assert.match(program.screen(), /memory reserved +\S+ +78% .*\n.*memory used +\S+ +15% /)
 })
 
 test('tasks are sorted by their use, and tasks without a number come last', async t => {
@@ -49,7 +49,7 @@ test('the selected task has a trend after a few measurements', async t => {
   const program = await startSimulatedProgram(t, 'full-disk')
   await program.press('4')
   await program.pass(30_000)
-  assert.match(program.screen(), /CPU [▁-█]{3,4} peak \d+% +MEM [▁-█]{3,4} peak 2\d\dM/)
+  assert.match(program.screen(), /CPU used [▁-█]{3,4} peak \d+% +MEM used [▁-█]{3,4} peak 2\d\dM/)
 })
 
 test('a node that stops answering shows a question mark and the reason, not zero or its last numbers', async t => {

@@ -35,5 +35,5 @@ test('the UTC preference applies to event times, and the header shows it', () =>
   assert.match(frameWith('local'), /07:00:00 /)
   assert.doesNotMatch(frameWith('local'), /UTC/)
   assert.match(frameWith('utc'), /12:00:00 /)
-  assert.match(frameWith('utc').split('\n')[0] ?? '', / UTC /)
+  assert.match(frameWith('utc').split('\n')[0] ?? '', / 12:00 UTC /)
 })

@@ -137,7 +137,7 @@ test('a service without an update shows the result of the last one and the slots
     'api.2: Pending 60 s: no suitable node',
   ])
   const idle = factsOf(apiService({ name: 'api', status: [1, 1] }), [oldTask(1)])
-  assert.deepEqual(linesOf(idle), ['# Idle', 'running: [100] 1 of 1', 'last update: never'])
+  assert.deepEqual(linesOf(idle), ['# No update running', 'running: [100] 1 of 1', 'last update: never'])
 })
 
 test('a job shows the number of completed, running and failed tasks', () => {

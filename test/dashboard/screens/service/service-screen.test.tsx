@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { serviceIdOf } from '../../../helpers/api-builders.ts'
+import { apiManager, apiService, apiTask, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
 import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
 
 const service = (name: string, fields: StateFields = {}) =>
@@ -33,4 +33,26 @@ test('the slots have a pointer only with the focus', () => {
 
 test('a service that is not in the swarm is reported as not found', () => {
   assert.equal(renderScreen(service('mailer'), 3)[0], '┌─ This service was not found ─┐')
+})
+
+const nodes = [apiManager('m1', { isLeader: true })]
+
+test('a service that crashes after its update does not read as completed', () => {
+  const update = { State: 'completed', StartedAt: timeAgo(5 * MINUTE), CompletedAt: timeAgo(4 * MINUTE) }
+  const tasks = [
+    apiTask({ service: 'web', slot: 1, node: 'm1', state: 'ready', desired: 'ready', createdAgoMs: 0 }),
+    apiTask({ service: 'web', slot: 1, node: 'm1', state: 'failed', createdAgoMs: MINUTE }),
+  ]
+  const reading = { nodes, services: [apiService({ name: 'web', update })], tasks }
+  assert.match(renderScreen(service('web', { reading }), 16)[2], /^│ failing after the update 4 minutes ago/)
+})
+
+test('a service that has run once does not read as down', () => {
+  const once = apiService({ name: 'once' })
+  const Spec = { ...once.Spec, TaskTemplate: { ...once.Spec?.TaskTemplate, RestartPolicy: { Condition: 'none' } } }
+  const tasks = [apiTask({ service: 'once', slot: 1, node: 'm1', state: 'complete' })]
+  const reading = { nodes, services: [{ ...once, Spec }], tasks }
+  const text = renderScreen(service('once', { reading, view: { focus: 'progress' } }), 16).join('\n')
+  assert.match(text, /replicated, completed 60 min ago/)
+  assert.doesNotMatch(text, /0\/1|0 of 1|Below target/)
 })

@@ -26,15 +26,15 @@ function askNodes(names: readonly string[], refusing: readonly string[]): NodeRe
 
 test('the legend of the nodes is sorted by use, and says which node is down', () => {
   const text = textOf(measuredShop)
-  assert.match(text, /CPU in use by node ─ \d+% of all nodes/)
+  assert.match(text, /CPU used by node ─ \d+% of all nodes/)
   assert.match(text, /● w1 ■+·+ 60% │\n.*● w2 .*\n.*● m1 .*\n.* w3 down │/)
   assert.doesNotMatch(text, /reserved/i)
 })
 
 test('the five largest services are named, and the smallest is not', () => {
   const text = textOf(measuredShop, 'service-trends')
-  assert.match(text, /Memory in use by service ─ 5 largest of 6 .*\n.*● shop_storefront .* GiB │/)
-  assert.doesNotMatch(text, /Memory in use[\s\S]*● shop_cart/)
+  assert.match(text, /Memory used by service ─ 5 largest of 6 .*\n.*● shop_storefront .* GiB │/)
+  assert.doesNotMatch(text, /Memory used[\s\S]*● shop_cart/)
 })
 
 test('updates, rollbacks and leaders have their own signs on every chart', () => {
@@ -63,7 +63,7 @@ test('a node has no present value once its measurement has failed', () => {
 test('the tasks take the room when the last node has refused', () => {
   const asking = (refusing: readonly string[]) =>
     textOf({ reading: shopReading, change: { trends: eventfulTrends, nodeRequests: askNodes(['m1', 'w1'], refusing) } })
-  assert.match(asking(['m1']), /Measuring CPU and memory in use…/)
+  assert.match(asking(['m1']), /Measuring used CPU and memory…/)
   assert.match(asking(['m1', 'w1']), /were not measured ┃\n┃ Can't reach m1: add "nodes: [\s\S]*running 48 ─ target 50/)
 })
 
@@ -79,11 +79,11 @@ test('Tab shows the next section in a small terminal, and a large one shows all'
   const small = await startSimulatedProgram(t, 'quiet-day', { columns: 80, rows: 24 })
   await small.press('9')
   await small.pass(3000)
-  assert.match(small.screen(), /\[Nodes\] {2}Services {2}Tasks[\s\S]*in use by node[\s\S]*● node5/)
+  assert.match(small.screen(), /\[Nodes\] {2}Services {2}Tasks[\s\S]*used by node[\s\S]*● node5/)
   await small.press('tab')
-  assert.match(small.screen(), /\[Services\][\s\S]*in use by service[\s\S]*● storefront/)
+  assert.match(small.screen(), /\[Services\][\s\S]*used by service[\s\S]*● storefront/)
   const large = await startSimulatedProgram(t, 'quiet-day', { columns: 120, rows: 36 })
   await large.enter(':charts')
   await large.pass(3000)
-  assert.match(large.screen(), /in use by node[\s\S]*in use by service[\s\S]*Failures[\s\S]*Engine response time/)
+  assert.match(large.screen(), /used by node[\s\S]*used by service[\s\S]*Failures[\s\S]*Engine response time/)
 })

@@ -1,0 +1,22 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+
+for (const [columns, rows, headings] of [
+  [80, 24, /TASKS +CPU USED +MEM USED/],
+  [120, 36, /TASKS +CPU\/MEM RESERVED +CPU USED +MEM USED.*\n.* 20% \/ 16% /],
+] as const) {
+  test(`the words for resources, times, jobs and roles have one meaning at ${columns}x${rows}`, async t => {
+    const options = { columns, rows, preferences: { timeZone: 'utc' } } as const
+    const { press, enter, screen } = await startSimulatedProgram(t, 'real-stacks', options)
+    await press('2')
+    assert.match(screen(), headings)
+    assert.match(screen(), /CPU reserved 20%.* memory reserved 16%/)
+    assert.doesNotMatch(screen(), /(?<!\d\d:\d\d) UTC/)
+    await enter(':service billing-staging_migrate-database')
+    assert.match(screen(), /replicated job, 1\/1 completed ·/)
+    await enter(':node prod-mgr-hel1-03')
+    await press('M')
+    assert.match(screen(), /hel1-03 +Manager +Ready/)
+  })
+}
