@@ -71,7 +71,7 @@ test('the overview draws its charts without blessed, which the trends load', asy
   const command = [process.execPath, join(dist, 'cli.js'), '--simulate']
   const terminal = openTerminal({ columns: 200, rows: 50, command, env: { HOME: home, TMPDIR: home } })
   atEnd(t, terminal.close)
-  await terminal.waitForScreen(/CPU in use[\s\S]*[\u2801-\u28ff]/)
+  await terminal.waitForScreen(/CPU used[\s\S]*[\u2801-\u28ff]/)
   assert.equal(existsSync(marker), false)
   terminal.press('9')
   await terminal.waitForScreen("Can't load the charts: ")
