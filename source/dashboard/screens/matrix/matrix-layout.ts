@@ -1,3 +1,6 @@
+import { memoize } from '../../../basics/memoize.ts'
+import { listSharedStarts, measureWidest } from '../../components/text/cut-name.ts'
+
 /** The widths of the matrix, in cells. */
 export type MatrixLayout = {
   readonly nameWidth: number
@@ -6,9 +9,13 @@ export type MatrixLayout = {
   /** With the blank after the tasks. */
   readonly columnWidth: number
   readonly hasVerticalNames: boolean
+  /** The rows of each node's name. `null`: the names are cut or vertical. */
+  readonly headings: Headings | null
   /** How many nodes are on the screen. */
   readonly visibleNodes: number
 }
+
+type Headings = readonly (readonly string[])[]
 
 /** The columns of the tasks without a node and of the sums. There are two blanks before each. */
 export const NO_NODE_WIDTH = 7
@@ -20,29 +27,66 @@ const GAP = 2
 /** Names that do not fit are cut if each has this many cells, and vertical if not. */
 const MIN_CUT_NAME = 12
 const MAX_NAME_COLUMN = 16
+const MIN_SERVICE_WIDTH = 12
+const MAX_HEADING_ROWS = 3
 
 /** The content that the widths depend on. */
 export type MatrixSize = {
-  readonly nodes: number
+  /** Visible text, without the domain that all share. */
+  readonly nodeNames: readonly string[]
   /** The tasks in the fullest cell. If possible, columns have room for all of them. */
   readonly maxTasksPerCell: number
-  /** The longest name of a node, in characters. */
-  readonly longestName: number
-  /** Whether names have characters that take two cells. */
-  readonly hasWideNames: boolean
+  /** The longest name of a service, in cells. */
+  readonly serviceWidth: number
 }
 
-/** `columns`: the width of the screen. */
-export function layoutMatrix(columns: number, size: MatrixSize): MatrixLayout {
-  const { nodes, maxTasksPerCell, longestName, hasWideNames } = size
+/**
+ * Services get a quarter of the width. The rest goes to the narrowest horizontal names of nodes, then to whole names of
+ * services, then to wider columns. `columns`: the width of the screen.
+ */
+export function layoutMatrix(columns: number, { nodeNames, maxTasksPerCell, serviceWidth }: MatrixSize): MatrixLayout {
   const inner = columns - FRAME_WIDTH
-  const nameWidth = Math.min(30, Math.max(12, Math.floor(inner / 4)))
-  const room = Math.max(0, inner - nameWidth - 3 * GAP - NO_NODE_WIDTH - SUM_WIDTH)
-  const share = nodes === 0 ? room : Math.floor(room / nodes)
-  const hasVerticalNames = share < Math.min(MIN_CUT_NAME, longestName * (hasWideNames ? 2 : 1) + 1)
-  const minWidth = maxTasksPerCell > 1 || hasWideNames ? 3 : 2
-  const maxWidth = hasVerticalNames ? Math.max(3, maxTasksPerCell + 1) : MAX_NAME_COLUMN
-  const columnWidth = Math.min(maxWidth, Math.max(minWidth, share))
-  const visibleNodes = Math.min(nodes, Math.max(1, Math.floor(room / columnWidth)))
-  return { nameWidth, cellWidth: columnWidth - 1, columnWidth, hasVerticalNames, visibleNodes }
+  const room = inner - 3 * GAP - NO_NODE_WIDTH - SUM_WIDTH
+  const nodes = nodeNames.length
+  const shareBeside = (width: number) => Math.floor((room - width) / Math.max(1, nodes))
+  const minNameWidth = Math.min(30, Math.max(MIN_SERVICE_WIDTH, Math.floor(inner / 4)))
+  const minColumn = maxTasksPerCell > 1 || nodeNames.some(name => WIDE_CHARACTERS.test(name)) ? 3 : 2
+  const choices = listHeadings(nodeNames)
+  const horizontalColumn = Math.max(minColumn, Math.min(MIN_CUT_NAME, ...choices.map(({ width }) => width + 1)))
+  const wholeNameWidth = Math.max(MIN_SERVICE_WIDTH, serviceWidth)
+  const hasVerticalNames = horizontalColumn > Math.max(minColumn, shareBeside(Math.min(minNameWidth, wholeNameWidth)))
+  const spare = room - nodes * (hasVerticalNames ? minColumn : horizontalColumn)
+  // If the nodes scroll, their range stands above the names of the services.
+  const nameWidth = spare < Math.min(minNameWidth, wholeNameWidth) ? minNameWidth : Math.min(wholeNameWidth, spare)
+  const maxColumn = hasVerticalNames
+    ? Math.max(3, maxTasksPerCell + 1)
+    : Math.max(MAX_NAME_COLUMN, measureWidest(nodeNames) + GAP)
+  const columnWidth = Math.min(maxColumn, Math.max(minColumn, shareBeside(nameWidth)))
+  return {
+    nameWidth,
+    cellWidth: columnWidth - 1,
+    columnWidth,
+    hasVerticalNames,
+    headings: choices.find(({ width }) => width < columnWidth)?.headings ?? null,
+    visibleNodes: Math.min(nodes, Math.max(1, Math.floor((room - nameWidth) / columnWidth))),
+  }
+}
+
+/** Korean letters are the first wide characters in Unicode. */
+const WIDE_CHARACTERS = /[\u1100-\uffff]/
+
+/** The ways to write the names horizontally, the best first: whole, then without their shared start in more and more rows. */
+const listHeadings = memoize((names: readonly string[]) => {
+  const shared = listSharedStarts(names).at(-1) ?? ''
+  const broken = Array.from({ length: MAX_HEADING_ROWS }, (_, index) =>
+    names.map(name => breakAtHyphens(name.slice(shared.length), index + 1)),
+  )
+  return [names.map(name => [name]), ...broken].map(headings => ({ headings, width: measureWidest(headings.flat()) }))
+})
+
+/** Counts words instead of cells, so that similar names break at the same places. */
+function breakAtHyphens(name: string, rows: number): readonly string[] {
+  const words = name.split('-')
+  const startOf = (row: number) => Math.floor((row * words.length) / rows)
+  return Array.from({ length: rows }, (_, row) => words.slice(startOf(row), startOf(row + 1)).join('-'))
 }

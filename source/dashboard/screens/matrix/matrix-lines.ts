@@ -39,15 +39,15 @@ export type MatrixLine = {
  * and which part of the nodes is visible. `height`: of the whole matrix.
  */
 export function useHeading(view: MatrixView, height: number): readonly MatrixLine[] {
-  const { cluster, nodes, layout } = view
+  const { cluster, first, nodes, layout } = view
   const { measure, shorten } = useTypesetter()
   const room = Math.max(1, Math.floor(height / 4), height - cluster.services.length - OTHER_ROWS)
   const longest = Math.max(1, ...nodes.map(({ name }) => measure(name)))
-  const nameRows = layout.hasVerticalNames ? Math.min(longest, room, MAX_VERTICAL_NAME_ROWS) : 1
+  const nameRows = layout.hasVerticalNames ? Math.min(longest, room, MAX_VERTICAL_NAME_ROWS) : countHeadingRows(layout)
   const shortName = shorten(nodeNames(cluster), layout.hasVerticalNames ? nameRows : layout.cellWidth)
-  const names = nodes.map(({ name }) =>
-    layout.hasVerticalNames ? splitVertically(shortName(name), nameRows) : [shortName(name)],
-  )
+  const names =
+    layout.headings?.slice(first, first + nodes.length) ??
+    nodes.map(({ name }) => (layout.hasVerticalNames ? splitVertically(shortName(name), nameRows) : [shortName(name)]))
   const lines = Array.from({ length: nameRows }, (_, index) => ({
     cells: names.map((name, column) => [span(name[index] ?? '', nodeLook(nodes[column]))]),
     ...(index === nameRows - 1 && TITLES),
@@ -72,8 +72,12 @@ const MAX_VERTICAL_NAME_ROWS = 12
 const OTHER_ROWS = 6
 
 /** The rows before and after the services, with room for the states of nodes and a longer legend. */
-export const measureFrameRows = ({ hasVerticalNames }: MatrixLayout, longestName: number): number =>
-  hasVerticalNames ? Math.min(longestName, MAX_VERTICAL_NAME_ROWS) + OTHER_ROWS : OTHER_ROWS - 2
+export const measureFrameRows = (layout: MatrixLayout, longestName: number): number =>
+  layout.hasVerticalNames
+    ? Math.min(longestName, MAX_VERTICAL_NAME_ROWS) + OTHER_ROWS
+    : countHeadingRows(layout) + OTHER_ROWS - 3
+
+const countHeadingRows = ({ headings }: MatrixLayout): number => headings?.[0]?.length ?? 1
 
 /** The range of visible nodes, and the keys that show the others. */
 function formatNodeRange({ cluster, first, nodes }: MatrixView): string {
@@ -157,7 +161,7 @@ export function useLegend(view: MatrixView, width: number): readonly Row[] {
     ([word, node]) => [span(nodeSign(node), nodeLook(node)), span(` ${word}`, QUIET)],
   )
   const legends = [
-    [...ofTasks, ...numberLegend(matrixOf(cluster).size.maxTasksPerCell, layout.cellWidth)],
+    [...ofTasks, ...numberLegend(matrixOf(cluster).maxTasksPerCell, layout.cellWidth)],
     ...(ofNodes.length === 0 ? [] : [[[span('nodes:', QUIET)], ...ofNodes]]),
   ]
   const arrange = (items: readonly Row[]): readonly Row[] => {

@@ -7,9 +7,11 @@ import { hasFailedOrWasLost } from '../../../swarm/life/outcome.ts'
 import type { TaskActivity } from '../../../swarm/rules/task-activity.ts'
 import { isLive } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
+import { dropDomain } from '../../components/text/short-names.ts'
+import { type Typesetter, typesetterOf } from '../../components/text/typesetter.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { layoutMatrix, type MatrixLayout, type MatrixSize } from './matrix-layout.ts'
+import { layoutMatrix, type MatrixLayout } from './matrix-layout.ts'
 
 /**
  * How a task is shown, in the order within a cell. `lost`: on a node that is down or was removed. The other words
@@ -33,7 +35,7 @@ export type MatrixCell = readonly TaskSign[]
 
 export type Matrix = {
   readonly cellOf: (serviceId: string, nodeId: string) => MatrixCell
-  readonly size: MatrixSize
+  readonly maxTasksPerCell: number
   /** All signs that occur in the matrix. */
   readonly signs: ReadonlySet<TaskSign>
   /** Running tasks by node. Nodes that are down have none, since their tasks have an unknown state. */
@@ -72,12 +74,7 @@ const buildMatrix = memoizeLast((cluster: JoinedParts, failuresSince: number): M
   }
   return {
     cellOf: (serviceId, nodeId) => rows.get(serviceId)?.get(nodeId) ?? EMPTY_CELL,
-    size: {
-      nodes: cluster.nodes.length,
-      maxTasksPerCell,
-      longestName: cluster.nodes.reduce((longest, { name }) => Math.max(longest, name.length), 0),
-      hasWideNames: cluster.nodes.some(({ name }) => WIDE_CHARACTERS.test(name)),
-    },
+    maxTasksPerCell,
     signs,
     runningOn,
   }
@@ -116,20 +113,28 @@ function rowOf(
 
 const EMPTY_CELL: MatrixCell = []
 
-/** Korean letters are the first wide characters in Unicode. */
-const WIDE_CHARACTERS = /[\u1100-\uffff]/
-
 /** The columns on the screen. The view stores the leftmost node by its ID. */
 export function matrixColumns(state: State): MatrixLayout & { readonly first: number } {
   const cluster = state.swarm.reading?.cluster
   const nodes = cluster?.nodes ?? []
-  const layout = layoutMatrix(state.ui.size.columns, cluster === undefined ? EMPTY_SIZE : matrixOf(cluster).size)
+  const typesetter = typesetterOf(state)
+  const layout = layoutMatrix(state.ui.size.columns, {
+    nodeNames: listVisibleNames(nodes, typesetter),
+    maxTasksPerCell: cluster === undefined ? 0 : matrixOf(cluster).maxTasksPerCell,
+    serviceWidth: measureServices(cluster?.services ?? [], typesetter),
+  })
   const leftmost = currentView(state).selectedParts.matrix
   const firstIndex = leftmost === undefined ? 0 : nodes.findIndex(({ node }) => node.id === leftmost)
   return { ...layout, first: Math.min(Math.max(0, firstIndex), nodes.length - layout.visibleNodes) }
 }
 
-const EMPTY_SIZE: MatrixSize = { nodes: 0, maxTasksPerCell: 0, longestName: 0, hasWideNames: false }
+const listVisibleNames = memoizeLast((nodes: Cluster['nodes'], { toVisible, domain }: Typesetter) =>
+  nodes.map(({ name }) => toVisible(dropDomain(name, domain))),
+)
+
+const measureServices = memoizeLast((services: Cluster['services'], { measure }: Typesetter): number =>
+  services.reduce((widest, { service }) => Math.max(widest, measure(service.name)), 0),
+)
 
 /** The time of the reading. If the engine did not report it, the last change of a task. */
 function readingTime({ snapshot }: Cluster): number {

@@ -72,7 +72,8 @@ describe('a cell of the matrix', () => {
 })
 
 describe('the layout of the matrix', () => {
-  const needs = { nodes: 5, maxTasksPerCell: 1, longestName: 5, hasWideNames: false }
+  const named = (count: number, start = 'node') => Array.from({ length: count }, (_, index) => `${start}${index}`)
+  const needs = { nodeNames: named(5), maxTasksPerCell: 1, serviceWidth: 28 }
   const layouts = [
     [
       'has horizontal names for few nodes with short names',
@@ -83,35 +84,35 @@ describe('the layout of the matrix', () => {
     [
       'has horizontal names for long names if there is room',
       200,
-      { ...needs, longestName: 40 },
+      { ...needs, nodeNames: named(5, 'n'.repeat(39)) },
       { hasVerticalNames: false, visibleNodes: 5 },
     ],
     [
       'has vertical names if horizontal ones do not fit',
       80,
-      { ...needs, longestName: 9 },
+      { ...needs, nodeNames: named(5, 'hostname') },
       { hasVerticalNames: true, visibleNodes: 5 },
     ],
     [
       'has columns of two cells for many nodes',
       120,
-      { ...needs, nodes: 60 },
+      { ...needs, nodeNames: named(60) },
       { hasVerticalNames: true, columnWidth: 2, visibleNodes: 31 },
     ],
     [
       'has columns of three cells if a node runs several tasks of a service',
       120,
-      { ...needs, nodes: 60, maxTasksPerCell: 9 },
+      { ...needs, nodeNames: named(60), maxTasksPerCell: 9 },
       { columnWidth: 3, visibleNodes: 20 },
     ],
     [
       'has columns of three cells if names contain wide characters',
       120,
-      { ...needs, nodes: 60, hasWideNames: true },
+      { ...needs, nodeNames: named(60, '节点') },
       { columnWidth: 3 },
     ],
-    ['shows 16 of 1000 nodes on 80 columns', 80, { ...needs, nodes: 1000 }, { visibleNodes: 16 }],
-    ['can be empty', 80, { nodes: 0, maxTasksPerCell: 0, longestName: 0, hasWideNames: false }, { visibleNodes: 0 }],
+    ['shows 16 of 1000 nodes on 80 columns', 80, { ...needs, nodeNames: named(1000) }, { visibleNodes: 16 }],
+    ['can be empty', 80, { nodeNames: [], maxTasksPerCell: 0, serviceWidth: 0 }, { visibleNodes: 0 }],
   ] as const
   for (const [name, columns, fields, expected] of layouts) {
     test(name, () => {
