@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { findTag } from '../../../source/dashboard/components/text/cut-name.ts'
 import { pressKey } from '../../../source/dashboard/input/key-press.ts'
 import { listRows } from '../../../source/dashboard/screens/panels/rows.ts'
 import { rowIds, selectedId, selectedRow } from '../../../source/dashboard/screens/registry.ts'
@@ -10,7 +9,6 @@ import { withView } from '../../../source/dashboard/state/change-state.ts'
 import { parseFilter } from '../../../source/dashboard/state/filter.ts'
 import { currentView } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { formatImage } from '../../../source/swarm/cluster/docker-format.ts'
 import { expectFrame } from '../../helpers/expect-frame.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { openPlace } from '../../helpers/places.ts'
@@ -58,11 +56,67 @@ function readEachRow<Name extends 'services' | 'tasks'>(first: State, name: Name
   })
 }
 
-test('at 80 columns, every service has its whole tag and a name of its own', async t => {
-  const rows = readEachRow((await openPlace(t, '3', 'real-stacks', SMALL)).state(), 'services', 'Services')
-  for (const { row, text } of rows)
-    assert.ok(`${text} `.includes(`${findTag(formatImage(row?.service.image ?? ''))} `), text)
-  assert.equal(new Set(rows.map(({ text }) => text.split(' ')[1])).size, 60)
+const MEDIUM = { columns: 120, rows: 36 }
+
+for (const size of [SMALL, MEDIUM]) {
+  test(`at ${size.columns} columns, every service has its whole name`, async t => {
+    const rows = readEachRow((await openPlace(t, '3', 'real-stacks', size)).state(), 'services', 'Services')
+    for (const { row, text } of rows) assert.equal(text.split(' ')[1], row?.service.name)
+  })
+}
+
+for (const [place, title] of [
+  ['4', 'Tasks'],
+  [':top', 'Top'],
+  [':node prod-mgr-hel1-03', '[Tasks'],
+] as const) {
+  test(`at 120 columns, every task has its whole name after ${place}`, async t => {
+    const rows = readEachRow((await openPlace(t, place, 'real-stacks', MEDIUM)).state(), 'tasks', title)
+    assert.ok(rows.length > 10)
+    for (const { row, text } of rows) assert.ok(text.includes(` ${row?.name} `), text)
+  })
+}
+
+test('at 120 columns, the services have their ports on all pages, and a finished job is done', async t => {
+  const program = await openPlace(t, '3', 'real-stacks', MEDIUM)
+  assert.match(program.screen(), /adminer .* \*:8081->8080\/tcp/)
+  assert.match(program.screen(), /billing_migrate-database +1\/1 job done/)
+  await program.press('G')
+  assert.match(program.screen(), /shop_rabbitmq .* \*:15672->15672\/tcp/)
+})
+
+test('the columns of the tasks stay in place while their CPU and memory change', async t => {
+  const program = await startSimulatedProgram(t, 'real-stacks', MEDIUM)
+  await program.press('4')
+  const headings = new Set<string | undefined>()
+  for (let reading = 0; reading < 4; reading++) {
+    await program.pass(5_000)
+    headings.add(program.screen().match(/NAME.*MEM/)?.[0])
+  }
+  assert.equal(headings.size, 1, [...headings].join('\n'))
+  assert.ok(!headings.has(undefined))
+})
+
+test('errors take room from names only while one is in sight', async t => {
+  const program = await startSimulatedProgram(t, 'real-stacks', SMALL)
+  await program.press('4')
+  assert.match(program.screen(), /billing-staging_migrate-database\.0 /)
+  await program.enter(':scale shop_elasticsearch 9')
+  await program.press('y')
+  await program.pass(5_000)
+  await program.press('g')
+  assert.match(program.screen(), /Pending .* no suitable/)
+})
+
+test('the matrix has horizontal names of nodes, and whole names of services at 120 columns', async t => {
+  const small = await openPlace(t, '8', 'real-stacks', SMALL)
+  assert.deepEqual(readRows(small.screen(), 'Matrix').slice(0, 3), [
+    'app app db mgr mgr mgr',
+    'fsn1 nbg1 fsn1 fsn1 hel1 nbg1',
+    'SERVICE 01 02 01 01 03 02 NO NODE RUNNING',
+  ])
+  const medium = await openPlace(t, '8', 'real-stacks', MEDIUM)
+  assert.match(medium.screen(), /SERVICE +fsn1-01 nbg1-02 .*customer-analytics_event-stream-consumer /s)
 })
 
 test('at 80 columns, every task has the number of its slot', async t => {

@@ -1,3 +1,4 @@
+import { sum } from '../../../basics/amounts.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { textWidth } from '../text/cells.ts'
 import { findTag } from '../text/cut-name.ts'
@@ -33,10 +34,12 @@ export type TableColumn<T> = {
   readonly hasNodeNames?: boolean
   /** The separator of a list of names. */
   readonly separator?: string
-  /** The column is left out if all cells are empty. */
+  /** The column is left out if all cells are empty. If only the visible cells are, it takes no room from names. */
   readonly isOptional?: boolean
   /** The column is left out before a name or an image is cut. */
   readonly isMinor?: boolean
+  /** The column is cut, and then left out, before a name is cut. */
+  readonly yieldsToNames?: boolean
 }
 
 /** `isCut`: the widest cell does not fit. */
@@ -57,10 +60,22 @@ export const MEASURED_ROWS = 300
  * names and images, then to the other columns, those with the lowest rank first.
  */
 export function placeColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly PlacedColumn<T>[] {
-  const kept = dropUntilFitting(dropMinorColumns(columns, width), width)
-  const widths = new Map(kept.map(({ column, minWidth }) => [column, minWidth]))
+  const major = dropColumns(
+    columns,
+    width,
+    ({ isMinor }) => isMinor,
+    ({ wholeWidth }) => wholeWidth,
+  )
+  const besideNames = dropColumns(major, width, ({ yieldsToNames }) => yieldsToNames, measureWithWholeName)
+  const kept = dropColumns(
+    besideNames,
+    width,
+    () => true,
+    ({ minWidth }) => minWidth,
+  )
+  const widths = new Map(kept.map(({ column, minWidth }) => [column, Math.min(minWidth, width)]))
   const byRank = kept.toSorted((a, b) => a.column.rank - b.column.rank)
-  let left = width - sumWidths(kept, 'minWidth')
+  let left = Math.max(0, width - sumWidths(kept.map(({ minWidth }) => minWidth)))
   for (const target of ['readableWidth', 'wholeWidth', 'fullWidth'] as const) {
     for (const { column, ...measured } of byRank) {
       const now = widths.get(column) ?? 0
@@ -86,30 +101,44 @@ export function measureColumns<T>(
   items: readonly T[],
   visible = items.slice(0, MEASURED_ROWS),
 ): readonly MeasuredColumn<T>[] {
-  return columns.flatMap(column => {
-    const { fixedWidth } = column
-    if (fixedWidth !== undefined)
-      return { column, minWidth: fixedWidth, readableWidth: fixedWidth, wholeWidth: fixedWidth, fullWidth: fixedWidth }
-    const isName = column.nameOf !== undefined
-    const { widest, withoutDomain } = measureCells(column.cell, items, measure, isName ? domain : '')
-    if (column.isOptional && widest === 0) return []
-    const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
-    const fullWidth = Math.max(narrowest, widest)
-    const wholeWidth = Math.max(narrowest, withoutDomain)
-    const tags = column.isImage ? visible.map(item => findTag(textOfCell(column.cell(item)))) : []
-    const withTag = Math.max(0, ...tags.map(({ length }) => Math.min(MAX_TAG_WIDTH, length) + CUT_SIGN_WIDTH))
-    const minWidth = Math.min(wholeWidth, Math.max(column.minWidth ?? fullWidth, withTag))
-    if (!isName && !column.isImage)
-      return { column, minWidth, readableWidth: minWidth, wholeWidth: minWidth, fullWidth }
-    const readable = isName ? READABLE_NAME_WIDTH : withTag + READABLE_IMAGE_WIDTH
-    return {
-      column,
-      minWidth,
-      readableWidth: Math.max(minWidth, Math.min(wholeWidth, readable)),
-      wholeWidth: isName ? wholeWidth : Math.min(wholeWidth, MAX_WHOLE_IMAGE_WIDTH),
-      fullWidth,
-    }
-  })
+  return columns
+    .map(column => demoteIfBlank(column, visible))
+    .flatMap(column => {
+      const { fixedWidth } = column
+      if (fixedWidth !== undefined)
+        return {
+          column,
+          minWidth: fixedWidth,
+          readableWidth: fixedWidth,
+          wholeWidth: fixedWidth,
+          fullWidth: fixedWidth,
+        }
+      const isName = column.nameOf !== undefined
+      const { widest, withoutDomain } = measureCells(column.cell, items, measure, isName ? domain : '')
+      if (column.isOptional && widest === 0) return []
+      const narrowest = Math.max(textWidth(column.title), column.reservedWidth ?? 0)
+      const fullWidth = Math.max(narrowest, widest)
+      const wholeWidth = Math.max(narrowest, withoutDomain)
+      const keepsTags = column.isImage && !column.yieldsToNames
+      const tags = keepsTags ? visible.map(item => findTag(textOfCell(column.cell(item)))) : []
+      const withTag = Math.max(0, ...tags.map(({ length }) => Math.min(MAX_TAG_WIDTH, length) + CUT_SIGN_WIDTH))
+      const minWidth = Math.min(wholeWidth, Math.max(column.minWidth ?? fullWidth, withTag))
+      if (!isName && !column.isImage)
+        return { column, minWidth, readableWidth: minWidth, wholeWidth: minWidth, fullWidth }
+      const readable = isName ? READABLE_NAME_WIDTH : keepsTags ? withTag + READABLE_IMAGE_WIDTH : 0
+      return {
+        column,
+        minWidth,
+        readableWidth: Math.max(minWidth, Math.min(wholeWidth, readable)),
+        wholeWidth: isName ? wholeWidth : Math.min(wholeWidth, MAX_WHOLE_IMAGE_WIDTH),
+        fullWidth,
+      }
+    })
+}
+
+function demoteIfBlank<T>(column: TableColumn<T>, visible: readonly T[]): TableColumn<T> {
+  if (!column.isOptional || column.isMinor || column.yieldsToNames) return column
+  return visible.every(item => textOfCell(column.cell(item)) === '') ? { ...column, isMinor: true } : column
 }
 
 /** Fits the hash of a commit. A longer tag must not push the images of all rows off the screen. */
@@ -131,38 +160,28 @@ const measureCells = memoizeLast(
   },
 )
 
-function dropMinorColumns<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly MeasuredColumn<T>[] {
-  const dropped = findHighestRank(columns.filter(({ column }) => column.isMinor))
-  if (dropped === undefined || sumWidths(columns, 'wholeWidth') <= width) return columns
-  return dropMinorColumns(
-    columns.filter(column => column !== dropped),
-    width,
-  )
+/** Leaves out the column with the highest rank, the last one of several, until the others fit. One column always stays. */
+function dropColumns<T>(
+  columns: readonly MeasuredColumn<T>[],
+  width: number,
+  canDrop: (column: TableColumn<T>) => boolean | undefined,
+  widthOf: (column: MeasuredColumn<T>) => number,
+): readonly MeasuredColumn<T>[] {
+  const candidates = columns.filter(({ column }) => canDrop(column)).toSorted((a, b) => a.column.rank - b.column.rank)
+  let kept = columns
+  for (const dropped of candidates.toReversed()) {
+    if (kept.length === 1 || sumWidths(kept.map(widthOf)) <= width) break
+    kept = kept.filter(column => column !== dropped)
+  }
+  return kept
 }
 
-function findHighestRank<T>(columns: readonly MeasuredColumn<T>[]): MeasuredColumn<T> | undefined {
-  const highest = Math.max(...columns.map(({ column }) => column.rank))
-  return columns.findLast(({ column }) => column.rank === highest)
-}
+const measureWithWholeName = <T>({ column, minWidth, wholeWidth }: MeasuredColumn<T>): number =>
+  column.nameOf === undefined ? minWidth : Math.min(wholeWidth, MAX_WHOLE_NAME_WIDTH)
 
-/**
- * Leaves out the column with the highest rank, the last one of several, until the others fit. The last remaining column
- * is cut instead.
- */
-function dropUntilFitting<T>(columns: readonly MeasuredColumn<T>[], width: number): readonly MeasuredColumn<T>[] {
-  const [first] = columns
-  if (first === undefined) return []
-  if (columns.length === 1) return [{ ...first, minWidth: Math.min(first.minWidth, width) }]
-  if (sumWidths(columns, 'minWidth') <= width) return columns
-  const dropped = findHighestRank(columns)
-  return dropUntilFitting(
-    columns.filter(column => column !== dropped),
-    width,
-  )
-}
+/** One longer name must not push the columns of all rows off the screen. */
+const MAX_WHOLE_NAME_WIDTH = 50
 
-function sumWidths<T>(columns: readonly MeasuredColumn<T>[], kind: WidthKind): number {
-  return columns.reduce((sum, column) => sum + column[kind], 0) + COLUMN_GAP * Math.max(0, columns.length - 1)
-}
+const sumWidths = (widths: readonly number[]): number => sum(widths) + COLUMN_GAP * Math.max(0, widths.length - 1)
 
 export const textOfCell = (cell: Span | Row): string => ('text' in cell ? cell.text : textOfRow(cell))

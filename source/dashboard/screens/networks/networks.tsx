@@ -63,6 +63,7 @@ export const NETWORKS: PanelDefinition<NetworkRow, 'networks'> = {
       title: 'DRIVER',
       rank: 3,
       minWidth: 8,
+      yieldsToNames: true,
       sortBy: ({ network }) => network.driver,
       cell: ({ network }) => span(network.driver),
     },

@@ -11,7 +11,7 @@ export type CellContext = { readonly state: State; readonly isNarrow: boolean }
 /** A column of a list: its heading, its order and its cells. */
 export type Column<T> = Omit<
   TableColumn<T>,
-  'title' | 'cell' | 'nameOf' | 'among' | 'rank' | 'minWidth' | 'isMinor'
+  'title' | 'cell' | 'nameOf' | 'among' | 'rank' | 'minWidth' | 'isMinor' | 'yieldsToNames'
 > & {
   /** Also in the user's configuration and for `:sort`. */
   readonly name: string
@@ -29,6 +29,7 @@ export type Column<T> = Omit<
   nameOf?(row: T, state: State): string
   readonly minWidth?: number | ((state: State) => number)
   readonly isMinor?: boolean | ((state: State) => boolean)
+  readonly yieldsToNames?: boolean | ((state: State) => boolean)
   readonly among?: (state: State) => readonly string[]
   /** Omitted: always. */
   readonly isShown?: (state: State) => boolean
@@ -51,6 +52,7 @@ export function toTableColumns<T>(columns: readonly Column<T>[], context: CellCo
       narrowTitle = title,
       rank = 0,
       isMinor = false,
+      yieldsToNames = false,
       sortBy: _,
       isUsage: __,
       ...rest
@@ -60,6 +62,7 @@ export function toTableColumns<T>(columns: readonly Column<T>[], context: CellCo
       ...rest,
       rank: typeof rank === 'number' ? rank : rank(state),
       isMinor: typeof isMinor === 'boolean' ? isMinor : isMinor(state),
+      yieldsToNames: typeof yieldsToNames === 'boolean' ? yieldsToNames : yieldsToNames(state),
       title: isNarrow ? narrowTitle : title,
       cell: cell.length < 2 ? (cell as TableColumn<T>['cell']) : (row: T) => cell(row, context),
       ...(minWidth === undefined ? {} : { minWidth: typeof minWidth === 'number' ? minWidth : minWidth(state) }),

@@ -31,8 +31,11 @@ function chooseColumns<T>(
   if (wanted === undefined || hasFixedColumns) return columns
   const shown = columns.filter(({ isShown }) => isShown?.(state) !== false)
   const chosen = wanted.flatMap(columnName => shown.find(column => column.name === columnName) ?? [])
-  return chosen.length === 0 ? columns : chosen.map(column => ({ ...column, isMinor: false }))
+  return chosen.length === 0 ? columns : chosen.map(column => ({ ...column, ...REQUESTED }))
 }
+
+/** Names are cut to make room for a column that the user has configured or sorted by. */
+const REQUESTED = { isMinor: false, yieldsToNames: false }
 
 function markSorted<T>(
   columns: readonly TableColumn<T>[],
@@ -44,7 +47,7 @@ function markSorted<T>(
   const { ascending, descending } = typesetterOf(state).glyphs
   return columns.map(column =>
     column.name === sort.column
-      ? { ...column, isMinor: false, title: `${column.title}${sort.isDescending ? descending : ascending}` }
+      ? { ...column, ...REQUESTED, title: `${column.title}${sort.isDescending ? descending : ascending}` }
       : column,
   )
 }

@@ -29,7 +29,7 @@ import { lacksTasks } from '../../state/live-state.ts'
 import { canChangeSwarm } from '../../state/read-only-reason.ts'
 import { currentView, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import type { CellContext } from '../panels/column.ts'
+import { type CellContext, MIN_WIDTH_FOR_DOCKER_TITLES } from '../panels/column.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { labelField } from '../panels/rows.ts'
 import { useTable } from '../panels/use-list.ts'
@@ -98,6 +98,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       rank: 3,
       minWidth: 10,
       isImage: true,
+      yieldsToNames: true,
       sortBy: ({ service }) => service.image,
       cell: ({ service }) => span(formatImage(service.image)),
     },
@@ -105,9 +106,11 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       name: 'ports',
       title: 'PORTS',
       rank: 5,
-      minWidth: 14,
+      minWidth: state => (isOwnScreen(state) ? '*:15672->15672/tcp'.length : 14),
+      separator: ', ',
       isOptional: true,
-      isMinor: true,
+      isMinor: state => !isOwnScreen(state) || state.ui.size.columns < MIN_WIDTH_FOR_DOCKER_TITLES,
+      yieldsToNames: true,
       sortBy: ({ service }) => service.ports[0]?.published ?? 0,
       cell: ({ service }, { state }) =>
         span(isOwnScreen(state) ? formatServicePorts(service) : formatPublishedPorts(service)),
@@ -137,6 +140,7 @@ export const SERVICES: PanelDefinition<ClusterService, 'services'> = {
       title: 'RUN',
       rank: 4,
       isOptional: true,
+      yieldsToNames: true,
       sortBy: entry => findServiceIdleReason(entry)?.at ?? 0,
       cell: (entry, { state }) => span(formatIdleState(entry, state), QUIET),
     },
@@ -243,9 +247,13 @@ function drawReplicas(entry: ClusterService, { state }: CellContext): Row {
 }
 
 /** Most services are replicated servers, which need no word. */
-function formatKind({ service, kind }: ClusterService, hasMode: boolean): string {
+function formatKind({ service, kind, dockerCounts }: ClusterService, hasMode: boolean): string {
   if (endsByItself(kind)) return ` ${kind}`
-  return hasMode || service.mode.kind === 'replicated' ? '' : kind === 'job' ? ' job' : ' global'
+  if (hasMode || service.mode.kind === 'replicated') return ''
+  if (kind !== 'job') return ' global'
+  const { completed, desired } = dockerCounts
+  const isDone = service.mode.kind === 'replicated-job' ? completed >= service.mode.totalCompletions : desired === 0
+  return isDone && completed > 0 ? ' job done' : ' job'
 }
 
 /** `completed 2 h ago` or `next run in 40 min`; `''` for a service that runs or should run. */
@@ -262,12 +270,14 @@ export function drawUpdate(entry: ClusterService, { state }: CellContext): Span 
   const cluster = state.swarm.reading?.cluster
   const described = cluster === undefined || lacksTasks(state) ? null : describeUpdate(entry, cluster)
   if (cluster === undefined || update === null || described === null) return span('')
+  const look = updateLook(update.state, described.problem)
+  if (described.problem === 'failing') return span(update.state === 'completed' ? 'tasks fail' : described.text, look)
   const isOld =
     !isUpdating(entry.service) &&
     described.problem === null &&
     cluster.snapshot.takenAt - (update.completedAt ?? 0) > RECENT_UPDATE_MS
   if (isOld) return span(update.state === 'completed' && !isOwnScreen(state) ? '' : described.text, QUIET)
-  return span(`${described.text}${described.counts}`, updateLook(update.state, described.problem))
+  return span(`${described.text}${described.counts}`, look)
 }
 
 const RECENT_UPDATE_MS = 15 * 60_000

@@ -36,6 +36,7 @@ import { isTopScreen, listTaskRows, type TaskRow, taskFields } from './task-rows
 const IMAGE_RANK = 5
 /** Longer names of tasks and nodes are cut before a column is left out. */
 const KEPT_NAME_WIDTH = 20
+const MIN_WIDTH_FOR_LONG_ERRORS = 120
 
 /** Tasks as `docker service ps` and `docker node ps` list them. */
 export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
@@ -72,6 +73,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       rank: IMAGE_RANK,
       minWidth: 12,
       isImage: true,
+      yieldsToNames: hasSeveralServices,
       sortBy: ({ task }) => task.image,
       cell: ({ task, isHistory }) => span(formatImage(task.image), isHistory ? QUIET : PLAIN),
     },
@@ -91,6 +93,7 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
       title: 'DESIRED STATE',
       narrowTitle: 'DESIRED',
       rank: 4,
+      yieldsToNames: true,
       sortBy: ({ task }) => task.desired,
       cell: ({ task, isHistory }) => span(capitalise(task.desired), isHistory ? QUIET : PLAIN),
     },
@@ -105,12 +108,12 @@ export const TASKS: PanelDefinition<TaskRow, 'tasks'> = {
     { name: 'age', sortBy: ({ task }) => -task.stateAt },
     usageColumn('cpu', 'nanoCpus'),
     usageColumn('mem', 'memoryBytes'),
-    // 13 columns fit `exit code 137`. The lines below the table have the error of the selected task in full.
+    // The lines below the table have the error of the selected task in full.
     {
       name: 'error',
       title: 'ERROR',
       rank: 3,
-      minWidth: 13,
+      minWidth: measureShortestError,
       isOptional: true,
       sortBy: ({ task }) => task.error || '~',
       cell: drawError,
@@ -159,11 +162,23 @@ function usageColumn(name: string, resource: keyof Usage): Column<TaskRow> {
     title: name.toUpperCase(),
     rank: rankUsage,
     isMinor: state => rankUsage(state) > IMAGE_RANK,
+    yieldsToNames: true,
     isUsage: true,
     isRight: true,
     sortBy: ({ task }, state) => findTaskUsage(state, task)[resource] ?? -1,
     cell: ({ task }, { state }) => drawTaskUsage(state, task, resource),
   }
+}
+
+function measureShortestError(state: State): number {
+  const isWide = state.ui.size.columns >= MIN_WIDTH_FOR_LONG_ERRORS && hasSeveralServices(state)
+  return (isWide ? 'task: non-zero exit (137)' : 'exit code 137').length
+}
+
+/** The tasks of one service repeat its name, and differ in their images. */
+function hasSeveralServices(state: State): boolean {
+  const kind = currentView(state).screen.ref?.kind
+  return kind !== 'service' && kind !== 'slot'
 }
 
 /** On the pages of a service, the image shows how far an update is, so it comes first. */

@@ -38,6 +38,8 @@ export const isTopByMemory = (state: State): boolean => currentView(state).sorts
 const ofTasks = (...names: readonly string[]): readonly Column<TaskRow>[] =>
   names.flatMap(name => TASKS.columns?.find(column => column.name === name) ?? [])
 
+const keepBesideNames = (column: Column<TaskRow>): Column<TaskRow> => ({ ...column, yieldsToNames: false })
+
 const TOP: PanelDefinition<TaskRow, 'tasks'> = {
   ...TASKS,
   longTitle: state => {
@@ -48,9 +50,10 @@ const TOP: PanelDefinition<TaskRow, 'tasks'> = {
   },
   hasFixedColumns: true,
   columns: [
-    ...ofTasks('name', 'node', 'cpu'),
+    ...ofTasks('name', 'node'),
+    ...ofTasks('cpu').map(keepBesideNames),
     barColumn('nanoCpus', CPU_LOOK, state => !isTopByMemory(state)),
-    ...ofTasks('mem'),
+    ...ofTasks('mem').map(keepBesideNames),
     barColumn('memoryBytes', MEMORY_LOOK, isTopByMemory),
     ...ofTasks('image', 'current', 'age').map(column => ({ ...column, rank: 5, isMinor: true })),
     ...ofTasks('desired', 'error', 'ports').map(({ cell: _, ...column }) => column),
@@ -64,6 +67,7 @@ function barColumn(resource: keyof Usage, look: Look, isSorted: (state: State) =
     name: `${resource} bar`,
     rank: state => (isSorted(state) ? 3 : 4),
     isMinor: state => !isSorted(state),
+    yieldsToNames: true,
     fixedWidth: BAR_WIDTH,
     cell: ({ task }, { state }) => {
       const { full, empty } = typesetterOf(state).glyphs.meter

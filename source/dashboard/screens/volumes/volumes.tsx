@@ -58,6 +58,7 @@ export const VOLUMES: PanelDefinition<VolumeRow, 'volumes'> = {
       title: 'DRIVER',
       rank: 2,
       minWidth: 8,
+      yieldsToNames: true,
       sortBy: ({ volume }) => volume.driver,
       cell: ({ volume }) => span(volume.driver),
     },

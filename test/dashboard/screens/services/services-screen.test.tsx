@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTasks, serviceIdOf } from '../../../helpers/api-builders.ts'
+import { apiService, apiTask, apiTasks, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { troubledReading } from '../../../helpers/readings.ts'
 import { renderScreen, type StateFields, stateOn } from '../../../helpers/render-screen.tsx'
@@ -26,6 +26,34 @@ test('the list scrolls to the selected service, and the border has the position'
     '┃ › web 1/1 ● web:1 ┃',
     '┗━┛',
   ])
+})
+
+for (const [State, words] of [
+  ['completed', 'tasks fail'],
+  ['rollback_completed', 'rolled back'],
+] as const) {
+  test(`a service that crashes after its update is ${State} reads "${words}"`, () => {
+    const update = { State, StartedAt: timeAgo(5 * MINUTE), CompletedAt: timeAgo(4 * MINUTE) }
+    const reading = {
+      ...wellReading,
+      services: [apiService({ name: 'web', update })],
+      tasks: [apiTask({ service: 'web', slot: 1, node: 'w1', state: 'failed', createdAgoMs: MINUTE })],
+    }
+    assert.equal(renderScreen(services({ reading }), 4)[2], `┃ › web ▲ 0/1 ✗ web:1 ${words} ┃`)
+  })
+}
+
+test('a job is done only with all its completions', () => {
+  const mode = { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 2 } }
+  const readJob = (completed: number) => {
+    const tasks = Array.from({ length: completed }, (_, slot) =>
+      apiTask({ service: 'seed', slot, node: 'w1', state: 'complete', desired: 'complete', jobIteration: 1 }),
+    )
+    const job = apiService({ name: 'seed', mode, status: [0, 1, completed], jobIteration: 1 })
+    return renderScreen(services({ reading: { ...wellReading, services: [job], tasks } }), 4)[2] ?? ''
+  }
+  assert.match(readJob(1), /1\/2 job (?!done)/)
+  assert.match(readJob(2), /2\/2 job done/)
 })
 
 test('an empty list names the command that creates a service', () => {

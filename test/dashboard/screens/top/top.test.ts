@@ -27,7 +27,7 @@ function expectLargestFirst(state: State, resource: keyof Usage): void {
 }
 
 test(':top lists the running tasks by CPU, and m switches to memory and back', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 80, rows: 24 })
+  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 100, rows: 24 })
   await program.enter(':top')
   assert.equal(listRows(program.state(), TASKS).length, program.state().swarm.reading?.cluster.running)
   for (const [title, resource, key] of [
