@@ -1,5 +1,5 @@
 import type { KeyHint } from '../components/key-hints.tsx'
-import { findActiveBinding } from '../features/navigation/active-keys.ts'
+import { activeKeyGroups, findActiveBinding } from '../features/navigation/active-keys.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
 import type { KeyGroup } from '../state/key-groups.ts'
 import { formatKey } from '../state/key-groups.ts'
@@ -48,13 +48,21 @@ function listCandidates(state: State): readonly Candidate[] {
         barLabel !== undefined && name !== 'back' && !(state.past !== null && group === 'time'),
     )
     .flatMap(binding => {
-      const isPinned = canPin && binding.overviewKeys !== undefined
+      if (isOverview && !isInOverviewBar(state, binding)) return []
+      const isPinned = canPin && actionOf(binding).isPinned !== undefined
       const key = binding.keys.slice(0, isPinned ? undefined : 1).find(own => findActiveBinding(state, own) === binding)
       return key === undefined
         ? []
         : { binding, key, isPinned, rank: isPinned ? PINNED_RANK : rankInBar(state, binding) }
     })
     .toSorted((one, other) => one.rank - other.rank)
+}
+
+/** A key of another panel leaves the room to the panel in focus, unless it is pinned or urgent. */
+function isInOverviewBar(state: State, binding: KeyBinding): boolean {
+  const { isPinned, isUrgent, overviewKeys, group } = actionOf(binding)
+  if (isPinned !== undefined) return isPinned(state)
+  return overviewKeys === undefined || activeKeyGroups(state).includes(group) || isUrgent?.(state) === true
 }
 
 export const toBarKey = (hint: KeyHint): BarKey => ({ hint, subject: null, isPinned: false, isPossible: true })

@@ -20,12 +20,15 @@ export type KeyBinding = {
   readonly overviewKeys?: readonly string[]
 }
 
-/** The binding of a key in these groups. Earlier groups take precedence, and `group` does over `alsoIn`. */
+/**
+ * The binding of a key in these groups. Earlier groups take precedence, and `group` does over `alsoIn`. `isWidened`:
+ * whether the `overviewKeys` of a binding work here.
+ */
 export function findKeyBinding(
   bindings: readonly KeyBinding[],
   key: string,
   groups: readonly KeyGroup[],
-  isOverview = false,
+  isWidened: (binding: KeyBinding) => boolean = () => false,
 ): KeyBinding | null {
   const candidates = bindingsByKey(bindings).get(key) ?? []
   for (const field of ['group', 'alsoIn'] as const) {
@@ -34,7 +37,7 @@ export function findKeyBinding(
       if (found !== undefined) return found
     }
   }
-  return (isOverview && candidates.find(({ overviewKeys }) => overviewKeys?.includes(key))) || null
+  return candidates.find(binding => binding.overviewKeys?.includes(key) && isWidened(binding)) ?? null
 }
 
 /** The key bar looks up the key of every action for each frame. */

@@ -73,3 +73,7 @@ export const NO_MAINTENANCE: MaintenanceState = {
  * none.
  */
 export type StoredMaintenance = { readonly maintenance: Maintenance; readonly otherSession: string }
+
+/** Whether the maintenance has started and is not over, in this session or in another one. */
+export const isUnderWay = (run: MaintenanceRun | null): boolean =>
+  run !== null && run.phase !== 'proposed' && run.phase !== 'over'

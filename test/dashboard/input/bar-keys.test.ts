@@ -123,7 +123,7 @@ describe('the key bar', () => {
     const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
     assert.doesNotMatch(barOf(program.state()), /time|Esc/)
     await program.press('\\ j')
-    assert.match(barOf(program.state()), /^ d drain {2}p promote {2}f force update {2}\\ resume time /)
+    assert.match(barOf(program.state()), /^ d drain {2}m demote {2}f force update {2}\\ resume time /)
     await program.press('3')
     assert.match(barOf(program.state()), /^ \\ resume time /)
   })

@@ -9,7 +9,7 @@ import type { Action, PromptCommand } from '../../state/action.ts'
 import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { keyHint } from '../../state/key-hints.ts'
-import type { MaintenanceRun } from '../../state/maintenance.ts'
+import { isUnderWay, type MaintenanceRun } from '../../state/maintenance.ts'
 import { canChangeSwarm, explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { activeKeyGroups } from '../navigation/active-keys.ts'
@@ -21,19 +21,29 @@ import { createMaintenanceRun, setMaintenanceRun } from './maintenance-run.ts'
 /** An action on the maintenance screen. Its effect depends on the phase of the maintenance. */
 type MaintenanceAction = 'go-on' | 'skip-check' | 'change-manner' | 'hold' | 'skip' | 'take-over' | 'give-up' | 'leave'
 
-/** Proposes a maintenance of the selected node. */
+/** Proposes a maintenance of the selected node, or returns to the one that is under way. */
 export const OPEN_MAINTENANCE: Action = {
   name: 'maintenance',
   menuLabel: 'maintenance',
   keys: ['M'],
+  overviewKeys: ['M'],
   group: 'node',
   description: 'maintenance: one node at a time, with checks',
   barLabel: 'maintain',
   effect: 'starts the maintenance of a node',
-  run: state => openMaintenance(state, targetNodes(state)),
+  run: state => {
+    const isReturn = hasMaintenance(state) && !activeKeyGroups(state).includes('node')
+    return openMaintenance(state, isReturn ? [] : targetNodes(state))
+  },
   isUseful: state =>
-    canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id)),
+    hasMaintenance(state) ||
+    (canChangeSwarm(state) && targetNodes(state).some(id => state.swarm.reading?.cluster.nodeById.has(id))),
+  isUrgent: hasMaintenance,
   whyNot: explainNoChangeNow,
+}
+
+function hasMaintenance(state: State): boolean {
+  return isUnderWay(state.swarm.maintenance.run)
 }
 
 /** For the command that opens the screen. */
@@ -128,7 +138,7 @@ function maintenanceKey(
  */
 function openMaintenance(state: State, nodeIds: readonly string[]): Step {
   const { run } = state.swarm.maintenance
-  if (run !== null && run.phase !== 'proposed' && run.phase !== 'over') return stay(showOther(state, run, nodeIds))
+  if (run !== null && isUnderWay(run)) return stay(showOther(state, run, nodeIds))
   const cluster = state.swarm.reading?.cluster
   const nodes = nodeIds.flatMap(id => cluster?.nodeById.get(id) ?? [])
   if (state.settings.isReadOnly || cluster === undefined || nodes.length === 0) {

@@ -3,6 +3,7 @@ import { findScreen, focusedPanel } from '../../screens/registry.ts'
 import type { KeyBinding } from '../../state/key-bindings.ts'
 import { findKeyBinding } from '../../state/key-bindings.ts'
 import type { KeyGroup } from '../../state/key-groups.ts'
+import { isUnderWay } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'
 import { isSimulated } from '../../state/simulation.ts'
 import type { State } from '../../state/state.ts'
@@ -26,6 +27,10 @@ function panelKeyGroups(state: State): readonly KeyGroup[] {
   return ofScreen === undefined ? ofPanel : [...ofScreen, ...ofPanel.filter(group => group === 'task')]
 }
 
-/** The binding that a key has here. */
-export const findActiveBinding = (state: State, key: string): KeyBinding | null =>
-  findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), currentView(state).screen.kind === 'overview')
+/** The binding that a key has here. The key of a maintenance returns to it from every other screen. */
+export function findActiveBinding(state: State, key: string): KeyBinding | null {
+  const { kind } = currentView(state).screen
+  const canReturn = kind !== 'maintenance' && isUnderWay(state.swarm.maintenance.run)
+  const isWidened = ({ name }: KeyBinding) => kind === 'overview' || (canReturn && name === 'maintenance')
+  return findKeyBinding(state.settings.bindings, key, activeKeyGroups(state), isWidened)
+}

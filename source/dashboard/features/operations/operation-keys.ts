@@ -2,6 +2,7 @@ import type { OnNode } from '../../../operations/changes/node-operation.ts'
 import type { OnService } from '../../../operations/changes/service-operation.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
+import type { Node } from '../../../swarm/snapshot/node.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
@@ -35,6 +36,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
     name: 'drain',
     keys: ['d'],
     overviewKeys: ['d'],
+    isPinned: state => !isOnInactiveNodes(state),
     description: 'drain: move its tasks to other nodes',
     barLabel: 'drain',
     effect: 'drains a node',
@@ -43,6 +45,8 @@ export const NODE_STATE_KEYS: readonly Action[] = [
   nodeKey(target => ({ kind: 'activate', ...target }), {
     name: 'activate',
     keys: ['a'],
+    overviewKeys: ['a'],
+    isPinned: isOnInactiveNodes,
     description: 'activate: accept new tasks again',
     barLabel: 'activate',
     effect: 'activates a node',
@@ -60,6 +64,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
     name: 'promote',
     keys: ['p'],
     overviewKeys: ['p'],
+    isPinned: state => !isOnManagers(state),
     description: 'promote to manager',
     barLabel: 'promote',
     effect: 'promotes a node',
@@ -68,6 +73,8 @@ export const NODE_STATE_KEYS: readonly Action[] = [
   nodeKey(target => ({ kind: 'demote', ...target }), {
     name: 'demote',
     keys: ['m'],
+    overviewKeys: ['m'],
+    isPinned: isOnManagers,
     description: 'demote to worker',
     barLabel: 'demote',
     effect: 'demotes a manager',
@@ -98,6 +105,7 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     name: 'force-update',
     keys: ['f', 'r'],
     overviewKeys: ['f', 'r'],
+    isPinned: () => true,
     description: 'force update: replace all tasks',
     barLabel: 'force update',
     effect: 'force-updates a service',
@@ -296,6 +304,19 @@ function askForAll(state: State, ids: readonly string[], create: (id: string) =>
   return ids.length === 0
     ? stay(notify(state, 'warning', 'Nothing is selected here'))
     : askForOperations(state, ids.map(create))
+}
+
+function isOnInactiveNodes(state: State): boolean {
+  return isEveryTarget(state, ({ availability }) => availability !== 'active')
+}
+
+function isOnManagers(state: State): boolean {
+  return isEveryTarget(state, ({ role }) => role === 'manager')
+}
+
+function isEveryTarget(state: State, matches: (node: Node) => boolean): boolean {
+  const nodes = targetNodes(state).flatMap(id => state.swarm.reading?.cluster.nodeById.get(id)?.node ?? [])
+  return nodes.length > 0 && nodes.every(matches)
 }
 
 function isOnDownNode(state: State): boolean {

@@ -8,6 +8,7 @@ import { apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../h
 import { type App, appWith } from '../../../helpers/app.ts'
 import { wellReading } from '../../../helpers/cluster-builders.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
+import { openPlace } from '../../../helpers/places.ts'
 
 const reading = {
   ...wellReading,
@@ -49,6 +50,38 @@ describe('on the overview', () => {
       }
     })
   }
+
+  test('a, m and M act on the selected node with any focus, and the key bar follows the node', () => {
+    const nodes = [
+      ...reading.nodes,
+      apiNode({ name: 'w4', availability: 'drain' }),
+      apiNode({ name: 'w5', availability: 'pause' }),
+    ]
+    for (const [name, key, bar, text] of [
+      ['w4', 'a', /^ a activate {2}p promote /, /Activate w4\?/],
+      ['w5', 'a', /^ a activate {2}p promote /, /Activate w5\?/],
+      ['m2', 'm', /^ d drain {2}m demote /, /Demote m2 /],
+      ['w2', 'M', /^ d drain {2}p promote /, /Maintenance.*› .{0,4}w2/s],
+    ] as const) {
+      for (const focus of PANELS) {
+        const app = appWith({ ...reading, nodes }).happen({ kind: 'resized', columns: 80, rows: 24 })
+        app.state = withView(app.state, { focus, selection: { nodes: nodeIdOf(name) } })
+        assert.match(barOf(app), bar, focus)
+        assert.match(frameOf(app.press(key).state), text, focus)
+      }
+    }
+  })
+
+  test('L and Ctrl+D stay with the panel in focus', () => {
+    for (const [focus, name] of [
+      ['nodes', /w2/],
+      ['services', /web/],
+    ] as const) {
+      assert.match(titleOf(open(focus).press('ctrl+d')), name)
+      assert.match(barOf(open(focus).press('L')), name)
+    }
+    assert.equal(titleOf(open('events').press('ctrl+d')), '')
+  })
 
   test('d acts on the node of the selected problem', () => {
     assert.equal(titleOf(open('events').press('tab', 'd')), 'Drain w3?')
@@ -99,7 +132,28 @@ describe('on the overview', () => {
   })
 })
 
+test('M returns to a running maintenance from other screens', async t => {
+  const program = await openPlace(t, '2 G M')
+  await program.pass(1000)
+  await program.press('enter')
+  for (const screen of ['1', '2', '3', '7']) {
+    await program.press(screen)
+    assert.match(program.screen(), /M maintain/, screen)
+    await program.press('M')
+    assert.match(program.screen(), /┏━ Maintenance/, screen)
+    assert.doesNotMatch(program.screen(), /Finish or abort/, screen)
+  }
+})
+
 describe('a configuration', () => {
+  test('keeps a, m and M for its own actions', () => {
+    for (const key of ['a', 'm', 'M']) {
+      const bindings = rebindKeys(KEY_ACTIONS, { 'remove-service': [key] })
+      assert.deepEqual(findClashes(bindings, KEY_ACTIONS), [])
+      assert.match(titleOf(open('services', { bindings }).press(key)), /^Remove .*web/)
+    }
+  })
+
   for (const [keys, focus, key, title, bar] of [
     [{ scale: ['d'] }, 'services', 'd', '', /^(?!.*drain).*d scale/],
     [{ scale: ['d'] }, 'events', 'd', '', /^(?!.*drain).*p promote/],
