@@ -59,17 +59,8 @@ function arrangeInColumns(cells: readonly HelpCell[], count: number): readonly H
   return Array.from({ length: height }, (_, line) => ({ cells: columns.flatMap(column => column[line] ?? []) }))
 }
 
-/** Twenty keys by the names of their actions, and the screens that have no key. */
+/** Keys by the names of their actions, and the screens that have no tab in the header. */
 const USEFUL: readonly (readonly [name: string, label: string])[] = [
-  ['overview', 'overview'],
-  ['nodes', 'nodes'],
-  ['services', 'services'],
-  ['tasks', 'tasks'],
-  ['stacks', 'stacks'],
-  ['swarm', 'swarm'],
-  ['events', 'events'],
-  ['matrix', 'matrix'],
-  ['trends', 'trends'],
   ['top', 'tasks by CPU'],
   ['doctor', 'problems, tips'],
   ['networks', 'networks'],
@@ -95,9 +86,19 @@ function listUsefulCells(state: State): readonly HelpCell[] {
     const entry = binding === undefined ? command && commandEntry(command) : keyEntry(state, binding)
     if (entry === undefined || ('refusal' in entry.choice && entry.keys.length === 0)) return []
     const isPossible = (binding && actionOf(binding).whyNot?.(state)) == null && !('refusal' in entry.choice)
-    return { entry: { ...entry, id: `useful ${name}` }, keys: formatChoice(entry), label, isPossible }
+    return {
+      entry: { ...entry, id: `useful ${name}` },
+      keys: formatChoice(entry),
+      ...markImpossible(label, isPossible),
+    }
   })
 }
+
+/** The parentheses are for terminals that cannot dim a text. */
+const markImpossible = (label: string, isPossible: boolean): Pick<HelpCell, 'label' | 'isPossible'> => ({
+  label: isPossible ? label : `(${label})`,
+  isPossible,
+})
 
 function formatChoice({ choice, keys }: HelpEntry): string {
   if ('key' in choice) return formatKey(choice.key)
@@ -128,8 +129,17 @@ function listOwnSections(state: State): readonly Section[] {
 /** Opening is harmless, so it comes first. Then come the actions of the object, then the keys that all objects have. */
 const rankInMenu = ({ name }: KeyBinding): number => (name === 'open' ? -2 : ON_SELECTION.indexOf(name))
 
-const isOffered = (state: State, binding: KeyBinding): boolean =>
-  isUseful(state, binding) && (state.swarm.reading !== null || binding.group === 'everywhere')
+function isOffered(state: State, binding: KeyBinding): boolean {
+  if (state.swarm.reading === null) return binding.group === 'everywhere' && isUseful(state, binding)
+  const hasObject = targetNodes(state).length + targetServices(state).length > 0
+  return (hasObject && state.past === null && OPERATIONS.includes(binding.name)) || isUseful(state, binding)
+}
+
+/** The menu has these entries even while they are impossible. In the past, its own keys need the room. */
+const OPERATIONS: readonly string[] = [
+  ...['drain', 'activate', 'pause', 'promote', 'demote', 'maintenance'],
+  ...['force-update', 'scale', 'change-image', 'roll-back', 'why'],
+]
 
 /** The object on which a key acts. `null` for keys that are only in the complete list, or among the useful ones. */
 function findSectionTitle(state: State, binding: KeyBinding, selected: string): string | null {
@@ -213,7 +223,7 @@ const formatObjects = (noun: string, names: readonly string[]): string =>
 function keyCell(state: State, binding: KeyBinding, key: string): HelpCell {
   const { menuLabel, formatBarLabel, barLabel, description } = actionOf(binding)
   const label = menuLabel ?? formatBarLabel?.(state) ?? barLabel ?? description
-  return { entry: keyEntry(state, binding), keys: formatKey(key), label, isPossible: true }
+  return { entry: keyEntry(state, binding), keys: formatKey(key), ...markImpossible(label, isUseful(state, binding)) }
 }
 
 /** The actions for a node that have no key. They act on the selected one. */

@@ -7,6 +7,7 @@ import { storeSelections } from '../features/navigation/views.ts'
 import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer-question.ts'
 import { withRecovery } from '../features/operations/send-new-cluster.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
+import { FIRST_SCREENS } from '../screens/registry.ts'
 import type { Action } from '../state/action.ts'
 import { notify, withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
@@ -110,6 +111,9 @@ function pressInHelp(state: State, key: string): Step {
   if (key === 'esc' && helpSearch !== '') return stay(searchHelp(state, ''))
   if (action?.name === 'help' || ['esc', 'q', 'enter'].includes(key)) return stay(closed)
   if (key === 'tab' || key === 'shift+tab') return stay(switchHelpPage(state))
+  // The tabs of the header stay in sight above the menu.
+  if (choice === null && action !== null && FIRST_SCREENS.includes(action.name) && findHelpPage(state).isMenu)
+    return runHelpChoice(state, { command: action.name })
   return choice === null
     ? stay(notify(state, 'info', formatNoEffect(state, key, 'Esc closes the help.')))
     : runHelpChoice(state, choice)

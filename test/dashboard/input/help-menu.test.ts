@@ -9,7 +9,6 @@ import { wellReading } from '../../helpers/cluster-builders.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { openPlace, PLACES } from '../../helpers/places.ts'
 import { readPanel, readRows } from '../../helpers/read-panels.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
@@ -38,7 +37,7 @@ describe('at 80x24, the menu fits without scrolling and cuts no label', () => {
   }
 })
 
-test('the menu begins with the selected object, and ends with twenty keys', async t => {
+test('the menu begins with the selected object', async t => {
   for (const [place, title] of [
     ['1', 'Service checkout'],
     ['2 j', 'Node node2'],
@@ -50,20 +49,42 @@ test('the menu begins with the selected object, and ends with twenty keys', asyn
   ] as const) {
     const state = pressAll((await openPlace(t, place)).state(), '?')
     assert.equal(readMenu(state)[0], title)
-    if (place !== '1') continue
-    const useful = listCells(state).filter(({ entry }) => entry.id.startsWith('useful'))
-    assert.equal(useful.filter(({ entry }) => 'key' in entry.choice).length, 20)
   }
 })
 
-test('the overview offers drain, promote and force update, and only what is possible', () => {
+test('the menu has the operations, in parentheses where they are impossible', () => {
   const text = (...keys: readonly string[]) => readMenu(appWith(wellReading).press(...keys, '?').state).join('\n')
-  assert.match(text(), /f force update.*Node m1\nd drain/s)
-  assert.doesNotMatch(text('2'), /promote|activate/)
-  assert.match(text('2', 'G'), /p promote/)
-  const readOnly = stateOf({ reading: wellReading })
-  const state = pressAll({ ...readOnly, settings: { ...readOnly.settings, isReadOnly: true } }, '2', '?')
-  assert.doesNotMatch(readMenu(state).join(), /drain|force|remove|:prune/)
+  for (const [keys, entries] of [
+    [
+      [],
+      [
+        'f force update',
+        'u (roll back)',
+        'w (explain why)',
+        'd drain',
+        'a (activate)',
+        'p (promote)',
+        'm demote',
+        'M maintenance',
+      ],
+    ],
+    [
+      ['2', 'G'],
+      ['p promote', 'm (demote)', 'a (activate)', 'w (explain why)'],
+    ],
+    [['4'], ['w explain why']],
+  ] as const) {
+    for (const entry of entries) assert.ok(text(...keys).includes(entry), `${keys}: ${entry}`)
+  }
+  const readOnly = readMenu(appWith(wellReading, { isReadOnly: true }).press('2', '?').state).join()
+  assert.match(readOnly, /d \(drain\)/)
+  assert.doesNotMatch(readOnly, /remove|:prune/)
+})
+
+test('the menu does not repeat the tabs, but their keys work', () => {
+  const app = appWith(wellReading).press('?')
+  assert.doesNotMatch(readMenu(app.state).join(), /overview|stacks|matrix|trends/)
+  assert.equal(frameOf(app.press('2').state), frameOf(appWith(wellReading).press('2').state))
 })
 
 test('the arrows reach every entry, and Enter does what its key does', async t => {
@@ -91,7 +112,7 @@ test('the key of an entry runs it, and asks first', () => {
 
 test('a key that has another meaning on this screen is replaced by its command', async t => {
   const program = await openPlace(t, '3 l ?')
-  assert.match(readMenu(program.state()).join('\n'), /^:nodes nodes/m)
+  assert.match(readMenu(program.state()).join('\n'), /^:create new service/m)
 })
 
 test('Enter without a selection, Esc, q and ? close the menu and do nothing else', () => {
@@ -102,20 +123,20 @@ test('Enter without a selection, Esc, q and ? close the menu and do nothing else
   }
 })
 
-test('an entry that is no longer offered does not run', () => {
+test('an entry that is no longer possible says why', () => {
   const app = appWith(wellReading).press('2', 'G', '?', 'down', 'down')
   assert.match(readMenu(app.state).join(), /› d drain/)
   app.readNext({
     ...wellReading,
     nodes: wellReading.nodes.map(node => ({ ...node, Spec: { ...node.Spec, Availability: 'drain' } })),
   })
-  assert.equal(app.press('enter').state.ui.navigation.notice?.text, 'That is no longer possible')
+  assert.equal(app.press('enter').state.ui.navigation.notice?.text, 'w2 is already drained')
   assert.equal(app.state.swarm.operations.question, null)
 })
 
 test('the smallest terminal scrolls the menu to its last entry', () => {
   const app = appWith(wellReading).happen({ kind: 'resized', columns: 60, rows: 16 }).press('?', 'G')
-  assert.match(readMenu(app.state).at(-1) ?? '', /› Ctrl\+C quit/)
+  assert.match(readMenu(app.state).slice(-2).join(), /Ctrl\+C quit,› Tab next panel/)
 })
 
 test('with marks, each action stands under the object on which it acts', async t => {
