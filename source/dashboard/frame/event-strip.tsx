@@ -84,9 +84,7 @@ function stripEntries(state: State): readonly JournalEntry[] {
 const isEventListShown = memoize((state: State): boolean =>
   placePanels(state, layoutDashboard(state).body)
     .bands.flat()
-    .some(({ panel, details = [] }) =>
-      [panel, ...details.map(({ detail }) => detail)].some(({ name }) => name === 'events'),
-    ),
+    .some(({ panel }) => panel.name === 'events'),
 )
 
 /** The result of the latest operation, until the next key. */

@@ -1,6 +1,6 @@
 import { TITLE_COLUMN, titleWidth } from '../components/area.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
-import type { PlacedPanel } from '../screens/panels/panel.ts'
+import type { PlacedDetail, PlacedPanel } from '../screens/panels/panel.ts'
 import { tabAt } from '../screens/panels/panel-title.ts'
 import type { ClickableRows } from '../screens/panels/use-list.ts'
 import { placePanels } from '../screens/place-panels.ts'
@@ -25,6 +25,8 @@ export function targetAt(state: State, rows: ClickableRows, column: number, row:
     for (const placed of band) {
       const { width, height } = placed.area
       if (x >= 0 && x < width && y >= 0 && y < height) return targetInPanel(state, rows, placed, x, y)
+      if (x >= 0 && x < width && y >= height && placed.details !== undefined)
+        return findDetailAt(placed.details, y - height)
       x -= width
     }
     y -= band[0]?.area.height ?? 0
@@ -49,6 +51,11 @@ function targetInPanel(
   const { ids = [], top = 0 } = rows.get(panel.name) ?? {}
   const id = ids[y - top]
   return id === undefined ? { kind: 'panel', panel: panel.name } : { kind: 'row', panel: panel.name, id }
+}
+
+function findDetailAt([first, ...below]: readonly PlacedDetail[], y: number): MouseTarget | null {
+  if (first === undefined) return null
+  return y < first.height ? { kind: 'detail', name: first.detail.name } : findDetailAt(below, y - first.height)
 }
 
 function findTabAt(state: State, column: number): MouseTarget | null {

@@ -10,6 +10,7 @@ import { copySelected } from '../features/navigation/copy.ts'
 import { openLanes } from '../features/navigation/open-history.ts'
 import { findTarget } from '../features/navigation/open-item.ts'
 import { isHealthyTaskSelected, openWhy, openWhyOf, openWhyOrWorst } from '../features/navigation/open-why.ts'
+import { leaveDetail, listScrollableDetails } from '../features/navigation/scroll-details.ts'
 import { flipSort, markSelected, sortByNext } from '../features/navigation/sorting.ts'
 import {
   goBack,
@@ -128,7 +129,7 @@ export const GENERAL_KEYS: readonly Action[] = [
     'filter',
     ['/'],
     'filter a list: text, !text, node:w1 state:failed image:redis; search in logs and YAML; find an event in the past',
-    { run: state => stay(openSearchOrFilter(state)) },
+    { run: state => stay(openSearchOrFilter(leaveDetail(state))) },
   ),
   key('command', [':'], 'run a command: :nodes, :svc ping, :scale api 5, :drain w1', {
     run: state => stay(withNavigation(state, { prompt: { kind: 'command', text: '' } })),
@@ -156,7 +157,8 @@ export const GENERAL_KEYS: readonly Action[] = [
   key('next-panel', ['tab'], 'next panel', {
     barLabel: 'panel',
     run: state => stay(moveFocus(state, 1)),
-    isUseful: state => hasData(state) && panelNames(currentView(state).screen).length > 1,
+    isUseful: state =>
+      hasData(state) && (panelNames(currentView(state).screen).length > 1 || listScrollableDetails(state).length > 0),
   }),
   key('previous-panel', ['shift+tab'], 'previous panel', { run: state => stay(moveFocus(state, -1)) }),
   key('shorter-window', ['<'], 'shorter time span; after the shortest, follow the latest events', {
@@ -230,9 +232,9 @@ const countRows = (state: State): number => rowIds(state, currentView(state).foc
 
 /** Enter on an event of the overview opens the events, which the key bar does not show. */
 function canOpen(state: State): boolean {
-  const { focus } = currentView(state)
+  const { focus, screen } = currentView(state)
   if (PANELS_WITH_OWN_ENTER.has(focus)) return countRows(state) > 0
-  return focus !== 'events' && findTarget(state, focus) !== null
+  return (focus !== 'events' || screen.kind === 'events') && findTarget(state, focus) !== null
 }
 
 const PANELS_WITH_OWN_ENTER: ReadonlySet<string> = new Set(['contexts', 'doctor', 'problems'])

@@ -4,10 +4,10 @@ import { BORDER_COLUMNS, BORDER_ROWS } from '../components/area.ts'
 import { cardColumns } from '../components/card-size.ts'
 import type { KeyHint } from '../components/key-hints.tsx'
 import { pageStep } from '../features/navigation/page-step.ts'
+import { measureBody } from '../screens/place-panels.ts'
 import { withNavigation } from '../state/change-state.ts'
 import { formatKey } from '../state/key-groups.ts'
 import type { State } from '../state/state.ts'
-import { bodySize } from '../state/terminal-size.ts'
 import type { HelpChoice, HelpEntry, HelpLine } from './help-entry.ts'
 import { listHelpLines } from './help-list.ts'
 import { listMenuLines } from './help-menu.ts'
@@ -25,10 +25,8 @@ export type HelpPage = {
 export const findHelpPage = memoize((state: State): HelpPage => {
   const { helpPage, helpSearch, helpSelection, prompt } = state.ui.navigation
   const isMenu = helpPage === 'menu' && helpSearch === '' && prompt === null
-  // A connection problem takes a line above the help, and the past takes one below it.
-  const otherRows = (state.swarm.polling.link.kind === 'live' ? 0 : 1) + (state.past === null ? 0 : 1)
-  const { columns, rows } = bodySize(state.ui.size, false, otherRows)
-  const area = { width: (isMenu ? cardColumns(columns) : columns) - BORDER_COLUMNS, height: rows - BORDER_ROWS }
+  const { width, height } = measureBody(state)
+  const area = { width: (isMenu ? cardColumns(width) : width) - BORDER_COLUMNS, height: height - BORDER_ROWS }
   const lines = isMenu ? listMenuLines(state, area) : listHelpLines(state)
   return { isMenu, area, lines, selected: listPlaces(lines).find(({ entry }) => entry.id === helpSelection) ?? null }
 })

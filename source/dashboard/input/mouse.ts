@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { scrollLog } from '../features/logs/log-keys.ts'
+import { scrollDetail } from '../features/navigation/scroll-details.ts'
 import {
   goBack,
   goTo,
@@ -45,12 +46,15 @@ function openTarget(state: State, target: MouseTarget): State {
   switch (target.kind) {
     case 'row': {
       const { panel, id } = target
-      const isSelected = currentView(state).focus === panel && selectedId(state, panel) === id
+      const { focus, detailFocus } = currentView(state)
+      const isSelected = focus === panel && detailFocus === undefined && selectedId(state, panel) === id
       return isSelected ? openOrFold(state).state : selectRow(state, panel, id)
     }
     case 'panel':
     case 'tab':
       return selectRow(state, target.panel, null)
+    case 'detail':
+      return scrollDetail(state, target.name, 0)
     case 'crumb':
       return goToDepth(state, target.depth)
     case 'screen':
@@ -63,14 +67,16 @@ function openTarget(state: State, target: MouseTarget): State {
 const WHEEL_ROWS = 3
 
 /**
- * Moves the selection of the panel under the pointer, even if another panel has the focus. Logs scroll instead.
+ * Moves the selection of the panel under the pointer, even if another panel has the focus. Logs and details scroll instead.
  */
 export function onWheeled(state: State, target: MouseTarget | null, steps: number): State {
   if (isTerminalTooSmall(state.ui.size) || state.swarm.operations.question !== null) return state
   const rows = steps * WHEEL_ROWS
   if (state.ui.navigation.isHelpOpen)
     return repeat(state, rows, current => moveInHelp(current, rows > 0 ? 'down' : 'up') ?? current)
-  if (target === null || !('panel' in target) || isScreenCovered(state)) return state
+  if (target === null || isScreenCovered(state)) return state
+  if (target.kind === 'detail') return scrollDetail(state, target.name, rows)
+  if (!('panel' in target)) return state
   if (target.panel === 'logs') return repeat(state, rows, current => scrollLog(current, 'row', rows > 0 ? 1 : -1))
   return moveSelectionByRows(storeSelections(state), target.panel, rows)
 }

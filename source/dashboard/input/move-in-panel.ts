@@ -3,6 +3,7 @@ import { foldSelected, goToInspectHit, shiftInspect } from '../features/inspect/
 import { goToLogHit, scrollLog } from '../features/logs/log-keys.ts'
 import { moveInLane } from '../features/navigation/open-history.ts'
 import { openSelected } from '../features/navigation/open-item.ts'
+import { scrollFocusedDetail } from '../features/navigation/scroll-details.ts'
 import { moveFocus, moveSelection } from '../features/navigation/views.ts'
 import { matrixColumns } from '../screens/matrix/matrix.ts'
 import { notify, withView } from '../state/change-state.ts'
@@ -12,11 +13,10 @@ import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
 import { isEventSearch } from './search.ts'
 
-/** Moves the selection of the panel in focus. Logs have no selection, so they scroll. */
+/** Moves the selection of the panel in focus. Logs and details have no selection, so they scroll. */
 export function move(state: State, by: 'row' | 'page' | 'end', direction: 1 | -1): Step {
-  return stay(
-    currentView(state).focus === 'logs' ? scrollLog(state, by, direction) : moveSelection(state, by, direction),
-  )
+  if (currentView(state).focus === 'logs') return stay(scrollLog(state, by, direction))
+  return stay(scrollFocusedDetail(state, by, direction) ?? moveSelection(state, by, direction))
 }
 
 /** Moves between the parts of a row, or to the next panel if rows have no parts. */

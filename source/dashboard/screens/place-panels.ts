@@ -17,6 +17,12 @@ export function placePanels(state: State, body: Area): ScreenLayout {
   return details === undefined || lacksTasks(state) ? placed : addDetails(state, placed, details)
 }
 
+/** The body of a list or of the help. A connection problem takes a line above it, and the past takes one below it. */
+export function measureBody({ swarm, past, ui }: State): Area {
+  const { columns, rows } = bodySize(ui.size, false, Number(swarm.polling.link.kind !== 'live') + Number(past !== null))
+  return { width: columns, height: rows }
+}
+
 /** Whether the screen is about an object that the last reading does not contain. */
 export function isObjectMissing(state: State): boolean {
   const { screen } = currentView(state)

@@ -5,7 +5,6 @@ import {
   CONFIGS_SCREEN,
   CONTEXTS_SCREEN,
   DOCTOR_SCREEN,
-  EVENTS_SCREEN,
   MAINTENANCE_SCREEN,
   MATRIX_SCREEN,
   NETWORKS_SCREEN,
@@ -17,6 +16,7 @@ import {
   TASKS_SCREEN,
   VOLUMES_SCREEN,
 } from './details/list-screens.ts'
+import { EVENTS } from './events/events.tsx'
 import { INSPECT_SCREEN } from './inspect/inspect.tsx'
 import { LANES_SCREEN } from './lanes/lanes.tsx'
 import { LOGS } from './logs/logs.tsx'
@@ -39,13 +39,13 @@ const REGISTERED = [
   SERVICES_SCREEN,
   TASKS_SCREEN,
   STACKS_SCREEN,
-  { ...screenWith(SWARM), name: 'swarm', details: () => [] },
+  { ...screenWith(SWARM), name: 'swarm' },
   NETWORKS_SCREEN,
   VOLUMES_SCREEN,
   SECRETS_SCREEN,
   CONFIGS_SCREEN,
   CONTEXTS_SCREEN,
-  EVENTS_SCREEN,
+  screenWith(EVENTS),
   MATRIX_SCREEN,
   TRENDS_SCREEN,
   TOP_SCREEN,

@@ -168,5 +168,6 @@ export type MouseTarget =
   | { readonly kind: 'row'; readonly panel: string; readonly id: string }
   | { readonly kind: 'panel'; readonly panel: string }
   | { readonly kind: 'tab'; readonly panel: string }
+  | { readonly kind: 'detail'; readonly name: string }
   | { readonly kind: 'crumb'; readonly depth: number }
   | { readonly kind: 'screen'; readonly name: string }

@@ -28,6 +28,8 @@ export type View = {
   readonly screen: ScreenRef
   /** The name of a panel. */
   readonly focus: string
+  /** The detail below that panel which the arrows scroll. All other keys still act on the panel. */
+  readonly detailFocus?: { readonly name: string; readonly offset: number } | undefined
   /** Identities, never row numbers: the ID of a node, the key of a slot, the number of a journal entry. */
   readonly selection: Readonly<Partial<Record<string, string>>>
   /**

@@ -72,7 +72,7 @@ function findTextToCopy(state: State, name: string): Copied | null {
   const panel = findPanel(name)
   const row = findSelectedRow(state, panel)
   if (panel.copies === undefined) return copyNames(state, panel)
-  return row === null ? null : copyLine(toOneLine(panel.copies(row)))
+  return row === null ? null : copyLine(toOneLine(panel.copies(row, state)))
 }
 
 function copyLogLines(state: State): Copied | null {

@@ -5,6 +5,7 @@ import { type Step, stay } from '../../state/effect.ts'
 import { NO_FILTER } from '../../state/filter.ts'
 import { currentView, OVERVIEW, type ScreenRef, screenKey, type View } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
+import { leaveDetail, moveDetailFocus } from './scroll-details.ts'
 
 /** Moves the selection of the panel in focus, and stops at either end. */
 export function moveSelection(state: State, by: 'row' | 'page' | 'end', direction: 1 | -1): State {
@@ -15,7 +16,9 @@ export function moveSelection(state: State, by: 'row' | 'page' | 'end', directio
   const distance = { row: 1, page: pageRows(state), end: ids.length }[by]
   const nextIndex = Math.min(ids.length - 1, Math.max(0, index + direction * distance))
   const id = ids[nextIndex]
-  return id === undefined ? state : selectProblemObject(withView(state, { selection: { ...selection, [focus]: id } }))
+  return id === undefined
+    ? state
+    : selectProblemObject(withView(leaveDetail(state), { selection: { ...selection, [focus]: id } }))
 }
 
 /** Moves the selection of any panel by a number of rows, and stops at either end. */
@@ -24,7 +27,7 @@ export function moveSelectionByRows(state: State, panel: string, by: number): St
   const index = ids.indexOf(selectedId(state, panel) ?? '')
   const id = ids[Math.min(ids.length - 1, Math.max(0, index + by))]
   const { selection } = currentView(state)
-  const moved = id === undefined ? state : withView(state, { selection: { ...selection, [panel]: id } })
+  const moved = id === undefined ? state : withView(leaveDetail(state), { selection: { ...selection, [panel]: id } })
   return panel === 'problems' ? selectProblemObject(moved) : moved
 }
 
@@ -32,7 +35,7 @@ export function moveSelectionByRows(state: State, panel: string, by: number): St
 export function selectRow(state: State, panel: View['focus'], id: string | null): State {
   const view = currentView(state)
   if (!panelNames(view.screen).includes(panel)) return state
-  const focused = panel === view.focus ? state : changeFocus(state, panel)
+  const focused = panel === view.focus ? leaveDetail(state) : changeFocus(state, panel)
   const { selection } = currentView(focused)
   return selectProblemObject(id === null ? focused : withView(focused, { selection: { ...selection, [panel]: id } }))
 }
@@ -48,7 +51,7 @@ export function moveFocus(state: State, direction: 1 | -1): State {
       ({ name, isSkippedIfEmpty, rows }) => name === view.focus || !isSkippedIfEmpty || rows(state).length > 0,
     )
     .map(({ name }) => name)
-  if (panels.length < 2) return state
+  if (panels.length < 2) return moveDetailFocus(state, direction) ?? state
   const index = panels.indexOf(view.focus)
   const focus = panels[(index + direction + panels.length) % panels.length] ?? view.focus
   return selectProblemObject(changeFocus(state, focus))

@@ -1,17 +1,17 @@
+import { Box } from 'ink'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import type { Area } from '../../components/area.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { FactColumns, measureFactColumns } from '../../components/facts/fact-columns.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { ListRows } from '../../components/table/list.tsx'
-import { formatPosition, listWidth, visibleWindow } from '../../components/table/list-size.ts'
+import { formatPosition, listWidth } from '../../components/table/list-size.ts'
 import { Table } from '../../components/table/table.tsx'
 import { cutRows } from '../../components/text/command.ts'
 import type { Passage } from '../../components/text/passage.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { State } from '../../state/state.ts'
-import type { Detail, PanelDefinition } from '../panels/panel.ts'
+import type { Detail, DetailPane, PanelDefinition } from '../panels/panel.ts'
 import { listColumns } from '../panels/table-columns.ts'
 import { countSlots } from '../slots/other-slots.ts'
 import { SlotsOfServices } from '../slots/slots-panel.tsx'
@@ -30,14 +30,18 @@ export function factsDetail(
   return {
     name: 'facts',
     measure: width => BORDER_ROWS + layOutText(width).length + measureFactColumns(facts, width - BORDER_COLUMNS),
-    draw: area => {
-      const text = cutRows(layOutText(area.width), area.height - BORDER_ROWS)
-      const height = area.height - BORDER_ROWS - text.length
-      const position = formatPosition({ first: 0, end: height }, measureFactColumns(facts, area.width - BORDER_COLUMNS))
+    draw: ({ offset, ...pane }) => {
+      const room = pane.height - BORDER_ROWS
+      const wholeText = layOutText(pane.width)
+      const text = cutRows(wholeText.slice(offset), room)
+      const factRows = measureFactColumns(facts, pane.width - BORDER_COLUMNS)
+      const position = formatPosition({ first: offset, end: offset + room }, wholeText.length + factRows)
       return (
-        <Panel {...area} title={title} position={height > 0 ? position : ''}>
+        <Panel {...pane} title={title} position={position}>
           <ListRows rows={text} />
-          <FactColumns facts={facts} height={height} />
+          <Box flexDirection="column" marginTop={Math.min(0, wholeText.length - offset)}>
+            <FactColumns facts={facts} height={pane.isFocused ? factRows : room - text.length} />
+          </Box>
         </Panel>
       )
     },
@@ -57,11 +61,11 @@ export function tableDetail<T>(
   panel: PanelDefinition<T>,
   rows: readonly T[],
 ): readonly Detail[] {
-  const draw = (area: Area) => {
-    const window = visibleWindow(rows.length, area.height - TABLE_ROWS, 0)
-    const columns = listColumns(state, panel, area.width)
+  const draw = ({ offset, ...pane }: DetailPane) => {
+    const window = { first: offset, end: Math.min(rows.length, offset + pane.height - TABLE_ROWS) }
+    const columns = listColumns(state, panel, pane.width)
     return (
-      <Panel {...area} title={title} position={formatPosition(window, rows.length)}>
+      <Panel {...pane} title={title} position={formatPosition(window, rows.length)}>
         <Table columns={columns} rows={rows} idOf={row => panel.idOf(row)} window={window} />
       </Panel>
     )
@@ -75,6 +79,6 @@ const TABLE_ROWS = BORDER_ROWS + 1
 /** The time lines of the slots of some services. None if they have no slots. */
 export function slotsDetail(title: string, services: readonly ClusterService[]): readonly Detail[] {
   const count = countSlots(services)
-  const draw = (area: Area) => <SlotsOfServices {...area} title={title} services={services} />
+  const draw = (pane: DetailPane) => <SlotsOfServices {...pane} title={title} services={services} />
   return count === 0 ? [] : [{ name: 'slots', measure: () => BORDER_ROWS + count, draw }]
 }

@@ -1,4 +1,3 @@
-import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import type { ScreenRef } from '../../state/screen.ts'
 import { serviceIdOf } from '../../state/screen.ts'
@@ -6,7 +5,6 @@ import type { State } from '../../state/state.ts'
 import { CONTEXTS, describeContext } from '../contexts/contexts.tsx'
 import { DOCTOR } from '../doctor/doctor.tsx'
 import { CHECKED, explainDoctorRow } from '../doctor/explanation.ts'
-import { EVENTS } from '../events/events.tsx'
 import { MAINTENANCE } from '../maintenance/maintenance.tsx'
 import { MATRIX } from '../matrix/matrix-panel.tsx'
 import { NETWORKS, networkRowFacts } from '../networks/networks.tsx'
@@ -20,7 +18,7 @@ import { CONFIGS, SECRETS, secretFacts } from '../secrets/secrets.tsx'
 import { serviceDetails } from '../service/service-details.ts'
 import { SERVICES } from '../services/services.tsx'
 import { STACKS } from '../stacks/stacks.tsx'
-import { taskAndServiceDetails } from '../tasks/task-details.ts'
+import { selectedTaskDetails } from '../tasks/task-details.ts'
 import { TASKS } from '../tasks/tasks.tsx'
 import { VOLUMES, volumeFacts } from '../volumes/volumes.tsx'
 import { factsDetail, slotsDetail, tableDetail, textDetail } from './details.tsx'
@@ -40,11 +38,12 @@ function screenWithDetails<T, Name extends string>(
 export const NODES_SCREEN = screenWithDetails(NODES, nodeDetails)
 export const SERVICES_SCREEN = screenWithDetails(SERVICES, serviceDetails)
 export const MATRIX_SCREEN = screenWithDetails(MATRIX, serviceDetails)
-export const TASKS_SCREEN = { ...screenWith(TASKS), details: taskAndServiceDetails } as const
+export const TASKS_SCREEN = { ...screenWith(TASKS), details: selectedTaskDetails } as const
 
-export const STACKS_SCREEN = screenWithDetails(STACKS, (state, { id, services }) =>
-  servicesDetails(state, id === '' ? 'Services without a stack' : `Services of ${id}`, services),
-)
+export const STACKS_SCREEN = screenWithDetails(STACKS, (state, { id, services }) => [
+  ...tableDetail(state, id === '' ? 'Services without a stack' : `Services of ${id}`, SERVICES, services),
+  ...slotsDetail('Slots', services),
+])
 
 export const NETWORKS_SCREEN = screenWithDetails(NETWORKS, (state, row) =>
   resourceDetails(state, `Network ${row.network.name}`, networkRowFacts(state, row), row.usedBy),
@@ -63,17 +62,11 @@ export const CONTEXTS_SCREEN = screenWithDetails(CONTEXTS, (state, context) => [
   textDetail(state, `Context ${context.name}`, () => describeContext(context)),
 ])
 
-export const EVENTS_SCREEN = screenWithDetails(EVENTS, (state, entry) =>
-  objectDetails(state, EVENTS.opens?.(entry, state)),
-)
-
 export const DOCTOR_SCREEN = {
   ...screenWith(DOCTOR),
   details: (state: State): readonly Detail[] => {
     const row = findSelectedRow(state, DOCTOR)
-    if (row === null) return [textDetail(state, 'Details', () => CHECKED)]
-    const explanation = textDetail(state, 'Details', width => explainDoctorRow(state, row, width))
-    return [explanation, ...objectDetails(state, DOCTOR.opens?.(row, state))]
+    return [textDetail(state, 'Details', width => (row === null ? CHECKED : explainDoctorRow(state, row, width)))]
   },
 } as const
 
@@ -84,7 +77,7 @@ export const OPERATIONS_SCREEN = screenWithDetails(OPERATIONS_PANEL, (state, row
 
 export const MAINTENANCE_SCREEN = screenWithDetails(MAINTENANCE, (state, { entry }) => nodeDetails(state, entry))
 
-/** The node or the service that a row opens. */
+/** The node or the service that an operation changes. */
 function objectDetails(state: State, screen: ScreenRef | null | undefined): readonly Detail[] {
   const cluster = state.swarm.reading?.cluster
   if (screen == null || cluster === undefined) return []
@@ -102,10 +95,5 @@ function resourceDetails(
 ): readonly Detail[] {
   const names = new Set(usedBy)
   const users = state.swarm.reading?.cluster.services.filter(({ service }) => names.has(service.name)) ?? []
-  return [factsDetail(state, title, facts), ...servicesDetails(state, 'Used by', users)]
+  return [factsDetail(state, title, facts), ...tableDetail(state, 'Used by', SERVICES, users)]
 }
-
-const servicesDetails = (state: State, title: string, services: readonly ClusterService[]): readonly Detail[] => [
-  ...tableDetail(state, title, SERVICES, services),
-  ...slotsDetail('Slots', services),
-]

@@ -1,9 +1,8 @@
 import { sum } from '../../../basics/amounts.ts'
 import type { Area } from '../../components/area.ts'
 import { BORDER_ROWS } from '../../components/area.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { EVENTS } from '../events/events.tsx'
-import { EARLIER_EVENTS, RECENT_EVENTS } from '../events/recent-events.tsx'
 import { shareFairly } from '../panels/layout.ts'
 import type { Detail, PlacedDetail, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
 import { measureList } from '../panels/rows.ts'
@@ -21,28 +20,31 @@ export function addDetails(
   const room = { width: area.width, height: area.height - height }
   if (room.height < MIN_DETAIL_HEIGHT) return layout
   const shown = layout.bands.flat().map(({ panel }) => panel.name)
-  const events = shown.includes(EVENTS.name) ? EARLIER_EVENTS : RECENT_EVENTS
-  const details = shareRows(listDetails(state, shown), events, room)
+  const details = shareRows(listDetails(state, shown), room).map(share => addScrolling(state, share))
+  if (details.length === 0) return layout
   return { ...layout, bands: layout.bands.with(-1, [{ ...last, area: { ...area, height }, details }, ...beside]) }
 }
 
 /** A detail is left out rather than cut to less. */
 const MIN_DETAIL_HEIGHT = BORDER_ROWS + 5
 
-/** `filler` gets the rows that no detail needs. If they are too few for it, the last detail has them. */
-function shareRows(details: readonly Detail[], filler: Detail, { width, height }: Area): readonly PlacedDetail[] {
-  const place = (shown: readonly Detail[]): readonly PlacedDetail[] => {
-    const wishes = shown.map(detail => detail.measure(width))
-    const heights = shareFairly(wishes, height)
-    const isCrowded = heights.some((given, index) => given < Math.min(wishes[index] ?? 0, MIN_DETAIL_HEIGHT))
-    return isCrowded
-      ? place(shown.slice(0, -1))
-      : shown.map((detail, index) => ({ detail, height: heights[index] ?? 0 }))
-  }
-  const placed = place(details)
-  const left = height - sum(placed.map(part => part.height))
-  const last = placed.at(-1)
-  return last === undefined || left >= filler.measure(width)
-    ? [...placed, { detail: filler, height: left }]
-    : placed.with(-1, { ...last, height: last.height + left })
+type Share = Omit<PlacedDetail, 'isFocused' | 'offset'>
+
+/** The last detail has the rows that none needs. */
+function shareRows(details: readonly Detail[], room: Area): readonly Share[] {
+  const wishes = details.map(detail => detail.measure(room.width))
+  const heights = shareFairly(wishes, room.height)
+  const isCrowded = heights.some((given, index) => given < Math.min(wishes[index] ?? 0, MIN_DETAIL_HEIGHT))
+  if (isCrowded) return shareRows(details.slice(0, -1), room)
+  return details.map((detail, index) => {
+    const height = (heights[index] ?? 0) + (index === details.length - 1 ? room.height - sum(heights) : 0)
+    return { detail, height, hiddenRows: Math.max(0, (wishes[index] ?? 0) - height) }
+  })
+}
+
+/** The list has the focus again when its detail no longer needs scrolling. */
+function addScrolling(state: State, share: Share): PlacedDetail {
+  const { detailFocus } = currentView(state)
+  const isFocused = detailFocus?.name === share.detail.name && share.hiddenRows > 0
+  return { ...share, isFocused, offset: isFocused ? Math.min(detailFocus.offset, share.hiddenRows) : 0 }
 }

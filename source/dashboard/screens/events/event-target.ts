@@ -2,16 +2,18 @@ import { type Operation, updatesSwarm } from '../../../operations/operation.ts'
 import type { ObjectKind, Ref } from '../../../swarm/api/references.ts'
 import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { stackOf } from '../../../swarm/snapshot/service.ts'
+import { formatTaskName } from '../../../swarm/snapshot/task.ts'
 import { serviceOfTaskName } from '../../state/journal-text.ts'
-import type { JournalEntry } from '../../state/observations.ts'
 import type { ScreenRef } from '../../state/screen.ts'
 import { screenOf } from '../../state/screen.ts'
+import type { EventRow } from './event-rows.ts'
 
 /**
  * The screen of the object that an event is about, found by its name. `null` if the object no longer exists or has no
  * screen.
  */
-export function findEventScreen(entry: JournalEntry, cluster: Cluster): ScreenRef | null {
+export function findEventScreen(entry: EventRow, cluster: Cluster): ScreenRef | null {
+  if (entry.kind === 'earlier') return findSlotScreen(formatTaskName(entry.task, cluster), cluster)
   if (entry.kind === 'happening') {
     const [task = '', secondTask] = entry.repeated?.tasks ?? []
     return secondTask !== undefined
@@ -63,7 +65,8 @@ function findNodeScreen(name: string, { nodes }: Cluster): ScreenRef | null {
 }
 
 /** The object that an event is about, found by its name. `null` if it no longer exists. */
-export function findEventObject(entry: JournalEntry, cluster: Cluster): Ref<ObjectKind> | null {
+export function findEventObject(entry: EventRow, cluster: Cluster): Ref<ObjectKind> | null {
+  if (entry.kind === 'earlier') return { kind: 'task', id: entry.task.id }
   if (entry.kind === 'operation') {
     const { operation } = entry
     if ('nodeId' in operation) return { kind: 'node', id: operation.nodeId }

@@ -1,52 +1,67 @@
 import type { ReactNode } from 'react'
-import { memoize } from '../../../basics/memoize.ts'
+import { AGE_WIDTH } from '../../../swarm/cluster/docker-format.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
 import { listWidth } from '../../components/table/list-size.ts'
-import { isRoutine } from '../../state/journal.ts'
+import { type Row, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { PLAIN, QUIET } from '../../components/theme/theme.ts'
 import { describeEntry } from '../../state/journal-text.ts'
-import type { JournalEntry } from '../../state/observations.ts'
-import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
-import { measureList } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { entryRow, formatEntryTime } from './entry-row.ts'
+import type { EarlierEvent, EventRow } from './event-rows.ts'
+import { formatEarlierEvent, formatEventAge, listEventRows, toSwarmTime } from './event-rows.ts'
 import { findEventObject, findEventScreen } from './event-target.ts'
 
-/** The events of the swarm and the user's operations, the newest first. Only the events screen has routine events. */
-export const EVENTS: PanelDefinition<JournalEntry, 'events'> = {
+/** The events of the swarm and the user's operations, the newest first. */
+export const EVENTS: PanelDefinition<EventRow, 'events'> = {
   name: 'events',
   title: 'Events',
   isCounted: true,
   command: { aliases: ['event', 'ev', 'timeline'], argument: null, description: 'events' },
-  rows: state => (currentView(state).screen.kind === 'events' ? newestFirst : withoutRoutine)(state.swarm.journal),
-  idOf: ({ number }) => String(number),
-  fieldsOf: (entry, { ui }) => ({
-    name: [describeEntry(entry).text, ...(entry.repeated?.tasks ?? [])].join(' '),
-    time: formatEntryTime(entry, ui),
-  }),
-  columns: [{ name: 'time', sortBy: ({ at }) => at }],
+  rows: listEventRows,
+  idOf: row => (row.kind === 'earlier' ? `${row.task.id} ${row.isFailure ? 'failed' : 'created'}` : String(row.number)),
+  fieldsOf: (row, state) =>
+    row.kind === 'earlier'
+      ? { name: formatEarlierEvent(row, state), time: formatEventAge(row, state) }
+      : {
+          name: [describeEntry(row).text, ...(row.repeated?.tasks ?? [])].join(' '),
+          time: formatEntryTime(row, state.ui),
+        },
+  columns: [{ name: 'time', sortBy: ({ kind, at }, state) => (kind === 'earlier' ? at : toSwarmTime(state, at)) }],
   preselected: ({ past }) => (past === null || past.foundEntry === null ? null : String(past.foundEntry)),
   opens: (entry, { swarm: { reading } }) => (reading === null ? null : findEventScreen(entry, reading.cluster)),
   inspects: (entry, { swarm: { reading } }) => (reading === null ? null : findEventObject(entry, reading.cluster)),
-  copies: entry => describeEntry(entry).text,
-  measure: ({ state }) => measureList(state, EVENTS, 6),
+  copies: (row, state) => (row.kind === 'earlier' ? formatEarlierEvent(row, state) : describeEntry(row).text),
   empty: 'No events yet',
   Component: Events,
 }
 
 function Events(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const list = useList(EVENTS, pane)
+  const list = useList(EVENTS, pane, pane.isFocused ? {} : { selectedId: null })
+  const width = listWidth(pane)
+  const gap = listEventRows(state).at(-1)?.kind === 'earlier' ? GAP_ABOVE_AGES : '  '
+  const drawRow = (row: EventRow) =>
+    row.kind === 'earlier' ? drawEarlierEvent(state, row, width) : entryRow(state, row, gap, width)
   return (
     <Panel {...pane} position={list.position}>
-      <List {...list}>{entry => <ListRow>{entryRow(state, entry, '  ', listWidth(pane))}</ListRow>}</List>
+      <List {...list}>{row => <ListRow>{drawRow(row)}</ListRow>}</List>
     </Panel>
   )
 }
 
-const newestFirst = memoize((journal: readonly JournalEntry[]) => journal.toReversed())
-const withoutRoutine = memoize((journal: readonly JournalEntry[]) =>
-  journal.filter(entry => !isRoutine(entry)).toReversed(),
-)
+const AGE_COLUMNS = AGE_WIDTH + 1
+/** The texts begin in the same column after times and after ages. */
+const GAP_ABOVE_AGES = ' '.repeat(AGE_COLUMNS - '00:00:00'.length)
+
+function drawEarlierEvent(state: State, event: EarlierEvent, width: number): Row {
+  const text = span(formatEarlierEvent(event, state), event.isFailure ? PLAIN : QUIET)
+  return [
+    span(formatEventAge(event, state).padEnd(AGE_COLUMNS), QUIET),
+    ...typesetterOf(state).fitDomain([text], width - AGE_COLUMNS),
+  ]
+}

@@ -50,7 +50,7 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   /** The task of this row, for its log and for inspect. */
   taskOf?(row: T, state: State): Task | null
   /** The text that `c` copies. Omitted: the name. */
-  copies?(row: T): string
+  copies?(row: T, state: State): string
   /** The keys that work here in addition to those that work everywhere. */
   readonly keys?: readonly KeyGroup[] | ((state: State) => readonly KeyGroup[])
   /** Names of the screen with only this panel, for `:`. Omitted if there is no such screen. */
@@ -98,14 +98,17 @@ export type PlacedPanel = {
   readonly details?: readonly PlacedDetail[]
 }
 
-/** A panel about the selected row. It cannot have the focus. `measure`: the height that shows everything. */
+/** A panel about the selected row. It scrolls, but has no selection. `measure`: the height that shows everything. */
 export type Detail = {
   readonly name: string
   readonly measure: (width: number) => number
-  readonly draw: (area: Area) => ReactNode
+  readonly draw: (pane: DetailPane) => ReactNode
 }
 
-export type PlacedDetail = { readonly detail: Detail; readonly height: number }
+/** `offset`: the rows that are scrolled out of sight at the top. */
+export type DetailPane = Area & { readonly isFocused: boolean; readonly offset: number }
+
+export type PlacedDetail = Omit<DetailPane, 'width'> & { readonly detail: Detail; readonly hiddenRows: number }
 
 /** Panels side by side, all of one height. Bands follow each other from top to bottom. */
 export type Band = readonly PlacedPanel[]
@@ -133,8 +136,8 @@ export type ScreenDefinition = {
   /** Fills the `top` rows of the layout. */
   readonly Summary?: ComponentType<{ readonly height: number }>
   /**
-   * Stand below the last panel if that is short, the most important first. Events fill the rest. `shown`: the names of
-   * the visible panels.
+   * Stand below the last panel if that is short, the most important first. `shown`: the names of the visible
+   * panels.
    */
   readonly details?: (state: State, shown: readonly string[]) => readonly Detail[]
 }

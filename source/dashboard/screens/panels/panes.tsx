@@ -20,8 +20,10 @@ export function Panes({ bands }: { readonly bands: readonly Band[] }): ReactNode
         <Box key={placed.panel.name} flexDirection="column" flexShrink={0}>
           <WidthContext value={placed.area.width}>
             <Pane {...placed} />
-            {placed.details?.map(({ detail, height }) => (
-              <Fragment key={detail.name}>{detail.draw({ width: placed.area.width, height })}</Fragment>
+            {placed.details?.map(({ detail, height, isFocused, offset }) => (
+              <Fragment key={detail.name}>
+                {detail.draw({ width: placed.area.width, height, isFocused, offset })}
+              </Fragment>
             ))}
           </WidthContext>
         </Box>
@@ -33,7 +35,7 @@ export function Panes({ bands }: { readonly bands: readonly Band[] }): ReactNode
 /** Renders the component of a panel with its size, its title and its focus. */
 function Pane({ panel, area, tabs, details }: PlacedPanel): ReactNode {
   const state = useDashboardState()
-  const isFocused = currentView(state).focus === panel.name
+  const isFocused = currentView(state).focus === panel.name && !details?.some(detail => detail.isFocused)
   if (lacksTasks(state) && panel.worksWithoutTasks !== true) {
     // The count in the title would be 0.
     const title = panelTitle(state, { panel: { ...panel, isCounted: false }, tabs: [] }, titleWidth(area))

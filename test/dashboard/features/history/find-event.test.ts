@@ -90,7 +90,10 @@ describe('/ in a replay', () => {
       for (const name of ['w1', 'w2']) {
         const app = findEvent(replay.copy().go('end', '7', 'down', 'esc'), `${name} is down`).go('7')
         const selected = selectedRow(app.state, 'events')
-        assert.match(selected === null ? '' : describeEntry(selected).text, new RegExp(`^${name} is down`))
+        assert.match(
+          selected === null || selected.kind === 'earlier' ? '' : describeEntry(selected).text,
+          new RegExp(`^${name} is down`),
+        )
       }
     })
 

@@ -67,7 +67,7 @@ for (const [name, open] of [
       for (const key of ['f', 's', 'e', 'u', 'U', 'L']) assert.match(opened.copy().press('3', key).notice, reason, key)
       for (const key of ['K', 'S', 'X']) assert.match(simulated.copy().press('2', key).notice, reason, key)
       for (const key of ['d', 'u', 's', 'K'])
-        assert.match(opened.copy().press('7', key).notice, reason, `${key} on events`)
+        assert.match(opened.copy().press('9', key).notice, reason, `${key} on trends`)
       assert.match(opened.copy().press('B', 'enter').notice, reason)
       assert.match(opened.copy().press(':').type('drain w1').press('enter').notice, reason)
       assert.match(opened.copy().press(':').type('maintenance w1').press('enter').notice, reason)

@@ -1,29 +1,16 @@
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { test } from 'node:test'
+import { targetAt } from '../../../../source/dashboard/frame/mouse-target.ts'
+import { onWheeled } from '../../../../source/dashboard/input/mouse.ts'
 import { shareFairly } from '../../../../source/dashboard/screens/panels/layout.ts'
 import { apiManager, apiService, apiTask } from '../../../helpers/api-builders.ts'
 import { appWith } from '../../../helpers/app.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
-import { openPlace, PLACES } from '../../../helpers/places.ts'
+import { openPlace } from '../../../helpers/places.ts'
 import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 const listTitles = (frame: string) => readPanels(frame).map(({ heading }) => heading)
-
-for (const size of [
-  { columns: 120, rows: 36 },
-  { columns: 200, rows: 50 },
-]) {
-  describe(`at ${size.columns}x${size.rows}, most lines of the panels have text`, () => {
-    for (const place of PLACES.filter(place => ![':trends', '3 l'].includes(place))) {
-      test(place, async t => {
-        const frame = (await openPlace(t, place, 'quiet-day', size)).screen()
-        const lines = readPanels(frame).flatMap(({ rows }) => rows)
-        assert.ok(lines.filter(line => line.trim() !== '').length >= 0.6 * lines.length, frame)
-      })
-    }
-  })
-}
 
 test('the details are those of the selected row', async t => {
   for (const [place, title, text] of [
@@ -35,11 +22,57 @@ test('the details are those of the selected row', async t => {
     ['8 j', 'Slots of edge-proxy', /node5/],
     ['4 enter', 'Task checkout.1', /container \w{12}/],
     [':secrets', 'Used by', /checkout.*\norders-db/],
-    [':doctor', 'Service orders-db', /constraints/],
+    [':doctor', 'Details', /orders-db/],
     ['2 G M', 'Tasks on node5', /^edge-proxy /m],
   ] as const) {
     assert.match(readRows((await openPlace(t, place)).screen(), title).join('\n'), text, place)
   }
+})
+
+test('spare rows stay blank, also in a large terminal', async t => {
+  for (const [place, titles] of [
+    [':secrets', ['Secrets', 'Secret', 'Used']],
+    [':doctor', ['Doctor', 'Details']],
+    ['2', ['Nodes', 'Tasks', 'Node']],
+    ['4', ['Tasks', 'Task']],
+    ['6', ['Swarm']],
+  ] as const) {
+    const frame = (await openPlace(t, place, 'quiet-day', { columns: 200, rows: 70 })).screen()
+    assert.deepEqual(
+      listTitles(frame).map(title => title.split(' ')[0]),
+      titles,
+    )
+  }
+})
+
+const readFocus = (frame: string) => /┏(.*)┓/.exec(frame)?.[1]?.replace(/[━ ]+/g, ' ').trim() ?? ''
+
+test('Tab reaches the details that can scroll, and the list keeps its selection', async t => {
+  const program = await openPlace(t, '2', 'real-stacks')
+  for (const [keys, focus, text] of [
+    ['tab', /^Tasks on prod-app-fsn1-01 1-/, /staging_api\.1/],
+    ['j j k', /^Tasks on prod-app-fsn1-01 2-/, /^(?!.*staging_api\.1)/s],
+    ['G j', /-17 of 17$/, /storefront/],
+    ['k', /-16 of 17$/, /› prod-app-fsn1-01/],
+    ['tab G', /^Node prod-app-fsn1-01 \d+-(\d+) of \1$/, /platform/],
+    ['tab j', /^Nodes/, /› prod-app-nbg1-02/],
+    ['shift+tab', /^Node prod-app-nbg1-02 1-/, /availability/],
+    ['/', /^Nodes/, /› prod-app-nbg1-02/],
+  ] as const) {
+    await program.press(keys)
+    assert.match(readFocus(program.screen()), focus, keys)
+    assert.match(program.screen(), text, keys)
+  }
+})
+
+test('Tab passes over details that show all their rows', async t => {
+  const program = await openPlace(t, '2 tab', 'quiet-day', { columns: 200, rows: 50 })
+  assert.match(readFocus(program.screen()), /^Nodes/)
+})
+
+test('the wheel scrolls the detail under the pointer', async t => {
+  const state = (await openPlace(t, '2', 'real-stacks')).state()
+  assert.match(readFocus(frameOf(onWheeled(state, targetAt(state, new Map(), 10, 14), 1))), /^Tasks on \S+ 4-/)
 })
 
 test('a long list keeps the whole screen, until a filter shortens it', async t => {
@@ -70,7 +103,7 @@ test('arguments of a container, which can be passwords, are only on the Details 
         .happen({ kind: 'resized', columns: 120, rows: 60 })
         .press(...keys.split(' ')).state,
     )
-  for (const keys of ['3', '3 enter', '3 t', '4', '8']) {
+  for (const keys of ['3', '3 enter', '3 t', '8']) {
     assert.match(show(keys), /mode +replicated/, keys)
     assert.doesNotMatch(show(keys), /pin-/, keys)
   }

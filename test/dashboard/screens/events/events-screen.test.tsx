@@ -2,6 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { apiManager, apiNode } from '../../../helpers/api-builders.ts'
 import { appWith } from '../../../helpers/app.ts'
+import { openPlace } from '../../../helpers/places.ts'
+import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
 import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
 
 process.env.TZ = 'UTC'
@@ -34,5 +36,21 @@ test('the list scrolls to the selected event, and the border has the position', 
 })
 
 test('an empty list has a placeholder', () => {
-  assert.equal(renderScreen(stateOn({ kind: 'events' }), 3)[1], '┃ No events yet ┃')
+  assert.equal(renderScreen(stateOn({ kind: 'events' }, { reading: withDown() }), 3)[1], '┃ No events yet ┃')
+})
+
+test('events from before the start are in the same list, to scroll, filter and open', async t => {
+  const program = await openPlace(t, '2 K', 'real-stacks')
+  await program.pass(1000)
+  await program.press('y 7')
+  assert.equal(readPanels(program.screen()).length, 1)
+  assert.match(readRows(program.screen(), 'Events').join('\n'), /^› \d\d:\d\d:\d\d .*\n3 h ago shop_order/s)
+  await program.press('G')
+  assert.match(readPanel(program.screen(), 'Events').heading, /-(\d+) of \1$/)
+  await program.enter('/mailer failed')
+  assert.deepEqual(readRows(program.screen(), 'Events'), [
+    '› 3 h ago shop_order-confirmation-mailer.1 failed on prod-mgr-fsn1-01: task: non-zero exit (1)',
+  ])
+  await program.press('enter')
+  assert.match(program.screen(), /Why: shop_order-confirmation-mailer\.1/)
 })

@@ -1,0 +1,85 @@
+import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
+import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
+import { hasFailed } from '../../../swarm/life/outcome.ts'
+import type { ObservedTask } from '../../../swarm/life/task-life.ts'
+import type { Task } from '../../../swarm/snapshot/task.ts'
+import { formatNodeName, formatTaskName } from '../../../swarm/snapshot/task.ts'
+import { displayNow, swarmNow } from '../../state/clock.ts'
+import { isRoutine } from '../../state/journal.ts'
+import type { JournalEntry } from '../../state/observations.ts'
+import { currentView } from '../../state/screen.ts'
+import { observedTasksBySlot } from '../../state/slot-tasks.ts'
+import type { State } from '../../state/state.ts'
+import { findFirstReadingTime } from '../../state/status-times.ts'
+import type { TaskHistory } from '../../state/task-history.ts'
+import { MINUTE_MS } from '../../state/time-window.ts'
+
+export type EventRow = JournalEntry | EarlierEvent
+
+/** The creation or the failure of a task before the first reading. `at`: by the swarm's clock. */
+export type EarlierEvent = {
+  readonly kind: 'earlier'
+  readonly at: number
+  readonly task: Task
+  readonly isFailure: boolean
+}
+
+/** The journal, then the earlier events, the newest first. Only the events screen has routine events. */
+export function listEventRows(state: State): readonly EventRow[] {
+  const { journal, reading, statusTimes, taskHistory } = state.swarm
+  const isComplete = currentView(state).screen.kind === 'events'
+  const entries = (isComplete ? newestFirst : withoutRoutine)(journal)
+  if (reading === null || (!isComplete && reading.cluster.snapshot.tasks.length > MAX_TASKS_ON_OVERVIEW)) return entries
+  const events = sortTaskEvents(reading.cluster.services, taskHistory)
+  const firstReadingAt = toSwarmTime(state, findFirstReadingTime(statusTimes))
+  const first = events.findIndex(({ at }) => at < firstReadingAt)
+  return first < 0 ? entries : appendEvents(entries, events, first)
+}
+
+/** Sorting the events of more tasks would delay each reading. */
+const MAX_TASKS_ON_OVERVIEW = 2_000
+
+/** `at`: by the clock of the journal. */
+export const toSwarmTime = (state: State, at: number): number => at - displayNow(state) + swarmNow(state)
+
+export function formatEarlierEvent({ task, isFailure }: EarlierEvent, { swarm: { reading } }: State): string {
+  if (reading === null) return ''
+  const name = formatTaskName(task, reading.cluster)
+  const node = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, reading.cluster)}`
+  return isFailure
+    ? `${name} ${task.state}${node}: ${task.error}`
+    : `${name} created${node} with ${formatShortImage(task.image)}`
+}
+
+/** Seconds would redraw the row in each frame. */
+export function formatEventAge({ at }: EarlierEvent, state: State): string {
+  const now = swarmNow(state)
+  if (now - at >= 2 * MINUTE_MS) return formatAge(at, now)
+  return now - at < MINUTE_MS ? '<1 min ago' : '1 min ago'
+}
+
+const newestFirst = memoize((journal: readonly JournalEntry[]) => journal.toReversed())
+const withoutRoutine = memoize((journal: readonly JournalEntry[]) =>
+  journal.filter(entry => !isRoutine(entry)).toReversed(),
+)
+
+const appendEvents = memoizeLast(
+  (entries: readonly JournalEntry[], events: readonly EarlierEvent[], first: number): readonly EventRow[] => [
+    ...entries,
+    ...events.slice(first),
+  ],
+)
+
+const sortTaskEvents = memoizeLast((services: readonly ClusterService[], history: TaskHistory) =>
+  services
+    .flatMap(entry => listTaskEvents(observedTasksBySlot(history)(entry)))
+    .toSorted((one, other) => other.at - one.at),
+)
+
+const listTaskEvents = memoize((bySlot: ReadonlyMap<string, readonly ObservedTask[]>): readonly EarlierEvent[] =>
+  [...bySlot.values()].flat().flatMap(({ task }) => {
+    const created: EarlierEvent = { kind: 'earlier', at: task.createdAt, task, isFailure: false }
+    return hasFailed(task) ? [{ ...created, at: task.stateAt, isFailure: true }, created] : [created]
+  }),
+)
