@@ -18,13 +18,13 @@ test('the key bar has as many useful keys as fit, and always the fixed ones', ()
 
 test('on the overview, the fixed keys give way to drain, demote and force update', () => {
   const { state } = appWith(wellReading)
-  assert.deepEqual(bar(state), [' d drain  m demote  f force update        / filter  : command  ? help'])
-  assert.deepEqual(bar(state, 60), [' d drain  m demote  f force update        : command  ? help'])
+  assert.deepEqual(bar(state), [' d drain  p promote  f force update       / filter  : command  ? help'])
+  assert.deepEqual(bar(state, 60), [' d drain  p promote  f force update       : command  ? help'])
 })
 
 test('a wide key bar names the node and the service that its keys act on', () => {
   const app = appWith(wellReading)
-  assert.match(bar(app.state, 120)[0] ?? '', /^ m1: d drain {2}m demote {2}api: f force update /)
+  assert.match(bar(app.state, 120)[0] ?? '', /^ m1: d drain {2}p promote {2}api: f force update /)
   app.press('shift+tab', 'space', 'space')
   assert.match(bar(app.state, 120)[0] ?? '', /^ 2 nodes: d drain .* api: f force update /)
 })

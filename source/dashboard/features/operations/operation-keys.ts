@@ -2,7 +2,6 @@ import type { OnNode } from '../../../operations/changes/node-operation.ts'
 import type { OnService } from '../../../operations/changes/service-operation.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import { targetKindOf, type ValueOperationKind } from '../../../operations/values/value-request.ts'
-import type { Node } from '../../../swarm/snapshot/node.ts'
 import { findSelectedTask } from '../../screens/selection.ts'
 import { findWaysToFinish } from '../../screens/service/finish-update.ts'
 import { findShownNodeId } from '../../screens/shown-service.ts'
@@ -64,7 +63,7 @@ export const NODE_STATE_KEYS: readonly Action[] = [
     name: 'promote',
     keys: ['p'],
     overviewKeys: ['p'],
-    isPinned: state => !isOnManagers(state),
+    isPinned: () => true,
     description: 'promote to manager',
     barLabel: 'promote',
     effect: 'promotes a node',
@@ -74,7 +73,6 @@ export const NODE_STATE_KEYS: readonly Action[] = [
     name: 'demote',
     keys: ['m'],
     overviewKeys: ['m'],
-    isPinned: isOnManagers,
     description: 'demote to worker',
     barLabel: 'demote',
     effect: 'demotes a manager',
@@ -307,16 +305,8 @@ function askForAll(state: State, ids: readonly string[], create: (id: string) =>
 }
 
 function isOnInactiveNodes(state: State): boolean {
-  return isEveryTarget(state, ({ availability }) => availability !== 'active')
-}
-
-function isOnManagers(state: State): boolean {
-  return isEveryTarget(state, ({ role }) => role === 'manager')
-}
-
-function isEveryTarget(state: State, matches: (node: Node) => boolean): boolean {
   const nodes = targetNodes(state).flatMap(id => state.swarm.reading?.cluster.nodeById.get(id)?.node ?? [])
-  return nodes.length > 0 && nodes.every(matches)
+  return nodes.length > 0 && nodes.every(({ availability }) => availability !== 'active')
 }
 
 function isOnDownNode(state: State): boolean {

@@ -236,7 +236,7 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
   }
 }
 
-const MIN_NAME_WIDTH = 10
+const MIN_NAME_WIDTH = 13
 const ROLE_WIDTH = '* manager'.length
 const MIN_CELL_WIDTH = 5
 const MAX_METER_WIDTH = 22

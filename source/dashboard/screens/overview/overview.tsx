@@ -4,7 +4,6 @@ import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { EVENTS } from '../events/events.tsx'
-import { EVENTS_BELOW } from '../events/recent-events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
 import { placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
@@ -110,6 +109,7 @@ function placeRest(state: State, { width, height }: Area, hasCharts: boolean): r
   return [slots, [...shareWidth(charts, { width: chartsWidth, height: left }), ...events]]
 }
 
+const EVENTS_BELOW: typeof EVENTS = { ...EVENTS, isCounted: false }
 const MIN_BAND_HEIGHT = BORDER_ROWS + 2
 const CHART_HEIGHT = BORDER_ROWS + 8
 const MIN_COLUMNS_FOR_EVENTS_BESIDE = 120

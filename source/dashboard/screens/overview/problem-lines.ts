@@ -39,7 +39,7 @@ export function measureProblem(state: State, problem: ProblemGroup, area: Area, 
 
 /** Short names form a column beside the causes. */
 const hasShortName = (state: State, { name, members }: ProblemGroup, width: number): boolean =>
-  members === undefined && typesetterOf(state).measure(name) <= Math.max(MIN_NAME_WIDTH, width / 3)
+  members === undefined && typesetterOf(state).measure(name) <= Math.max(MIN_NAME_WIDTH, width * 0.4)
 
 function drawProblem(state: State, problem: ProblemGroup, nameWidth: number, area: Area): readonly Row[] {
   const { measure, fit, fitDomain, shorten, wrap } = typesetterOf(state)

@@ -10,7 +10,7 @@ import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { SlotRow } from '../../components/slots/slots.tsx'
 import { List } from '../../components/table/list.tsx'
-import { visibleWindow } from '../../components/table/list-size.ts'
+import { formatPosition, visibleWindow } from '../../components/table/list-size.ts'
 import type { Row } from '../../components/text/row.ts'
 import { span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
@@ -18,7 +18,7 @@ import { QUIET, STRONG } from '../../components/theme/theme.ts'
 import { currentView, type ScreenRef, screenOf } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { shareFairly, WIDE_COLUMNS } from '../panels/layout.ts'
-import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import type { DetailPane, PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { findFilter, findSelectedId, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { formatProblem, formatSlotProblem } from '../problems/explain-problem.ts'
@@ -112,10 +112,10 @@ function SlotsPanel(pane: PaneProps): ReactNode {
   )
 }
 
-type SlotsOfServicesProps = Area & { readonly title: string; readonly services: readonly ClusterService[] }
+type SlotsOfServicesProps = DetailPane & { readonly title: string; readonly services: readonly ClusterService[] }
 
-/** The slots of some services, without a selection. If they do not all fit, each service shows its first ones. */
-export function SlotsOfServices({ services, ...panel }: SlotsOfServicesProps): ReactNode {
+/** The slots of some services, without a selection. If they do not all fit, each service shows its first ones. With the focus they scroll. */
+export function SlotsOfServices({ services, offset, ...panel }: SlotsOfServicesProps): ReactNode {
   const state = useDashboardState()
   const room = panel.height - BORDER_ROWS
   const count = countSlots(services)
@@ -124,18 +124,21 @@ export function SlotsOfServices({ services, ...panel }: SlotsOfServicesProps): R
     first.map(({ slots }) => slots.length),
     room,
   )
-  const slots = first.flatMap((service, index) =>
-    orderSlots(state, service)
-      .slice(0, shares[index])
-      .map(slot => showSlot(state, service, slot)),
-  )
+  const window = { first: offset, end: offset + room }
+  const listSlots = (service: ClusterService) => orderSlots(state, service).map(slot => ({ service, slot }))
+  const chosen = panel.isFocused
+    ? services.flatMap(listSlots).slice(window.first, window.end)
+    : first.flatMap((service, index) => listSlots(service).slice(0, shares[index]))
+  const slots = chosen.map(({ service, slot }) => showSlot(state, service, slot))
   const picture = planPicture(state, slots, panel, panel.width >= WIDE_COLUMNS ? MIN_WIDTH_WITH_FAILURE : 0)
   const drawRow = useSlotRows(picture)
   return (
     <Panel
       {...panel}
       note={formatScale(state, picture.scale)}
-      position={slots.length < count ? `${slots.length} of ${count}` : ''}
+      position={
+        panel.isFocused ? formatPosition(window, count) : slots.length < count ? `${slots.length} of ${count}` : ''
+      }
       caption={drawAxisCaption(state, picture, false)}
     >
       {slots.map(drawRow)}

@@ -10,7 +10,6 @@ import type { Preferences, State } from '../../state/state.ts'
 import { factsDetail } from '../details/details.tsx'
 import type { Detail } from '../panels/panel.ts'
 import { findSelectedRow } from '../panels/rows.ts'
-import { serviceDetails } from '../service/service-details.ts'
 import { formatAmounts } from '../service/service-facts.ts'
 import { describeTask } from './task-footer.ts'
 import { TASKS } from './tasks.tsx'
@@ -23,15 +22,6 @@ export function selectedTaskDetails(state: State, shown: readonly string[]): rea
   const facts = taskFacts(row.task, cluster, state.ui.preferences.timeZone)
   const detail = factsDetail(state, `Task ${row.name}`, facts, width => describeTask(state, row, width))
   return [{ ...detail, name: 'task' }]
-}
-
-/** For lists with the tasks of all services: the selected task, then its service. */
-export function taskAndServiceDetails(state: State, shown: readonly string[]): readonly Detail[] {
-  const serviceId = findSelectedRow(state, TASKS)?.task.serviceId ?? ''
-  return [
-    ...selectedTaskDetails(state, shown),
-    ...serviceDetails(state, state.swarm.reading?.cluster.serviceById.get(serviceId)),
-  ]
 }
 
 /** An age would cost a frame each second. */

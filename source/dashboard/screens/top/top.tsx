@@ -14,7 +14,7 @@ import type { Column } from '../panels/column.ts'
 import { placeAlone } from '../panels/layout.ts'
 import type { PanelDefinition, ScreenDefinition } from '../panels/panel.ts'
 import { listRows } from '../panels/rows.ts'
-import { taskAndServiceDetails } from '../tasks/task-details.ts'
+import { selectedTaskDetails } from '../tasks/task-details.ts'
 import type { TaskRow } from '../tasks/task-rows.ts'
 import { TASKS, TaskTable } from '../tasks/tasks.tsx'
 import { isSortedByUsage } from '../usage/usage-table.ts'
@@ -30,7 +30,7 @@ export const TOP_SCREEN = {
   firstSorts: { tasks: BY_CPU },
   adjustView: view => ({ ...view, selection: {}, sorts: { tasks: view.sorts.tasks ?? BY_CPU } }),
   layout: (_, body) => ({ top: 0, bands: [[placeAlone(TOP, body)]] }),
-  details: taskAndServiceDetails,
+  details: selectedTaskDetails,
 } as const satisfies ScreenDefinition
 
 export const isTopByMemory = (state: State): boolean => currentView(state).sorts.tasks?.column === 'mem'

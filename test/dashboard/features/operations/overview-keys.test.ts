@@ -60,7 +60,7 @@ describe('on the overview', () => {
     for (const [name, key, bar, text] of [
       ['w4', 'a', /^ a activate {2}p promote /, /Activate w4\?/],
       ['w5', 'a', /^ a activate {2}p promote /, /Activate w5\?/],
-      ['m2', 'm', /^ d drain {2}m demote /, /Demote m2 /],
+      ['m2', 'm', /^ d drain {2}p promote /, /Demote m2 /],
       ['w2', 'M', /^ d drain {2}p promote /, /Maintenance.*› .{0,4}w2/s],
     ] as const) {
       for (const focus of PANELS) {

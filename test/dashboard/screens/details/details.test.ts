@@ -65,6 +65,12 @@ test('Tab reaches the details that can scroll, and the list keeps its selection'
   }
 })
 
+test('the slots below a stack scroll', async t => {
+  const program = await openPlace(t, '5 / s h o p enter shift+tab G', 'real-stacks')
+  assert.match(readFocus(program.screen()), /^Slots .*-(\d+) of \1$/)
+  assert.match(readRows(program.screen(), 'Slots').join(), /storefront/)
+})
+
 test('Tab passes over details that show all their rows', async t => {
   const program = await openPlace(t, '2 tab', 'quiet-day', { columns: 200, rows: 50 })
   assert.match(readFocus(program.screen()), /^Nodes/)
