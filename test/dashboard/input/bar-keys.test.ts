@@ -102,7 +102,7 @@ describe('the key bar', () => {
   test('offers what fits the state of a node', async t => {
     const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
     await program.press('2')
-    assert.match(barOf(program.state()), /^ d drain {2}p promote {2}M maintain .* Esc back /)
+    assert.match(barOf(program.state()), /^ d drain {2}m demote {2}M maintain .* Esc back /)
     await program.press('G')
     assert.match(barOf(program.state()), /^ d drain {2}p promote /)
     await program.press('d')

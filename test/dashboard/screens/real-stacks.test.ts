@@ -116,7 +116,7 @@ test('the matrix has horizontal names of nodes, and whole names of services at 1
     'SERVICE 01 02 01 01 03 02 NO NODE RUNNING',
   ])
   const medium = await openPlace(t, '8', 'real-stacks', MEDIUM)
-  assert.match(medium.screen(), /SERVICE +fsn1-01 nbg1-02 .*customer-analytics_event-stream-consumer /s)
+  assert.match(medium.screen(), /SERVICE +fsn1-01 +nbg1-02 .*customer-analytics_event-stream-consumer /s)
 })
 
 test('at 80 columns, every task has the number of its slot', async t => {

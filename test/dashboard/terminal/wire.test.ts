@@ -85,11 +85,13 @@ for (const [what, keys, young] of [
 }
 
 for (const size of SIZES) {
-  test(`a still swarm costs nothing after its picture has settled at ${size.join('x')}`, async t => {
+  test(`a still swarm costs nothing between two steps of its time axis at ${size.join('x')}`, async t => {
     const { app, countBytes } = await open(t, '', reading('service-001'), size)
     const readAfter = (ms: number) => app.pass(ms).answer(reading('service-001', app.now))
     // Ages are in minutes by then, and the next one begins after the seconds that are counted.
     await countBytes(readAfter(10 * MINUTE))
+    // The axis moves about every 30 seconds, at moments that depend on its width.
+    for (let second = 0; second < 35; second += 1) if ((await countBytes(readAfter(SECOND))) > 0) break
     let bytes = 0
     for (let second = 0; second < SECONDS; second += 1) bytes += await countBytes(readAfter(SECOND))
     assert.equal(bytes, 0)
@@ -97,8 +99,8 @@ for (const size of SIZES) {
 }
 
 for (const [screen, keys, maxMoved] of [
-  // The slots of another service move to the top.
-  ['the overview', '', 1536],
+  // The slots of another service move to the top and unfold.
+  ['the overview', '', 1664],
   ['services', '3', 1024],
   ['tasks', '4', 1088],
 ] as const) {

@@ -198,7 +198,7 @@ function drawKey({ finding, subject }: DoctorRow, { state }: CellContext): Span 
   const cluster = state.swarm.reading?.cluster
   if (cluster === undefined) return span('')
   const open = keyOf(state, 'open')
-  if (subject === null) return span(open && `${open} each`, QUIET)
+  if (subject === null) return span(open && `${open} list`, QUIET)
   if (subject.kind === 'managers') return span(open && `${open} nodes`, QUIET)
   if (subject.kind === 'network') return span(open && `${open} networks`, QUIET)
   const actions = findRemedies(finding, subject, cluster).map(({ keyAction }) => keyAction)

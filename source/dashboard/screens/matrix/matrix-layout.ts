@@ -17,9 +17,8 @@ export type MatrixLayout = {
 
 type Headings = readonly (readonly string[])[]
 
-/** The columns of the tasks without a node and of the sums. There are two blanks before each. */
+/** The column of the tasks without a node. */
 export const NO_NODE_WIDTH = 7
-export const SUM_WIDTH = 11
 
 /** The border of the panel, and the mark at the start of a row. */
 const FRAME_WIDTH = 6
@@ -38,15 +37,19 @@ export type MatrixSize = {
   readonly maxTasksPerCell: number
   /** The longest name of a service, in cells. */
   readonly serviceWidth: number
+  readonly sumWidth: number
 }
 
 /**
  * Services get a quarter of the width. The rest goes to the narrowest horizontal names of nodes, then to whole names of
  * services, then to wider columns. `columns`: the width of the screen.
  */
-export function layoutMatrix(columns: number, { nodeNames, maxTasksPerCell, serviceWidth }: MatrixSize): MatrixLayout {
+export function layoutMatrix(
+  columns: number,
+  { nodeNames, maxTasksPerCell, serviceWidth, sumWidth }: MatrixSize,
+): MatrixLayout {
   const inner = columns - FRAME_WIDTH
-  const room = inner - 3 * GAP - NO_NODE_WIDTH - SUM_WIDTH
+  const room = inner - 3 * GAP - NO_NODE_WIDTH - sumWidth
   const nodes = nodeNames.length
   const shareBeside = (width: number) => Math.floor((room - width) / Math.max(1, nodes))
   const minNameWidth = Math.min(30, Math.max(MIN_SERVICE_WIDTH, Math.floor(inner / 4)))

@@ -17,7 +17,7 @@ import { listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { SERVICES } from '../services/services.tsx'
 import { matrixColumns } from './matrix.ts'
-import { type MatrixLayout, NO_NODE_WIDTH, SUM_WIDTH } from './matrix-layout.ts'
+import { type MatrixLayout, NO_NODE_WIDTH } from './matrix-layout.ts'
 import type { MatrixLine, MatrixView } from './matrix-lines.ts'
 import { measureFrameRows, serviceLine, sumLines, useHeading, useLegend } from './matrix-lines.ts'
 
@@ -89,10 +89,7 @@ function useMatrixRows({ nameWidth, columnWidth }: MatrixLayout): (line: MatrixL
   }
   return ({ name = [], cells, withoutNode = [], sum = [] }) =>
     mergeBlanks(
-      joinRows(
-        [fit(name, nameWidth), cells.flatMap(fitCell), fit(withoutNode, NO_NODE_WIDTH), fit(sum, SUM_WIDTH)],
-        span('  '),
-      ),
+      joinRows([fit(name, nameWidth), cells.flatMap(fitCell), fit(withoutNode, NO_NODE_WIDTH), sum], span('  ')),
     )
 }
 

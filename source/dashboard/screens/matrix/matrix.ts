@@ -122,6 +122,7 @@ export function matrixColumns(state: State): MatrixLayout & { readonly first: nu
     nodeNames: listVisibleNames(nodes, typesetter),
     maxTasksPerCell: cluster === undefined ? 0 : matrixOf(cluster).maxTasksPerCell,
     serviceWidth: measureServices(cluster?.services ?? [], typesetter),
+    sumWidth: Math.max('RUNNING'.length, `▲ ${cluster?.desired ?? 0}/${cluster?.desired ?? 0}`.length),
   })
   const leftmost = currentView(state).selectedParts.matrix
   const firstIndex = leftmost === undefined ? 0 : nodes.findIndex(({ node }) => node.id === leftmost)

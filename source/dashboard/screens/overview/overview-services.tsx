@@ -28,7 +28,14 @@ import { listColumns } from '../panels/table-columns.ts'
 import { useClickableRows } from '../panels/use-list.ts'
 import { problemsOf } from '../problems/problems.ts'
 import { countMostTasks, drawServiceSigns } from '../services/service-signs.ts'
-import { drawUpdate, formatChangingTasks, formatIdleState, lookOfService, SERVICES } from '../services/services.tsx'
+import {
+  drawUpdate,
+  formatChangingTasks,
+  formatIdleState,
+  isJobDone,
+  lookOfService,
+  SERVICES,
+} from '../services/services.tsx'
 import type { ServiceLine } from './service-lines.ts'
 import { findServiceWindow, listServiceLines, listWholeNames, measureLabels, toLineColumn } from './service-lines.ts'
 
@@ -56,7 +63,8 @@ function OverviewServices(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const typesetter = typesetterOf(state)
   const isConfigured = state.ui.preferences.columns.services !== undefined
-  const lines = listServiceLines(state, Math.max(pane.width - BESIDE_NAME, READABLE_NAME_WIDTH))
+  const height = pane.height - BORDER_ROWS - 1
+  const lines = listServiceLines(state, Math.max(pane.width - BESIDE_NAME, READABLE_NAME_WIDTH), height)
   const nameWidth = measureLabels(lines, typesetter)
   const own = isConfigured ? SERVICES : { ...SERVICES, columns: chooseColumns(state, pane.width, nameWidth) }
   const selectedId = findSelectedId(state, SERVICES)
@@ -64,7 +72,7 @@ function OverviewServices(pane: PaneProps): ReactNode {
     0,
     lines.findIndex(line => idOfLine(line) === selectedId),
   )
-  const window = findServiceWindow(state, lines, pane.height - BORDER_ROWS - 1, selected)
+  const window = findServiceWindow(state, lines, height, selected)
   // A click on a stack selects its first service.
   const ids = lines
     .slice(window.first, window.end)
@@ -198,8 +206,7 @@ function drawChange(entry: ClusterService, context: CellContext): Span {
   const changing = formatChangingTasks(entry, context.state)
   if (changing !== '') return span(changing, WARNING)
   if (!isJob(entry.service)) return span('')
-  const isDone = !entry.isBelowTarget && entry.slots.every(({ idleReason }) => idleReason !== null)
-  return span(isDone ? 'job done' : `job, ${entry.running} running`, QUIET)
+  return span(isJobDone(entry) ? 'job done' : `job, ${entry.running} running`, QUIET)
 }
 
 function drawChangeOrMode(entry: ClusterService, context: CellContext): Span {

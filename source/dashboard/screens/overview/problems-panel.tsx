@@ -16,7 +16,9 @@ import { addMargins, joinRows, span, textOfRow } from '../../components/text/row
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { GOOD, KEY, QUIET, WARNING } from '../../components/theme/theme.ts'
 import { Unfaded } from '../../components/unfaded.tsx'
-import { findKeyName, listChangeBindings } from '../../state/key-hints.ts'
+import { formatKey } from '../../state/key-groups.ts'
+import { listChangeBindings } from '../../state/key-hints.ts'
+import { isUnderWay } from '../../state/maintenance.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { diagnosisOf } from '../doctor/diagnosis.ts'
@@ -97,7 +99,7 @@ function ProblemsPanel(pane: PaneProps): ReactNode {
           </List>
         )}
         {lines.length === 0 && banner === null && <ListRow>{drawEmpty(state, emptyText(state, PROBLEMS))}</ListRow>}
-        <ListRows rows={listTips(state, room).map(tip => fitDomain(tip, width))} />
+        <ListRows rows={listTips(state, { width, height: room }).map(tip => fitDomain(tip, width))} />
       </Panel>
     </Unfaded>
   )
@@ -140,17 +142,17 @@ function nameHidden(hidden: readonly ProblemGroup[], width: number): Row {
   return hidden.length === 0 ? [] : [span(`and ${hidden.length} more: ${names.join(', ')}`, WARNING)]
 }
 
-/** The key acts on the selected or the marked nodes. Any other node needs the command. */
+/** The key acts on the selected or the marked nodes. Any other node needs the command. A maintenance activates its nodes itself. */
 function drawActivateHint(state: State): Row {
   const nodes = listNodesToActivate(state)
   const bindings = listChangeBindings(state)
   const selected = nodes.find(({ node }) => node.id === findShownNodeId(state))
   const name = (selected ?? nodes[0])?.name
-  if (name === undefined || bindings.length === 0) return []
-  const key = findKeyName(bindings, 'activate')
-  const hasKey = key !== '' && selected !== undefined && (currentView(state).marks.nodes ?? []).length === 0
+  if (name === undefined || bindings.length === 0 || isUnderWay(state.swarm.maintenance.run)) return []
+  const key = bindings.find(binding => binding.name === 'activate')?.overviewKeys?.[0]
+  const hasKey = key !== undefined && selected !== undefined && (currentView(state).marks.nodes ?? []).length === 0
   return hasKey
-    ? [span('press '), span(key, KEY), span(` to activate ${name}`)]
+    ? [span('press '), span(formatKey(key), KEY), span(` to activate ${name}`)]
     : [span('type '), span(`:activate ${name}`, KEY)]
 }
 
@@ -168,7 +170,7 @@ function noteTips(state: State): string {
  * Services that have recovered come first, then warnings about the quorum, which replace the doctor's tips about the
  * managers.
  */
-function listTips(state: State, count: number): readonly Row[] {
+function listTips(state: State, { width, height: count }: Area): readonly Row[] {
   const advice = quorumAdviceRows(state, listProblems(state).length === 0 ? 'Tip:' : '▲')
   const takenAt = state.swarm.reading?.cluster.snapshot.takenAt ?? 0
   const tips = findTips(state).filter(({ subjects: [{ kind }] }) => kind !== 'managers' || advice.length === 0)
@@ -177,11 +179,15 @@ function listTips(state: State, count: number): readonly Row[] {
   return [
     ...recovered.map(finding => [span(explainFinding(finding, takenAt).text, QUIET)]),
     ...advice,
-    ...others.map(tip => [span(`Tip: ${formatTip(tip, takenAt)}`, QUIET)]),
+    ...others.map(tip => [span(formatTip(state, tip, takenAt, width), QUIET)]),
   ]
 }
 
-function formatTip(tip: Finding, now: number): string {
-  const { text } = explainFinding(tip, now)
-  return tip.subjects.length === 1 ? text : `${text}: ${formatNames(tip.subjects.map(({ name }) => name))}`
+/** With as many whole names as fit. */
+function formatTip(state: State, tip: Finding, now: number, width: number): string {
+  const text = `Tip: ${explainFinding(tip, now).text}`
+  if (tip.subjects.length === 1) return text
+  const names = tip.subjects.map(({ name }) => name)
+  const choices = [5, 4, 3, 2, 1].map(max => `${text}: ${formatNames(names, max)}`)
+  return choices.find(choice => typesetterOf(state).measure(choice) <= width) ?? text
 }

@@ -19,14 +19,16 @@ import { lookOfService, SERVICES } from '../services/services.tsx'
  */
 export type ServiceLine = { readonly entry: ClusterService | null; readonly stack: string; readonly label: string }
 
-/** The services with their whole names. If those are wider than `nameWidth`, each stack is named once, as a heading. */
-export function listServiceLines(state: State, nameWidth: number): readonly ServiceLine[] {
+/**
+ * The services with their whole names. If those are wider than `nameWidth`, each stack is named once, as a heading. A
+ * list that fits into `height` has no headings, because they would push services out of sight.
+ */
+export function listServiceLines(state: State, nameWidth: number, height: number): readonly ServiceLine[] {
   const services = listRows(state, SERVICES)
   const whole = listWholeNames(services)
   const isSorted = currentView(state).sorts.services !== undefined
-  return isSorted || measureLabels(whole, typesetterOf(state)) <= nameWidth
-    ? whole
-    : listByStack(services, problemsOf(state))
+  const hasHeadings = !isSorted && services.length > height && measureLabels(whole, typesetterOf(state)) > nameWidth
+  return hasHeadings ? listByStack(services, problemsOf(state)) : whole
 }
 
 const toWholeName = (entry: ClusterService): ServiceLine => ({ entry, stack: '', label: entry.service.name })

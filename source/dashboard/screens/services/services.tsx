@@ -247,13 +247,17 @@ function drawReplicas(entry: ClusterService, { state }: CellContext): Row {
 }
 
 /** Most services are replicated servers, which need no word. */
-function formatKind({ service, kind, dockerCounts }: ClusterService, hasMode: boolean): string {
+function formatKind(entry: ClusterService, hasMode: boolean): string {
+  const { service, kind } = entry
   if (endsByItself(kind)) return ` ${kind}`
   if (hasMode || service.mode.kind === 'replicated') return ''
   if (kind !== 'job') return ' global'
-  const { completed, desired } = dockerCounts
+  return isJobDone(entry) ? ' job done' : ' job'
+}
+
+export function isJobDone({ service, dockerCounts: { completed, desired } }: ClusterService): boolean {
   const isDone = service.mode.kind === 'replicated-job' ? completed >= service.mode.totalCompletions : desired === 0
-  return isDone && completed > 0 ? ' job done' : ' job'
+  return isDone && completed > 0
 }
 
 /** `completed 2 h ago` or `next run in 40 min`; `''` for a service that runs or should run. */

@@ -116,7 +116,7 @@ describe('the layout of the matrix', () => {
   ] as const
   for (const [name, columns, fields, expected] of layouts) {
     test(name, () => {
-      const layout = layoutMatrix(columns, fields)
+      const layout = layoutMatrix(columns, { ...fields, sumWidth: 11 })
       assert.deepEqual({ ...layout, ...expected }, layout)
     })
   }
@@ -130,7 +130,7 @@ test('left and right scroll through the nodes and stop at both ends', () => {
     state = press(state, key)
     firstColumns.push(matrixColumns(state).first)
   }
-  assert.deepEqual(firstColumns, [0, 0, 10, 20, 29, 29, 19])
+  assert.deepEqual(firstColumns, [0, 0, 10, 20, 28, 28, 18])
   assert.equal(currentView(state).focus, 'matrix')
 })
 

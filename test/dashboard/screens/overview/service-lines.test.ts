@@ -62,3 +62,12 @@ test('whole names need no headings, and a finished job counts its completions', 
     program.screen(),
   )
 })
+
+test('a list that fits has no headings', async t => {
+  const program = await startSimulatedProgram(t, 'real-stacks')
+  await program.enter('/stack:customer-analytics')
+  const names = readRows(program.screen(), 'Services')
+    .slice(1)
+    .map(row => /customer-analytics_(\S+)/.exec(row)?.[1])
+  assert.deepEqual(names, ['clickhouse', 'event-stream-consumer', 'metabase', 'plausible'])
+})
