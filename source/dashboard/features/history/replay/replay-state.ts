@@ -3,6 +3,7 @@ import { CopyOnWrite } from '../../../../basics/copy-on-write.ts'
 import { compareNaturally } from '../../../../basics/text.ts'
 import type { ReadingFacts, RecordedEntry, RecordedLine, RecordedState } from '../../../../recording/line.ts'
 import { diffJson, type Patch } from '../../../../recording/patch.ts'
+import { isAwaitingFirstReport } from '../../../../swarm/cluster/absent-node.ts'
 import type { Node } from '../../../../swarm/snapshot/node.ts'
 import { moveLinkBack } from '../../../state/clock.ts'
 import { appendEntries } from '../../../state/journal.ts'
@@ -57,6 +58,8 @@ export class ReplayState {
   #facts: (ReadingFacts & { readonly receivedAt: number }) | null = null
   /** When each of the other resources was last read. */
   #resourceReadAt: Readonly<Record<string, number>> = {}
+  /** A new leader's wait for a node ends with time alone, so the next reading may change the absences. */
+  #mayAwaitNode = true
   #reading: PastReading | null = null
   #resources: PastMoment['resources'] | null = null
 
@@ -242,7 +245,8 @@ export class ReplayState {
         copies: this.#ownCollections,
       },
     )
-    const nodes = haveNodesChanged ? swarm.nodes() : null
+    const nodes = haveNodesChanged || this.#mayAwaitNode ? swarm.nodes() : null
+    this.#mayAwaitNode = nodes?.some(node => isAwaitingFirstReport(node, takenAt)) ?? false
     this.#setDerived({
       link: { kind: 'live' },
       trends: addCountsToTrends(derived.trends, {
