@@ -8,7 +8,7 @@ COPY package.json package-lock.json .npmrc ./
 # The image has its own Node. The script of the package `node` would install another one, which Alpine can't run.
 RUN npm ci --ignore-scripts
 COPY . .
-RUN node source/cli/package-hooks.js build
+RUN node source/build/package-hooks.js build
 
 FROM $BASE
 RUN command -v ssh && command -v docker || apk add --no-cache openssh-client docker-cli

@@ -30,6 +30,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'basics',
   ],
   'cli.ts': ['cli'],
+  build: ['cli', 'demo/pixels', 'simulator/scenarios', 'basics'],
 }
 
 /** The parts of a folder, lowest first. A part imports only from itself and from lower parts. */
@@ -97,7 +98,7 @@ const BELONGS_TO: Readonly<Record<string, string>> = {
   dockerode: 'engine',
   'node:http': 'engine simulator/server planning/sandbox',
   'node:fs':
-    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox dashboard/features/history dashboard/runtime dashboard/terminal report demo cli',
+    'engine files simulator/server simulator/scenarios/built-in recording planning/sandbox dashboard/features/history dashboard/runtime dashboard/terminal report demo cli build',
   'node:child_process': 'engine cli dashboard/terminal',
   yaml: 'files',
   '@xterm/headless': 'demo',

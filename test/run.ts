@@ -117,6 +117,8 @@ function settleEnvironment(): void {
   // Some files set this zone for their whole process. No result may depend on the other files of a batch.
   process.env.TZ = 'UTC'
   process.env.NODE_ENV = 'production'
+  // tsx applies the setting for JSX only to the files that its configuration includes.
+  process.env.TSX_TSCONFIG_PATH = join(import.meta.dirname, 'tsconfig.json')
   process.env.SWARMTOP_COMPILE_CACHE = join(process.cwd(), 'node_modules/.cache/swarmtop')
 }
 
@@ -133,7 +135,7 @@ function abortOnSignals(): AbortSignal {
 async function prepareProgram(files: readonly string[], output: Output): Promise<boolean> {
   const hook = files.some(needsProgram) ? 'build' : 'patch'
   try {
-    await promisify(execFile)(process.execPath, ['source/cli/package-hooks.js', hook])
+    await promisify(execFile)(process.execPath, ['source/build/package-hooks.js', hook])
     return true
   } catch (error) {
     output.onFailure({ title: 'the build', reason: (error as Error).message, command: 'npm run build' })

@@ -4,7 +4,7 @@ import { readStoredContexts } from '../engine/docker-context.ts'
 import { getDockerConfigDirectory } from '../engine/find-endpoints.ts'
 import type { Shell } from './commands.ts'
 
-/** The build writes the scripts beside the program: rolldown.config.ts. */
+/** The build writes the scripts beside the program: build/output.ts. */
 export async function printCompletion(shell: Shell): Promise<void> {
   process.stdout.write(await readFile(new URL(`./completion/swarmtop.${shell}`, import.meta.url)))
 }

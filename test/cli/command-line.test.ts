@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { addDefaultSimulation } from '../../source/build/default-simulation.ts'
 import { readCommandLine } from '../../source/cli/command-line.ts'
 import { ACTIONS, COMMAND_NAMES, type CommandName } from '../../source/cli/commands.ts'
-import { addDefaultSimulation } from '../../source/cli/default-simulation.ts'
 import { documentedFlag, formatHelp, listFlags } from '../../source/cli/help.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
 

@@ -1,5 +1,5 @@
 import { splitShellCommand } from '../../source/basics/shell-command.ts'
-import { addDefaultSimulation } from '../../source/cli/default-simulation.ts'
+import { addDefaultSimulation } from '../../source/build/default-simulation.ts'
 import { readBlocks, readInlineCode } from './markdown.ts'
 
 /** The ways to start swarmtop, after any variables. `ExecStart` is that of a systemd unit. */

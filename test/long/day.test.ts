@@ -20,7 +20,7 @@ import { trackListeners } from '../helpers/live-listeners.ts'
 import { monkey, type UserAction } from '../helpers/monkey.ts'
 import { driveSwarm } from '../helpers/simulated-swarm.ts'
 
-/** `MONKEY_SEED=7 node --import tsx --test test/long/day.test.ts` has another one; `npm run bench -- day` sets it on the whole program. */
+/** `MONKEY_SEED=7 npm test -- test/long/day.test.ts` has another one; `npm run bench -- day` sets it on the whole program. */
 const SEED = Number(process.env.MONKEY_SEED ?? 1)
 const START = Date.UTC(2026, 0, 5, 12)
 const MINUTE_MS = 60_000

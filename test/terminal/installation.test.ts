@@ -55,6 +55,13 @@ describe('a user starts swarmtop', { skip }, () => {
     await run('npm', ['install', '-g', '--cache', CACHE, `git+${pathToFileURL(clone)}`], user)
     await startDashboard(t, user, 'swarmtop')
   })
+
+  test('after npm install of a git URL into a project, on Node 22', async t => {
+    const user = await newUser(t, 22)
+    await run('npm', ['init', '--yes'], user)
+    await run('npm', ['install', '--cache', CACHE, `git+${pathToFileURL(clone)}`], user)
+    await startDashboard(t, user, 'node_modules/.bin/swarmtop')
+  })
 })
 
 test('npm start shows the simulator, and with --host that swarm', async t => {

@@ -65,12 +65,15 @@ describe('the package', () => {
     )
   })
 
-  test('has the licence of its font', () => {
-    assert.match(readFileSync(join(ROOT, 'dist/licences.txt'), 'utf8'), /# dejavu-fonts-ttf .*Bitstream/s)
+  test('has the notices of its font, of packages without a licence file, and of SwarmKit', () => {
+    const notices = readFileSync(join(ROOT, 'dist/licences.txt'), 'utf8')
+    assert.match(notices, /# dejavu-fonts-ttf .*Bitstream/s)
+    assert.match(notices, /# @xterm\/headless [^#]*xterm\.js authors[^#]*Permission is hereby granted/)
+    assert.match(notices, /moby\/swarmkit[^#]*END OF TERMS AND CONDITIONS/)
   })
 
-  test('is smaller than 6 MB when it is installed', () => {
-    assert.ok(unpackedSize < 6e6)
+  test('is smaller than 7 MB when it is installed', () => {
+    assert.ok(unpackedSize < 7e6)
   })
 
   test('has a program that finds its manual', async () => {

@@ -4,7 +4,7 @@ import type { Font, Outline } from './font.ts'
 
 /**
  * Reads the characters that pictures can show from the files of DejaVu Sans Mono. The build replaces this file with its
- * result (rolldown.config.ts), so the package contains neither the font files nor their parser.
+ * result (build/adapt-libraries.ts), so the package contains neither the font files nor their parser.
  */
 export function readFont(): Font {
   return {

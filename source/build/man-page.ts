@@ -1,5 +1,4 @@
-import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
-import { ACTION_LINES, type ExitCodes, MANUAL_PAGES } from './commands.ts'
+import { ACTION_LINES, type ExitCodes, MANUAL_PAGES } from '../cli/commands.ts'
 import {
   COMMON_EXIT_CODES,
   explainFlag,
@@ -10,7 +9,8 @@ import {
   SCENARIO_NOTE,
   summarizeCommand,
   wrap,
-} from './help.ts'
+} from '../cli/help.ts'
+import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
 
 type Package = { readonly version: string; readonly description: string }
 

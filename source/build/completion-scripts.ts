@@ -1,8 +1,8 @@
 import { quoteForShell } from '../basics/shell-command.ts'
+import { ACTION_LINES, ACTIONS, COMMAND_NAMES, type Shell } from '../cli/commands.ts'
+import { listCommands, listFlags, listSpellings, summarizeCommand } from '../cli/help.ts'
+import { ENGINE_SCHEMES, type Files, SCENARIO_FILES, type Suggestions } from '../cli/suggestions.ts'
 import { SCENARIO_NAMES, SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
-import { ACTION_LINES, ACTIONS, COMMAND_NAMES, type Shell } from './commands.ts'
-import { listCommands, listFlags, listSpellings, summarizeCommand } from './help.ts'
-import { ENGINE_SCHEMES, type Files, SCENARIO_FILES, type Suggestions } from './suggestions.ts'
 
 /** Fills in the commands and flags where the template `completion/swarmtop.SHELL` names a part, as in `@COMMANDS@`. */
 export function fillTemplate(shell: Shell, template: string): string {

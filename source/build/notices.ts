@@ -1,0 +1,79 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Plugin } from 'rolldown'
+
+/** Writes `licences.txt`, with the packages of all bundles that have used this plugin. */
+export function collectNotices(): Plugin {
+  // The font is bundled as data, not as a module.
+  const folders = new Set([join(import.meta.dirname, '../../node_modules/dejavu-fonts-ttf')])
+  return {
+    name: 'collect-notices',
+    generateBundle(_, bundle) {
+      const modules = Object.values(bundle).flatMap(output => (output.type === 'chunk' ? output.moduleIds : []))
+      for (const folder of modules.flatMap(id => PACKAGE_FOLDER.exec(id)?.[0] ?? [])) folders.add(folder)
+      const notices = [...new Set(Array.from(folders, formatPackageNotice))].toSorted()
+      const credits = `# SwarmKit, Moby and others\n\n${readOwnText('credits')}\n\n${readOwnText('Apache-2.0')}\n`
+      this.emitFile({ type: 'asset', fileName: 'licences.txt', source: [credits, ...notices].join('\n') })
+    },
+  }
+}
+
+const PACKAGE_FOLDER = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/
+
+type Manifest = { readonly name: string; readonly version: string; readonly license?: string }
+
+/** Throws if the package has no notice with a copyright and terms: it must not be distributed without one. */
+export function formatPackageNotice(folder: string): string {
+  const manifest: Manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
+  const title = `${manifest.name} ${manifest.version}`
+  const notice = [readNoticeFiles(folder), composeNotice(manifest)].find(isWholeNotice)
+  if (notice === undefined) {
+    throw new Error(`${title} has no whole licence notice: add it to MISSING_NOTICES in source/build/notices.ts`)
+  }
+  return `# ${title}\n\n${notice}\n`
+}
+
+const isWholeNotice = (text: string): boolean => /copyright/i.test(text) && /warrant/i.test(text)
+
+/** meow bundles other packages itself and lists their licences in a file of its own. */
+const NOTICE_FILES = ['[Ll][Ii][Cc][Ee][Nn][CcSs][Ee]*', 'NOTICE*', 'build/licenses.md']
+
+function readNoticeFiles(folder: string): string {
+  const files = globSync(NOTICE_FILES, { cwd: folder }).toSorted()
+  return files.map(file => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n')
+}
+
+/** Empty for a package that is not listed, or has changed its licence. */
+function composeNotice({ name, license }: Manifest): string {
+  const listed = MISSING_NOTICES[name]
+  if (listed === undefined || listed.licence !== license) return ''
+  const copyright = listed.holders.map(holder => `Copyright (c) ${holder}`).join('\n')
+  return `${license} License\n\n${copyright}\n\n${readOwnText(license)}`
+}
+
+type MissingNotice = { readonly licence: 'MIT' | 'ISC'; readonly holders: readonly string[] }
+
+/**
+ * Packages that only name their licence. The holders are from the headers of their code and the licence of their
+ * project. Without these, the holder is the author in their manifest.
+ */
+const MISSING_NOTICES: Readonly<Record<string, MissingNotice>> = {
+  '@xterm/headless': {
+    licence: 'MIT',
+    holders: [
+      '2014-2024 The xterm.js authors',
+      '2014-2016, SourceLair Private Company',
+      '2012-2013, Christopher Jeffrey',
+      '2011 Fabrice Bellard',
+      'Microsoft Corporation',
+    ],
+  },
+  'ansi-term': { licence: 'ISC', holders: ['Yaron Naveh'] },
+  'drawille-canvas-blessed-contrib': { licence: 'MIT', holders: ['Bence Dányi'] },
+  'split-ca': { licence: 'ISC', holders: ['Charles Bushong'] },
+  x256: { licence: 'MIT', holders: ['James Halliday'] },
+  'yoga-layout': { licence: 'MIT', holders: ['Meta Platforms, Inc. and affiliates'] },
+}
+
+const readOwnText = (name: string): string =>
+  readFileSync(join(import.meta.dirname, 'licences', `${name}.txt`), 'utf8').trimEnd()
