@@ -1,18 +1,16 @@
 #!/usr/bin/env node
+import { openBundle } from './cli/bundle.ts'
 import { openCacheFolder } from './cli/cache-folder.ts'
-import { checkNodeVersion, checkPlatform } from './cli/check-system.ts'
-import { enableCompileCache } from './cli/compile-cache.ts'
-import { prepareEnvironment } from './cli/prepare-environment.ts'
+import { checkNodeVersion, checkPlatform, hasHome } from './cli/check-system.ts'
+import { openCompileCache } from './cli/compile-cache.ts'
 
 const message = checkPlatform(process.platform) ?? checkNodeVersion(process.versions.node, process.argv.slice(1))
 if (message !== null) {
   process.stderr.write(message)
   process.exit(69)
 }
-// Everything else is imported after this. React reads the environment while it loads, and the compile cache
-// contains only files that are loaded after it.
-const userEnvironment = { ...process.env }
-prepareEnvironment(process.env)
-const cacheFolder = openCacheFolder(process.env)
-const saveCompileCache = cacheFolder === null ? () => {} : enableCompileCache(import.meta.dirname, cacheFolder)
-import('./cli/main.ts').then(({ main }) => main(process.argv.slice(2), { userEnvironment, saveCompileCache }))
+if (!hasHome()) process.env.HOME = '/'
+const { compile, save: saveCompileCache } = openCompileCache(openCacheFolder(process.env))
+const bundle = openBundle(import.meta.dirname, compile)
+// A static import would be loaded before the checks, and without the cache.
+import('./cli/main.ts').then(({ main }) => main(process.argv.slice(2), { bundle, saveCompileCache }))

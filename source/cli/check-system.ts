@@ -1,3 +1,5 @@
+import { homedir } from 'node:os'
+
 /** The message for a system without unix sockets and `sh`; null for the others. WSL reports `linux`. */
 export const checkPlatform = (platform: NodeJS.Platform): string | null =>
   platform === 'win32' ? 'swarmtop: Windows itself is not supported, so run swarmtop in WSL (wsl --install)\n' : null
@@ -20,3 +22,12 @@ const MIN_NODE = { major: 22, minor: 3 }
 
 /** `quoteForShell` uses functions that older Nodes lack. */
 const quote = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`)
+
+/** With `docker run --user 1000`, there can be neither `HOME` nor an account. `homedir()` throws then. */
+export function hasHome(): boolean {
+  try {
+    return homedir() !== ''
+  } catch {
+    return false
+  }
+}

@@ -1,39 +1,55 @@
 import { closeSync, fstatSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
-import { basename, dirname, join } from 'node:path'
+import { basename, join } from 'node:path'
 import { Script } from 'node:vm'
 import zlib from 'node:zlib'
 
 /** `isComplete`: all code for a frame with data has run. Such bytecode replaces that of shorter runs. */
 export type SaveCompileCache = (isComplete: boolean) => void
 
+export type CompileCache = {
+  /** Compiles an open file of the bundle to a script that returns the function of a CommonJS module. */
+  readonly compile: (file: string, descriptor: number) => Script
+  /**
+   * Call this when the start is over, and before any flag of V8 is changed: V8 refuses bytecode from a process with other
+   * flags. Otherwise it is called on exit. Later files are compiled without the cache.
+   */
+  readonly save: SaveCompileCache
+}
+
 /**
- * Loads the files of the bundle with the bytecode of an earlier run. Node's own compile cache stores a file as it is
- * before it runs, without the functions that V8 compiles at their first call. Compiling them takes longer than all
- * other work for the first frame.
- *
- * Returns a function that writes the cache. Call it when the start is over, and before any flag of V8 is changed: V8
- * refuses bytecode from a process with other flags. Otherwise it is called on exit.
+ * Compiles the files of the bundle with the bytecode of an earlier run, if there is a `folder` for it. Node's own compile
+ * cache stores a file as it is before it runs, without the functions that V8 compiles at their first call. Compiling
+ * them takes longer than all other work for the first frame.
  */
-export function enableCompileCache(bundleFolder: string, cacheFolder: string): SaveCompileCache {
+export function openCompileCache(folder: string | null): CompileCache {
   const loaded: CompiledFile[] = []
-  const { extensions } = createRequire(bundleFolder)
-  const loadWithoutCache = extensions['.js']
-  extensions['.js'] = (module, file) => {
-    if (dirname(file) !== bundleFolder) return loadWithoutCache(module, file)
-    const compiled = compile(file, join(cacheFolder, nameCacheFile(file)))
+  let isSaved = false
+  process.on('exit', () => save(false))
+  return { compile, save }
+
+  function compile(filename: string, descriptor: number): Script {
+    const source = borrowContent(descriptor, wrapModule)
+    if (folder === null || isSaved) return new Script(source.text, { filename })
+    const compiled = compileWithCache(filename, source, join(folder, nameCacheFile(filename)))
     loaded.push(compiled)
-    compiled.script.runInThisContext()(module.exports, createRequire(file), module, file, bundleFolder)
+    return compiled.script
   }
-  const save: SaveCompileCache = isComplete => {
-    extensions['.js'] = loadWithoutCache
+
+  function save(isComplete: boolean): void {
+    isSaved = true
     for (const file of loaded.splice(0)) {
       if (file.cached === 'nothing' || (file.cached === 'part' && isComplete)) writeCacheFile(file, isComplete)
     }
   }
-  process.on('exit', () => save(false))
-  return save
 }
+
+type ModuleSource = { readonly text: string; readonly checksum: number }
+
+/** The build writes only ASCII. */
+const wrapModule = (content: Buffer): ModuleSource => ({
+  text: `(function (exports, require, module, __filename, __dirname) {${content.toString('latin1')}\n})`,
+  checksum: zlib.crc32(content),
+})
 
 type CompiledFile = {
   readonly script: Script
@@ -53,36 +69,35 @@ const nameCacheFile = (file: string): string =>
 const COMPLETE_AT = 4
 const BYTECODE_AT = 8
 
-function compile(filename: string, cacheFile: string): CompiledFile {
-  // The build writes only ASCII.
-  const code = borrowFile(filename, source => ({ text: source.toString('latin1'), checksum: zlib.crc32(source) }))
-  const wrapped = `(function (exports, require, module, __filename, __dirname) {${code.text}\n})`
-  const file = { cacheFile, sourceChecksum: code.checksum }
+function compileWithCache(filename: string, { text, checksum }: ModuleSource, cacheFile: string): CompiledFile {
+  const file = { cacheFile, sourceChecksum: checksum }
+  let descriptor: number | null = null
   try {
-    return borrowFile(cacheFile, content => {
+    descriptor = openSync(cacheFile, 'r')
+    return borrowContent(descriptor, content => {
       const cachedData = content.subarray(BYTECODE_AT)
-      if (content.readUInt32LE() !== zlib.crc32(cachedData, code.checksum)) throw new Error('The cache is out of date')
-      const script = new Script(wrapped, { filename, cachedData })
+      if (content.readUInt32LE() !== zlib.crc32(cachedData, checksum)) throw new Error('The cache is out of date')
+      const script = new Script(text, { filename, cachedData })
       return { ...file, script, cached: script.cachedDataRejected ? 'nothing' : content[COMPLETE_AT] ? 'all' : 'part' }
     })
   } catch {
-    return { ...file, script: new Script(wrapped, { filename }), cached: 'nothing' }
+    return { ...file, script: new Script(text, { filename }), cached: 'nothing' }
+  } finally {
+    if (descriptor !== null) closeSync(descriptor)
   }
 }
 
 /**
- * Reads a file for the time of a call. A resizable buffer does not come from malloc. Once glibc's malloc has freed a
- * block of this size, it keeps several megabytes of free memory for the rest of the run.
+ * Reads an open file for the time of a call. A resizable buffer does not come from malloc. Once glibc's malloc has freed
+ * a block of this size, it keeps several megabytes of free memory for the rest of the run.
  */
-function borrowFile<T>(file: string, use: (content: Buffer) => T): T {
-  const descriptor = openSync(file, 'r')
+export function borrowContent<T>(descriptor: number, use: (content: Buffer) => T): T {
   const { size } = fstatSync(descriptor)
   const memory = new ArrayBuffer(size, { maxByteLength: size })
   try {
     const content = Buffer.from(memory, 0, size)
-    return use(content.subarray(0, readSync(descriptor, content)))
+    return use(content.subarray(0, readSync(descriptor, content, { position: 0 })))
   } finally {
-    closeSync(descriptor)
     memory.resize(0)
   }
 }

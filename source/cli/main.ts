@@ -5,6 +5,7 @@ import type { OpenedRecorder } from '../dashboard/features/history/recorder/flig
 import { connect } from '../dashboard/runtime/connect.ts'
 import { describeSource, findSource, type Source } from '../dashboard/runtime/find-source.ts'
 import type { GivenOptions, Options, SourceOptions } from '../dashboard/runtime/options.ts'
+import { startWorker } from '../dashboard/runtime/planner.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { explainUnusableTerminal } from '../dashboard/terminal/capabilities.ts'
@@ -13,6 +14,7 @@ import { exitOnCrash } from '../dashboard/terminal/report-crash.ts'
 import { type DashboardHooks, runDashboard } from '../dashboard/terminal/run-dashboard.ts'
 import { createTerminalPort } from '../dashboard/terminal/terminal-port.ts'
 import type { openCast as createCast } from '../demo/cast-recorder.ts'
+import type { Bundle } from './bundle.ts'
 import { readCommandLine } from './command-line.ts'
 import type { SaveCompileCache } from './compile-cache.ts'
 import { exitAfterResult, exitOnSignals } from './exit-process.ts'
@@ -25,8 +27,7 @@ const EXIT_USAGE = 64
 const EXIT_INPUT = 66
 
 type Start = {
-  /** Without the variables that swarmtop sets for its libraries. A stack file may use `NODE_ENV`. */
-  readonly userEnvironment: NodeJS.ProcessEnv
+  readonly bundle: Bundle
   /** For commands that run until they are ended, perhaps by a kill. */
   readonly saveCompileCache: SaveCompileCache
 }
@@ -83,7 +84,7 @@ async function runCommand(command: ParsedCommand, start: Start): Promise<void> {
     case 'export':
       return exportSource(command)
     case 'plan':
-      return plan(command, start.userEnvironment)
+      return plan(command)
     case 'print-config':
       return runPrintConfig(command)
     case 'watch':
@@ -130,14 +131,14 @@ async function exportSource(command: ParsedCommand & { kind: 'export' }): Promis
   removeSignalHandlers()
 }
 
-async function plan(command: ParsedCommand & { kind: 'plan' }, userEnvironment: NodeJS.ProcessEnv): Promise<void> {
+async function plan(command: ParsedCommand & { kind: 'plan' }): Promise<void> {
   const removeSignalHandlers = exitOnSignals()
   const options = await loadOptions(command.options)
   if (options === null) return
   const source = await openSource(options.source, findSource)
   if (source === null) return
   const { runPlan } = await import('./run-plan.ts')
-  process.exitCode = await runPlan(command, { options, source, userEnvironment, removeSignalHandlers })
+  process.exitCode = await runPlan(command, { options, source, removeSignalHandlers })
 }
 
 /** For a program without a screen. */
@@ -176,7 +177,7 @@ async function watchForProblems(
 
 async function runStatusOrDashboard(
   command: ParsedCommand & { kind: 'status' | 'dashboard' },
-  { userEnvironment, saveCompileCache }: Start,
+  { bundle, saveCompileCache }: Start,
 ): Promise<void> {
   const removeSignalHandlers = exitOnSignals()
   const options = await loadOptions(command.options)
@@ -191,7 +192,9 @@ async function runStatusOrDashboard(
     if (source === null) return recorder?.close()
     const externalPrograms = createExternalPrograms()
     const terminal = createTerminalPort(externalPrograms)
-    const connection = connect({ options, source, ...terminalSize(), terminal, recorder, userEnvironment })
+    const startPlanWorker = () => startWorker(bundle.readCode)
+    const connection = connect({ options, source, ...terminalSize(), terminal, recorder, startPlanWorker })
+    bundle.watch(isReplaced => connection.program.dispatch({ kind: 'installation-changed', isReplaced }))
     process.exitCode = await runDashboard(options, connection, externalPrograms, hooks)
     return
   }

@@ -24,14 +24,13 @@ const EXIT_CODES = {
 type PlanContext = {
   readonly options: Options
   readonly source: Source
-  readonly userEnvironment: NodeJS.ProcessEnv
   /** Called before the command starts, because a signal then has to end the command first. */
   readonly removeSignalHandlers: () => void
 }
 
 /** Prints the plan of a command, and resolves with the exit code. */
 export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context: PlanContext): Promise<number> {
-  const { options, source, userEnvironment } = context
+  const { options, source } = context
   const { connection, read } = startReading(options, source)
   const interrupted = new AbortController()
   // The copy of a large swarm works for seconds without a pause, and this thread has to handle Ctrl+C meanwhile.
@@ -43,7 +42,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     context.removeSignalHandlers()
     const planned = await planCommand({
       words: command.words,
-      environment: userEnvironment,
+      environment: process.env,
       engine: connection.engines.at(found.shown.host),
       reading: found.reading,
       openCopy: initial => openCopyInWorker(worker, initial, interrupted.signal),

@@ -113,6 +113,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(withUi(state, { size: { columns: event.columns, rows: event.rows } }))
     case 'terminal-detected':
       return stay(withUi(state, { terminal: event.terminal }))
+    case 'installation-changed':
+      return stay(withUi(state, { isProgramReplaced: event.isReplaced }))
     case 'key-pressed':
       return pressKey(state, event.key, event.isBatched)
     case 'clicked':

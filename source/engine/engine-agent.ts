@@ -62,9 +62,8 @@ export class EngineAgent extends Agent {
   }
 
   /**
-   * Adds the secret headers and removes `Location` from the answer. docker-modem prints the headers that it receives if
-   * `DEBUG` is set, so secret ones are added here. An engine never redirects, but docker-modem would follow a redirect
-   * to any host, and throw on some.
+   * Adds the secret headers and removes `Location` from the answer. An engine never redirects, but docker-modem would
+   * follow a redirect to any host, and throw on some.
    */
   addRequest(request: ClientRequest, options: ClientRequestArgs): void {
     for (const [name, value] of Object.entries(this.#secretHeaders)) request.setHeader(name, value)

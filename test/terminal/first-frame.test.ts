@@ -2,21 +2,23 @@ import assert from 'node:assert/strict'
 import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import packageJson from '../../package.json' with { type: 'json' }
 import { atEnd } from '../helpers/at-end.ts'
 import { startFakeEngine } from '../helpers/fake-engine.ts'
 import { openTerminal } from '../helpers/terminal.ts'
 import { openProgram, temporaryFolder } from '../helpers/whole-program.ts'
 
-/** Writes the name of each file of the program to `LOG` when it is opened, and `frame` for each frame. */
+/** Writes the name of each file of the program to `LOG` when it is compiled, and `frame` for each frame. */
 const LOG_START = `
 const fs = require('node:fs')
-const { openSync } = fs
+const vm = require('node:vm')
 const log = line => fs.writeSync(file, line + '\\n')
-const file = openSync(process.env.LOG, 'a')
-fs.openSync = (path, ...rest) => {
-  const name = /\\/dist\\/(.+)-[\\w-]{8}\\.js$/.exec(path)?.[1]
-  if (name !== undefined) log(name)
-  return openSync(path, ...rest)
+const file = fs.openSync(process.env.LOG, 'a')
+vm.Script = class extends vm.Script {
+  constructor(code, options) {
+    super(code, options)
+    log(/\\/dist\\/(.+)-[\\w-]{8}\\.js$/.exec(options.filename)[1])
+  }
 }
 const write = process.stdout.write.bind(process.stdout)
 process.stdout.write = (text, ...rest) => {
@@ -58,7 +60,7 @@ test('the screen is opened and erased once', async context => {
   assert.deepEqual([count('\u001b[?1049h'), count('\u001b[H\u001b[J'), count('\u001b[2J')], [1, 1, 0])
 })
 
-test('the terminal stays as it is if an update has deleted Ink', async context => {
+test('the terminal stays as it is if the installation lacks Ink', async context => {
   const dist = join(temporaryFolder(context), 'dist')
   cpSync(new URL('../../dist', import.meta.url), dist, { recursive: true })
   for (const chunk of globSync('live-dashboard-*.js', { cwd: dist })) rmSync(join(dist, chunk))
@@ -66,7 +68,7 @@ test('the terminal stays as it is if an update has deleted Ink', async context =
   const terminal = openTerminal({ command: [process.execPath, join(dist, 'cli.js'), '--host', endpoint.name] })
   atEnd(context, terminal.close)
   assert.equal((await terminal.exited).exitCode, 70)
-  assert.match(terminal.screen(), /Cannot find module/)
+  assert.match(terminal.rawOutput(), /is missing: install swarmtop again/)
   const modes = [terminal.isAlternateScreen(), terminal.isBracketedPaste(), terminal.isCursorVisible()]
   assert.deepEqual(modes, [false, false, true])
 })
@@ -103,6 +105,8 @@ for (const [where, method, text, key] of CRASHES) {
     }
     assert.equal((await terminal.exited).exitCode, 70)
     assert.match(terminal.rawOutput(), /swarmtop crashed[\s\S]*no lines/)
+    assert.ok(terminal.rawOutput().includes(`swarmtop ${packageJson.version}, Node ${process.versions.node}`))
+    assert.match(terminal.rawOutput(), /at [a-z]+[A-Z][a-z]{2}\w* \(\S+\/dist\/app-/)
     assert.deepEqual([terminal.isAlternateScreen(), terminal.isCursorVisible()], [false, true])
   })
 }

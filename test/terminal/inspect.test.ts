@@ -35,6 +35,7 @@ function writeScript(home: string, name: string): string {
     'trap "" INT',
     'stat -c %a "$1" "$(dirname "$1")" > "$HOME/modes"',
     'echo "$1" > "$HOME/name"',
+    'echo "$DEBUG,$NODE_ENV" > "$HOME/variables"',
     'echo "reading $(head -n 1 "$1")"',
     'read answer',
   ]
@@ -74,9 +75,14 @@ test('P opens the object in the pager, and the dashboard returns when the pager 
 })
 
 test('e opens a copy in the editor, and a notice says that changes are not sent', async t => {
-  const { terminal } = await inspectNode(t, home => ({ EDITOR: writeScript(home, 'editor'), VISUAL: '' }))
+  const { terminal, home } = await inspectNode(t, home => ({
+    EDITOR: writeScript(home, 'editor'),
+    VISUAL: '',
+    DEBUG: '*',
+  }))
   terminal.press('e')
   await terminal.waitForScreen(/^reading # node node1$/m)
+  assert.deepEqual(readLines(home, 'variables'), ['*,'])
   terminal.press('enter')
   await terminal.waitForScreen(/your changes are not sent to the swarm/)
   assertDashboardOpen(terminal)

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { test } from 'node:test'
-import { spawnProgramInto, temporaryFolder } from '../helpers/whole-program.ts'
+import { openProgram, spawnProgramInto, temporaryFolder } from '../helpers/whole-program.ts'
 
 test('watch runs the command for a missing engine, also with a full disk, and stops it on SIGTERM', async context => {
   const host = `unix://${join(temporaryFolder(context), 'docker.sock')}`
@@ -21,4 +21,13 @@ test('watch runs the command for a missing engine, also with a full disk, and st
   const { event, object, severity, source } = JSON.parse(second)
   assert.deepEqual([event, severity, object, source], ['begin', 'critical', 'engine', { kind: 'engine', name: host }])
   assert.deepEqual(others, [])
+})
+
+test('the command gets the environment of the user', async context => {
+  const host = `unix://${join(temporaryFolder(context), 'docker.sock')}`
+  const command = 'echo "seen: $DEBUG,$NODE_ENV."'
+  const terminal = openProgram(context, ['watch', '--host', host, '--for', '0', '--on-trouble', command], {
+    env: { DEBUG: '*' },
+  })
+  await terminal.waitForScreen('seen: *,.')
 })

@@ -9,7 +9,13 @@ import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { joinRows, type Row, type Span, span } from '../components/text/row.ts'
 import { typesetterOf } from '../components/text/typesetter.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../components/theme/theme.ts'
-import { explainFailure, formatRetry, hostName, waitsForRetryKey } from '../features/connection/explain-failure.ts'
+import {
+  explainFailure,
+  formatRetry,
+  hostName,
+  RESTART_REQUEST,
+  waitsForRetryKey,
+} from '../features/connection/explain-failure.ts'
 import { formatMachineUrl, isSimulationSilent } from '../features/connection/simulation.ts'
 import { findRecoveryCard } from '../features/recovery/recovery.ts'
 import { isDiscoveredHost } from '../state/hosts.ts'
@@ -61,7 +67,8 @@ export function linkRow(state: State): Row {
  */
 export function bannerRow(state: State): Row | null {
   const { link } = state.swarm.polling
-  if (link.kind === 'live') return recoveryStepsRow(state) ?? otherHostRow(state) ?? engineStateRow(state)
+  if (link.kind === 'live')
+    return recoveryStepsRow(state) ?? otherHostRow(state) ?? engineStateRow(state) ?? restartRow(state)
   if (lacksTasks(state)) return [span(TASKS_ARE_READ)]
   const age =
     state.swarm.reading === null
@@ -71,6 +78,10 @@ export function bannerRow(state: State): Row | null {
   if (age.length === 0 && reason.length === 0) return null
   return joinRows([...age, ...reason.map(part => [part])])
 }
+
+/** The running version still works, so the request takes no room from a question. */
+const restartRow = ({ ui, swarm }: State): Row | null =>
+  ui.isProgramReplaced && swarm.operations.question === null ? [span(RESTART_REQUEST)] : null
 
 const TASKS_ARE_READ = 'Tasks are still being read. Problems appear after that.'
 

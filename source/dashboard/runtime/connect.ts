@@ -9,6 +9,7 @@ import { type Engines, openEngines } from './engines.ts'
 import type { Source } from './find-source.ts'
 import type { Options } from './options.ts'
 import { createPerform } from './perform.ts'
+import { type StartPlanWorker, startWorker } from './planner.ts'
 import { type Observe, type Program, startProgram } from './program.ts'
 import { createSessionHistory, NO_SESSION_HISTORY } from './session-history.ts'
 import { NO_TERMINAL, type TerminalPort } from './terminal-port.ts'
@@ -43,8 +44,7 @@ export function connect(options: {
   readonly recorder?: FlightRecorder | null
   /** Whether the user can look at earlier readings and deleted tasks. Left out: yes. */
   readonly hasHistory?: boolean
-  /** For the commands that the user runs. Left out: the environment of this process. */
-  readonly userEnvironment?: NodeJS.ProcessEnv
+  readonly startPlanWorker?: StartPlanWorker
 }): EngineConnection {
   const { source, columns, rows, terminal = NO_TERMINAL, observe, recorder = null, hasHistory = true } = options
   const { intervalMs, isReadOnly, preferences, screen, bindings, record, nodeRules } = options.options
@@ -77,7 +77,7 @@ export function connect(options: {
   const perform = createPerform(
     engines,
     { ...terminal, quit },
-    { timeline: history, nodeRules, environment: options.userEnvironment ?? process.env },
+    { timeline: history, nodeRules, startPlanWorker: options.startPlanWorker ?? startWorker },
   )
   const program = startProgram({
     state,

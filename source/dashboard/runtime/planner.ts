@@ -188,13 +188,15 @@ function* splitReading(reading: ApiReading): Generator<PlanWorkerMessage> {
 }
 
 /**
- * In the bundle, the worker is next to this file. `worker_threads` is loaded here because that takes as long as one or
- * two frames, and the first frame must not wait for it.
+ * In the bundle, the worker is next to this file. `readCode` reads it as it was before an upgrade. `worker_threads` is
+ * loaded here because that takes as long as one or two frames, and the first frame must not wait for it.
  */
-export function startWorker(): Worker {
+export function startWorker(readCode?: (name: string) => string): Worker {
   const { Worker } = process.getBuiltinModule('node:worker_threads')
   const name = import.meta.url.endsWith('.ts') ? '../../planning/worker.ts' : './plan-worker.js'
-  return new Worker(new URL(name, import.meta.url), { resourceLimits: WORKER_LIMITS })
+  // Without a function around it, the code would have slow global variables.
+  const code = readCode === undefined ? new URL(name, import.meta.url) : `(() => {${readCode(name)}\n})()`
+  return new Worker(code, { eval: readCode !== undefined, resourceLimits: WORKER_LIMITS })
 }
 
 /**

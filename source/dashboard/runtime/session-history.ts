@@ -23,10 +23,9 @@ export function createSessionHistory(bounds = BOUNDS): SessionHistory {
       else earlierEvents?.push([event, before, after])
     },
     start: async () => {
-      // If swarmtop was updated while it runs, the old module files are gone. Then there is no history.
-      const module = await import('../features/history/recorder/session-recorder.ts').catch(() => null)
-      recorder = module === null ? null : module.createSessionRecorder(bounds)
-      for (const step of earlierEvents ?? []) recorder?.observe(...step)
+      const { createSessionRecorder } = await import('../features/history/recorder/session-recorder.ts')
+      recorder = createSessionRecorder(bounds)
+      for (const step of earlierEvents ?? []) recorder.observe(...step)
       earlierEvents = null
     },
     seek: target => recorder?.timeline.seek(target) ?? 'No history yet',

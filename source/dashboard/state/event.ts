@@ -30,6 +30,7 @@ export type AppEvent = { readonly now: number } & (
   /** The process was stopped, or its machine suspended. */
   | { readonly kind: 'resumed'; readonly pausedMs: number }
   | { readonly kind: 'resized'; readonly columns: number; readonly rows: number }
+  | { readonly kind: 'installation-changed'; readonly isReplaced: boolean }
   | { readonly kind: 'terminal-detected'; readonly terminal: Terminal }
   /**
    * `key`: as in the key table: `d`, `D`, `ctrl+d`, `enter`, `esc`, `up`, `pagedown`, `space`; or one of them

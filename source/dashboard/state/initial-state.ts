@@ -46,6 +46,7 @@ export function createInitialState(options: {
       nodeCall: null,
       preferences,
       lastBellAt: 0,
+      isProgramReplaced: false,
       isQuitting: false,
     },
     settings,

@@ -77,6 +77,8 @@ export type UiState = {
   readonly nodeCall: NodeCall | null
   readonly preferences: Preferences
   readonly lastBellAt: number
+  /** Whether swarmtop was upgraded or removed since it started. */
+  readonly isProgramReplaced: boolean
   readonly isQuitting: boolean
 }
 

@@ -1,3 +1,4 @@
+import packageJson from '../../../package.json' with { type: 'json' }
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { visibleText } from '../components/text/visible-text.ts'
 
@@ -9,7 +10,8 @@ export function explainCrash(error: unknown): string {
   const lines = maskTextStrictly(text)
     .split('\n')
     .map(line => visibleText(line))
-  return `swarmtop crashed; please report this:\n${lines.join('\n')}\n`
+  const versions = `swarmtop ${packageJson.version}, Node ${process.versions.node}, ${process.platform} ${process.arch}`
+  return `swarmtop crashed; please report this:\n${versions}\n${lines.join('\n')}\n`
 }
 
 /** For a crash without a dashboard, whose screen would have to be restored. */

@@ -61,3 +61,5 @@ export const waitsForRetryKey = (
 ): boolean => past === null && problem.kind === 'ssh' && isCountedLogin(problem)
 
 export const hostName = (state: State, host: number): string => state.settings.hosts[host] ?? ''
+
+export const RESTART_REQUEST = 'swarmtop was replaced: restart it to use the new version'

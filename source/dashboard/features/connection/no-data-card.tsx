@@ -18,7 +18,7 @@ import { keyHint } from '../../state/key-hints.ts'
 import { listLockedManagers } from '../../state/lost-quorum.ts'
 import { isMajorityMissing } from '../../state/manager-states.ts'
 import type { State } from '../../state/state.ts'
-import { describeFailure, formatRetry, hostName } from './explain-failure.ts'
+import { describeFailure, formatRetry, hostName, RESTART_REQUEST } from './explain-failure.ts'
 
 /**
  * Shown before the first reading: the host that is being connected or, after a failure, the reason and the next
@@ -34,9 +34,13 @@ export function NoDataCard({ body }: { readonly body: Area }): ReactNode {
       </Card>
     )
   }
+  const restart = state.ui.isProgramReplaced ? [{ text: RESTART_REQUEST, look: WARNING }] : []
   return (
     <Card body={body} title={title}>
-      <Passages passages={linkParagraphs(state.swarm.polling.link, state)} maxRows={body.height - BORDER_ROWS} />
+      <Passages
+        passages={[...linkParagraphs(state.swarm.polling.link, state), ...restart]}
+        maxRows={body.height - BORDER_ROWS}
+      />
       <Box marginTop={1}>
         <KeyHints hints={listKeys(state)} gap={3} labelLook={QUIET} />
       </Box>
