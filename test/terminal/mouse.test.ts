@@ -16,12 +16,14 @@ function open(t: Parameters<typeof temporaryFolder>[0], env: Readonly<Record<str
   return terminal
 }
 
-/** Sends what a terminal reports for a left click on this text. */
-function clickOn(terminal: Terminal, text: string): void {
+const clickOn = (terminal: Terminal, text: string): void => terminal.type(bytesOfClick(terminal, text))
+
+/** The reports of a terminal for a left click on this text. */
+function bytesOfClick(terminal: Terminal, text: string): string {
   const place = terminal.find(text)
   assert.ok(place !== null, `${text} is not on the screen`)
   const where = `${place.column + 1};${place.row + 1}`
-  terminal.type(`\u001b[<0;${where}M\u001b[<0;${where}m`)
+  return `\u001b[<0;${where}M\u001b[<0;${where}m`
 }
 
 async function quit(terminal: Terminal): Promise<void> {
@@ -43,6 +45,20 @@ test('clicks select a node, open it and go back, and quitting releases the mouse
   clickOn(terminal, 'Overview ›')
   await terminal.waitForScreen('Quorum')
   await quit(terminal)
+})
+
+test('keys and a click that arrive together act in their order, each on the screen that the last one left', async t => {
+  const terminal = open(t)
+  await terminal.waitForScreen(LIVE)
+  terminal.press('2')
+  await terminal.waitForScreen(/^┏━ Nodes 5/m)
+  const click = bytesOfClick(terminal, 'node4')
+  terminal.type(`d${click}`)
+  await terminal.waitForScreen('Drain node1?')
+  terminal.press('esc enter')
+  await terminal.waitForScreen('Nodes › node1')
+  terminal.type(`\u001b${click}d`)
+  await terminal.waitForScreen('Drain node4?')
 })
 
 test(':mouse off releases the mouse', async t => {

@@ -11,10 +11,10 @@ import type { State } from '../state/state.ts'
 import { delayResize } from './delay-resize.ts'
 import { diffOutput } from './diff-output.ts'
 import type { ExternalPrograms } from './external-program.ts'
+import { filterInput, type MouseAction } from './filter-input.ts'
 import { drawOnChange, type Frames } from './frames.ts'
 import { useKeys } from './keyboard.ts'
 import { syncMouseMode } from './mouse-mode.ts'
-import { filterMouseInput, type MouseAction } from './mouse-parser.ts'
 
 type ShowOptions = {
   readonly program: Program
@@ -44,7 +44,7 @@ export async function showDashboard(options: ShowOptions): Promise<void> {
       </ClickableRowsContext>
     </ExitOnError>
   )
-  const stdin = filterMouseInput(process.stdin, action => dispatchMouseAction(program, clickableRows, action))
+  const stdin = filterInput(process.stdin, SYSTEM_CLOCK, action => dispatchMouseAction(program, clickableRows, action))
   const screen: Instance = restoreOnError(() => render(dashboard, { ...INK_OPTIONS, stdin, stdout: output.stream }))
   const whenStarted = screen.waitUntilRenderFlush().then(onStarted)
   try {
