@@ -2,7 +2,8 @@ import { isJsonObject, parseJsonOrNull } from '../basics/objects.ts'
 import type { ApiInfo } from '../swarm/api/info.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
-import { asText } from '../swarm/snapshot/read-field.ts'
+import { maskMessage } from '../swarm/masking/mask-message.ts'
+import { asMessage, asText } from '../swarm/snapshot/read-field.ts'
 import { readScenarioLabel } from '../swarm/snapshot/snapshot.ts'
 import type { EngineClient } from './client.ts'
 
@@ -104,7 +105,10 @@ const KNOWN_ERRORS: readonly {
  * Returns `null` for a web page.
  */
 function findErrorMessage(body: string): string | null {
-  return parseMessage(body) ?? (body.trimStart().startsWith('<') ? null : body.trim().slice(0, MAX_MESSAGE_LENGTH))
+  const mask = (text: string): string => maskMessage(text.slice(0, MAX_MASKED_LENGTH))
+  const message = parseMessage(body)
+  if (message !== null) return mask(message)
+  return body.trimStart().startsWith('<') ? null : mask(body.trim()).slice(0, MAX_MESSAGE_LENGTH)
 }
 
 function parseMessage(body: string): string | null {
@@ -113,6 +117,8 @@ function parseMessage(body: string): string | null {
 }
 
 const MAX_MESSAGE_LENGTH = 300
+/** Limits the time that masking takes. */
+const MAX_MASKED_LENGTH = 65_536
 
 /**
  * Explains from `/info` why an engine can't serve the swarm's data. Returns `null` if it can.
@@ -120,7 +126,7 @@ const MAX_MESSAGE_LENGTH = 300
  */
 export function diagnoseSwarmState(info: ApiInfo): EngineProblem | null {
   const { LocalNodeState: state, ControlAvailable: isManager, Error: rawError } = info.Swarm ?? {}
-  const error = asText(rawError)
+  const error = asMessage(rawError)
   const node = asText(info.Name)
   switch (state) {
     case 'active':

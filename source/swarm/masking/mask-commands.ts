@@ -126,7 +126,7 @@ const START_ERROR =
 /** Real errors contain fewer commands. */
 const MAX_COMMANDS = 20
 
-const START_ERRORS = new RegExp(`(: ${START_ERROR})`)
+export const START_ERRORS = new RegExp(`(: ${START_ERROR})`)
 const FAILED = /(\b(?:fork\/exec|exec|stat|lstat) )(?=[./])((?:(?!: )[^\n])+)$/
 
 /**

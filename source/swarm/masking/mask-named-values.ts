@@ -59,14 +59,15 @@ function isSecretAfterColon(text: string, { name, close, mark }: ColonName, { st
   if (name.includes('/') || !SECRET_NAME_END.test(name)) return false
   const isPassword = /pass|pwd/i.test(name)
   const value = text.slice(start, end)
-  if (mark.trim() === mark && close === '') return isPassword || !IMAGE_TAG.test(value)
+  const before = text.slice(Math.max(0, start - 100), start)
+  if (mark.trim() === mark && close === '') return !ABOUT_IMAGE.test(before) && (isPassword || !IMAGE_TAG.test(value))
   ERROR_START.lastIndex = start
   if (ERROR_START.test(text)) return false
   STATUS_START.lastIndex = start
   if (!isPassword && (STATUS_START.test(text) || IMAGE.test(value))) return false
   const [, next = '', sign] = INNER_NAME.exec(text.slice(start, start + 200)) ?? []
   if (sign !== undefined && (sign === '=' ? isSecretName(next) : SECRET_NAME_END.test(next))) return false
-  return !ABOUT_SECRET.test(text.slice(Math.max(0, start - 40), start))
+  return !ABOUT_SECRET.test(before)
 }
 
 const SECRET_NAME_END =
@@ -74,11 +75,12 @@ const SECRET_NAME_END =
 
 const IMAGE_TAG =
   /^(?:v?\d+(?:\.\d+)*(?:-[a-z][\w.]*)*|[\da-f]{7,40}|latest|stable|edge|main|master|dev|alpine)(?:@sha256:[\da-f]*)?$/
+const ABOUT_IMAGE = /\b(?:such image:|manifest for) [\w.-]+:$/
 const IMAGE = /^[a-z\d.-]+(?:\/[a-z\d._-]+)+:[\w.-]+$/
 
 /** The start of an error message about the object before the colon, such as `token: permission denied`. */
 const ERROR_START =
-  /(?:(?:permission|access|no|not|failed|could|cannot|can't|unable|unexpected|invalid|required variable|unknown|unsupported|rpc|context|open|error|is|was|has|must|does|authentication|connection|dial|unauthorized|device|executable|image|get|input\/output|the|it|server|secret|token|key|password) |(?:yes|no|eof)(?:\W|$)|exit(?:ed)? |\d+(?:\/\d+)? (?:of|tasks?|replicas?|nodes?|bytes)(?:\W|$)|denied|expired|missing|using |\[|<)/iy
+  /(?:(?:permission|access|no|not|failed|could|cannot|can't|unable|unexpected|invalid|required variable|unknown|unsupported|rpc|context|open|error|is|was|has|must|does|authentication|authorization|connection|dial|unauthorized|device|executable|image|get|post|input\/output|the|it|server|secret|token|key|password) |(?:yes|no|eof)(?:\W|$)|exit(?:ed)? |\d+(?:\/\d+)? (?:of|tasks?|replicas?|nodes?|bytes)(?:\W|$)|denied|expired|missing|using |VolumeDriver\.|\[|<)/iy
 /** Such as `secret: created by ops`. */
 const STATUS_START =
   /(?:created|updated|updating|scaled|paused|rolled|rolling|running|renewed|removed|started|stopped|drained|finished|pending)(?=\W|$)/y

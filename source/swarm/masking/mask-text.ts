@@ -10,21 +10,30 @@ import { isSecretSetting, MASK, PASSWORD_WITHOUT_URL, SECRET_WORDS } from './mas
  */
 
 /** Masks everything in a text that looks like a password, and removes the arguments of commands. */
-export function maskTextStrictly(text: string): string {
-  if (ID_OR_TIME.test(text) || !POSSIBLE_SECRET.test(text)) return text
-  const known = maskedByText.get(text)
-  if (known !== undefined) return known
-  let [before, result] = [text, maskRound(text)]
-  // A mask can make the text next to it match another pattern. Repeat until masking the result again changes nothing.
-  for (let round = 1; result !== before && round < MAX_ROUNDS; round += 1)
-    [before, result] = [result, maskRound(result)]
-  if (maskedByText.size >= MAX_CACHED_TEXTS) maskedByText.clear()
-  maskedByText.set(text, result)
-  return result
+export const maskTextStrictly: TextMasker = createTextMasker(
+  text => maskJournalCommand(text) ?? maskNamedValues(maskPatterns(removeCommandArguments(maskQuotedValues(text)))),
+)
+
+export type TextMasker = (text: string) => string
+
+/** The masker skips harmless texts and caches its results: thousands of tasks can report the same message. */
+export function createTextMasker(maskRound: TextMasker): TextMasker {
+  const maskedByText = new Map<string, string>()
+  return text => {
+    if (ID_OR_TIME.test(text) || !POSSIBLE_SECRET.test(text)) return text
+    const known = maskedByText.get(text)
+    if (known !== undefined) return known
+    let [before, result] = [text, maskRound(text)]
+    // A mask can make the text next to it match another pattern. Repeat until masking the result again changes nothing.
+    for (let round = 1; result !== before && round < MAX_ROUNDS; round += 1)
+      [before, result] = [result, maskRound(result)]
+    if (maskedByText.size >= MAX_CACHED_TEXTS) maskedByText.clear()
+    maskedByText.set(text, result)
+    return result
+  }
 }
 
-const maskRound = (text: string): string =>
-  maskJournalCommand(text) ?? maskNamedValues(maskPatterns(removeCommandArguments(maskQuotedValues(text))))
+const MAX_CACHED_TEXTS = 2000
 const MAX_ROUNDS = 6
 
 /** Masks the value of a label or an option. */
@@ -92,10 +101,6 @@ function maskWordOfCommand(source: string, value: string, option: string, comman
   const isScale = /^[\w.-]+=\d+$/.test(value) && command.startsWith('docker service scale ')
   return isScale || maskTextStrictly(value) === value ? source : MASKED_VALUE
 }
-
-/** Results by text. Thousands of tasks can report the same message. */
-const maskedByText = new Map<string, string>()
-const MAX_CACHED_TEXTS = 2000
 
 /** Fast path: most texts of a large swarm are IDs and times. */
 const ID_OR_TIME = /^(?:[a-z\d]*|\d{4}-[\dT:.-]+Z)$/

@@ -5,7 +5,7 @@ import type { GenericResource } from '../rules/generic-resources.ts'
 import type { Platform } from '../rules/platforms.ts'
 import type { Plugin } from '../rules/plugins.ts'
 import { removePort } from '../rules/subnets.ts'
-import { asCount, asLabels, asList, asObject, asOneOf, asText } from './read-field.ts'
+import { asCount, asLabels, asList, asMessage, asObject, asOneOf, asText } from './read-field.ts'
 
 /** A node of the swarm. All fields have a value, even if the API left them out. */
 export type Node = {
@@ -70,7 +70,7 @@ export function readNode(raw: ApiNode): Node {
     role: asOneOf(spec.Role, ['worker', 'manager']),
     availability: asOneOf(spec.Availability, ['active', 'pause', 'drain']),
     state: asOneOf(status.State, ['unknown', 'down', 'ready', 'disconnected']),
-    stateMessage: asText(status.Message),
+    stateMessage: asMessage(status.Message),
     address: readAddress(asText(status.Addr), manager),
     manager,
     engineVersion: asText(engine.EngineVersion),

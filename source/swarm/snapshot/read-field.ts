@@ -4,6 +4,7 @@
  */
 
 import type { Integer } from '../../basics/exact-json.ts'
+import { maskMessage } from '../masking/mask-message.ts'
 
 /** Returns `{}` if the value is not an object. */
 export const asObject = <T extends object>(value: T | null | undefined): Partial<T> =>
@@ -15,6 +16,9 @@ export const asText = (value: unknown): string =>
 
 /** Swarm accepts objects up to 1.5 MB, but the screen shows only one line of a text. */
 const MAX_TEXT_LENGTH = 65_536
+
+/** For errors and status messages, which can quote a password. It can't be recognised once the text is cut or wrapped. */
+export const asMessage = (value: unknown): string => maskMessage(asText(value))
 
 export const asNumber = (value: unknown, fallback = 0): number =>
   typeof value === 'bigint' || Number.isFinite(value) ? Number(value) : fallback

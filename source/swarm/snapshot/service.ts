@@ -4,7 +4,7 @@ import { getField } from '../../basics/objects.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../api/service.ts'
 import { type Mount, readMounts } from './mount.ts'
 import { type Resources, readResources } from './node.ts'
-import { asCount, asLabels, asList, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
+import { asCount, asLabels, asList, asMessage, asObject, asOneOf, asText, asTexts, asUint64 } from './read-field.ts'
 import { readServiceSettings, type ServiceSettings } from './service-settings.ts'
 import { readTaskTemplate, type TaskTemplate } from './task-template.ts'
 
@@ -134,7 +134,7 @@ function readUpdate(raw: ApiService['UpdateStatus']): ServiceUpdate | null {
     state,
     startedAt: parseTime(asText(update.StartedAt)) || null,
     completedAt: parseTime(asText(update.CompletedAt)) || null,
-    message: asText(update.Message),
+    message: asMessage(update.Message),
   }
 }
 

@@ -1,11 +1,10 @@
 import { parseTime } from '../../basics/durations.ts'
 import type { Integer } from '../../basics/exact-json.ts'
 import type { ApiTask } from '../api/task.ts'
-import { maskQuotedValues } from '../masking/mask-quoted-values.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
 import { isTerminal, TASK_STATES, type TaskState } from '../rules/task-states.ts'
 import { type Resources, readGenericResources, readResources } from './node.ts'
-import { asCount, asList, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
+import { asCount, asList, asMessage, asObject, asOneOf, asText, asUint64 } from './read-field.ts'
 import { type Port, readPorts, type ServiceMode } from './service.ts'
 import { readLogDriver, type ServiceSettings } from './service-settings.ts'
 import { addSighting, readSighting, type Sighting } from './sighting.ts'
@@ -78,8 +77,8 @@ export function readTask(raw: ApiTask): Task {
     isLost: false,
     sighting,
     template: readTaskTemplate(task.Spec),
-    message: asText(status.Message),
-    error: maskQuotedValues(asText(status.Err)),
+    message: asMessage(status.Message),
+    error: asMessage(status.Err),
     exitCode: readExitCode(state, container),
     image: asText(asObject(spec.ContainerSpec).Image),
     forceUpdate: asUint64(spec.ForceUpdate),

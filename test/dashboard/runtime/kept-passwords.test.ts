@@ -6,21 +6,30 @@ import fc from 'fast-check'
 import { formatPlanAsMarkdown } from '../../../source/cli/format-plan.ts'
 import { exportRecording } from '../../../source/cli/run-export.ts'
 import { runReport } from '../../../source/cli/run-report.ts'
+import { printVerdict } from '../../../source/cli/run-status.ts'
 import { describeChange, formatAlert } from '../../../source/cli/watch/alert.ts'
 import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.ts'
+import { maskDocument } from '../../../source/dashboard/screens/inspect/mask-document.ts'
+import { explainMissingLogs } from '../../../source/dashboard/screens/logs/log-problems.ts'
 import { explainCrash } from '../../../source/dashboard/terminal/report-crash.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
 import { drawFrame } from '../../../source/demo/draw-frame.tsx'
 import { redactState } from '../../../source/demo/redact-state.ts'
+import { diagnoseErrorAnswer, diagnoseSwarmState } from '../../../source/engine/answer-problem.ts'
 import { askAboutCommand } from '../../../source/operations/commands/ask-command.ts'
 import { parseDeploy } from '../../../source/operations/commands/user-command.ts'
 import { formatMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'
 import { recordState } from '../../../source/recording/record-state.ts'
+import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import { explainEngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
+import { maskMessage } from '../../../source/swarm/masking/mask-message.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
-import { apiManager, apiService, apiTask, timeAgo } from '../../helpers/api-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, timeAgo } from '../../helpers/api-builders.ts'
 import { appWith } from '../../helpers/app.ts'
+import { captureOutput } from '../../helpers/capture-output.ts'
 import { planRequests, printPlan, withContainer } from '../../helpers/command-plans.ts'
-import { everyPlace } from '../../helpers/every-screen.ts'
+import { everyPlace, openScreenAt } from '../../helpers/every-screen.ts'
+import { frameOf } from '../../helpers/frame.tsx'
 import { NOTATIONS, QUOTING_ERRORS } from '../../helpers/notations.ts'
 import { openRecorder } from '../../helpers/open-recorder.ts'
 import { RecordedApp } from '../../helpers/recorded-app.ts'
@@ -69,7 +78,7 @@ test('a password in a message is masked in every notation', () => {
   fc.assert(
     fc.property(password, firstNotation, sentence, (secret, index, embed) => {
       const message = embed(createPasswordWriter(secret, index)())
-      assertNoPassword(maskTextStrictly(message), secret, message)
+      for (const mask of [maskTextStrictly, maskMessage]) assertNoPassword(mask(message), secret, message)
     }),
     { numRuns: 3000, seed: 17 },
   )
@@ -303,11 +312,13 @@ test('the output of a script contains no password that only its notation reveals
   for (const secret of secrets) assertNoPassword(plan.output, secret, 'the output')
 })
 
+const FAILED_STATES = ['rejected', 'failed', 'pending']
+
 test('alerts contain no passwords', () => {
   const secrets = fc.sample(password, { numRuns: 3 * notations.length, seed: 17 })
   for (const [index, secret] of secrets.entries()) {
     const error = notations[index % notations.length](secret)
-    const state = ['rejected', 'failed', 'pending'][Math.floor(index / notations.length)]
+    const state = FAILED_STATES[Math.floor(index / notations.length)]
     const app = appWith({
       nodes: [apiManager('m1', { isLeader: true })],
       services: [apiService({ name: 'db', replicas: 1 })],
@@ -320,6 +331,70 @@ test('alerts contain no passwords', () => {
     const change = { event: 'begin', problem: problems[0], since: 0, lastedMs: 0 } as const
     const alert = describeChange(change, { source: { kind: 'engine', name: 'm1' }, time: 0 })
     assertNoPassword(JSON.stringify(alert) + formatAlert(alert), secret, 'the alert')
+  }
+})
+
+/** A node, an update and the tasks of a slot have all failed with this message. */
+const readingWithMessage = (message: string, state: string): Partial<ApiReading> => ({
+  nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1', state: 'down', message })],
+  services: [apiService({ name: 'api', replicas: 1, update: { State: 'paused', Message: message } })],
+  tasks: [1, 2, 3].map(age =>
+    apiTask({ service: 'api', slot: 1, node: 'm1', state, message, error: message, createdAgoMs: age * 40_000 }),
+  ),
+})
+
+test('status contains no passwords, as text or as JSON', context => {
+  const secrets = fc.sample(password, { numRuns: FAILED_STATES.length * notations.length, seed: 17 })
+  for (const [index, secret] of secrets.entries()) {
+    const message = notations[index % notations.length](secret)
+    const { state } = appWith(readingWithMessage(message, FAILED_STATES[Math.floor(index / notations.length)]))
+    for (const asJson of [false, true]) {
+      const output = captureOutput(context)
+      printVerdict(state, { kind: 'engine', name: 'm1' }, { asJson, isAscii: false })
+      const text = output.end()
+      assertNoPassword(text, secret, asJson ? 'status --json' : 'status')
+      assert.match(text, /•••/)
+    }
+  }
+})
+
+test('no screen shows a password in the message of a task, an update or a node', () => {
+  const secrets = fc.sample(password, { numRuns: FAILED_STATES.length, seed: 17 })
+  for (const [index, secret] of secrets.entries()) {
+    const write = createPasswordWriter(secret, index)
+    for (const { screen, focus } of everyPlace()) {
+      const reading = readingWithMessage(write(), FAILED_STATES[index])
+      const app = appWith({ ...reading, tasks: [] }).readNext(reading)
+      app.happen({ kind: 'resized', columns: 80 + 60 * index, rows: 36 })
+      assertNoPassword(frameOf(openScreenAt(app, screen, focus).state), secret, screen.kind)
+    }
+  }
+})
+
+test('an inspected object shows a password in a message only when it is revealed', () => {
+  for (const [index, secret] of fc.sample(password, { numRuns: notations.length, seed: 17 }).entries()) {
+    const { nodes, services, tasks } = readingWithMessage(notations[index](secret), 'failed')
+    const objects = { node: nodes[1], service: services[0], task: tasks[0] }
+    for (const kind of ['node', 'service', 'task'] as const) {
+      const inspect = (isRevealed: boolean) => maskDocument(objects[kind], { kind, format: 'json', isRevealed }).value
+      assertNoPassword(JSON.stringify(inspect(false)), secret, kind)
+      assert.deepEqual(inspect(true), objects[kind])
+    }
+  }
+})
+
+test('the errors of an engine contain no passwords, also where they are cut', () => {
+  for (const [index, secret] of fc.sample(password, { numRuns: notations.length, seed: 17 }).entries()) {
+    const message = notations[index](secret)
+    const cutInPassword = `${'.'.repeat(290 - message.indexOf(secret.slice(0, 6)))} ${message}`
+    const problems = [
+      diagnoseSwarmState({ Swarm: { LocalNodeState: 'error', Error: message } }),
+      ...[JSON.stringify({ message }), cutInPassword].map(body =>
+        diagnoseErrorAnswer({ status: 500, path: '/tasks', body }, { address: 'm1' }),
+      ),
+    ]
+    for (const problem of problems) assertNoPassword(explainEngineProblem(problem), secret, problem.kind)
+    assertNoPassword(explainMissingLogs(message, appWith({}).state), secret, 'the reason for missing logs')
   }
 })
 

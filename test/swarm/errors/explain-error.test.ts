@@ -38,6 +38,20 @@ describe('the sentences of engines', () => {
     })
   }
 
+  test('are masked only if they quote a value', () => {
+    for (const { error } of SENTENCES)
+      if (!/password=|expanding env|variable: =/.test(error)) assert.equal(explain({ error }).task.error, error)
+  })
+
+  test('keep their cause if a password comes right before it', () => {
+    for (const start of ['/bin/redis-server --requirepass ', '/bin/mysqldump -p', '/bin/curl -u app:']) {
+      const error = `${RUNC}exec: "${start}hunter2": stat ${start}hunter2: no such file or directory: unknown`
+      const { task, cause } = explain({ error })
+      assert.equal(task.error, error.replaceAll('hunter2', '•••'))
+      assert.equal(cause, `The command ${start}••• is not in the container`)
+    }
+  })
+
   test('cover each row of the table', () => {
     const rows = STEPS.flatMap(({ errors, details = [] }) => [...errors, ...details])
     const unused = rows.filter(({ sentence }) => !SENTENCES.some(({ error }) => sentence.test(error)))

@@ -1,5 +1,5 @@
 import type { ObjectKind } from '../../../swarm/api/references.ts'
-import { maskQuotedValues } from '../../../swarm/masking/mask-quoted-values.ts'
+import { maskMessage } from '../../../swarm/masking/mask-message.ts'
 import { isSecretSetting, MASK, maskPasswords } from '../../../swarm/masking/masking.ts'
 import type { DocumentFormat } from '../../state/screen.ts'
 
@@ -25,6 +25,7 @@ export type MaskedDocument = {
  * decides what is secret.
  * - Masked: the values of environment variables, join tokens and keys.
  * - Labels and options: masked if the name says that they are secret, otherwise only the passwords in them.
+ * - Errors and status messages: only the passwords in them.
  * - The data of a secret stays masked even if `isRevealed`. The engine never sends it.
  * - The data of a config is decoded if it is text.
  */
@@ -72,11 +73,12 @@ export function maskDocument(
 }
 
 /** `named`: users choose these fields, and the names say which are secret. `sealed`: cannot be revealed. */
-type Secrecy = 'open' | 'environment' | 'error' | 'named' | 'secret' | 'sealed'
+type Secrecy = 'open' | 'environment' | 'message' | 'named' | 'secret' | 'sealed'
 
 const SECRECY_BY_FIELD: ReadonlyMap<string, Secrecy> = new Map([
   ['Env', 'environment'],
-  ['Err', 'error'],
+  ['Err', 'message'],
+  ['Message', 'message'],
   ['Labels', 'named'],
   ['Options', 'named'],
   ['DriverOpts', 'named'],
@@ -91,8 +93,8 @@ function maskValue(value: DocumentValue, secrecy: Secrecy): DocumentValue {
       return value
     case 'environment':
       return maskVariable(value)
-    case 'error':
-      return typeof value === 'string' ? maskQuotedValues(value) : value
+    case 'message':
+      return typeof value === 'string' ? maskMessage(value) : value
     case 'named':
       return typeof value === 'string' ? maskPasswords(value) : value
     case 'secret':

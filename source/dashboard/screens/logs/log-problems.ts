@@ -5,6 +5,7 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { discardsLog, explainLogDriver } from '../../../swarm/cluster/log-driver.ts'
 import { explainEngineProblem, removeRpcPrefix } from '../../../swarm/connection/engine-problem.ts'
 import { hasFailedToStart } from '../../../swarm/life/outcome.ts'
+import { maskMessage } from '../../../swarm/masking/mask-message.ts'
 import { isTerminal } from '../../../swarm/rules/task-states.ts'
 import type { Task } from '../../../swarm/snapshot/task.ts'
 import type { Passage } from '../../components/text/passage.ts'
@@ -119,7 +120,7 @@ function formatStreamNames(state: State, streams: readonly FollowedLogStream[]):
 /** Removes the prefixes of three programs from the message, and replaces node IDs with names. */
 export function explainMissingLogs(message: string, state: State): string {
   const cluster: Cluster | undefined = state.swarm.reading?.cluster
-  const text = removeRpcPrefix(message.replace(/^Error grabbing logs: /, '')).replace(
+  const text = removeRpcPrefix(maskMessage(message).replace(/^Error grabbing logs: /, '')).replace(
     /^warning: incomplete log stream\. some logs could not be retrieved for the following reasons: /,
     'Lines are missing: ',
   )
