@@ -6,7 +6,6 @@ import { FOOTER_ROWS, Footer } from '../demo/cast/footer.ts'
 import { findScreenAt } from '../demo/cast/play-cast.ts'
 import { readCast } from '../demo/cast/read-cast.ts'
 import { formatOutputKinds, OUTPUT_KINDS } from '../demo/output-files.ts'
-import { DARK_WINDOW } from '../demo/picture/palette.ts'
 import { DEFAULT_PIXEL_SETTINGS } from '../demo/pixels/picture-layout.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import type { RenderOptions } from './parsed-command.ts'
@@ -28,8 +27,7 @@ export async function renderCast(
     }
   }
   const notices: string[] = []
-  const { columns, rows, title, events } = await readCast(file, bytes, notice => notices.push(notice))
-  const size = { columns, rows }
+  const { events, ...header } = await readCast(file, bytes, notice => notices.push(notice))
   const chosen = cutEvents(refuseLateStart(events, options), {
     fromMs: options.fromMs ?? 0,
     toMs: options.toMs ?? Number.POSITIVE_INFINITY,
@@ -37,18 +35,20 @@ export async function renderCast(
   })
   const spool = createSpool()
   let hasKeys = false
-  for await (const event of maxPauseMs === null ? chosen : shortenPauses(chosen, size, maxPauseMs)) {
+  let { isLight } = header
+  for await (const event of maxPauseMs === null ? chosen : shortenPauses(chosen, header, maxPauseMs)) {
     hasKeys ||= event.kind === 'key'
+    // A terminal keeps its background, and the last theme is the one that the user chose for it.
+    if (event.kind === 'theme') isLight = event.isLight
     await spool.add(event)
   }
-  const plain: Cast = { ...size, title, events: spool }
+  const plain: Cast = { ...header, isLight, events: spool }
   if (outputs.some(({ kind }) => kind !== 'png' && kind !== 'txt')) await refuseLongAnimation(file, plain)
   if (showsKeys && !hasKeys) notices.push(`${file} has no keys to show: swarmtop --cast records them`)
   const demo = {
     cast: showsKeys && hasKeys ? await addKeys(plain, createSpool()) : plain,
     readLastScreen: () => readLastScreen(plain),
     settings: { ...DEFAULT_PIXEL_SETTINGS, fontSize },
-    window: DARK_WINDOW,
     stillFraction: null,
   }
   return { ok: true, files: outputs.map(output => ({ ...output, demo })), notices }

@@ -5,7 +5,6 @@ import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from '../das
 import type { CastSpool } from '../demo/cast/cast-spool.ts'
 import type { TypedCommand } from '../demo/cast-builder.ts'
 import { type Demo, hasPixels, type OutputKind } from '../demo/output-files.ts'
-import { DARK_WINDOW, LIGHT_WINDOW } from '../demo/picture/palette.ts'
 import { type PlayedTape, playTape } from '../demo/play-tape.ts'
 import { startProgramOnSimulator } from '../demo/program-on-simulator.ts'
 import { type ParsedTape, parseTape, type ReadTape } from '../demo/tape/parse-tape.ts'
@@ -70,8 +69,7 @@ async function runInEachSize(
   const run = pixelRun !== null && kinds.every(hasPixels) ? pixelRun : await play(size)
   if (!run.ok) return run
 
-  const { stillFraction, theme } = tape.settings
-  const look = { settings: pixels.settings, stillFraction, window: theme === 'light' ? LIGHT_WINDOW : DARK_WINDOW }
+  const look = { settings: pixels.settings, stillFraction: tape.settings.stillFraction }
   const files = [
     ...listFiles(pixelRun ?? run, names, look).filter(({ kind }) => hasPixels(kind)),
     ...listFiles(run, names, look).filter(({ kind }) => !hasPixels(kind)),
@@ -108,7 +106,7 @@ async function runTape(
 function listFiles(
   { cast, lastScreen, screenshots }: TapeRun,
   names: readonly OutputName[],
-  look: Pick<Demo, 'settings' | 'window' | 'stillFraction'>,
+  look: Pick<Demo, 'settings' | 'stillFraction'>,
 ): readonly PlannedFile[] {
   const demo = { ...look, cast, readLastScreen: async () => lastScreen }
   return [

@@ -47,13 +47,14 @@ export async function startCast(
   typedCommand: TypedCommand | null,
   spool: CastSpool,
 ): Promise<CastBuilder> {
-  const { scenario, recording, startAt, playbackSpeed, showsKeys } = tape.settings
+  const { scenario, recording, startAt, playbackSpeed, showsKeys, theme } = tape.settings
   const { size } = program.state().ui
   const title = formatShellCommand(
     recording === null ? ['swarmtop', '--simulate', scenario] : ['swarmtop', 'replay', recording],
   )
   const footer = hasFooter(tape) ? new Footer({ size, showsKeys, output: event => spool.add(event) }) : null
-  const header = { columns: size.columns, rows: size.rows + (footer === null ? 0 : FOOTER_ROWS), title }
+  const rows = size.rows + (footer === null ? 0 : FOOTER_ROWS)
+  const header = { columns: size.columns, rows, title, isLight: theme === 'light' }
   const castEncoder = createFrameEncoder(size)
   const screenEncoder = createFrameEncoder(size)
   const terminal = createHeadlessScreen(size.columns, size.rows)

@@ -1,5 +1,6 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import type { AppEvent } from '../dashboard/state/event.ts'
+import { lacksTasks } from '../dashboard/state/live-state.ts'
 import type { State } from '../dashboard/state/state.ts'
 import { pinColumns } from '../dashboard/terminal/pin-columns.ts'
 import { explainFileError, explainWriteError } from '../files/file-error.ts'
@@ -23,9 +24,9 @@ export type CastRecorder = {
 type OpenedCast = { readonly ok: true; readonly recorder: CastRecorder } | { readonly ok: false; readonly text: string }
 
 /**
- * Creates a cast file and starts to record. Only the owner of the file can read it, and an existing file is not
- * overwritten. Each frame is drawn again for the cast, without the data that recordings of the swarm omit. `onStop`
- * receives a message if an error ends the cast.
+ * Creates a cast file, and records from the first screen with data. Only the owner of the file can read it, and an
+ * existing file is not overwritten. Each frame is drawn again for the cast, without the data that recordings of the
+ * swarm omit. `onStop` receives a message if an error ends the cast.
  */
 export async function openCast(options: {
   readonly file: string
@@ -35,10 +36,12 @@ export async function openCast(options: {
   const { file, initialState, onStop } = options
   const opened = await createFile(file)
   if (typeof opened === 'string') return { ok: false, text: opened }
-  const startedAt = performance.now()
+  let startedAt: number | null = null
+  const castTime = (): number => (startedAt === null ? 0 : Math.round(performance.now() - startedAt))
   const takeNewMarkers = createMarkerTracker()
   const frameEncoder = createFrameEncoder(initialState.ui.size)
   let size = initialState.ui.size
+  let isLight = hasLightTheme(initialState)
   let pending: { readonly state: State; readonly at: number } | null = null
   let lastState = initialState
   const pendingKeys: CastEvent[] = []
@@ -51,7 +54,11 @@ export async function openCast(options: {
     onStop(`The cast has stopped: ${explainFileError(error)}. ${file} has everything up to now`)
   }
   const output = createOutput(opened, stop)
-  output.write(formatCastHeader({ ...size, title: 'swarmtop', startedAt: Date.now() }))
+
+  function start(): void {
+    startedAt = performance.now()
+    output.write(formatCastHeader({ ...size, title: 'swarmtop', isLight, startedAt: Date.now() }))
+  }
 
   async function recordPending(): Promise<void> {
     timer = null
@@ -67,6 +74,10 @@ export async function openCast(options: {
       frameEncoder.resize(size)
       events.push({ at: recorded.at, kind: 'resize', ...size })
     }
+    if (hasLightTheme(state) !== isLight) {
+      isLight = !isLight
+      events.push({ at: recorded.at, kind: 'theme', isLight })
+    }
     const data = pinColumns(frameEncoder.encode(await drawFrame(redactState(state))), size.columns)
     if (data !== '') events.push({ at: recorded.at, kind: 'output', data })
     if (events.length > 0) output.write(events.map(formatCastEvent).join(''))
@@ -75,22 +86,27 @@ export async function openCast(options: {
   const recorder: CastRecorder = {
     recordFrame: state => {
       if (hasStopped) return
-      pending = { state, at: Math.round(performance.now() - startedAt) }
+      pending = { state, at: castTime() }
+      if (startedAt === null) {
+        if (isWaitingForData(state)) return
+        start()
+      }
       timer ??= setTimeout(() => {
         lastFrame = lastFrame.then(recordPending).catch(stop)
       }, FRAME_DELAY_MS)
     },
     recordEvent: (state, event) => {
-      if (!hasStopped && event.kind === 'key-pressed' && isKeyStored(lastState, event.key, event.isBatched === true))
-        pendingKeys.push({ at: Math.round(performance.now() - startedAt), kind: 'key', key: event.key })
+      const isRecording = startedAt !== null && !hasStopped
+      if (isRecording && event.kind === 'key-pressed' && isKeyStored(lastState, event.key, event.isBatched === true))
+        pendingKeys.push({ at: castTime(), kind: 'key', key: event.key })
       lastState = state
     },
     close: async () => {
       if (timer !== null) clearTimeout(timer)
+      if (startedAt === null) start()
       await lastFrame
       await recordPending().catch(stop)
-      if (!hasStopped)
-        output.write(formatCastEvent(createLastEvent(Math.round(performance.now() - startedAt), size.rows)))
+      if (!hasStopped) output.write(formatCastEvent(createLastEvent(castTime(), size.rows)))
       hasStopped = true
       await output.close()
     },
@@ -98,6 +114,16 @@ export async function openCast(options: {
   recorder.recordFrame(initialState)
   return { ok: true, recorder }
 }
+
+/** A failure of all hosts ends the wait too: a demo can begin with an engine that has no swarm or no quorum. */
+function isWaitingForData(state: State): boolean {
+  const { link, inFlight } = state.swarm.polling
+  if (state.past !== null) return state.past.moment === null
+  if (state.swarm.reading !== null) return lacksTasks(state)
+  return link.kind === 'failed' ? inFlight !== null : link.kind !== 'no-leader'
+}
+
+const hasLightTheme = (state: State): boolean => state.ui.preferences.theme === 'light'
 
 /** The terminal's own frame is drawn first. States that follow within this time share one frame of the cast. */
 const FRAME_DELAY_MS = 30

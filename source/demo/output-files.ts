@@ -1,7 +1,7 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { formatAlternatives } from '../basics/name-lists.ts'
 import { type Cast, formatCast, measureCast } from './cast/cast.ts'
-import type { WindowColours } from './picture/palette.ts'
+import { DARK_WINDOW, LIGHT_WINDOW } from './picture/palette.ts'
 import { castToGif, castToPng } from './pixels/cast-to-pixels.ts'
 import type { PixelSettings } from './pixels/picture-layout.ts'
 import { castToSvg } from './svg/cast-to-svg.ts'
@@ -28,17 +28,17 @@ export type Demo = {
   readonly cast: Cast
   readonly readLastScreen: () => Promise<string>
   readonly settings: PixelSettings
-  readonly window: WindowColours
   readonly stillFraction: number | null
 }
 
 /** Yields the content of a file in parts. Throws `RenderFailed` if it exceeds a limit. */
 export async function* formatOutput(
   kind: OutputKind,
-  { cast, readLastScreen, settings, window, stillFraction }: Demo,
+  { cast, readLastScreen, settings, stillFraction }: Demo,
   onMissingCharacter: (character: string) => void,
 ): AsyncGenerator<string | Uint8Array> {
   const stillAt = stillFraction === null ? null : Math.round((await measureCast(cast)).durationMs * stillFraction)
+  const window = cast.isLight ? LIGHT_WINDOW : DARK_WINDOW
   const options = { ...settings, window, stillAt, onMissingCharacter }
   switch (kind) {
     case 'gif':

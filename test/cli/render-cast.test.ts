@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { describe, test } from 'node:test'
 import { readCast } from '../../source/demo/cast/read-cast.ts'
-import { readGifDelays, readGifSize } from '../helpers/pictures.ts'
+import { colourAt, decodeGif, readGifDelays, readGifSize } from '../helpers/pictures.ts'
 import { folderWith } from '../helpers/recording-builders.ts'
 import { renderInMemory, renderOrFail } from '../helpers/render-in-memory.ts'
 
@@ -58,6 +58,35 @@ describe('the chosen part of a cast', () => {
   test('ends before a damaged line', async t => {
     assert.equal((await render(t, `${WORDS}damaged\n`, '--to 3s')).text, 'two\n')
   })
+})
+
+test('the screen is empty until the first output', async t => {
+  const late = textOf(HEADER, show(3, 'one'), show(5, 'two'))
+  assert.deepEqual(readGifDelays((await render(t, late)).bytes), [3000, 2000, 1000])
+  assert.deepEqual(readGifDelays((await render(t, late, '--from 1')).bytes), [2000, 2000, 1000])
+  assert.deepEqual(String((await render(t, late, '', ['a.svg'])).bytes).match(/[\d.]+%/g), ['0%', '37.5%', '62.5%'])
+})
+
+describe('the window', () => {
+  const CHANGE = [HEADER, show(0, 'one'), [2, 't', 'light']]
+  const WINDOWS = [
+    ['is light for a light background', [{ ...HEADER, theme: { bg: '#FDF6E3' } }], '#ffffff'],
+    [
+      'is light in asciicast v3 too',
+      [{ version: 3, term: { cols: 30, rows: 2, theme: { bg: '#eeeeee' } } }],
+      '#ffffff',
+    ],
+    ['is dark for a dark background', [{ ...HEADER, theme: { bg: '#212121' } }], '#151a22'],
+    ['is dark for a damaged theme', [{ ...HEADER, theme: { bg: 'white' } }], '#151a22'],
+    ['follows a change before the chosen part', CHANGE, '#ffffff', '--from 3'],
+    ['ignores a change after the chosen part', CHANGE, '#151a22', '--to 1'],
+  ]
+  for (const [what, lines, colour, flags] of WINDOWS) {
+    test(what, async t => {
+      const [frame] = decodeGif((await render(t, textOf(...lines, show(4, 'two')), flags)).bytes)
+      assert.equal(colourAt(frame, 5, 60), colour)
+    })
+  }
 })
 
 describe('a pause', () => {
@@ -145,6 +174,9 @@ describe('the same GIF comes from a cast', () => {
 describe('one sentence refuses', () => {
   const RECORD = 'record a cast with swarmtop --cast demo.cast'
   const NO_EVENT = 'a.cast:2: This line is not an event like [1.5, "o", "text"]: remove it'
+  const VERSION_1 =
+    'a.cast has the format asciicast v1: to convert it with asciinema 3, run asciinema convert a.cast converted.cast'
+  const stdout = Array(100).fill([1, 'a'])
   const ERRORS = [
     ['an empty file', '', `a.cast is empty: ${RECORD}`],
     [
@@ -152,7 +184,15 @@ describe('one sentence refuses', () => {
       Buffer.of(0x1f, 0x8b, 0xff, 10, 0),
       `a.cast does not begin with the header of asciicast v2 or v3: ${RECORD}`,
     ],
-    ['version 1', textOf({ version: 1 }), 'a.cast has the format asciicast v1: convert it to v2 or v3 with asciinema'],
+    ['version 1', textOf({ version: 1 }), VERSION_1],
+    ['version 1 on several lines', JSON.stringify({ version: 1, width: 80, stdout }, null, 2), VERSION_1],
+    ['version 1 with sorted keys', JSON.stringify({ height: 24, stdout, version: 1 }, null, 2), VERSION_1],
+    ['version 4', textOf({ version: 4 }), 'a.cast has the format asciicast v4: convert it to v2 or v3 with asciinema'],
+    [
+      'other JSON on several lines',
+      JSON.stringify({ version: 1 }, null, 2),
+      `a.cast does not begin with the header of asciicast v2 or v3: ${RECORD}`,
+    ],
     [
       'a recording',
       textOf({ kind: 'header' }),

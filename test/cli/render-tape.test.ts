@@ -188,10 +188,12 @@ for (const flag of ['--from', '--to', '--speed', '--max-pause']) {
   })
 }
 
-test('the light theme has a white window', async context => {
-  const { files } = await renderText(context, `${SMALL}Set Theme light`, ['a.png', 'a.svg'])
+test('the light theme has a white window, also after a conversion of its cast', async context => {
+  const { files } = await renderText(context, `${SMALL}Set Theme light`, ['a.png', 'a.svg', 'a.cast'])
   assert.equal(colourAt(decodePng(files['a.png'].bytes), 5, 100), '#ffffff')
   assert.match(files['a.svg'].content, /<rect [^>]*fill:#ffffff/)
+  const cast = folderWith(context, { 'a.cast': files['a.cast'].bytes })('a.cast')
+  assert.equal((await renderOrFail(cast, ['a.svg'])).files[0].content, files['a.svg'].content)
 })
 
 test('a terminal without room for the dashboard gets a notice', async context => {

@@ -9,6 +9,7 @@ import { createHeadlessScreen } from '../../source/demo/cast/headless-screen.ts'
 import { openCast } from '../../source/demo/cast-recorder.ts'
 import { wellReading } from '../helpers/cluster-builders.ts'
 import { frameOf } from '../helpers/frame.tsx'
+import { renderOrFail } from '../helpers/render-in-memory.ts'
 import { stateOf } from '../helpers/state-builders.ts'
 import { readingWithText } from '../helpers/state-with-text.ts'
 import { temporaryFolder } from '../helpers/whole-program.ts'
@@ -171,3 +172,55 @@ test('keys are recorded before their frame, but not text in a field, pasted text
     [':', 'enter', 'd', 'o', 'o'],
   )
 })
+
+const CONNECTING = stateOf({ reading: null, link: { kind: 'connecting', since: 0 } })
+const FAILED = stateOf({
+  reading: null,
+  link: { kind: 'failed', since: 0, retryAt: 0, problem: { kind: 'not-a-swarm' } },
+})
+const STARTS: readonly (readonly [what: string, state: State, isRecorded: boolean])[] = [
+  ['a wait for the connection', CONNECTING, false],
+  ['a late first answer', stateOf({ reading: null, link: { kind: 'late', since: 0 } }), false],
+  ['nodes without tasks', withSwarm(CONNECTING, { reading: { ...stateOf().swarm.reading, isEarly: true } }), false],
+  ['a wait for the next host', withSwarm(FAILED, { polling: { ...FAILED.swarm.polling, inFlight: {} } }), false],
+  ['an engine without a swarm', FAILED, true],
+  ['no quorum', stateOf({ reading: null, link: { kind: 'no-leader', phase: 'no-quorum', since: 0 } }), true],
+  ['old data', stateOf({ link: { kind: 'late', since: 0 } }), true],
+]
+for (const [what, state, isRecorded] of STARTS) {
+  test(`a cast begins ${isRecorded ? 'with' : 'after'} ${what}`, async t => {
+    let now = 1000
+    t.mock.method(performance, 'now', () => now)
+    const cast = await record(t, state)
+    if (isRecorded) await waitUntil(() => cast.read().events.length === 1)
+    now += 3000
+    cast.recordEvent(state, { kind: 'key-pressed', key: 'R' })
+    cast.recordFrame(stateOf())
+    now += 2000
+    await cast.close()
+    assert.deepEqual(
+      cast.read().events.map(([seconds, code]) => `${seconds} ${code}`),
+      isRecorded ? ['0 o', '3 k', '3 o', '5 o'] : ['0 o', '2 o'],
+    )
+  })
+}
+
+test('a cast that never gets data has the last screen', async t => {
+  const cast = await record(t, CONNECTING)
+  await cast.close()
+  assert.match((await renderOrFail(cast.file, ['a.txt'])).files[0].content, /Connecting to/)
+})
+
+for (const [first, last, paper] of [
+  ['light', 'light', '#ffffff'],
+  ['safe', 'light', '#ffffff'],
+  ['light', 'dark', '#151a22'],
+]) {
+  test(`a cast that begins ${first} and ends ${last} gets a ${last} window`, async t => {
+    const inTheme = theme => withUi(stateOf(), { preferences: { ...stateOf().ui.preferences, theme } })
+    const cast = await record(t, inTheme(first))
+    cast.recordFrame(inTheme(last))
+    await cast.close()
+    assert.equal(/<rect [^>]*fill:(#\w+)/.exec((await renderOrFail(cast.file, ['a.svg'])).files[0].content)[1], paper)
+  })
+}

@@ -1,11 +1,14 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
+import { createLightCastTheme } from '../picture/palette.ts'
 
 /** A recording of a terminal in the format asciicast v2. Source: asciinema/asciinema doc/asciicast-v2.md */
 export type Cast = {
   readonly columns: number
   readonly rows: number
   readonly title: string
+  /** The colours are meant for a light background. */
+  readonly isLight?: boolean
   /** Oldest first. They can be read more than once. Those of a long cast come from a file. */
   readonly events: Iterable<CastEvent> | AsyncIterable<CastEvent>
 }
@@ -18,18 +21,20 @@ export type CastEvent =
   | { readonly at: number; readonly kind: 'marker'; readonly label: string }
   /** A pressed key, with its name from the key table. The code `k` is swarmtop's own: players ignore unknown codes. */
   | { readonly at: number; readonly kind: 'key'; readonly key: string }
+  /** The user has changed to or from the light theme. The code `t` is swarmtop's own too. */
+  | { readonly at: number; readonly kind: 'theme'; readonly isLight: boolean }
 
 /** Receives the events of a cast, oldest first. */
 export type AddCastEvent = (event: CastEvent) => Promise<void>
 
 /** `startedAt`: milliseconds since 1970; `null` keeps the time out of the file. */
-type CastHeader = Pick<Cast, 'columns' | 'rows' | 'title'> & { readonly startedAt: number | null }
+type CastHeader = Pick<Cast, 'columns' | 'rows' | 'title' | 'isLight'> & { readonly startedAt: number | null }
 
 /**
  * Formats the first line of a cast file, with its line feed. `TERM` is the only environment variable in it. Source:
  * asciinema/asciinema doc/asciicast-v2.md
  */
-export function formatCastHeader({ columns, rows, title, startedAt }: CastHeader): string {
+export function formatCastHeader({ columns, rows, title, isLight, startedAt }: CastHeader): string {
   const header = {
     version: 2,
     width: columns,
@@ -37,6 +42,7 @@ export function formatCastHeader({ columns, rows, title, startedAt }: CastHeader
     ...(startedAt === null ? {} : { timestamp: Math.floor(startedAt / 1000) }),
     title,
     env: { TERM: 'xterm-256color' },
+    ...(isLight ? { theme: createLightCastTheme() } : {}),
   }
   return `${JSON.stringify(header)}\n`
 }
@@ -92,6 +98,8 @@ function getEventCode({ kind }: CastEvent): string {
       return 'm'
     case 'key':
       return 'k'
+    case 'theme':
+      return 't'
     default:
       return assertNever(kind)
   }
@@ -107,6 +115,8 @@ function formatEventData(event: CastEvent): string {
       return event.label
     case 'key':
       return event.key
+    case 'theme':
+      return event.isLight ? 'light' : 'dark'
     default:
       return assertNever(event)
   }

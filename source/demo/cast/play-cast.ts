@@ -15,7 +15,7 @@ export async function* playCast(cast: Cast): AsyncGenerator<ScreenFrame> {
   let firstEventAt: number | null = null
   for await (const event of cast.events) {
     if (event.kind !== 'output' && event.kind !== 'resize') continue
-    firstEventAt ??= event.at
+    firstEventAt ??= event.at < START_MS ? event.at : 0
     if (event.at - firstEventAt >= FRAME_MS) {
       yield { at, rows: (await player.readScreen()).cells() }
       at = firstEventAt = event.at
@@ -24,6 +24,9 @@ export async function* playCast(cast: Cast): AsyncGenerator<ScreenFrame> {
   }
   yield { at, rows: (await player.readScreen()).cells() }
 }
+
+/** A program needs a moment for its first output. Without this allowance, the preview of most GIFs would be empty. */
+const START_MS = 500
 
 /** Output within this time is one frame. A frame can arrive in parts, and users cannot see shorter ones. */
 export const FRAME_MS = 30

@@ -3,12 +3,14 @@ import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/obj
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { Utf8Converter } from '../../files/utf8-converter.ts'
+import { isLightColour } from '../picture/palette.ts'
 import { RenderFailed } from '../render-failed.ts'
 import { type CastEvent, isLastOutput } from './cast.ts'
 
 /** A cast whose events can be read once. */
 type CastFile = TerminalSize & {
   readonly title: string
+  readonly isLight: boolean
   readonly events: AsyncIterable<CastEvent>
 }
 
@@ -25,14 +27,16 @@ export async function readCast(
   const lines = readLines(file, bytes)
   const first = await lines.next()
   if (first.done) throw new RenderFailed(`${file} is empty: ${HOW_TO_RECORD}`)
-  const header = parseHeader(file, first.value.text)
+  const header = await readHeader(file, first.value.text, lines)
   const term = isJsonObject(header.term) ? header.term : {}
   const [columns, rows] = header.version === 3 ? [term.cols, term.rows] : [header.width, header.height]
+  const theme = header.version === 3 ? term.theme : header.theme
   const { title, idle_time_limit: limit } = header
   const maxGap = typeof limit === 'number' && limit > 0 ? limit : Number.POSITIVE_INFINITY
   return {
     ...checkSize(`${file}:${first.value.number}`, columns, rows),
     title: typeof title === 'string' ? title.slice(0, MAX_TITLE_LENGTH) : '',
+    isLight: isJsonObject(theme) && typeof theme.bg === 'string' && isLightColour(theme.bg),
     events: readEvents(file, lines, { hasIntervals: header.version === 3, maxGap, addNotice }),
   }
 }
@@ -40,7 +44,7 @@ export async function readCast(
 const HOW_TO_RECORD = 'record a cast with swarmtop --cast demo.cast'
 const MAX_TITLE_LENGTH = 500
 
-function parseHeader(file: string, text: string): JsonObject {
+async function readHeader(file: string, text: string, nextLines: AsyncIterable<Line>): Promise<JsonObject> {
   const parsed = parseJsonOrNull(text)
   const header = isJsonObject(parsed) ? parsed : {}
   if (header.version === 2 || header.version === 3) return header
@@ -48,10 +52,27 @@ function parseHeader(file: string, text: string): JsonObject {
     throw new RenderFailed(
       `${file} is a recording of a swarm: to record a cast of it, run ${formatShellCommand(['swarmtop', 'replay', '--cast', 'demo.cast'], [file])}`,
     )
+  if (header.version === 1 || (parsed === null && (await isVersion1(text, nextLines)))) {
+    const command = formatShellCommand(['asciinema', 'convert'], [file, 'converted.cast'])
+    throw new RenderFailed(`${file} has the format asciicast v1: to convert it with asciinema 3, run ${command}`)
+  }
   if (typeof header.version === 'number')
     throw new RenderFailed(`${file} has the format asciicast v${header.version}: convert it to v2 or v3 with asciinema`)
   throw new RenderFailed(`${file} does not begin with the header of asciicast v2 or v3: ${HOW_TO_RECORD}`)
 }
+
+/** Asciicast v1 is one JSON object, usually indented. Its version can follow the long list `stdout`. */
+async function isVersion1(firstLine: string, nextLines: AsyncIterable<Line>): Promise<boolean> {
+  if (!firstLine.trimStart().startsWith('{')) return false
+  let start = firstLine
+  for await (const { text } of nextLines) {
+    start += text
+    if (start.length > MAX_VERSION_1_HEADER_LENGTH) break
+  }
+  return /"stdout"\s*:\s*\[/.test(start)
+}
+
+const MAX_VERSION_1_HEADER_LENGTH = 4096
 
 function checkSize(place: string, columns: unknown, rows: unknown): TerminalSize {
   if (!isCount(columns) || !isCount(rows))
@@ -126,6 +147,8 @@ function toEvent(place: string, at: number, code: string, data: unknown): CastEv
     }
     case 'k':
       return text.length <= MAX_KEY_LENGTH ? { at, kind: 'key', key: text } : null
+    case 't':
+      return { at, kind: 'theme', isLight: text === 'light' }
     default:
       return null
   }

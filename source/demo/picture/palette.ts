@@ -19,6 +19,15 @@ export const LIGHT_WINDOW: WindowColours = {
   title: '#56606f',
 }
 
+/** The light window in the header of a cast. Source: https://docs.asciinema.org/manual/asciicast/v2 */
+export function createLightCastTheme(): Readonly<Record<'fg' | 'bg' | 'palette', string>> {
+  const { ink, paper } = LIGHT_WINDOW
+  return { fg: ink, bg: paper, palette: BASIC_COLOURS.map(colour => ensureContrast(colour, paper)).join(':') }
+}
+
+/** Whether black text has more contrast on this colour than white text. */
+export const isLightColour = (hex: string): boolean => measureLuminance(hex) >= 0.18
+
 /** `paper`: `null` for the background of the window. */
 export type CellColours = { readonly ink: string; readonly paper: string | null }
 
@@ -80,7 +89,7 @@ const MIN_CONTRAST = 4.5
 
 /** Makes the ink lighter or darker, but only as much as necessary. */
 function ensureContrast(ink: string, paper: string): string {
-  const target = measureLuminance(paper) < 0.18 ? '#ffffff' : '#000000'
+  const target = isLightColour(paper) ? '#000000' : '#ffffff'
   for (let share = 0; share < 1; share += 0.1) {
     const candidate = mixColours(ink, target, share)
     if (measureContrast(candidate, paper) >= MIN_CONTRAST) return candidate

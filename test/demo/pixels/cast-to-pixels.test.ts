@@ -90,7 +90,8 @@ describe('the frames of a GIF', () => {
   const TIMES = [
     ['last until the next change, and the last one a second', changesAt(0, 250, 1250), [250, 1000, 1000]],
     ['last until the end of the cast', castOf([output(0, 'a'), output(5000, '')]), [5000]],
-    ['begin with the first output', changesAt(400, 900), [900, 1000]],
+    ['begin with output of the first half second', changesAt(499, 900), [900, 1000]],
+    ['begin empty before later output', changesAt(500, 900), [500, 400, 1000]],
     ['join output within 30 ms', changesAt(0, 29, 30), [30, 1000]],
     [
       'leave out output that changes nothing',
