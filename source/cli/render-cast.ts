@@ -10,11 +10,12 @@ import { DEFAULT_PIXEL_SETTINGS } from '../demo/pixels/picture-layout.ts'
 import { RenderFailed } from '../demo/render-failed.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { RenderInput, RenderPlan } from './render-plan.ts'
+import { formatProgress, type ShowProgress } from './render-progress.ts'
 
 /** Reads the chosen part of a cast. Throws `RenderFailed` if the cast is damaged or too long. */
 export async function renderCast(
   options: RenderOptions,
-  { bytes, outputs, createSpool }: RenderInput,
+  { bytes, outputs, createSpool, checkOutputs, showProgress }: RenderInput,
 ): Promise<RenderPlan> {
   const { file, showsKeys, fontSize, maxPauseMs } = options
   // A .cast output is refused, because a shortened copy would still contain all output before `--from`.
@@ -26,9 +27,10 @@ export async function renderCast(
       text: `A cast needs an --output that ends in ${kinds}, as in --output demo.gif`,
     }
   }
+  await checkOutputs(outputs)
   const notices: string[] = []
   const { events, ...header } = await readCast(file, bytes, notice => notices.push(notice))
-  const chosen = cutEvents(refuseLateStart(events, options), {
+  const chosen = cutEvents(refuseLateStart(reportProgress(events, showProgress), options), {
     fromMs: options.fromMs ?? 0,
     toMs: options.toMs ?? Number.POSITIVE_INFINITY,
     speed: options.speed ?? 1,
@@ -52,6 +54,13 @@ export async function renderCast(
     stillFraction: null,
   }
   return { ok: true, files: outputs.map(output => ({ ...output, demo })), notices }
+}
+
+async function* reportProgress(events: AsyncIterable<CastEvent>, showProgress: ShowProgress): AsyncIterable<CastEvent> {
+  for await (const event of events) {
+    showProgress(formatProgress('Reading the cast', event.at))
+    yield event
+  }
 }
 
 async function* refuseLateStart(

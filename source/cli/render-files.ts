@@ -1,5 +1,7 @@
+import { basename } from 'node:path'
 import { listNames } from '../basics/name-lists.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
+import { measureCast } from '../demo/cast/cast.ts'
 import { CastSpool } from '../demo/cast/cast-spool.ts'
 import {
   findOutputKind,
@@ -18,12 +20,15 @@ import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import { renderCast } from './render-cast.ts'
 import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
+import { formatProgress, type ShowProgress } from './render-progress.ts'
 import { renderTape } from './render-tape.ts'
 
-/** `saveFile` resolves with null, or with a clause that says why the file can't be written. */
+/** `checkFile` and `saveFile` resolve with null, or with a clause that says why the file can't be written. */
 type RenderTarget = {
+  readonly checkFile: (output: OutputName) => Promise<string | null>
   readonly saveFile: (output: OutputName, content: AsyncIterable<string | Uint8Array>) => Promise<string | null>
   readonly showNotice: (text: string) => void
+  readonly showProgress: ShowProgress
 }
 
 /** Renders a tape or a cast. Resolves with null if all files are saved. The same input results in the same bytes. */
@@ -43,8 +48,11 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
     spools.push(spool)
     return spool
   }
+  const checkOutputs = async (names: readonly OutputName[]): Promise<void> => {
+    for (const output of names) throwIfUnwritable(output, await target.checkFile(output))
+  }
   try {
-    const plan = await planFiles(options, { outputs, createSpool })
+    const plan = await planFiles(options, { outputs, createSpool, checkOutputs, showProgress: target.showProgress })
     if (!plan.ok) return plan
     plan.notices.forEach(target.showNotice)
     await saveFiles(plan.files, target)
@@ -60,6 +68,10 @@ export async function renderFiles(options: RenderOptions, target: RenderTarget):
 export const isCastName = (file: string): boolean => /\.cast$/i.test(file)
 
 const refuseFlags = (text: string): RenderError => ({ ok: false, errorKind: 'usage', text })
+
+function throwIfUnwritable({ file }: OutputName, reason: string | null): void {
+  if (reason !== null) throw new RenderFailed(`Can't write ${file}: ${reason}`)
+}
 
 async function planFiles(options: RenderOptions, input: Omit<RenderInput, 'bytes'>): Promise<RenderPlan> {
   const { file, fromMs, toMs, speed, maxPauseMs } = options
@@ -100,12 +112,18 @@ async function openInput(file: string) {
   return { start, bytes: readAll(), close: () => stream?.destroy() }
 }
 
-async function saveFiles(files: readonly PlannedFile[], { saveFile, showNotice }: RenderTarget): Promise<void> {
+async function saveFiles(
+  files: readonly PlannedFile[],
+  { saveFile, showNotice, showProgress }: RenderTarget,
+): Promise<void> {
   const missing = new Set<string>()
   const onMissingCharacter = (character: string) => void (missing.size < MAX_MISSING && missing.add(character))
   const save = async (output: PlannedFile): Promise<PlannedFile> => {
-    const reason = await saveFile(output, formatOutput(output.kind, output.demo, onMissingCharacter))
-    if (reason !== null) throw new RenderFailed(`Can't write ${output.file}: ${reason}`)
+    const { file, kind, demo } = output
+    const { durationMs } = await measureCast(demo.cast)
+    const onPlayed = (at: number): void => showProgress(formatProgress(`Writing ${basename(file)}`, at, durationMs))
+    const content = formatOutput(kind, { ...demo, cast: { ...demo.cast, onPlayed } }, onMissingCharacter)
+    throwIfUnwritable(output, await saveFile(output, content))
     return output
   }
   const videos = files.filter(({ kind }) => isVideo(kind))

@@ -1,11 +1,15 @@
 import type { CastSpool } from '../demo/cast/cast-spool.ts'
 import type { Demo, OutputKind } from '../demo/output-files.ts'
+import type { ShowProgress } from './render-progress.ts'
 
 /** `bytes`: of the tape or the cast. `outputs`: those of the command line. Spools are closed after the last file. */
 export type RenderInput = {
   readonly bytes: AsyncIterable<Buffer>
   readonly outputs: readonly OutputName[]
   readonly createSpool: () => CastSpool
+  /** Throws `RenderFailed` for the first file that can't be written. */
+  readonly checkOutputs: (outputs: readonly OutputName[]) => Promise<void>
+  readonly showProgress: ShowProgress
 }
 
 /** The result of playing a tape or reading a cast. No file is written yet. */

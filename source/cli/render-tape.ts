@@ -2,7 +2,6 @@ import { dirname, isAbsolute, join } from 'node:path'
 import { isSameData } from '../basics/objects.ts'
 import { isScenarioFile, loadScenario } from '../dashboard/runtime/load-scenario.ts'
 import { isTerminalTooSmall, MIN_TERMINAL_SIZE, type TerminalSize } from '../dashboard/state/terminal-size.ts'
-import type { CastSpool } from '../demo/cast/cast-spool.ts'
 import type { TypedCommand } from '../demo/cast-builder.ts'
 import { type Demo, hasPixels, type OutputKind } from '../demo/output-files.ts'
 import { type PlayedTape, playTape } from '../demo/play-tape.ts'
@@ -15,14 +14,13 @@ import { readTextFile } from '../files/read-text-file.ts'
 import { isNameTaken } from '../files/write-file.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import type { OutputName, PlannedFile, RenderError, RenderInput, RenderPlan } from './render-plan.ts'
+import { formatProgress } from './render-progress.ts'
 import { readTapeStart } from './typed-command.ts'
 
 /** Runs a tape. The outputs of the command line replace its `Output` commands, but not its screenshots. */
-export async function renderTape(
-  options: RenderOptions,
-  { bytes, outputs, createSpool }: RenderInput,
-): Promise<RenderPlan> {
+export async function renderTape(options: RenderOptions, input: RenderInput): Promise<RenderPlan> {
   const { file } = options
+  const { bytes, outputs, checkOutputs } = input
   const read = await readTape(file, bytes)
   if (!read.ok) return refuse(read.text)
   const parsed = await parseWithIncludedTapes(read.text, file)
@@ -31,12 +29,15 @@ export async function renderTape(
   if (!start.ok) return refuse(formatTapeMessage(start.error))
   const tape = applyFlags(start.tape, options)
   const names = outputs.length > 0 ? outputs : tape.outputs.map(output => ({ ...output, isFromTape: true }))
-  const screenshots = tape.commands.filter(command => command.kind === 'screenshot').map(({ output }) => output)
+  const screenshots = tape.commands
+    .filter(command => command.kind === 'screenshot')
+    .map(({ output }) => ({ ...output, isFromTape: true }))
   const kinds = [...names, ...screenshots].map(({ kind }) => kind)
   const notices = [...parsed.notices, ...start.notices].map(formatTapeMessage)
   const noOutput = `${file} has no output file: add a line such as Output demo.gif, or use --output demo.gif`
   if (kinds.length === 0) return refuse([...notices, noOutput].join('\n'))
-  const play = (size: TerminalSize) => runTape(tape, start.typedCommand, size, createSpool())
+  await checkOutputs([...names, ...screenshots])
+  const play = (size: TerminalSize) => runTape(tape, start.typedCommand, size, input)
   const plan = await runInEachSize(tape, { names, kinds }, play)
   return plan.ok ? { ...plan, notices: [...notices, ...plan.notices] } : plan
 }
@@ -94,11 +95,14 @@ async function runTape(
   tape: Tape,
   typedCommand: TypedCommand | null,
   size: TerminalSize,
-  spool: CastSpool,
+  { createSpool, showProgress }: RenderInput,
 ): Promise<TapeRun | RenderError> {
   const started = await startProgramFor(tape, typedCommand, size)
   if (!started.ok) return refuse(started.text)
-  const played = await playTape(tape, started.program, typedCommand, spool)
+  const played = await playTape(tape, started.program, typedCommand, createSpool(), (doneMs, totalMs) =>
+    showProgress(formatProgress('Running the tape', doneMs, totalMs)),
+  )
+  showProgress(null)
   if (!played.ok) return { ok: false, errorKind: 'failed', text: played.text }
   return { ...played, notices: [...started.notices, ...played.notices.map(formatTapeMessage)] }
 }

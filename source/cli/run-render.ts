@@ -1,17 +1,21 @@
 import { stat } from 'node:fs/promises'
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { limitHeapGrowth } from '../dashboard/runtime/limit-memory.ts'
-import { replaceFile } from '../files/write-file.ts'
+import { checkReplaceable, replaceFile } from '../files/write-file.ts'
 import type { SaveCompileCache } from './compile-cache.ts'
 import { exitOnSignals } from './exit-process.ts'
 import type { RenderOptions } from './parsed-command.ts'
 import { isCastName, renderFiles } from './render-files.ts'
 import type { OutputName, RenderError } from './render-plan.ts'
+import { createProgressLine } from './render-progress.ts'
 
 const EXIT_CODES = { failed: 1, usage: 64, input: 66 } as const satisfies Record<RenderError['errorKind'], number>
 
 /** A tape runs this long before the heap is limited. V8 refuses a compile cache that is saved after that. */
 const WARM_UP_MS = 2000
+
+const showProgress = createProgressLine(process.stderr)
+const eraseProgress = (): void => showProgress(null)
 
 /** Renders a tape or a cast, writes its files and prints their names and sizes. Resolves with the exit code. */
 export async function runRender(options: RenderOptions, saveCompileCache: SaveCompileCache): Promise<number> {
@@ -21,19 +25,25 @@ export async function runRender(options: RenderOptions, saveCompileCache: SaveCo
   }
   if (isCastName(options.file)) limitHeapGrowth()
   else setTimeout(endWarmUp, WARM_UP_MS).unref()
-  const error = await renderFiles(options, { saveFile, showNotice: printError })
+  // Ctrl+C must remove the progress line and the draft of a file.
+  exitOnSignals()
+  process.once('exit', eraseProgress)
+  const target = { checkFile, saveFile, showNotice: printError, showProgress }
+  const error = await renderFiles(options, target).finally(eraseProgress)
   if (error === null) return 0
   printError(error.text)
   return EXIT_CODES[error.errorKind]
 }
 
+const checkFile = ({ file, isFromTape }: OutputName): Promise<string | null> =>
+  checkReplaceable(file, { makesFolder: isFromTape })
+
 async function saveFile(
   { file, isFromTape }: OutputName,
   content: AsyncIterable<string | Uint8Array>,
 ): Promise<string | null> {
-  // A long GIF takes time, and Ctrl+C must remove its draft.
-  const removeSignalHandlers = exitOnSignals()
-  const reason = await replaceFile(file, content, { makesFolder: isFromTape }).finally(removeSignalHandlers)
+  const reason = await replaceFile(file, content, { makesFolder: isFromTape })
+  eraseProgress()
   if (reason === null) process.stdout.write(`${visibleText(file)} ${formatFileSize((await stat(file)).size)}\n`)
   return reason
 }
@@ -44,5 +54,6 @@ function formatFileSize(bytes: number): string {
 
 function printError(text: string): void {
   const lines = text.split('\n').map(line => visibleText(line))
+  eraseProgress()
   process.stderr.write(`swarmtop: ${lines.join('\n')}\n`)
 }

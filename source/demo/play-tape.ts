@@ -1,8 +1,17 @@
 import { assertNever } from '../basics/assert-never.ts'
+import { runWithTimeout } from '../basics/clock.ts'
 import type { Cast } from './cast/cast.ts'
 import type { CastSpool } from './cast/cast-spool.ts'
 import { startCast, type TypedCommand } from './cast-builder.ts'
-import { formatTapeMessage, type Tape, type TapeCommand, type TapeMessage, type TapeOutput } from './tape/tape.ts'
+import { RenderFailed } from './render-failed.ts'
+import {
+  formatTapeMessage,
+  measureCommandMs,
+  type Tape,
+  type TapeCommand,
+  type TapeMessage,
+  type TapeOutput,
+} from './tape/tape.ts'
 import type { VirtualTimeProgram } from './virtual-time-program.ts'
 
 export type PlayedTape =
@@ -24,12 +33,14 @@ type Screenshot = { readonly output: TapeOutput; readonly text: string; readonly
  * Runs the commands of a tape on a program that has just been started, and closes the program. The same tape and
  * program result in the same bytes. `typedCommand`: the shell command of the tape that started the program. Without
  * such a command, keys after the end of the dashboard are an error. `spool` receives the events of the cast.
+ * `onProgress` receives the time so far and the length of the tape, which grows during a `Wait`.
  */
 export async function playTape(
   tape: Tape,
   program: VirtualTimeProgram,
   typedCommand: TypedCommand | null,
   spool: CastSpool,
+  onProgress: (doneMs: number, totalMs: number) => void,
 ): Promise<PlayedTape> {
   const { startAt } = tape.settings
   try {
@@ -37,7 +48,8 @@ export async function playTape(
     const screenshots: Screenshot[] = []
     const notices: TapeMessage[] = []
     let copiedText: string | null = null
-    await program.advanceTo(startAt, cast.captureFrame)
+    let totalMs = tape.commands.reduce((sum, command) => sum + measureCommandMs(command), 0)
+    await program.advanceTo(startAt, onStep)
     for (const command of tape.commands) {
       if (typedCommand !== null && program.hasQuit() && NEEDS_DASHBOARD.has(command.kind)) {
         notices.push({
@@ -100,16 +112,23 @@ export async function playTape(
       }
     }
 
-    async function sleep(ms: number): Promise<void> {
-      await program.advanceTo(program.now() + ms, cast.captureFrame)
+    function onStep(): Promise<false> {
+      onProgress(program.now() - startAt, totalMs)
+      return cast.captureFrame()
     }
 
-    async function waitForPattern({ where, pattern, limitMs }: TapeCommand & { kind: 'wait' }): Promise<string | null> {
+    async function sleep(ms: number): Promise<void> {
+      await program.advanceTo(program.now() + ms, onStep)
+    }
+
+    async function waitForPattern(command: WaitCommand): Promise<string | null> {
+      const { where, pattern, limitMs } = command
+      const restMs = startAt + totalMs - program.now()
       let isFound = false
       const findPattern = async () => {
-        await cast.captureFrame()
-        const screen = await cast.screenText()
-        isFound = pattern.test(where === 'screen' ? screen : (screen.split('\n').at(-1) ?? ''))
+        totalMs = program.now() - startAt + restMs
+        await onStep()
+        isFound = isOnScreen(command, await cast.screenText())
         return isFound
       }
       if (await findPattern()) return null
@@ -121,6 +140,20 @@ export async function playTape(
     await program.close()
   }
 }
+
+type WaitCommand = TapeCommand & { readonly kind: 'wait' }
+
+/** A pattern can backtrack for years, and no signal handler runs meanwhile. */
+function isOnScreen({ place, where, pattern }: WaitCommand, screen: string): boolean {
+  const text = where === 'screen' ? screen : (screen.split('\n').at(-1) ?? '')
+  const search = () => runWithTimeout(MAX_SEARCH_MS, () => pattern.test(text))
+  // The limit also expires while the process is suspended.
+  const searched = search() ?? search()
+  if (searched !== null) return searched.result
+  throw new RenderFailed(formatTapeMessage({ place, text: `/${pattern.source}/ takes too long to match: simplify it` }))
+}
+
+const MAX_SEARCH_MS = 3000
 
 const NEEDS_DASHBOARD: ReadonlySet<TapeCommand['kind']> = new Set(['press', 'paste', 'wait'])
 

@@ -14,12 +14,13 @@ export function explainWriteError(error: unknown): string {
 }
 
 export const FILE_EXISTS = 'the file already exists; choose another name'
+export const IS_A_FOLDER = 'it is a folder'
 const NOT_A_FOLDER = 'part of the path is not a folder'
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'no such file',
   EEXIST: FILE_EXISTS,
-  EISDIR: 'it is a folder',
+  EISDIR: IS_A_FOLDER,
   ENOTDIR: NOT_A_FOLDER,
   EACCES: 'permission denied',
   EPERM: 'permission denied',

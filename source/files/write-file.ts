@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import type { Writable } from 'node:stream'
 import { finished, pipeline } from 'node:stream/promises'
 import { createGzip, type Gzip } from 'node:zlib'
-import { explainWriteError } from './file-error.ts'
+import { explainWriteError, IS_A_FOLDER } from './file-error.ts'
 
 /** Appends text to a file. Resolves when the stream accepts more text. */
 export type AppendText = (text: string) => Promise<void>
@@ -43,6 +43,17 @@ export function replaceFile(
     await rename(draft, file)
     await syncFolder(dirname(file))
   })
+}
+
+/** Resolves with null, or with a clause that says why `replaceFile` would fail. Leaves no file and no folder behind. */
+export async function checkReplaceable(file: string, { makesFolder = false } = {}): Promise<string | null> {
+  try {
+    if ((await lstat(file)).isDirectory()) return IS_A_FOLDER
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') return explainWriteError(error)
+  }
+  if (makesFolder && !(await isNameTaken(dirname(file)))) return checkReplaceable(dirname(file), { makesFolder })
+  return writeDraft(file, { makesFolder: false }, async () => {})
 }
 
 export const isNameTaken = (file: string): Promise<boolean> =>

@@ -67,6 +67,11 @@ test('the screen is empty until the first output', async t => {
   assert.deepEqual(String((await render(t, late, '', ['a.svg'])).bytes).match(/[\d.]+%/g), ['0%', '37.5%', '62.5%'])
 })
 
+test('the progress has the time that is read, and then the time that is drawn', async t => {
+  const { progress } = await renderOrFail(folderWith(t, { 'a.cast': WORDS })('a.cast'), ['a.png'], ['--speed', '2'])
+  for (const text of ['Reading the cast: 4 s', 'Writing a.png: 2 s of 5 s']) assert.ok(progress.has(text), text)
+})
+
 describe('the window', () => {
   const CHANGE = [HEADER, show(0, 'one'), [2, 't', 'light']]
   const WINDOWS = [

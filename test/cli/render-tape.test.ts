@@ -207,3 +207,12 @@ test('a picture is refused as input', async () => {
     'a.gif is neither a tape nor a cast: to write it, use --output a.gif',
   )
 })
+
+test('the progress has the time of the tape, which a Wait extends, and then that of each picture', async context => {
+  const tape = `${SMALL}Set Scenario lost-leader\nSleep 2s\nWait+Screen@60s /no leader/\nDown@1s 3`
+  const { progress } = await renderOrFail(folderWith(context, { 'a.tape': tape })('a.tape'), ['a.gif', 'a.svg'])
+  assert.match(
+    [...progress].join('\n'),
+    /^Running the tape: 0 s of 5 s$.*tape: 2 s of 5 s$.*tape: (\d\d s) of \1\n\n.*a\.gif: \1 of \1$.*a\.svg: \1 of \1$/ms,
+  )
+})

@@ -13,7 +13,7 @@ import { type FileHandle, open } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
-import { type AppendText, createFile, replaceFile } from '../../source/files/write-file.ts'
+import { type AppendText, checkReplaceable, createFile, replaceFile } from '../../source/files/write-file.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { temporaryFolder } from '../helpers/whole-program.ts'
 
@@ -193,4 +193,36 @@ test('A symbolic link is replaced by a private file, and its target is unchanged
   symlinkSync(target, file)
   await replaceFile(file, 'new')
   assert.deepEqual([modeOf(file), readFileSync(file, 'utf8'), readFileSync(target, 'utf8')], ['600', 'new', 'old'])
+})
+
+const CHECKS: readonly (readonly [name: string, makesFolder: boolean, reason: string | null])[] = [
+  ['new', false, null],
+  ['file', false, null],
+  ['link', false, null],
+  ['a/b/new', true, null],
+  ['a/b/new', false, 'no such folder'],
+  ['folder', true, 'it is a folder'],
+  ['file/a/new', true, 'part of the path is not a folder'],
+  ['a'.repeat(256), false, 'the name is too long'],
+]
+
+test('A check predicts the result of replacing a file, and changes nothing', async t => {
+  for (const [name, makesFolder, reason] of CHECKS) {
+    const folder = temporaryFolder(t)
+    writeFileSync(join(folder, 'file'), 'old')
+    mkdirSync(join(folder, 'folder'))
+    symlinkSync('folder', join(folder, 'link'))
+    assert.equal(await checkReplaceable(join(folder, name), { makesFolder }), reason, name)
+    assert.deepEqual(readdirSync(folder), ['file', 'folder', 'link'])
+    assert.equal(readFileSync(join(folder, 'file'), 'utf8'), 'old')
+    assert.equal(await replaceFile(join(folder, name), 'new', { makesFolder }), reason, name)
+  }
+})
+
+test('A check finds a folder of another user', asRoot, async t => {
+  const folder = temporaryFolder(t)
+  chmodSync(folder, 0o755)
+  process.seteuid?.(OTHER_USER)
+  const checked = checkReplaceable(join(folder, 'a', 'new'), { makesFolder: true })
+  assert.equal(await checked.finally(() => process.seteuid?.(0)), 'permission denied')
 })

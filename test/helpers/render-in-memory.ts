@@ -12,15 +12,18 @@ export async function renderInMemory(file: string, outputs: readonly string[] = 
   assert.ok(command.kind === 'render')
   const files: RenderedFile[] = []
   const notices: string[] = []
+  const progress = new Set<string | null>()
   const error = await renderFiles(command, {
+    checkFile: async () => null,
     saveFile: async ({ file }, content) => {
       const bytes = Buffer.concat(await Array.fromAsync(content, part => Buffer.from(part)))
       files.push({ file, bytes, content: bytes.toString() })
       return null
     },
     showNotice: notice => notices.push(notice),
+    showProgress: text => progress.add(text),
   })
-  return error ?? ({ ok: true, files, notices } as const)
+  return error ?? ({ ok: true, files, notices, progress } as const)
 }
 
 /** Like `renderInMemory`, but an error fails the test. */

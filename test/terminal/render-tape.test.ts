@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type RenderedFile, renderInMemory } from '../helpers/render-in-memory.ts'
-import { runProgram, runProgramIn, spawnProgram, temporaryFolder } from '../helpers/whole-program.ts'
+import { openProgram, runProgram, runProgramIn, spawnProgram, temporaryFolder } from '../helpers/whole-program.ts'
 import { waitFor } from '../lab/wait-for.ts'
 
 /** A tape with many features: a plan, charts, a log, an inspected object and a killed machine. */
@@ -265,6 +265,7 @@ describe('swarmtop render', () => {
       /:2:14: There is no scenario "unheard-of"/,
       66,
     ],
+    ['has an endless pattern', 'Output a.cast\nWait /(.*)*@/', /:2:1: \S+ takes too long to match: simplify it/, 66],
     [
       'waits for a text that does not appear',
       'Output a.cast\nWait+Screen@1s /unheard of/',
@@ -319,10 +320,37 @@ describe('swarmtop render', () => {
     assert.deepEqual(readdirSync(home), [])
   })
 
-  test('reports an output folder that does not exist', async () => {
-    const output = join(folder, 'no', 'such', 'a.cast')
-    const ended = await runProgram('render', write('some.tape', 'Sleep 1'), '--output', output)
-    assert.equal(ended.code, 66)
-    assert.match(ended.error, /Can't write \S*a\.cast: no such folder/)
+  test('reports a file that it cannot write before it runs a tape or reads a cast, and writes no other', async t => {
+    const home = temporaryFolder(t)
+    const [good, missing, taken] = ['a.txt', 'no/a.gif', 'taken.png'].map(name => join(home, name))
+    mkdirSync(taken)
+    const failing = 'Wait@1s /unheard of/'
+    const flags = ['--output', good, '--output', missing]
+    for (const [args, reason] of [
+      [[write('1.tape', failing), ...flags], `${missing}: no such folder`],
+      [[write('2.cast', 'damaged'), ...flags], `${missing}: no such folder`],
+      [[write('3.tape', `Output "${missing}" Output "${taken}" ${failing}`)], `${taken}: it is a folder`],
+      [[write('4.tape', `${failing} Screenshot "${taken}"`), '--output', good], `${taken}: it is a folder`],
+    ]) {
+      const { code, error } = await runProgram('render', ...args)
+      assert.deepEqual([code, error, readdirSync(home)], [66, `swarmtop: Can't write ${reason}\n`, ['taken.png']])
+    }
+  })
+
+  test('shows its progress on a terminal, and leaves only its messages', async t => {
+    const tape = write('short.tape', 'Set Shell bash\nSleep 2s')
+    const terminal = openProgram(t, ['render', tape, '--output', join(folder, 'short.svg')])
+    await terminal.exited
+    assert.match(terminal.rawOutput(), /Running the tape.*Writing short\.svg/s)
+    assert.match(terminal.screen(), /^swarmtop: \S+ Ignored these settings: Shell\n\S+short\.svg \S+ KiB$/)
+  })
+
+  test('erases its progress when it is interrupted, also in a narrow terminal', async t => {
+    const tape = write('long.tape', 'Sleep 50m\n'.repeat(10))
+    const terminal = openProgram(t, ['render', tape, '--output', join(folder, 'long.gif')], { columns: 26 })
+    await terminal.waitForScreen(/^Running the tape: [1-9]/)
+    terminal.press('ctrl+c')
+    await terminal.exited
+    assert.equal(terminal.screen(), '')
   })
 })

@@ -11,6 +11,8 @@ export type Cast = {
   readonly isLight?: boolean
   /** Oldest first. They can be read more than once. Those of a long cast come from a file. */
   readonly events: Iterable<CastEvent> | AsyncIterable<CastEvent>
+  /** Receives the time of each event that is played for a picture. */
+  readonly onPlayed?: (at: number) => void
 }
 
 /** `at`: milliseconds since the start of the recording. */

@@ -1,4 +1,3 @@
-import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import type { Cast, CastEvent } from './cast.ts'
 import { createHeadlessScreen, type HeadlessScreen, type ScreenRow } from './headless-screen.ts'
 
@@ -48,7 +47,7 @@ type CastPlayer = {
 }
 
 /** Collects output until the screen is read, because the emulator waits for a timer at each write. */
-export function createCastPlayer({ columns, rows }: TerminalSize): CastPlayer {
+export function createCastPlayer({ columns, rows, onPlayed }: Pick<Cast, 'columns' | 'rows' | 'onPlayed'>): CastPlayer {
   const screen = createHeadlessScreen(columns, rows)
   let output = ''
   async function readScreen(): Promise<HeadlessScreen> {
@@ -58,6 +57,7 @@ export function createCastPlayer({ columns, rows }: TerminalSize): CastPlayer {
   }
   return {
     apply: async event => {
+      onPlayed?.(event.at)
       if (event.kind === 'resize') (await readScreen()).resize(event.columns, event.rows)
       if (event.kind === 'output') output += event.data
       if (output.length > MAX_COLLECTED_LENGTH) await readScreen()

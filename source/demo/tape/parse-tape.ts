@@ -1,6 +1,15 @@
+import { formatDuration } from '../../basics/durations.ts'
 import { LineReader, TapeError } from './line-reader.ts'
 import { type ParserState, readCommand } from './read-command.ts'
-import { DEFAULT_TAPE_SETTINGS, formatTapeMessages, type Tape, type TapeMessage, type TapePlace } from './tape.ts'
+import {
+  DEFAULT_TAPE_SETTINGS,
+  formatTapeMessages,
+  measureCommandMs,
+  type Tape,
+  type TapeCommand,
+  type TapeMessage,
+  type TapePlace,
+} from './tape.ts'
 
 export type ParsedTape =
   /** `notices`: the commands and settings that are ignored, and why. */
@@ -36,6 +45,7 @@ export function parseTape(text: string, file: string, readTape: ReadTape): Parse
     includeTape: include,
   }
   parseLines(text, file)
+  errors.push(...checkDuration(state.commands))
   if (errors.length > 0) return { ok: false, text: formatTapeMessages(errors) }
   const { settings, outputs, commands } = state
   return { ok: true, tape: { file, settings, outputs, commands }, notices: [...joinIgnored(ignored), ...notices] }
@@ -76,6 +86,19 @@ export function parseTape(text: string, file: string, readTape: ReadTape): Parse
     here = previous
   }
 }
+
+/** Returns an error for the first command that ends after the limit. */
+function checkDuration(commands: readonly TapeCommand[]): readonly TapeMessage[] {
+  let durationMs = 0
+  for (const command of commands) {
+    durationMs += measureCommandMs(command)
+    if (durationMs > MAX_TAPE_MS) return [{ place: command.place, text: TOO_LONG }]
+  }
+  return []
+}
+
+const MAX_TAPE_MS = 48 * 3_600_000
+const TOO_LONG = `The tape is longer than ${formatDuration(MAX_TAPE_MS)} at this command: shorten it, or use Set Speed for a faster swarm`
 
 /** Returns one notice, at the place of the first setting. */
 function joinIgnored(ignored: readonly TapeMessage[]): readonly TapeMessage[] {

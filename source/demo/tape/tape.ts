@@ -57,6 +57,12 @@ export type TapeCommand = { readonly place: TapePlace } & (
   | { readonly kind: 'screenshot'; readonly output: TapeOutput }
 )
 
+/** The time that a command takes on the dashboard's clock. That of a `Wait` is unknown, and counts as 0. */
+export function measureCommandMs(command: TapeCommand): number {
+  if (command.kind === 'press') return command.keys.length * command.delayMs
+  return command.kind === 'sleep' ? command.ms : 0
+}
+
 /** The start time is fixed, so that a tape has the same result every day. */
 export const DEFAULT_TAPE_SETTINGS: TapeSettings = {
   scenario: 'quiet-day',

@@ -372,3 +372,11 @@ describe('the parser accepts or reports', () => {
     fc.assert(fc.property(fc.string({ unit: anyCharacter }), assertParsedOrReported), { seed: 1 })
   })
 })
+
+test('a tape can last 48 hours without its waits, and the first command beyond that is an error', () => {
+  const longest = `${'Sleep 1h\n'.repeat(46)}Down@1h 2\nWait@1h /a/\n`
+  const text = 'The tape is longer than 48 h at this command: shorten it, or use Set Speed for a faster swarm'
+  assert.ok(parse(longest).ok)
+  assert.deepEqual(parse(`${longest}Sleep 1ms\nSleep 1s`), { ok: false, text: `demo.tape:49:1: ${text}` })
+  assert.deepEqual(parse(`${longest}Source opening.tape`), { ok: false, text: `opening.tape:2:1: ${text}` })
+})
