@@ -50,6 +50,8 @@ export const LIMITS = {
     clusterVolumes: 2 * SECOND,
     /** Longer than the engine's own limits for a registry that does not answer. */
     registry: 90 * SECOND,
+    /** A yes waits for this answer. The engine gives a silent registry 15 s, and then reports the reason. */
+    imageLookup: 20 * SECOND,
     /** ssh gives up after 30 s without a connection, and reports the reason. */
     nodeLogin: 45 * SECOND,
     nodeRead: 45 * SECOND,
@@ -78,6 +80,8 @@ export const LIMITS = {
     onNode: { bytes: MIB, ms: 2 * MINUTE },
     /** `docker system dial-stdio` there, for one answer. The time includes the engine's work, such as a prune. */
     apiOnNode: { bytes: 32 * MIB, ms: 10 * MINUTE },
+    /** The user may have to allow the access to a keychain. */
+    credentialHelper: { bytes: MIB, ms: 30 * SECOND },
     /** `ssh -G`, `stty` and `mkfifo`. */
     tool: { bytes: MIB, ms: 5 * SECOND },
   },

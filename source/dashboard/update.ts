@@ -39,6 +39,7 @@ import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onShellCommandCopied, onShellEnded } from './features/nodes/shell.ts'
 import { onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
 import { onLeaveRouteFound } from './features/operations/leave-swarm.ts'
+import { onImageLookedUp } from './features/operations/resolve-image.ts'
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './features/operations/send-operation.ts'
 import { advanceSequences } from './features/operations/sequences.ts'
@@ -155,6 +156,8 @@ function dispatch(state: State, event: AppEvent): Step {
       return onPlanFailed(onNodePlanned(state, event.requestId, null), event.requestId, event.text)
     case 'command-still-runs':
       return onCommandStillRuns(state, event.requestId)
+    case 'image-looked-up':
+      return onImageLookedUp(state, event.requestId, event.lookup)
     case 'command-planned':
       return onCommandPlanned(state, event.requestId, event.result)
     case 'simulation-reported':

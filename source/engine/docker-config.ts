@@ -77,7 +77,7 @@ const MAX_FILE_BYTES = 16 * 1024 * 1024
  * Parses the first JSON value of a text and ignores the rest, like Go's `json.Decoder`: docker accepts a `config.json`
  * with an extra bracket at the end. Returns `null` for an empty text.
  */
-function parseFirstValue(text: string): unknown {
+export function parseFirstValue(text: string): unknown {
   let depth = 0
   for (const { 0: token, index } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/gs)) {
     if (token === '{' || token === '[') depth += 1

@@ -56,9 +56,13 @@ export type Engine = {
   readonly watchEvents: (signal: AbortSignal, onEvent: () => void, onEnd: () => void) => void
   /**
    * Reads the current object, changes its spec and sends it with its version. Repeats this once after "update out of
-   * sequence".
+   * sequence". `credentials`: as in `askRegistry`.
    */
-  readonly performOperation: (operation: Operation, signal: AbortSignal) => Promise<EngineResult<Outcome>>
+  readonly performOperation: (
+    operation: Operation,
+    signal: AbortSignal,
+    credentials?: string,
+  ) => Promise<EngineResult<Outcome>>
   /**
    * Reads a list or an object that is not part of a swarm reading. Its shape is not checked. Listed networks include
    * their address use (`Status`) if the engine reports it.
@@ -67,7 +71,7 @@ export type Engine = {
   /** Reads the IDs of all objects of a kind in one call. `fetchResource` may need a call for each network. */
   readonly listIds: (kind: ListedKind, signal: AbortSignal) => Promise<EngineResult<readonly string[]>>
   /**
-   * Passes a docker CLI's question about an image to the engine, which asks the registry. `credentials`: the CLI's
+   * Passes a question about an image to the engine, which asks the registry. `credentials`: the
    * header `X-Registry-Auth`, or `''`. Every HTTP status counts as an answer.
    */
   readonly askRegistry: (image: string, credentials: string, signal: AbortSignal) => Promise<EngineResult<RawAnswer>>

@@ -77,7 +77,13 @@ export function openEngine(
     readSwarm: createSwarmReader(callClient, clock, { isOneByOne: maxSockets === 1, events, sideClient: eventClient }),
     ping: signal => ping(pingClient, signal, clock),
     watchEvents: (signal, onEvent, onEnd) => void watchEvents(eventClient, events, signal, onEvent, onEnd),
-    performOperation: (operation, signal) => performOperation(callClient, operation, signal, clock),
+    performOperation: (operation, signal, credentials) =>
+      performOperation(
+        credentials === undefined ? callClient : openRegistryClient(credentials),
+        operation,
+        signal,
+        clock,
+      ),
     fetchResource: createResourceFetcher(callClient, tailClient, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),
     askRegistry: (image, credentials, signal) => askRegistry(openRegistryClient(credentials), image, signal),

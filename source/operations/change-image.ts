@@ -1,8 +1,11 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { isImageReference, repositoryOf } from '../swarm/rules/images.ts'
+import { formatImage, formatImageChange, formatPinnedImage } from '../swarm/cluster/docker-format.ts'
+import { isImageReference, isSameRepository, normaliseImage, repositoryOf } from '../swarm/rules/images.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
+import type { WithImage } from './changes/image-resolution.ts'
+import { resolvedImageOf, setImage, toImageArguments, UNRESOLVED } from './changes/image-resolution.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import { explainRenewal, mayReplaceTasks } from './consequences/renewal.ts'
@@ -14,35 +17,39 @@ import { failed, type Progress, type WatchedOperation } from './progress/progres
 import { warning } from './risks/risk.ts'
 import { acceptValue, type InitialText, type Parsed, rejectValue } from './values/typed-value.ts'
 
-/** The image is sent as it is. The docker CLI would first ask the registry for the present digest of the tag. */
-export type ChangeImage = { readonly kind: 'change-image'; readonly image: string } & OnService
+export type ChangeImage = { readonly kind: 'change-image' } & WithImage & OnService
 
 export const changeImage: ValueOperationDefinition<ChangeImage> = {
-  fields: { serviceId: 'service-id', name: 'service', image: 'image' },
+  fields: { serviceId: 'service-id', name: 'service', image: 'image', resolution: 'image-resolution' },
   value: {
     label: targets => `Image of ${targets}`,
     initialText: selectTag,
     parse: parseImage,
-    probe: { image: '' },
+    probe: { image: '', resolution: UNRESOLVED },
     whyOnlyOne: 'You can change the image of one service at a time. Clear the marks first.',
   },
   title: ({ name }) => `Change the image of ${name}?`,
-  guard: ({ image }, { service }) =>
-    service.image === image ? `${service.name} already has the image ${image}` : null,
-  isDone: ({ image }, { service }) => service.image === image,
+  guard: (operation, entry) =>
+    hasImage(operation, entry)
+      ? `${entry.service.name} already has the image ${formatPinnedImage(entry.service.image).replace(/^.*\//, '')}`
+      : null,
+  isDone: hasImage,
   consequences: explainImage,
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
-  command: ({ serviceId, image }, cluster) =>
-    formatServiceCommand(['update', '--no-resolve-image', '--image', image], serviceId, cluster),
-  calls: operation =>
-    updateService(operation, spec => {
-      const container = { ...spec.TaskTemplate?.ContainerSpec, Image: operation.image }
-      return { body: { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: container } } }
-    }),
+  command: (operation, cluster) => {
+    const { switches, image } = toImageArguments(operation)
+    return formatServiceCommand(['update', ...switches, '--image', image], operation.serviceId, cluster)
+  },
+  calls: operation => updateService(operation, spec => ({ body: setImage(spec, operation) })),
   replaces: 'service',
   followsUpdate: true,
   follow: (operation, watch) => followService(operation, watch, entry => followImage(operation, entry, watch)),
+}
+
+/** Only the registry's answer shows whether the same tag has a newer build. */
+function hasImage({ image, resolution }: ChangeImage, { service }: ClusterService): boolean {
+  return service.image === (resolution?.image ?? image)
 }
 
 /** The present image without its digest. The tag is selected, because it is what usually changes. */
@@ -52,29 +59,24 @@ function selectTag({ service }: ClusterService): InitialText {
 }
 
 /** `:1.9` alone is another tag of the present image. */
-function parseImage(text: string, entry: ClusterService | undefined): Parsed<{ readonly image: string }> {
+function parseImage(text: string, entry: ClusterService | undefined): Parsed<WithImage> {
   const typed = text.trim()
   if (typed === '') return rejectValue('Enter an image with its tag, for example nginx:1.27')
-  const image = withTag(typed.startsWith(':') ? repositoryOf(entry?.service.image ?? '') + typed : typed)
+  const image = normaliseImage(typed.startsWith(':') ? repositoryOf(entry?.service.image ?? '') + typed : typed)
   return isImageReference(image)
-    ? acceptValue({ image })
+    ? acceptValue({ image, resolution: UNRESOLVED })
     : rejectValue(`"${image}" is not a valid image: write nginx:1.27 or registry:5000/team/api:1.9`)
 }
 
-/**
- * Adds `latest` to an image without a tag, as the CLI does.
- * Source: docker/cli, moby client/service_create.go (imageWithTagString)
- */
-const withTag = (image: string): string => (/[@]|:[^/]*$/.test(image) ? image : `${image}:latest`)
-
-/**
- * Source: docker/cli cli/command/service/update.go, which asks the registry for the digest unless `--no-resolve-image`.
- */
-function explainImage({ image }: ChangeImage, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
+function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
   const { service } = entry
+  const image = resolvedImageOf(operation)
   return [
-    info(`Image: ${service.image} → ${image}`),
-    ...(repositoryOf(service.image) === repositoryOf(image)
+    {
+      ...info(`Image: ${formatImageChange(service.image, image)}`),
+      fullText: `Image: ${formatPinnedImage(service.image)} → ${formatPinnedImage(image)}`,
+    },
+    ...(isSameRepository(service.image, image)
       ? []
       : [
           warning(
@@ -104,8 +106,11 @@ function formatFailureAction({ settings }: Service): string {
 }
 
 /** An automatic rollback restores the old image. It is reported as a rollback, not as a change by someone else. */
-function followImage({ image }: ChangeImage, entry: ClusterService, watch: WatchedOperation): Progress {
+function followImage(operation: ChangeImage, entry: ClusterService, watch: WatchedOperation): Progress {
   const isRolledBack = entry.service.update?.state.startsWith('rollback') ?? false
+  const sent = resolvedImageOf(operation)
+  // Engines before 17.06 add the digest themselves.
+  const image = !isRolledBack && formatImage(entry.service.image) === sent ? entry.service.image : sent
   if (entry.service.image !== image && !isRolledBack) {
     return failed({ kind: 'image-changed', image: entry.service.image })
   }

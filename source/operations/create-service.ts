@@ -4,8 +4,10 @@ import { MASKED_VALUE } from '../basics/shell-command.ts'
 import type { ApiPort } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { formatMaskedCommand } from '../swarm/masking/format-masked-command.ts'
-import { repositoryOf } from '../swarm/rules/images.ts'
+import { isSameRepository } from '../swarm/rules/images.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
+import type { WithImage } from './changes/image-resolution.ts'
+import { setImage, toImageArguments } from './changes/image-resolution.ts'
 import { RUNS_COMMAND } from './commands/follow-services.ts'
 import { type Consequence, info } from './consequences/consequence.ts'
 import type { OperationDefinition } from './definition.ts'
@@ -21,10 +23,18 @@ import {
 } from './progress/progress.ts'
 
 /** `name`: `''` lets the engine choose one. `isPartial`: arguments that can contain secrets were removed. */
-export type CreateService = { readonly kind: 'create-service'; readonly isPartial: boolean } & ServiceArguments
+export type CreateService = { readonly kind: 'create-service'; readonly isPartial: boolean } & ServiceArguments &
+  WithImage
 
 export const createService: OperationDefinition<CreateService> = {
-  fields: { name: 'service', image: 'image', options: 'arguments', args: 'arguments', isPartial: 'flag' },
+  fields: {
+    name: 'service',
+    image: 'image',
+    options: 'arguments',
+    args: 'arguments',
+    isPartial: 'flag',
+    resolution: 'image-resolution',
+  },
   format: ({ name, image }) => (name === '' ? `create a service from ${image}` : `create ${name}`),
   title: ({ name, image }) => (name === '' ? `Create a service from ${image}?` : `Create the service ${name}?`),
   guard: (operation, _, cluster) => findConflict(operation, cluster)?.text ?? null,
@@ -37,14 +47,20 @@ export const createService: OperationDefinition<CreateService> = {
   removeSecrets,
 }
 
-/** The image is sent as it is. The docker CLI would first ask the registry for the present digest of the tag. */
-export const listCreateWords = ({ name, image, options, args }: ServiceArguments): readonly string[] => [
-  ...['docker', 'service', 'create', '--no-resolve-image'],
-  ...(name === '' ? [] : ['--name', name]),
-  ...options,
-  image,
-  ...args,
-]
+export function listCreateWords(operation: CreateService): readonly string[] {
+  const { name, options, args } = operation
+  const { switches, image } = toImageArguments(operation)
+  return [
+    'docker',
+    'service',
+    'create',
+    ...switches,
+    ...(name === '' ? [] : ['--name', name]),
+    ...options,
+    image,
+    ...args,
+  ]
+}
 
 /** A name or an ingress port that another service has. `option`: the one to correct. */
 export function findConflict(
@@ -88,7 +104,7 @@ function* calls(operation: CreateService): Calls {
     method: 'POST',
     path: '/services/create',
     query: {},
-    body: buildServiceSpec(operation),
+    body: setImage(buildServiceSpec(operation), operation),
   }
   return created.ok ? acceptedOutcome() : refusedBy(created)
 }
@@ -101,7 +117,7 @@ export const findCreatedService = (
   after.services.find(
     ({ service }) =>
       !before.serviceById.has(service.id) &&
-      (name === '' ? repositoryOf(service.image) === repositoryOf(image) : service.name === name),
+      (name === '' ? isSameRepository(service.image, image) : service.name === name),
   )
 
 function followCreation(operation: CreateService, watch: WatchedOperation): Progress {

@@ -1,5 +1,6 @@
 import { incrementCounter } from '../basics/exact-json.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { formatPinnedImage } from '../swarm/cluster/docker-format.ts'
 import { asUint64 } from '../swarm/snapshot/read-field.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -51,5 +52,5 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
 
 export const explainForceUpdate = (entry: ClusterService, cluster: Cluster): readonly Consequence[] => [
   ...explainRenewal(entry, cluster),
-  ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${entry.service.image}`)]),
+  ...(entry.kind === 'job' ? [] : [info(`Image stays the same: ${formatPinnedImage(entry.service.image)}`)]),
 ]

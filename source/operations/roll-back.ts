@@ -1,4 +1,5 @@
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { formatImageChange } from '../swarm/cluster/docker-format.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/update-progress.ts'
@@ -110,9 +111,10 @@ function explainChange(change: SettingChange): Consequence {
   return change.isCommand ? { ...consequence, recorded: formatChange({ ...change, isSecret: true }) } : consequence
 }
 
-/** `image: api:1.9 → api:1.8`. */
+/** `image: api 1.9 → 1.8`. */
 function formatChange({ title, before, after, isSecret }: SettingChange): string {
   if (before === null) return `${title}: added${after === '' || isSecret ? '' : ` (${after})`}`
   if (after === null) return `${title}: removed${before === '' || isSecret ? '' : ` (was ${before})`}`
+  if (title === 'image') return `${title}: ${formatImageChange(before, after)}`
   return isSecret ? `${title}: changes (${MASK})` : `${title}: ${before} → ${after}`
 }

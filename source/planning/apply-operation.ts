@@ -1,9 +1,12 @@
 import { parseJsonOrNull } from '../basics/objects.ts'
 import type { CallReply, OperationCall, Outcome } from '../operations/changes/calls.ts'
+import { resolvedImageOf } from '../operations/changes/image-resolution.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
+import type { Service, Task } from '../simulator/state/objects.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
+import { presumeToStart } from './estimate-behaviours.ts'
 
 /**
  * Makes the API calls of an operation on a simulated swarm, and returns the outcome. Returns `null` if none of its
@@ -15,9 +18,11 @@ export function performOnSimulator(
   operation: Operation,
 ): Outcome | null {
   const calls = createCalls(operation)
+  const untried = findServiceWithUntriedImage(swarm, operation)
   let isAnswered = true
   let next = calls.next()
   while (!next.done) next = calls.next(next.value.kind === 'wait' ? wait(next.value.ms) : call(next.value))
+  if (untried !== undefined) presumeToStart(world, untried, swarm.services[untried.id] ?? untried)
   return isAnswered ? next.value : null
 
   function wait(ms: number): CallReply {
@@ -70,6 +75,18 @@ export function performOnSimulator(
     const leader = managers.find(({ membership }) => membership?.nodeId === swarm.raft.leaderId)
     return (leader ?? managers[0])?.name ?? null
   }
+}
+
+/** The copy estimates the behaviour of a tag. A new build of that tag may be the fix for its failures. */
+function findServiceWithUntriedImage(
+  { services, tasks }: SwarmCopy['swarm'],
+  operation: Operation,
+): Service | undefined {
+  if (operation.kind !== 'change-image') return undefined
+  const image = resolvedImageOf(operation)
+  const hasImage = ({ serviceId, spec }: Task): boolean =>
+    serviceId === operation.serviceId && spec.ContainerSpec?.Image === image
+  return image.includes('@') && !Object.values(tasks).some(hasImage) ? services[operation.serviceId] : undefined
 }
 
 function readReply(status: number, body: string): CallReply {

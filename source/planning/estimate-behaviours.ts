@@ -3,8 +3,10 @@ import { behaviourOfCommand } from '../simulator/agent/behaviour.ts'
 import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import { behaviourKey, findBehaviour, type ImageBehaviour, type Range } from '../simulator/state/images.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
+import type { World } from '../simulator/state/world.ts'
 import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
+import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
 import { decideKind } from './service-kinds.ts'
 import { measureTaskTimes, PREPARE_DELAY_MS, type TaskTimes } from './task-times.ts'
@@ -146,4 +148,22 @@ function lifetimeMs(task: Task): number {
 function hasOutlivedCommand(tasks: readonly Task[], { exit }: ImageBehaviour): boolean {
   const longest = exit?.afterMs[1] ?? 0
   return exit !== null && tasks.some(task => hasRunFor(task, longest + STABLE_AFTER_MS))
+}
+
+/**
+ * The copy lets containers fail as they do now. Other container settings may be the fix for that, so with them the
+ * image is presumed to start. The measured times stay.
+ */
+export function presumeToStart(world: World, old: Service, { id, spec }: Service): void {
+  const template = spec.TaskTemplate ?? {}
+  const [before = {}, after = {}] = [old.spec.TaskTemplate?.ContainerSpec, template.ContainerSpec]
+  const key = behaviourKey({ serviceId: id, spec: template })
+  const { estimatedBehaviours = {} } = world
+  const estimated = estimatedBehaviours[key]
+  if (estimated === undefined || isSameSpec(old.spec.TaskTemplate, template)) return
+  const { createMs, startMs, healthyAfterMs, stopMs } = estimated
+  const { behaviour } = behaviourOfCommand(findBehaviour(world.images, after.Image ?? ''), after)
+  const isSameCommand = isSameSpec([before.Command, before.Args], [after.Command, after.Args])
+  const exit = isSameCommand && estimated.exit === null ? null : behaviour.exit
+  estimatedBehaviours[key] = { ...behaviour, createMs, startMs, healthyAfterMs, stopMs, exit }
 }

@@ -220,6 +220,12 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   swarm: text,
   image: text,
   images: z.array(z.object({ id: text, tags: texts, digests: texts, bytes: count, isUpperBound: z.boolean() })),
+  'image-resolution': z.object({
+    image: text,
+    platforms: z.array(z.object({ Architecture: z.exactOptional(text), OS: text })),
+    isPrivate: z.boolean(),
+    sendsLogin: z.boolean(),
+  }),
   services: texts,
   program: text,
   arguments: texts,
@@ -260,7 +266,7 @@ function unionFrom<Union>(kinds: Kinds): z.ZodType<Union> {
       ...Object.fromEntries(
         Object.entries(fields).map(([name, word]) => [
           name,
-          word === 'label-change' ? z.exactOptional(FIELDS[word]) : FIELDS[word],
+          word === 'label-change' || word === 'image-resolution' ? z.exactOptional(FIELDS[word]) : FIELDS[word],
         ]),
       ),
     }),

@@ -163,6 +163,9 @@ export class AppOnSwarm {
         this.app.happen({ kind: 'operation-answered', requestId, operation, outcome })
         return
       }
+      case 'look-up-image':
+        this.app.lookUp()
+        return
       case 'request-plan':
         this.app.happen({
           kind: 'plan-failed',

@@ -14,6 +14,7 @@ import { update } from '../../source/dashboard/update.ts'
 import type { Plan } from '../../source/operations/plan/plan.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
+import type { LoginUse, RegistryAnswer } from '../../source/swarm/connection/image-lookup.ts'
 import { apiReading, NOW } from './api-builders.ts'
 import { planOf } from './plan-builders.ts'
 
@@ -97,8 +98,17 @@ export class App {
 
   /** Delivers the result of the rehearsal for which the open question waits. */
   plan(plan: Plan = planOf()): this {
+    this.lookUp()
     const requestId = this.state.swarm.operations.question?.planRequest?.requestId ?? null
     return requestId === null ? this : this.happen({ kind: 'plan-received', requestId, plan })
+  }
+
+  /** Delivers the answer of the registry for which the open question waits. The default is that of a simulation. */
+  lookUp(answer: RegistryAnswer = { kind: 'no-registry' }, login: LoginUse = { kind: 'unused' }): this {
+    const request = this.state.swarm.operations.question?.request
+    if (request?.kind !== 'image' || request.lookup !== null) return this
+    this.effects = this.effects.filter(({ kind }) => kind !== 'look-up-image')
+    return this.happen({ kind: 'image-looked-up', requestId: request.requestId, lookup: { answer, login } })
   }
 
   type(text: string): this {

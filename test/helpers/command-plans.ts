@@ -51,7 +51,7 @@ export function planRequests(
       return call('POST', `/nodes/${ID}/update?version=${Version?.Index}`, { ...Spec, ...change })
     },
   })
-  const lists = { unansweredRequests: [], refusedCalls: [], registryCalls: [], unconfirmedImages: [], secrets: [] }
+  const lists = { unansweredRequests: [], refusedCalls: [], registryCalls: [], imageLookups: new Map(), secrets: [] }
   return copy.finish({
     words: ['docker'],
     exitCode: 0,

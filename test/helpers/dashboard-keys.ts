@@ -59,7 +59,7 @@ export function openDashboard(t: TestContext, ...sockets: readonly string[]): Da
 }
 
 /** Waits for the answer of the engine, because no other operation on the same object is accepted before it. */
-async function answer(terminal: Terminal, give?: () => void): Promise<void> {
+export async function answer(terminal: Terminal, give?: () => void): Promise<void> {
   await confirmQuestion(terminal, give)
   await terminal.waitForScreen(screen => !/ sent \d+ s/.test(screen))
 }

@@ -35,7 +35,7 @@ describe('the question', () => {
     assert.deepEqual(ask({ previous: { replicas: 2, image: 'api:1.7', labels: { tier: 'web' } } }), [
       'Roll api back?',
       'label tier: added (web)',
-      'image: api:1.8 → api:1.7',
+      'image: api 1.8 → 1.7',
       'replicas: 3 → 2',
       'Roll back again to return to this version',
       'Enter: no',

@@ -5,6 +5,7 @@ import { findActiveBinding } from '../features/navigation/active-keys.ts'
 import { OWN_ALT_KEYS } from '../features/navigation/line-edit.ts'
 import { storeSelections } from '../features/navigation/views.ts'
 import { answerQuestion, pasteIntoQuestion } from '../features/operations/answer-question.ts'
+import { pressLoginKey } from '../features/operations/resolve-image.ts'
 import { withRecovery } from '../features/operations/send-new-cluster.ts'
 import { pressRecoveryKey, visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { FIRST_SCREENS } from '../screens/registry.ts'
@@ -41,7 +42,8 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   if (state.ui.nodeCall !== null) return pressKeyDuringCall(state, state.ui.nodeCall, key)
   if (key === 'ctrl+c' || (key === 'q' && isTerminalTooSmall(state.ui.size))) return quit(state)
   if (isTerminalTooSmall(state.ui.size)) return stay(state)
-  if (operations.question !== null) return pressSwitchKey(state, key) ?? answerQuestion(state, key, isBatched)
+  if (operations.question !== null)
+    return pressSwitchKey(state, key) ?? pressLoginKey(state, key) ?? answerQuestion(state, key, isBatched)
   if (navigation.isHelpOpen) return pressInHelp(state, key)
   if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key)
   const card = visibleRecoveryCard(state)

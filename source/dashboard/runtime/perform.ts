@@ -16,6 +16,8 @@ import type { Engines } from './engines.ts'
 import { createLogFollower, writeLogFile } from './follow-logs.ts'
 import { performControl } from './perform-control.ts'
 import type { NodePerformer } from './perform-nodes.ts'
+import type { RegistryContext } from './perform-registry.ts'
+import { performImageLookup, performWithLogin } from './perform-registry.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
 import { createPlanner, readExistingIds, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
@@ -65,6 +67,7 @@ export function createPerform(
   const seek = createSeek(timeline)
   let eventWatch: AbortController | null = null
   let commandPlan: AbortController | null = null
+  let imageLookup: AbortController | null = null
   let nodes: Promise<NodePerformer> | null = null
   let contextChanges = 0
   const commandContext = { engines, environment, clock, startPlanWorker }
@@ -87,7 +90,9 @@ export function createPerform(
         engines.findHosts(effect.host, effect.managers, effect.isSimulated)
         return dispatch({ kind: 'hosts-found', connection: engines.connectionSettings() })
       case 'operate':
-        return operate(engineOf(effect.host), effect, dispatch, clock)
+        return operate(effect, commandContext, dispatch)
+      case 'look-up-image':
+        return askRegistry(effect, dispatch)
       case 'request-plan':
         return planner.plan(effect, dispatch, signal => readExistingIds(engineOf(effect.host), effect, signal, clock))
       case 'plan-command':
@@ -184,6 +189,7 @@ export function createPerform(
   function stopWork(): void {
     logs.unfollow()
     planner.reset()
+    imageLookup?.abort()
     commandPlan?.abort()
   }
 
@@ -208,6 +214,14 @@ export function createPerform(
     const onSlow = () => dispatch({ kind: 'command-still-runs', requestId: effect.requestId })
     const result = await planUserCommand(effect, { ...commandContext, onSlow }, signal)
     if (!signal.aborted) dispatch({ kind: 'command-planned', requestId: effect.requestId, result })
+  }
+
+  async function askRegistry(effect: Effect & { kind: 'look-up-image' }, dispatch: Dispatch): Promise<void> {
+    imageLookup?.abort()
+    imageLookup = new AbortController()
+    const { signal } = imageLookup
+    const lookup = await performImageLookup(effect, commandContext, signal)
+    if (!signal.aborted) dispatch({ kind: 'image-looked-up', requestId: effect.requestId, lookup })
   }
 
   /** Aborts the calls to the old engines, which would otherwise continue until they fail. */
@@ -291,14 +305,14 @@ async function probe(engine: Engine, requestId: number, dispatch: Dispatch, cloc
 }
 
 async function operate(
-  engine: Engine,
-  effect: Effect & { kind: 'operate' },
+  { requestId, host, operation }: Effect & { kind: 'operate' },
+  context: RegistryContext,
   dispatch: Dispatch,
-  clock: Clock,
 ): Promise<void> {
-  const { requestId, operation } = effect
-  const answer = await withTimeout(clock, maxDurationOf(operation), signal =>
-    engine.performOperation(operation, signal),
+  const answer = await withTimeout(context.clock, maxDurationOf(operation), signal =>
+    'resolution' in operation && operation.resolution.sendsLogin
+      ? performWithLogin(host, operation, context, signal)
+      : context.engines.at(host).performOperation(operation, signal),
   )
   if (answer.ok) dispatch({ kind: 'operation-answered', requestId, operation, outcome: answer.value })
   else dispatch({ kind: 'operation-failed', requestId, operation, problem: answer.problem })

@@ -54,6 +54,14 @@ export type Effect =
   /** Runs the command on a copy of the swarm, and reports the plan. Ends the command of an earlier request. */
   | { readonly kind: 'plan-command'; readonly requestId: number; readonly host: number; readonly command: UserCommand }
   | { readonly kind: 'cancel-command-plan' }
+  /** Ends the previous lookup. */
+  | {
+      readonly kind: 'look-up-image'
+      readonly requestId: number
+      readonly host: number
+      readonly image: string
+      readonly sendsLogin: boolean
+    }
   /** Runs the command on the real swarm, unless its files have another digest. Answered like `operate`. */
   | {
       readonly kind: 'run-command'

@@ -11,6 +11,7 @@ import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
 import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
+import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
 import type { LogLine, LogOrigin } from '../../swarm/logs/line.ts'
 import type { NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { ProcessedReading } from '../../swarm/process-reading.ts'
@@ -88,6 +89,7 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'plan-failed'; readonly requestId: number; readonly text: string }
   | { readonly kind: 'command-still-runs'; readonly requestId: number }
   | { readonly kind: 'command-planned'; readonly requestId: number; readonly result: CommandPlanResult }
+  | { readonly kind: 'image-looked-up'; readonly requestId: number; readonly lookup: ImageLookup }
   | { readonly kind: 'simulation-reported'; readonly requestId: number; readonly simulation: ApiSimulation }
   | { readonly kind: 'simulation-unavailable'; readonly requestId: number }
   | { readonly kind: 'clock-changed'; readonly requestId: number; readonly simulation: ApiSimulation }

@@ -9,6 +9,7 @@ import { formatSequence, formatSequenceStop } from '../../operations/sequence.ts
 import type { OperationResult, RecordedEntry } from '../../recording/entry.ts'
 import type { MachineAction } from '../../swarm/api/simulation.ts'
 import type { SwarmEvent } from '../../swarm/cluster/cluster.ts'
+import { formatImageDifference } from '../../swarm/cluster/docker-format.ts'
 import { PROBABLY_UNHEALTHY } from '../../swarm/cluster/task-end.ts'
 import { explainUpdateChange } from '../../swarm/cluster/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
@@ -202,7 +203,7 @@ function describeHappening(happening: SwarmEvent, where: string | null = null): 
     case 'service-scaled':
       return info(`${happening.service} scaled ${happening.from} → ${happening.to}`)
     case 'service-image-changed':
-      return info(`${happening.service} image ${happening.from} → ${happening.to}`)
+      return info(`${happening.service} image ${formatImageDifference(happening.from, happening.to)}`)
     case 'update-changed':
       return describeUpdate(happening)
     case 'task-ended':

@@ -7,6 +7,7 @@ import type { Operation, OperationOf } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Progress } from '../../operations/progress/progress.ts'
 import type { FailureReview } from '../../operations/progress/review-failure.ts'
+import type { ImageChange } from '../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question } from '../../operations/questions/question.ts'
 import type { Sequence } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
@@ -127,7 +128,10 @@ export type ChangeRequest =
   | { readonly kind: 'fault'; readonly fault: Fault }
   | { readonly kind: 'new-cluster'; readonly newCluster: NewCluster }
   | { readonly kind: 'membership'; readonly change: InitSwarm | LeaveSwarm }
+  | ImageRequest
   | CommandRequest
+
+export type ImageRequest = { readonly kind: 'image'; readonly requestId: number } & ImageChange
 
 /** A command of the user, with its plan. */
 export type CommandRequest = {

@@ -1,5 +1,6 @@
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
+import { LOGIN_SWITCH, LOGIN_SWITCH_KEY } from '../changes/image-resolution.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { definitionOf } from '../operation.ts'
 import { listConsequences } from '../questions/ask-question.ts'
@@ -25,7 +26,7 @@ export type CommandPlanResult =
 /** Letters would be part of a name that the user has to type. */
 export const SWITCH_KEYS: Readonly<Record<DeploySwitch, string>> = {
   '--prune': 'ctrl+p',
-  '--with-registry-auth': 'ctrl+r',
+  [LOGIN_SWITCH]: LOGIN_SWITCH_KEY,
 }
 
 /** The plan of a command as a question. `result`: null while the command runs on the copy. */

@@ -94,6 +94,7 @@ export type PlannedProblem = {
     | 'quorum'
     | 'job'
     | 'engine'
+    | 'image'
   readonly text: string
   /** The data of the risk behind the problem, for the question. `toPlanJson` leaves it out. */
   readonly risk?: Pick<Risk, 'kind' | 'durationMs' | 'isCertain'>

@@ -4,6 +4,7 @@ import { A_MOMENT, formatRoughDuration, formatShortDuration } from '../../basics
 import { LIMITS } from '../../basics/limits.ts'
 import { formatAlternatives, formatList, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
+import { formatImage, formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import type { Consequence } from '../consequences/consequence.ts'
 import { formatTolerance, formatToleranceChange } from '../consequences/tolerance.ts'
@@ -118,10 +119,8 @@ function formatField({ name, from, to }: PlannedField): string {
 }
 
 /** Keeps the start of the digest only if nothing else tells the two images apart. */
-function shortenImage(image: string, other: string): string {
-  const [name = '', digest] = image.split('@sha256:')
-  return digest !== undefined && name === other.split('@')[0] ? `${name}@${digest.slice(0, 12)}` : name
-}
+const shortenImage = (image: string, other: string): string =>
+  formatImage(image) === formatImage(other) ? formatPinnedImage(image) : formatImage(image)
 
 /** `6 tasks replaced`, `2 at a time`, `about 1 min 20 s`, `at least 5 running`. */
 function formatTasks({ slots, parallelism, lowestRunning, durationMs }: PlannedTasks): readonly string[] {

@@ -49,9 +49,11 @@ function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Co
     }))
 }
 
-/** Lost data or settings, downtime and a job that runs again are dangers, even if the command succeeds. */
-const weigh = ({ severity, kind }: PlannedProblem): Risk['weight'] =>
-  severity === 'error' || ['data', 'downtime', 'job', 'engine'].includes(kind) ? 'danger' : 'warning'
+/** Lost data or settings, downtime, a job that runs again and a refused image are dangers, even if the command succeeds. */
+const weigh = ({ severity, kind, risk }: PlannedProblem): Risk['weight'] =>
+  severity === 'error' || ['data', 'downtime', 'job', 'engine'].includes(kind) || risk?.kind === 'cannot-pull'
+    ? 'danger'
+    : 'warning'
 
 function explainChange(
   verb: string,

@@ -1,6 +1,7 @@
 import { getField } from '../../basics/objects.ts'
 import { splitShellCommand } from '../../basics/shell-command.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
+import { UNRESOLVED } from '../changes/image-resolution.ts'
 import type { CreateService } from '../create-service.ts'
 import { buildServiceSpec, pairOptions, SERVICE_OPTIONS, type ServiceArguments } from './service-options.ts'
 
@@ -19,11 +20,13 @@ export function parseCreateArguments(text: string): ParsedCreation {
   if (!Array.isArray(words)) return words
   const options: string[] = []
   let name = ''
+  let asksRegistry = true
   while (words[0]?.startsWith('-')) {
     const word = words.shift() ?? ''
     if (word === '--') break
     if (word === '--help') return invalid(word, 'works in a shell: run docker service create --help there')
-    if (IMPLIED_OPTIONS.includes(word)) continue
+    if (word === NO_LOOKUP) asksRegistry = false
+    if (word === NO_LOOKUP || IMPLIED_OPTIONS.includes(word)) continue
     const [, typed = word, assigned, joined] = /^(--[^=]+|-[a-zA-Z])(?:=(.*)|(.+))?$/s.exec(word) ?? []
     const option = getField(LONG_NAMES, typed) ?? typed
     if (option !== '--name' && getField(SERVICE_OPTIONS, option) === undefined) return needsCli(typed)
@@ -33,20 +36,19 @@ export function parseCreateArguments(text: string): ParsedCreation {
     else options.push(option, value)
   }
   const [image = '', ...args] = words
-  return checkServiceArguments({ name, image, options, args })
+  return checkServiceArguments({ name, image, options, args }, asksRegistry)
 }
 
-/** swarmtop always works like this: it tracks the progress itself, and asks no registry. */
-const IMPLIED_OPTIONS = ['-d', '--detach', '--detach=true', '--detach=false', '-q', '--quiet', '--no-resolve-image']
+/** swarmtop always works like this: it tracks the progress itself. */
+const IMPLIED_OPTIONS = ['-d', '--detach', '--detach=true', '--detach=false', '-q', '--quiet']
+const NO_LOOKUP = '--no-resolve-image'
 
 const LONG_NAMES = { '-p': '--publish', '-e': '--env', '-l': '--label', '-u': '--user', '-w': '--workdir' }
 
-export function checkServiceArguments({
-  name,
-  image,
-  options,
-  args,
-}: ServiceArguments): Exclude<ParsedCreation, { readonly kind: 'needs-cli' }> {
+export function checkServiceArguments(
+  { name, image, options, args }: ServiceArguments,
+  asksRegistry = true,
+): Exclude<ParsedCreation, { readonly kind: 'needs-cli' }> {
   const checked: string[] = []
   for (const [key, value] of pairOptions(options)) {
     const option = getField(SERVICE_OPTIONS, key)
@@ -67,7 +69,7 @@ export function checkServiceArguments({
   )
   return counted !== undefined && buildServiceSpec(operation).Mode?.Global !== undefined
     ? invalid(counted, "can't be used with --mode global, which runs one task on each node")
-    : { kind: 'valid', operation }
+    : { kind: 'valid', operation: asksRegistry ? { ...operation, resolution: UNRESOLVED } : operation }
 }
 
 /** Source: moby/swarmkit manager/controlapi/common.go (isValidDNSName) */

@@ -3,6 +3,7 @@ import { parseDuration } from '../../basics/durations.ts'
 import { getField, isJsonObject } from '../../basics/objects.ts'
 import type { ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
+import { normaliseImage } from '../../swarm/rules/images.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
 
 /** An option of `docker service create` that swarmtop can send without the docker CLI. */
@@ -142,7 +143,7 @@ export type ServiceArguments = {
 /** Like the docker CLI, adds the tag `latest`, and completes a section that an option has begun. */
 export function buildServiceSpec({ name, image, options, args }: ServiceArguments): ApiServiceSpec {
   const parts = pairOptions(options).flatMap(([key, value]) => getField(SERVICE_OPTIONS, key)?.toSpec(value) ?? [])
-  const Image = /[:@][^/]*$/.test(image) ? image : `${image}:latest`
+  const Image = normaliseImage(image)
   const defaults: readonly ApiServiceSpec[] = [
     { Name: name, Labels: {}, EndpointSpec: { Mode: 'vip' } },
     container({ Image, Init: false, ...(args.length > 0 && { Args: args }) }),

@@ -1,6 +1,7 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatOneOf } from '../../basics/name-lists.ts'
 import { capitaliseFirstLetter, formatCount } from '../../basics/text.ts'
+import { formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { describeNoSpareManager, formatToleranceChange, type Tolerance } from '../consequences/tolerance.ts'
 import { targetKeyOf } from '../operation.ts'
@@ -79,9 +80,9 @@ function explainAssumption({ serviceId, service, image, failingServices }: Plann
       'failing',
       { id: serviceId, name: service },
       max =>
-        `${image} keeps failing in ${formatList(failingServices, max)}. This plan assumes that it works in ${service}.`,
+        `${formatPinnedImage(image)} keeps failing in ${formatList(failingServices, max)}. This plan assumes that it works in ${service}.`,
     )
-  return info(`Assumes that ${image} starts: no task of ${service} has used it yet`)
+  return info(`Assumes that ${formatPinnedImage(image)} starts: no task of ${service} has used it yet`)
 }
 
 function explainRefusals({ refusals, operations }: Plan): readonly Consequence[] {

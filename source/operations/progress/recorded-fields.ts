@@ -4,6 +4,7 @@ import type { EngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { NodeImage } from '../../swarm/nodes/unused-images.ts'
 import type { TaskState } from '../../swarm/rules/task-states.ts'
 import type { NodeAvailability, NodeRole } from '../../swarm/snapshot/node.ts'
+import type { ImageResolution } from '../changes/image-resolution.ts'
 
 /**
  * The types of the fields of operations and results, each with a word for it. By this word, a recording is checked when
@@ -23,6 +24,8 @@ export type RecordedTypes = {
   /** A constant text, because a swarm has no name. */
   swarm: string
   image: string
+  /** May be left out. */
+  'image-resolution': ImageResolution
   images: readonly NodeImage[]
   /** The name of a program that the user has run, and its arguments. */
   program: string

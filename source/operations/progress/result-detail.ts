@@ -1,5 +1,6 @@
 import { formatAlternatives, formatNameCounts } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { formatUpdateStop } from '../../swarm/cluster/update-progress.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { formatTolerance, toleranceOf } from '../consequences/tolerance.ts'
@@ -72,7 +73,10 @@ export const RESULT_DETAILS = {
   'service-labels-changed': detail({}, () => 'the labels were changed by someone else'),
   'history-limit-changed': detail({ limit: 'integer' }, ({ limit }) => `set to ${limit} by someone else`),
   'replicas-changed': detail({ replicas: 'count' }, ({ replicas }) => `scaled to ${replicas} by someone else`),
-  'image-changed': detail({ image: 'image' }, ({ image }) => `the image was changed to ${image} by someone else`),
+  'image-changed': detail(
+    { image: 'image' },
+    ({ image }) => `the image was changed to ${formatPinnedImage(image)} by someone else`,
+  ),
   /** The counterpart of `value-set`. */
   'value-changed': detail({}, () => 'set to another value by someone else'),
   'update-replaced': detail({}, () => 'replaced by another update'),

@@ -23,6 +23,8 @@ const WORST_KINDS = [
   /** The quorum is lost, or has no spare manager, while the node is switched off. */
   'quorum-if-off',
   'missing-object',
+  /** The registry does not have the new image, or refuses it. */
+  'cannot-pull',
   /** Working tasks are replaced by tasks that fail. */
   'failing',
   'no-open-node',
@@ -54,6 +56,7 @@ type UpdateRisk =
   | 'undone-by-swarm'
   | 'unchangeable'
   | 'other-image'
+  | 'unconfirmed-image'
   | 'not-graceful'
   | 'not-reverted'
 

@@ -12,13 +12,16 @@ import type { ServiceUpdate } from '../../operations/consequences/service-update
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
 import type { Plan, PlannedMove } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
+import { findImageRisk } from '../../operations/risks/image-risks.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { judgeVotes } from '../../swarm/cluster/votes.ts'
+import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
@@ -50,8 +53,8 @@ export type CommandEnd = Pick<
   readonly words: readonly string[]
   /** Values in the environment of the command that must not be shown. */
   readonly secrets: readonly string[]
-  /** Images that the registry has not confirmed. */
-  readonly unconfirmedImages: readonly string[]
+  /** The command's questions to registries, by image. */
+  readonly imageLookups: ReadonlyMap<string, ImageLookup>
 }
 
 type Runs = readonly [CommandRun, ...CommandRun[]]
@@ -108,7 +111,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     return {
       ...object,
       tasks: describeTasks(effects, runs),
-      problems: [...refusals, ...findServiceProblems(effects, context)],
+      problems: [...refusals, ...findImageProblems(effects, end, cluster), ...findServiceProblems(effects, context)],
     }
   })
   const { exitCode, exceededLimit, hasLeftProcess, requestCount } = end
@@ -162,6 +165,24 @@ function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], 
   const texts = writes.flatMap(write => (write.kind === kind && write.name === name ? (write.refusal ?? []) : []))
   const severity = end.exitCode === 0 ? 'warning' : 'error'
   return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${text}` }))
+}
+
+/** Never an error: the nodes may have an image that is in no registry. */
+function findImageProblems(
+  { id, before, after }: ServiceEffects,
+  { imageLookups }: CommandEnd,
+  cluster: Cluster,
+): readonly PlannedProblem[] {
+  const image = after?.spec.TaskTemplate?.ContainerSpec?.Image ?? ''
+  const lookup = imageLookups.get(image)
+  if (lookup === undefined) return []
+  const entry = cluster.serviceById.get(id)
+  const sendsLogin = lookup.login.kind !== 'unused'
+  const risk = findImageRisk({ image, lookup, sendsLogin, entry })
+  const isInUse = image === before?.spec.TaskTemplate?.ContainerSpec?.Image && entry?.isBelowTarget === false
+  return risk === null || isInUse
+    ? []
+    : [{ severity: 'warning', kind: 'image', text: risk.clause, risk: { kind: risk.kind } }]
 }
 
 /** The accepted updates of services that exist before and after the command. */
@@ -257,10 +278,7 @@ function describeMove({ task, change, from, to, possibleTasks, count }: PlannedM
   }
 }
 
-function listUnknowns(
-  services: readonly ServiceEffects[],
-  { runs, writes, end, isSampled }: PlanInput,
-): readonly string[] {
+function listUnknowns(services: readonly ServiceEffects[], { runs, writes, isSampled }: PlanInput): readonly string[] {
   const { swarm } = runs[0].copy
   // A new service without moves has tasks that end by themselves.
   const started = services.filter(
@@ -272,7 +290,6 @@ function listUnknowns(
   )
   const containers = started.flatMap(({ after }) => after?.spec.TaskTemplate?.ContainerSpec ?? [])
   const images = renewed.map(({ spec }) => withTag(spec.TaskTemplate?.ContainerSpec?.Image ?? ''))
-  const unconfirmed = new Set(end.unconfirmedImages.map(withTag))
   const paths = containers.flatMap(({ Mounts }) => Mounts ?? []).filter(({ Type }) => Type === 'bind')
   const newPorts = started.flatMap(({ before, after }) =>
     (after?.spec.EndpointSpec?.Ports ?? []).filter(
@@ -282,7 +299,6 @@ function listUnknowns(
   const secrets = writes.filter(({ kind, verb, refusal }) => kind === 'secret' && verb === 'update' && refusal === null)
   const lists: readonly (readonly [names: readonly string[], format: (list: string) => string])[] = [
     [images, list => `Whether an image exists and starts. Presumed to start: ${list}`],
-    [images.filter(image => unconfirmed.has(image)), list => `The registry did not confirm ${list}`],
     [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
     [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Presumed to exist: ${list}`],
     [

@@ -1,18 +1,17 @@
 import { parseJsonOrNull } from '../../basics/objects.ts'
 import { MAX_SIMULATED_MS } from '../../operations/commands/command-plan.ts'
-import { behaviourOfCommand } from '../../simulator/agent/behaviour.ts'
 import { nextAdvanceAt, type Simulator } from '../../simulator/simulator.ts'
 import type { Headers, Request } from '../../simulator/state/call.ts'
-import { behaviourKey, findBehaviour } from '../../simulator/state/images.ts'
-import { isLiveTask, type Service } from '../../simulator/state/objects.ts'
+import { isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
-import { machineOfNode, type World } from '../../simulator/state/world.ts'
+import { machineOfNode } from '../../simulator/state/world.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { nameAsHost } from '../copy-nodes.ts'
 import { resumeCopy, type SwarmCopy } from '../copy-swarm.ts'
 import { copyWholeSwarm } from '../copy-whole-swarm.ts'
+import { presumeToStart } from '../estimate-behaviours.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import type { SimulationRun } from '../simulate-operations.ts'
 import { countReplicas } from '../track-services.ts'
@@ -143,21 +142,3 @@ export const createErrorAnswer = (status: number, message: string): CopyAnswer =
 /** The text of an error answer. */
 export const readErrorMessage = ({ body }: CopyAnswer): string =>
   asText(asObject(parseJsonOrNull(body) as { readonly message?: string }).message) || body.trim()
-
-/**
- * The copy lets containers fail as they do now. Other container settings may be the fix for that, so with them the
- * image is presumed to start. The measured times stay.
- */
-function presumeToStart(world: World, old: Service, { id, spec }: Service): void {
-  const template = spec.TaskTemplate ?? {}
-  const [before = {}, after = {}] = [old.spec.TaskTemplate?.ContainerSpec, template.ContainerSpec]
-  const key = behaviourKey({ serviceId: id, spec: template })
-  const { estimatedBehaviours = {} } = world
-  const estimated = estimatedBehaviours[key]
-  if (estimated === undefined || isSameSpec(old.spec.TaskTemplate, template)) return
-  const { createMs, startMs, healthyAfterMs, stopMs } = estimated
-  const { behaviour } = behaviourOfCommand(findBehaviour(world.images, after.Image ?? ''), after)
-  const isSameCommand = isSameSpec([before.Command, before.Args], [after.Command, after.Args])
-  const exit = isSameCommand && estimated.exit === null ? null : behaviour.exit
-  estimatedBehaviours[key] = { ...behaviour, createMs, startMs, healthyAfterMs, stopMs, exit }
-}

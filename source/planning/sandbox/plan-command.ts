@@ -7,7 +7,6 @@ import { ListenError } from '../../simulator/server/unix-sockets.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
-import { readScenarioLabel } from '../../swarm/snapshot/snapshot.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import type { CopyAnswer, CopyRequest } from '../commands/command-trial.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
@@ -83,7 +82,7 @@ async function readObjects({ engine, reading, signal }: PlanOptions): Promise<In
 const SLOW_AFTER_MS = 5_000
 
 async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOptions): Promise<CommandPlan> {
-  const { words, engine, reading, signal, hasInput = false, clock = SYSTEM_CLOCK } = options
+  const { words, engine, signal, hasInput = false, clock = SYSTEM_CLOCK } = options
   const stopped = new AbortController()
   const server = await serveCopy({
     socketPath: sandbox.socketPath,
@@ -104,12 +103,9 @@ async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOption
     return server.close()
   })
   signal.throwIfAborted()
-  const requests = server.requests()
-  const hasRegistry = readScenarioLabel(reading.info.Labels) === ''
   return copy.finish({
     ...ended,
-    ...requests,
-    unconfirmedImages: hasRegistry ? requests.unconfirmedImages : [],
+    ...server.requests(),
     words,
     exitCode: stopped.signal.aborted || ended.exceededLimit !== null ? null : ended.exitCode,
     exceededLimit: stopped.signal.reason === 'requests' ? 'requests' : ended.exceededLimit,

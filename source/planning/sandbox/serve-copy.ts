@@ -3,16 +3,19 @@ import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 import type { Engine } from '../../engine/engine.ts'
+import { readRegistryAnswer } from '../../engine/registry/look-up-image.ts'
 import { readRequestBody, sendFailure, sendTooLarge } from '../../simulator/server/requests.ts'
 import { listenOnSocket } from '../../simulator/server/unix-sockets.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { isImageReference } from '../../swarm/rules/images.ts'
+import type { ImageLookup, LoginUse } from '../../swarm/connection/image-lookup.ts'
+import { explainMissingLogin } from '../../swarm/connection/image-lookup.ts'
+import { containsLogin, isImageReference } from '../../swarm/rules/images.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import { type CopyAnswer, type CopyRequest, createErrorAnswer } from '../commands/command-trial.ts'
 import { canCopyAnswer, createsLocalNetwork } from '../commands/translate-api.ts'
 import { routeOf } from '../commands/writes.ts'
 
-type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'unconfirmedImages'>
+type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'imageLookups'>
 
 type CopyServer = { readonly requests: () => ServedRequests; readonly close: () => Promise<void> }
 
@@ -34,7 +37,7 @@ type ServerOptions = {
 export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
   const { socketPath, answer, askRegistry, onRequestLimit, clock } = options
   const unanswered = new Set<string>()
-  const unconfirmed = new Set<string>()
+  const lookups = new Map<string, ImageLookup>()
   const closed = new AbortController()
   let requestCount = 0
   let requestBytes = 0
@@ -44,7 +47,7 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
     respond(incoming, response).catch(error => sendFailure(response, error))
   })
   return {
-    requests: () => ({ requestCount, unansweredRequests: [...unanswered], unconfirmedImages: [...unconfirmed] }),
+    requests: () => ({ requestCount, unansweredRequests: [...unanswered], imageLookups: lookups }),
     close: () => {
       closed.abort()
       return listener.close()
@@ -88,9 +91,14 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
     const found = await withTimeout(SYSTEM_CLOCK, LIMITS.callsMs.registry, limit =>
       askRegistry(image, credentials, AbortSignal.any([limit, closed.signal])),
     )
-    if (!found.ok || found.value.status !== 200) unconfirmed.add(image)
+    lookups.set(image, { answer: readRegistryAnswer(found), login: describeLogin(image, credentials) })
     return found.ok
       ? { ...found.value, headers: { 'Content-Type': 'application/json' } }
       : createErrorAnswer(502, explainEngineProblem(found.problem))
   }
+}
+
+function describeLogin(image: string, credentials: string): LoginUse {
+  if (credentials === '') return { kind: 'unused' }
+  return containsLogin(credentials) ? { kind: 'sent' } : { kind: 'unavailable', text: explainMissingLogin(image) }
 }

@@ -53,6 +53,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     role: keep,
     labels: set => replaceLabels({ set, unset: [] }).set,
     'label-names': unset => replaceLabels({ set: {}, unset }).unset,
+    'image-resolution': resolution => ({ ...resolution, image: names.replaceImage(resolution.image), platforms: [] }),
     'label-change': replaceLabels,
     places: places => places.map(({ name, count }) => ({ name: replaceNode(name), count })),
     'engine-text': replaceSentences,

@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { containsLogin } from '../../swarm/rules/images.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitPullEvent } from '../events/local-events.ts'
 import type { Container } from '../state/container.ts'
@@ -274,7 +275,8 @@ function pullMs(world: World, machine: Machine, { assigned, behaviour }: AgentTa
   const pulledAt = machine.pulls[image]
   if (pulledAt !== undefined) return pulledAt - world.now
   const ms = drawWithin(world.random, behaviour.pullMs)
-  if (!behaviour.isMissing) machine.pulls[image] = world.now + ms
+  const isRefused = behaviour.isPrivate === true && !containsLogin(assigned.registryAuth)
+  if (!behaviour.isMissing && !isRefused) machine.pulls[image] = world.now + ms
   return ms
 }
 

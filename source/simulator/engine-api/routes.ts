@@ -11,6 +11,7 @@ import {
   pruneContainers,
 } from './containers.ts'
 import { postNetworkCreate } from './create-network.ts'
+import { inspectDistribution } from './distribution.ts'
 import { streamEvents } from './events.ts'
 import { inspectExec, postExecCreate, postExecResize, postExecStart } from './exec.ts'
 import { deleteImage, inspectImage, listImages } from './images.ts'
@@ -33,7 +34,7 @@ import {
   postSwarmUnlock,
   postSwarmUpdate,
 } from './swarm.ts'
-import { getDiskUsage, getInfo, getVersion, inspectDistribution, inspectPlugin, listPlugins, ping } from './system.ts'
+import { getDiskUsage, getInfo, getVersion, inspectPlugin, listPlugins, ping } from './system.ts'
 import { inspectTask, listTasks } from './tasks.ts'
 import { deleteVolume, inspectVolume, listVolumes, putVolume } from './volumes.ts'
 

@@ -1,5 +1,4 @@
 import type { RouteResult } from '../state/call.ts'
-import { withoutDigest } from '../state/images.ts'
 import { ENGINE_VERSION } from '../state/machine.ts'
 import { ENGINE_PLUGINS_BY_KIND } from '../state/objects.ts'
 import { formatTime } from '../state/time.ts'
@@ -71,12 +70,6 @@ export function listPlugins(): RouteResult {
 /** There are no plugins, but `docker inspect NAME` looks for a plugin before it looks for a secret. */
 export function inspectPlugin({ id }: Call): RouteResult {
   return errorResult(404, `plugin ${JSON.stringify(id)} not found`)
-}
-
-/** The simulator has no registry. The docker CLI prints a warning and continues. */
-export function inspectDistribution({ id }: Call): RouteResult {
-  const text = `a simulation has no registry: can't look up ${withoutDigest(id)}`
-  return errorResult(403, text)
 }
 
 /** Source: moby/moby daemon/info.go, daemon/cluster/swarm.go (Info) */

@@ -22,6 +22,7 @@ const UNHEALTHY_AT_ONCE = { chance: 1, afterMs: [0, 0] } as const
 export const BEHAVIOUR_FIELDS: Readonly<Record<string, Field>> = {
   pull: defineField(RANGE_FORMAT, parseRange, (behaviour, pullMs) => ({ ...behaviour, pullMs })),
   missing: defineField('true or false', parseBoolean, (behaviour, isMissing) => ({ ...behaviour, isMissing })),
+  private: defineField('true or false', parseBoolean, (behaviour, isPrivate) => ({ ...behaviour, isPrivate })),
   create: defineField(RANGE_FORMAT, parseRange, (behaviour, createMs) => ({ ...behaviour, createMs })),
   /** The node rejects the task with this error. */
   'prepare-error': defineField('a sentence', parseText, (behaviour, prepareError) => ({ ...behaviour, prepareError })),

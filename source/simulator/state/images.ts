@@ -8,6 +8,8 @@ export type ImageBehaviour = {
   readonly pullMs: Range
   /** The image is in no registry, so its tasks are rejected. */
   readonly isMissing: boolean
+  /** Only a service with a login can pull the image. Every login is accepted. */
+  readonly isPrivate?: boolean
   readonly createMs: Range
   /** The error with which a node rejects the tasks before it has a container. Missing if it prepares them. */
   readonly prepareError?: string

@@ -63,3 +63,6 @@ export const MIN_SPEED = 0.01
 export const MAX_SPEED = 1000
 
 export const isValidSpeed = (speed: number): boolean => speed >= MIN_SPEED && speed <= MAX_SPEED
+
+/** The HTTP status with which a simulated engine reports that it has no digest for an image. */
+export const NO_REGISTRY_STATUS = 501

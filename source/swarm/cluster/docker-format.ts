@@ -4,6 +4,7 @@ import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { maskSetting } from '../masking/masking.ts'
+import { repositoryOf } from '../rules/images.ts'
 import type { TaskActivity } from '../rules/task-activity.ts'
 import type { Node } from '../snapshot/node.ts'
 import { isJob, type Port, type Service, type ServiceUpdate } from '../snapshot/service.ts'
@@ -97,6 +98,27 @@ export const formatImage = (image: string): string => image.split('@')[0] ?? ima
 
 /** Without its registry and path too: `api:1.9`. */
 export const formatShortImage = (image: string): string => formatImage(image).replace(/^.*\//, '')
+
+/** With 12 digits of its digest: `registry:5000/team/api:1.9@41e449dda835`. */
+export const formatPinnedImage = (image: string): string => image.replace(/@\w+:(\w{12})\w*$/, '@$1')
+
+/** `api 1.5.0 → 1.6.0`. */
+export function formatImageChange(from: string, to: string): string {
+  const difference = formatImageDifference(from, to)
+  return repositoryOf(from) === repositoryOf(to) ? `${formatShortImage(repositoryOf(to))} ${difference}` : difference
+}
+
+/** Only the parts that differ: `1.5.0 → 1.6.0`, `latest@41e449dda835 → latest@efd3ecf434a5`, `api:1 → web:1`. */
+export function formatImageDifference(from: string, to: string): string {
+  const repository = repositoryOf(from)
+  if (repository !== repositoryOf(to)) return `${formatImage(from)} → ${formatImage(to)}`
+  const formatVersion = (image: string): string => {
+    const needsDigest = formatImage(from) === formatImage(to) || formatImage(image) === repository
+    const shown = needsDigest ? formatPinnedImage(image) : formatImage(image)
+    return shown.slice(repository.length + 1) || 'latest'
+  }
+  return `${formatVersion(from)} → ${formatVersion(to)}`
+}
 
 /**
  * The CURRENT STATE column: `Running 3 min`. Seconds are counted only in the first minute, because each change costs a

@@ -28,3 +28,29 @@ const IDENTIFIER = /^[a-f0-9]{64}$/
 
 /** Returns `registry:5000/team/api` for `registry:5000/team/api:1.9@sha256:…`. */
 export const repositoryOf = (image: string): string => image.replace(/@.*$/, '').replace(/:[^:/]*$/, '')
+
+/**
+ * The image as the docker CLI sends it: `docker.io/library/nginx` is `nginx:latest`.
+ * Source: distribution/reference normalize.go (FamiliarString, TagNameOnly)
+ */
+export function normaliseImage(image: string): string {
+  const short = image.replace(/^(?:index\.)?docker\.io\//, '').replace(/^library\/(?!.*\/)/, '')
+  return /[:@][^/]*$/.test(short) ? short : `${short}:latest`
+}
+
+export const DOCKER_HUB = 'docker.io'
+
+/** The host of the image's registry, with its port. Source: distribution/reference normalize.go (splitDockerDomain) */
+export function registryOf(image: string): string {
+  const [, host = ''] = /^([^/]+)\//.exec(image) ?? []
+  return /[.:A-Z]|^localhost$/.test(host) && host !== 'index.docker.io' ? host : DOCKER_HUB
+}
+
+export const isDigest = (text: string): boolean => DIGEST.test(text)
+
+export const isSameRepository = (one: string, other: string): boolean =>
+  repositoryOf(normaliseImage(one)) === repositoryOf(normaliseImage(other))
+
+/** Whether a header `X-Registry-Auth` has a secret. A docker CLI without a login sends an object without one. */
+export const containsLogin = (header = ''): boolean =>
+  /"(?:password|auth|identitytoken|registrytoken)":"[^"]/.test(Buffer.from(header, 'base64url').toString())

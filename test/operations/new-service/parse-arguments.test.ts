@@ -22,7 +22,7 @@ describe('the words of the docker command', () => {
     [String.raw`-e A="it's \"so\" \$5" -- alpine a\ b ''`, ['--env', `A=it's "so" $5`, 'alpine', 'a b', '']],
   ]
   for (const [typed, words] of cases) {
-    test(typed, () => assert.deepEqual(listCreateWords(parse(typed)).slice(4), words))
+    test(typed, () => assert.deepEqual(listCreateWords(parse(typed)).slice(3), words))
   }
 })
 

@@ -5,6 +5,7 @@ import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import {
   explainDockerCounts,
   formatImage,
+  formatImageChange,
   formatManagerStatus,
   formatReplicas,
   formatServicePorts,
@@ -111,4 +112,16 @@ test('2/1 in docker service ls is explained by tasks on a node that is down, or 
     api: 'docker counts 2/1: 1 task stopping',
     web: 'docker counts 3/1: 2 tasks on w1, which is down',
   })
+})
+
+test('a change of the image shows only what differs', () => {
+  const [a, b] = ['a', 'b'].map(digit => `@sha256:${digit.repeat(64)}`)
+  for (const [from, to, expected] of [
+    [`reg:5000/team/api:1.5${a}`, `reg:5000/team/api:1.6${b}`, 'api 1.5 → 1.6'],
+    ['api:latest', `api:latest${b}`, 'api latest → latest@bbbbbbbbbbbb'],
+    [`api${a}`, 'api:2', 'api aaaaaaaaaaaa → 2'],
+    ['api', 'api:2', 'api latest → 2'],
+    [`old/api:1${a}`, `new/api:1${a}`, 'old/api:1 → new/api:1'],
+  ])
+    assert.equal(formatImageChange(from, to), expected)
 })

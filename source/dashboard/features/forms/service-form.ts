@@ -14,7 +14,7 @@ import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { startPlan } from '../deploy/plan-command.ts'
 import { goTo } from '../navigation/views.ts'
-import { askForOperations } from '../operations/ask-question.ts'
+import { askForTypedOperations } from '../operations/resolve-image.ts'
 import { explainNoReading } from '../operations/review-membership.ts'
 import { findObstacle } from '../operations/send-operation.ts'
 import { type FormDefinition, type FormError, type FormField, showForm } from './form.ts'
@@ -72,7 +72,7 @@ export const SERVICE_FORM: FormDefinition = {
     if (conflict !== null) return { error: conflict.text, field: conflict.option }
     const obstacle = findObstacle(state, read)
     return obstacle === null
-      ? askForOperations(withNavigation(state, { serviceDraft: values }), [read])
+      ? askForTypedOperations(withNavigation(state, { serviceDraft: values }), [read])
       : { error: obstacle }
   },
 }
@@ -104,7 +104,7 @@ function createFromArguments(state: State, text: string): Step {
   const parsed = parseCreateArguments(typed)
   if (parsed.kind === 'invalid') return stay(notify(state, 'warning', `${parsed.argument} ${parsed.text}`))
   const listed = currentView(state).screen.kind === 'overview' ? state : goTo(state, { kind: 'services' })
-  if (parsed.kind === 'valid') return askForOperations(listed, [parsed.operation])
+  if (parsed.kind === 'valid') return askForTypedOperations(listed, [parsed.operation])
   const noted = notify(listed, 'info', `The docker CLI runs this command, because of ${parsed.argument}`)
   return startPlan(noted, parseOtherCommand(`docker service create --detach ${typed}`))
 }

@@ -4,6 +4,7 @@ import { formatOperation, type Operation } from '../../../operations/operation.t
 import { listOperations } from '../../../operations/plan/explain-plan.ts'
 import type { Plan } from '../../../operations/plan/plan.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
+import { askAboutImage } from '../../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { findNewRisks } from '../../../operations/risks/find-new-risks.ts'
 import { summariseRisks } from '../../../operations/risks/summarise-risks.ts'
@@ -12,17 +13,24 @@ import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
 import { notify, notifyNotDone, withView } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
-import type { ChangeRequest, OpenQuestion, OperationsState } from '../../state/operations.ts'
+import type { ChangeRequest, ImageRequest, OpenQuestion, OperationsState } from '../../state/operations.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { readNow } from '../connection/polling.ts'
 import { isFullReadingAwaited } from '../connection/reading-scope.ts'
 import { sendFault } from '../connection/simulation.ts'
-import { explainWithPlan, isPlanAwaited, isWaitingForPlan, planTimeoutAt, requestPlan } from './plan-question.ts'
+import {
+  explainWithPlan,
+  isLookupAwaited,
+  isPlanAwaited,
+  isWaitingForPlan,
+  planTimeoutAt,
+  requestPlan,
+} from './plan-question.ts'
 import { findOutsideChanges, fingerprintSpecs, reviewRequest } from './review-request.ts'
 import { sendMembership } from './send-membership.ts'
 import { sendNewCluster } from './send-new-cluster.ts'
-import { sendCommand, sendOperation, withOperations } from './send-operation.ts'
+import { findReasonToWait, sendCommand, sendOperation, withOperations } from './send-operation.ts'
 import { startSequence } from './sequences.ts'
 
 /**
@@ -149,7 +157,7 @@ function waitForSwarmUntil({ swarm: { polling }, now }: State, { request }: Open
   return now < until ? until : null
 }
 
-const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = ['operations', 'sequence', 'graceful-drain']
+const WAITING_REQUESTS: readonly ChangeRequest['kind'][] = ['operations', 'sequence', 'graceful-drain', 'image']
 const MAX_GAP_MS = 10_000
 
 /**
@@ -189,6 +197,21 @@ export function refreshQuestion(state: State, running: OperationsState['running'
 }
 
 /**
+ * Adds the registry's answer to the open question. An earlier yes stays unless there are new risks. The guards are left
+ * to the next reading if the swarm does not respond, as for every open question.
+ */
+export function completeRequest(state: State, request: ImageRequest): Step {
+  const { reading, operations } = state.swarm
+  if (operations.question === null || reading === null) return stay(state)
+  const review = reviewRequest(state, request)
+  if (review.kind === 'refused' && findReasonToWait(state, request.operation) === null)
+    return stay(refuse(state, review.reason))
+  const baseQuestion = review.kind === 'question' ? review.question : askAboutImage(request, reading.cluster)
+  const updated = { ...operations.question, request, baseQuestion }
+  return requestPlan(updateQuestion(state, updated, reading.cluster, { changes: [], isRead: false }))
+}
+
+/**
  * Adds the plan to the question. An earlier yes is executed if the plan shows no new risks; otherwise the question is
  * asked again.
  */
@@ -221,6 +244,7 @@ export function confirmIfDue(state: State): Step {
 }
 
 const mustWait = (state: State, openQuestion: OpenQuestion): boolean =>
+  isLookupAwaited(openQuestion) ||
   isPlanAwaited(state) ||
   isFullReadingAwaited(state, openQuestion.openedAt) ||
   waitForSwarmUntil(state, openQuestion) !== null
@@ -285,7 +309,8 @@ export function confirm(state: State, openQuestion: OpenQuestion): Step {
   const review = reviewRequest(state, request)
   if (review.kind === 'refused') return stay(refuse(state, review.reason))
   if (request.kind === 'command') return sendCommand(decline(state), request)
-  return execute(request.kind === 'operations' ? clearMarks(decline(state)) : decline(state), question.action)
+  const usesMarks = request.kind === 'operations' || request.kind === 'image'
+  return execute(usesMarks ? clearMarks(decline(state)) : decline(state), question.action)
 }
 
 function execute(state: State, action: RequestedAction): Step {

@@ -12,7 +12,7 @@ import {
 import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { Prompt, State } from '../../state/state.ts'
-import { askForOperations } from './ask-question.ts'
+import { askForTypedOperations } from './resolve-image.ts'
 import { findObstacle } from './send-operation.ts'
 import { targetNodes, targetServices } from './targets.ts'
 
@@ -48,7 +48,7 @@ export function enterValue(state: State, prompt: Prompt): Step {
   if (!parsed.ok) return stay(withNavigation(state, { prompt: { ...prompt, error: parsed.error } }))
   const problem = explainTooManyTargets(valueRequest)
   if (problem !== null) return stay(notify(withNavigation(state, { prompt: null }), 'warning', problem))
-  return askForOperations(withNavigation(state, { prompt: null }), parsed.value)
+  return askForTypedOperations(withNavigation(state, { prompt: null }), parsed.value)
 }
 
 /** The request for the marked, selected or shown items. It has no targets if none of them is of the right kind. */

@@ -19,7 +19,7 @@ const MIN_REPLAN_INTERVAL_MS = 2000
  */
 export function requestPlan(state: State): Step {
   const openQuestion = state.swarm.operations.question
-  if (openQuestion === null || state.swarm.reading === null) return stay(state)
+  if (openQuestion === null || state.swarm.reading === null || isLookupAwaited(openQuestion)) return stay(state)
   const operations = listOperations(openQuestion.baseQuestion.action)
   const { planRequest } = openQuestion
   if (operations.length === 0 || (planRequest !== null && !isOutdated(planRequest, state))) return stay(state)
@@ -44,6 +44,10 @@ function isOutdated(
   if (requestId !== null || now - requestedAt < MIN_REPLAN_INTERVAL_MS) return false
   return reading !== null && fingerprintSwarm(reading.cluster) !== swarmFingerprint
 }
+
+/** The plan and a yes wait for the registry, because its answer decides the digest and the platforms. */
+export const isLookupAwaited = ({ request }: OpenQuestion): boolean =>
+  request.kind === 'image' && request.lookup === null
 
 /** Whether an answer has to wait for the plan. */
 export function isPlanAwaited({ swarm: { operations }, now }: State): boolean {

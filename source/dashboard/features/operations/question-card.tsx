@@ -16,7 +16,7 @@ import { span } from '../../components/text/row.ts'
 import { KEY, PLAIN, QUIET, STRONG, weightLook } from '../../components/theme/theme.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { OpenQuestion } from '../../state/operations.ts'
-import { isPlanAwaited } from './plan-question.ts'
+import { isLookupAwaited, isPlanAwaited } from './plan-question.ts'
 import { Answers, countAnswerRows } from './question-answers.tsx'
 import { questionRemarks } from './question-remarks.ts'
 import { countRiskRows, fitEffects, fitRisks } from './question-summary.ts'
@@ -126,7 +126,9 @@ function listCommands(commands: readonly string[], room: number, width: number):
 const INDENT = '  '
 
 /** Says that there is no plan yet, or none at all. Without this note, a missing plan would look like a harmless one. */
-function explainPlanning({ planRequest }: OpenQuestion, isAwaited: boolean): readonly Passage[] {
+function explainPlanning(openQuestion: OpenQuestion, isAwaited: boolean): readonly Passage[] {
+  if (isLookupAwaited(openQuestion)) return [{ text: 'Asking the registry…', look: QUIET, sign: INDENT }]
+  const { planRequest } = openQuestion
   if (planRequest === null || planRequest.result?.kind === 'plan') return []
   if (planRequest.result?.kind === 'failed')
     return toPassages({ weight: 'warning', text: NO_PLAN_PREFIX + planRequest.result.text })

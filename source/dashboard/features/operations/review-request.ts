@@ -10,6 +10,8 @@ import { explainOldApiVersion } from '../../../operations/questions/api-version-
 import { askQuestion } from '../../../operations/questions/ask-question.ts'
 import { stricterConfirmation } from '../../../operations/questions/confirmation.ts'
 import { gracefulDrain } from '../../../operations/questions/graceful-drain.ts'
+import type { ImageChange } from '../../../operations/questions/image-question.ts'
+import { askAboutImage, resolveOperation } from '../../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questions/quorum-questions.ts'
 import { warning } from '../../../operations/risks/risk.ts'
@@ -71,6 +73,8 @@ function reviewByKind(state: State, request: ChangeRequest): Review {
       const question = reviewMembership(state, request.change)
       return typeof question === 'string' ? refused(question) : { kind: 'question', question }
     }
+    case 'image':
+      return reviewImage(state, request)
     case 'command':
       return reviewCommand(state, request)
     default:
@@ -96,6 +100,13 @@ function reviewOperations(state: State, operations: readonly Operation[]): Revie
   const extraConsequences =
     skipped.length === 0 ? [] : [warning('skipped', skipped, max => `skipped: ${listReasons(reasons, max)}`)]
   return { kind: 'question', question: askQuestion(action, reading.cluster, extraConsequences) }
+}
+
+function reviewImage(state: State, change: ImageChange): Review {
+  const reason = findObstacle(state, resolveOperation(change))
+  const cluster = state.swarm.reading?.cluster
+  if (reason !== null || cluster === undefined) return refused(reason ?? '')
+  return { kind: 'question', question: askAboutImage(change, cluster) }
 }
 
 /** Skips steps that are already done. */

@@ -17,7 +17,7 @@ test('a form shows its fields, and the command for their values', () => {
     '› Name          web▏                  empty: Docker chooses one',
     '  Replicas                            empty: 1',
   ])
-  assert.deepEqual(lines.slice(7), ['', '$ docker service create --no-resolve-image --name web nginx:1', '', ''])
+  assert.deepEqual(lines.slice(7), ['', '$ docker service create --name web nginx:1', '', ''])
 })
 
 test('a low form shows no part of its command', () => {

@@ -10,9 +10,9 @@ const SMALL = { columns: 80, rows: 24 }
 test('the form shows its command while the user types, copies it, and selects the new service', async t => {
   const { press, enter, pass, screen, state, clipboard } = await startSimulatedProgram(t, 'maintenance', SMALL)
   await press('n r e d i s tab z o o tab 2')
-  assert.match(screen(), /\$ docker service create --no-resolve-image --name zoo --replicas 2 redis /)
+  assert.match(screen(), /\$ docker service create --name zoo --replicas 2 redis /)
   await press('ctrl+y')
-  assert.equal(clipboard(), 'docker service create --no-resolve-image --name zoo --replicas 2 redis')
+  assert.equal(clipboard(), 'docker service create --name zoo --replicas 2 redis')
   await press('enter')
   assert.match(screen(), /starts 2 tasks/i)
   await enter('')
@@ -66,7 +66,7 @@ test('a pasted command of several lines creates the service, and its secrets are
   await pass(15_000)
   const { environmentNames, args } = findShownService(state())?.service.settings ?? {}
   assert.deepEqual([environmentNames, args], [['A'], ['abracadabra']])
-  assert.match(JSON.stringify(recorded), /docker service create --no-resolve-image --name db redis .*MASKED/)
+  assert.match(JSON.stringify(recorded), /docker service create --name db redis .*MASKED/)
   assert.doesNotMatch(JSON.stringify([recorded, state().swarm.journal]), /opensesame|abracadabra/)
 })
 

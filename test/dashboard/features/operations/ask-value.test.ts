@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { UNRESOLVED } from '../../../../source/operations/changes/image-resolution.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
 import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
 import { type App, appWith } from '../../../helpers/app.ts'
@@ -57,19 +58,19 @@ describe('the prompt for a value', () => {
       'replaces the tag of an image and keeps the rest',
       () => onService('api'),
       ['e', '1', '.', '9'],
-      { kind: 'change-image', ...api, image: 'registry:5000/team/api:1.9' },
+      { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' },
     ],
     [
       'edits the end of a tag',
       () => onService('api'),
       ['e', 'end', 'backspace', '9'],
-      { kind: 'change-image', ...api, image: 'registry:5000/team/api:1.9' },
+      { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' },
     ],
     [
       'replaces the whole image',
       () => onService('api'),
       ['e', 'ctrl+u', ...'redis'],
-      { kind: 'change-image', ...api, image: 'redis:latest' },
+      { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'redis:latest' },
     ],
     [
       'changes the labels of a node',
@@ -125,7 +126,12 @@ describe('the prompt for a value', () => {
 
   test('replaces the selected tag with a pasted one', () => {
     const app = onService('api').press('e').happen({ kind: 'pasted', text: '2.0\n' }).press('enter')
-    assert.deepEqual(actionOf(app), { kind: 'change-image', ...api, image: 'registry:5000/team/api:2.0' })
+    assert.deepEqual(actionOf(app), {
+      kind: 'change-image',
+      ...api,
+      resolution: UNRESOLVED,
+      image: 'registry:5000/team/api:2.0',
+    })
   })
 })
 
@@ -259,9 +265,9 @@ describe('an operation in the command prompt', () => {
     ['restart api', { kind: 'force-update', ...api }],
     ['scale api 5', { kind: 'scale', ...api, replicas: 5 }],
     ['scale   ap   5 ', { kind: 'scale', ...api, replicas: 5 }],
-    ['image api nginx:1.27', { kind: 'change-image', ...api, image: 'nginx:1.27' }],
-    ['image api nginx', { kind: 'change-image', ...api, image: 'nginx:latest' }],
-    ['image api :1.9', { kind: 'change-image', ...api, image: 'registry:5000/team/api:1.9' }],
+    ['image api nginx:1.27', { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'nginx:1.27' }],
+    ['image api nginx', { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'nginx:latest' }],
+    ['image api :1.9', { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' }],
     ['label w1 zone=b', { kind: 'label-node', ...node('w1'), set: { zone: 'b' }, unset: [] }],
     ['label w1 zone-', { kind: 'label-node', ...node('w1'), set: {}, unset: ['zone'] }],
     ['label old box a=b', { kind: 'label-node', ...node('old box'), set: { a: 'b' }, unset: [] }],

@@ -1,0 +1,47 @@
+import type { Clock } from '../../basics/clock.ts'
+import type { EngineResult } from '../../engine/engine.ts'
+import { okResult } from '../../engine/engine.ts'
+import { lookUpImage } from '../../engine/registry/look-up-image.ts'
+import { readLogin } from '../../engine/registry/read-login.ts'
+import type { Outcome } from '../../operations/changes/calls.ts'
+import { refusedOutcome } from '../../operations/changes/calls.ts'
+import { LOGIN_SWITCH } from '../../operations/changes/image-resolution.ts'
+import type { ImageOperation } from '../../operations/questions/image-question.ts'
+import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
+import type { Effect } from '../state/effect.ts'
+import type { Engines } from './engines.ts'
+
+/** Logins exist only within these calls. Each has a client of its own, which keeps its headers until it is closed. */
+export type RegistryContext = {
+  readonly engines: Engines
+  readonly environment: NodeJS.ProcessEnv
+  readonly clock: Clock
+}
+
+export function performImageLookup(
+  { host, image, sendsLogin }: Effect & { readonly kind: 'look-up-image' },
+  { engines, environment, clock }: RegistryContext,
+  signal: AbortSignal,
+): Promise<ImageLookup> {
+  const { askRegistry, close } = engines.openAgain(host)
+  const options = { askRegistry, readLogin: () => readLogin(image, environment, signal), sendsLogin, clock, signal }
+  return lookUpImage(image, options).finally(close)
+}
+
+/** Sends an operation with the user's login for its image. */
+export async function performWithLogin(
+  host: number,
+  operation: ImageOperation,
+  { engines, environment }: RegistryContext,
+  signal: AbortSignal,
+): Promise<EngineResult<Outcome>> {
+  const engine = engines.openAgain(host)
+  try {
+    const login = await readLogin(operation.image, environment, signal)
+    return login.ok
+      ? await engine.performOperation(operation, signal, login.credentials)
+      : okResult(refusedOutcome({ kind: 'not-run', text: `${LOGIN_SWITCH} needs a login, but ${login.text}` }))
+  } finally {
+    engine.close()
+  }
+}

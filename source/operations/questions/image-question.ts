@@ -1,0 +1,53 @@
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
+import { LOGIN_SWITCH, LOGIN_SWITCH_KEY, resolveImage, UNRESOLVED } from '../changes/image-resolution.ts'
+import type { Consequence } from '../consequences/consequence.ts'
+import { remark } from '../consequences/consequence.ts'
+import type { OperationOf } from '../operation.ts'
+import { targetKeyOf } from '../operation.ts'
+import { findImageRisk } from '../risks/image-risks.ts'
+import { createClauseRisk, danger } from '../risks/risk.ts'
+import { askQuestion } from './ask-question.ts'
+import type { Question } from './question.ts'
+
+export type ImageOperation = OperationOf<'change-image' | 'create-service'>
+
+/** An operation with the state of its question to the registry. `lookup`: `null` until the answer arrives. */
+export type ImageChange = {
+  readonly operation: ImageOperation
+  readonly sendsLogin: boolean
+  readonly lookup: ImageLookup | null
+}
+
+export const resolveOperation = ({ operation, sendsLogin, lookup }: ImageChange): ImageOperation => ({
+  ...operation,
+  resolution: lookup === null ? { ...UNRESOLVED, sendsLogin } : resolveImage(operation.image, lookup, sendsLogin),
+})
+
+/** The question about the operation, with the registry's answer. The switch shows only where a login matters. */
+export function askAboutImage(change: ImageChange, cluster: Cluster): Question {
+  const { sendsLogin, lookup } = change
+  const question = askQuestion(resolveOperation(change), cluster, explainLookup(change, cluster))
+  if (!sendsLogin && lookup?.login.kind !== 'sent' && lookup?.answer.kind !== 'refused') return question
+  return {
+    ...question,
+    switches: [{ name: LOGIN_SWITCH, key: LOGIN_SWITCH_KEY, isOn: sendsLogin }],
+    // An empty login would replace the one that the service has.
+    ...(sendsLogin && lookup?.login.kind === 'unavailable' && { obstacle: 'There is no login to send' }),
+  }
+}
+
+function explainLookup({ operation, sendsLogin, lookup }: ImageChange, cluster: Cluster): readonly Consequence[] {
+  if (lookup === null) return []
+  const { image, name } = operation
+  const entry = 'serviceId' in operation ? cluster.serviceById.get(operation.serviceId) : undefined
+  const subject = { id: targetKeyOf(operation), name: name || image }
+  const { answer, login } = lookup
+  if (sendsLogin && login.kind === 'unavailable')
+    return [danger('cannot-pull', subject, `${LOGIN_SWITCH} needs a login, but ${login.text}`)]
+  const risk = findImageRisk({ image, lookup, sendsLogin, entry })
+  const stored = sendsLogin ? [remark('The swarm stores your login with the service, instead of any earlier one')] : []
+  if (risk !== null) return [createClauseRisk(risk.weight, risk.kind, subject, risk.clause), ...stored]
+  const isLoginKept = answer.kind === 'found' && login.kind === 'sent' && !sendsLogin
+  return isLoginKept ? [remark('The image is private: the nodes use the login that the service has now')] : stored
+}
