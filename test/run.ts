@@ -4,6 +4,7 @@ import { realpathSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
+import { describeEngine } from './lab/engine.ts'
 import { removeAbandonedLabs } from './lab/remove.ts'
 import { findTests } from './runner/find-tests.ts'
 import { formatCommand } from './runner/format-failures.ts'
@@ -58,6 +59,7 @@ async function main(): Promise<number> {
   if (await prepareProgram(files, output)) await runFiles(files, { name: values.name, signal, output })
 
   const hasPassed = output.close([
+    ...(files.some(needsEngines) ? [describeEngine()] : []),
     ...(signal.aborted ? ['The run was interrupted.'] : []),
     ...(values.name === undefined ? [] : [`Left out the tests and suites whose whole name is not "${values.name}".`]),
     ...obstacles.map(({ reason }) => `Left out ${reason}.`),

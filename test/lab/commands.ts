@@ -1,10 +1,12 @@
 import { execFile, execFileSync } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
 import { join } from 'node:path'
+import { FETCHED_FOLDER, usesFetchedEngine } from './fetched-engine.ts'
 import { WAIT_LIMIT_MS } from './wait-for.ts'
 
 /** The system's tools live in sbin, which is not on every PATH. */
-const SEARCH_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin`
+const SYSTEM_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin`
+const SEARCH_PATH = usesFetchedEngine() ? `${FETCHED_FOLDER}:${SYSTEM_PATH}` : SYSTEM_PATH
 
 /**
  * What the lab's programs get to see: nothing of our proxies, docker contexts or hosts. Programs in Go, as docker is one, take

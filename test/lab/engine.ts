@@ -1,11 +1,14 @@
 import { spawn } from 'node:child_process'
-import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { COMMAND_ENV, findCommand } from './commands.ts'
 import { groupMembers, killGroup, makeGroup, readProcessName } from './control-group.ts'
+import { FETCH_COMMAND, FETCHED_FOLDER, readEngineVersion, usesFetchedEngine } from './fetched-engine.ts'
 import type { Machine } from './machine.ts'
+import type { LabRecord } from './record.ts'
+import { REGISTRY_ADDRESS } from './registry.ts'
 import { WAIT_LIMIT_MS, waitFor } from './wait-for.ts'
 
 /**
@@ -33,19 +36,36 @@ rm -rf "$directory/data/network"
 exec nice -n -10 dockerd --config-file "$directory/daemon.json" --data-root "$directory/data" --exec-root /run/docker \
   --pidfile /run/docker.pid --host "unix://$directory/docker.sock" --bridge none --exec-opt native.cgroupdriver=cgroupfs "$@"`
 
-/** crun runs the containers where it is installed: it takes a third less processor time for one than runc. */
-function daemonSettings(): object {
-  const path = findCommand('crun')
-  return path === null ? {} : { runtimes: { crun: { path } }, 'default-runtime': 'crun' }
+/**
+ * crun runs the containers where it is installed: it takes a third less processor time for one than runc.
+ * Debian 12's crun refuses the OCI version of the fetched engine.
+ */
+function daemonSettings({ hasContainerdStore = false }: LabRecord): object {
+  const path = usesFetchedEngine() ? null : findCommand('crun')
+  return {
+    'insecure-registries': [REGISTRY_ADDRESS],
+    features: { 'containerd-snapshotter': hasContainerdStore },
+    ...(path === null ? {} : { runtimes: { crun: { path } }, 'default-runtime': 'crun' }),
+  }
+}
+
+/** The version of the engines that the lab starts: `28.5.2`. */
+export const readLabVersion = (): string => readEngineVersion(findCommand('dockerd') ?? 'dockerd')
+
+export function describeEngine(): string {
+  const engine = `Real engines: Docker ${readLabVersion()}`
+  if (usesFetchedEngine()) return `${engine}, from ${FETCHED_FOLDER}.`
+  if (existsSync(FETCHED_FOLDER)) return `${engine} of this machine, because SWARMTOP_LAB_ENGINE=system.`
+  return `${engine} of this machine. To use a current version and a registry: ${FETCH_COMMAND}`
 }
 
 /**
  * Starts the engine and waits until it answers. `ip netns exec` would hide the control groups from it
  * ("Devices cgroup isn't mounted"), hence `nsenter`.
  */
-export async function startEngine(machine: Machine): Promise<void> {
+export async function startEngine(record: LabRecord, machine: Machine): Promise<void> {
   mkdirSync(machine.directory, { recursive: true })
-  writeFileSync(join(machine.directory, 'daemon.json'), JSON.stringify(daemonSettings()))
+  writeFileSync(join(machine.directory, 'daemon.json'), JSON.stringify(daemonSettings(record)))
   const log = openSync(machine.log, 'a')
   const namespaces = [
     `--net=/run/netns/${machine.namespace}`,

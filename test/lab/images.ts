@@ -5,7 +5,7 @@ import { findCommand, run } from './commands.ts'
 
 const RUNS = "trap 'exit 0' TERM; while :; do sleep 3600 & wait $!; done"
 
-/** No registry can be reached: every image is the same busybox, and its tag says how its containers behave. */
+/** Every image is the same busybox, and its tag says how its containers behave. */
 const BEHAVIOURS: Readonly<Record<string, string>> = {
   'swarmtop-lab:1': RUNS,
   'swarmtop-lab:2': RUNS,

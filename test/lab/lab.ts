@@ -4,6 +4,7 @@ import { packImages } from './images.ts'
 import { type Machine, machinesOf } from './machine.ts'
 import { addNetwork, cutCable, healCable } from './network.ts'
 import { type LabRecord, labDirectory, newRecord, thisProcess, writeRecord } from './record.ts'
+import { openRegistry, type Registry } from './registry.ts'
 import { removeAbandonedLabs, removeLab, removeOnExit } from './remove.ts'
 import { formSwarm, type SwarmOptions } from './swarm.ts'
 
@@ -11,6 +12,7 @@ import { formSwarm, type SwarmOptions } from './swarm.ts'
 export type Lab = {
   /** `node1` to `nodeN`. */
   readonly machines: readonly Machine[]
+  readonly registry: Registry
   /** Runs the docker CLI on a machine's engine and gives what it printed. */
   readonly docker: (machine: string, ...args: string[]) => Promise<string>
   /** The path of a machine's Engine API socket. */
@@ -34,20 +36,22 @@ export type Lab = {
   readonly down: () => Promise<void>
 }
 
+type LabOptions = { readonly engines: number; readonly id?: string; readonly hasContainerdStore?: boolean }
+
 /**
  * Starts engines, not yet in a swarm. They are removed when this process ends, whatever its end, or by the next lab if
  * it was killed. With `id` the lab is not tied to this process: it stays until somebody takes it down.
  */
-export async function startLab({ engines, id }: { readonly engines: number; readonly id?: string }): Promise<Lab> {
+export async function startLab({ engines, id, hasContainerdStore = false }: LabOptions): Promise<Lab> {
   removeAbandonedLabs()
   const owner = id === undefined ? thisProcess() : null
-  const record = newRecord(id ?? `${process.pid}-${++labsStarted}`, engines, owner)
+  const record = { ...newRecord(id ?? `${process.pid}-${++labsStarted}`, engines, owner), hasContainerdStore }
   writeRecord(record)
   const callOff = removeOnExit(record)
   try {
     const machines = machinesOf(record)
     await addNetwork(record, machines)
-    await Promise.all(machines.map(startEngine))
+    await Promise.all(machines.map(machine => startEngine(record, machine)))
   } catch (error) {
     callOff()
     removeLab(record)
@@ -72,6 +76,7 @@ export function openLab(record: LabRecord, onDown = () => {}): Lab {
 
   const lab: Lab = {
     machines,
+    registry: openRegistry(record, (...args) => docker('node1', ...args)),
     docker,
     socket: name => find(name).socket,
     formSwarm: options => formSwarm(lab, options),
@@ -87,7 +92,7 @@ export function openLab(record: LabRecord, onDown = () => {}): Lab {
     stop: name => stopEngine(find(name)),
     start: async name => {
       await healCable(record, find(name))
-      await startEngine(find(name))
+      await startEngine(record, find(name))
     },
     cut: name => cutCable(record, find(name)),
     heal: name => healCable(record, find(name)),

@@ -6,10 +6,10 @@ import type { LabRecord } from './record.ts'
  * The switch is a bridge in a network namespace of its own, with one port a machine, named after it. Thus nothing is
  * touched in the network of the host: no link, no address, no firewall; and two labs never meet.
  */
-const switchOf = (record: LabRecord): string => `${record.name}-switch`
+export const switchOf = (record: LabRecord): string => `${record.name}-switch`
 
 const BRIDGE = 'lan'
-const GATEWAY = '10.93.0.254'
+export const GATEWAY = '10.93.0.254'
 
 export async function addNetwork(record: LabRecord, machines: readonly Machine[]): Promise<void> {
   const hub = switchOf(record)

@@ -11,6 +11,8 @@ export type LabRecord = {
   /** `null`: outlives the process that made it. */
   readonly owner: Owner | null
   readonly machines: readonly string[]
+  /** Whether containerd stores the images, as on a new Engine 29. Engine 20.10 ignores this. */
+  readonly hasContainerdStore?: boolean
 }
 
 /** A process ID is used again some day; with the time of its start it is unique. */

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { dockerClis } from '../helpers/docker-clis.ts'
 import { findCommand } from '../lab/commands.ts'
 import { labObstacle } from '../lab/obstacle.ts'
+import { registryObstacle } from '../lab/registry.ts'
 import { playersObstacle } from '../media/players-obstacle.ts'
 import { needsEngines } from './kinds.ts'
 
@@ -17,6 +18,11 @@ type Need = {
 
 const NEEDS: readonly Need[] = [
   { what: 'the tests on real engines', isNeededBy: needsEngines, findObstacle: labObstacle },
+  {
+    what: 'the tests with a registry',
+    isNeededBy: (file, code) => needsEngines(file) && code.includes('registry.start('),
+    findObstacle: registryObstacle,
+  },
   {
     what: 'the tests with TLS certificates',
     isNeededBy: (_, code) => code.includes("helpers/certificates.ts'"),

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
+import { describeEngine } from '../lab/engine.ts'
 import { type Lab, startLab } from '../lab/lab.ts'
 import { labObstacle } from '../lab/obstacle.ts'
 import { compare } from './compare.ts'
@@ -30,6 +31,7 @@ const { values, positionals } = parseArgs({
 })
 
 try {
+  if (!values.help && values.against === undefined) announceLab()
   if (values.help) console.log(HELP)
   else if (positionals.join() === 'plans') await onLab(5, playPlans)
   else {
@@ -39,6 +41,12 @@ try {
 } catch (error) {
   console.error(error instanceof Error ? error.message : error)
   process.exitCode = 1
+}
+
+function announceLab(): void {
+  const obstacle = labObstacle()
+  if (obstacle !== null) throw new Error(`No lab can run here: ${obstacle}.`)
+  console.log(describeEngine())
 }
 
 async function run(scripts: readonly Script[]): Promise<void> {
@@ -54,8 +62,6 @@ async function runOnLabs(scripts: readonly Script[]): Promise<readonly boolean[]
 }
 
 async function onLab<T>(engines: number, use: (lab: Lab) => Promise<T>): Promise<T> {
-  const obstacle = labObstacle()
-  if (obstacle !== null) throw new Error(`No lab can run here: ${obstacle}.`)
   const lab = await startLab({ engines })
   try {
     await lab.loadImages()
