@@ -29,10 +29,7 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
     whyOnlyOne: 'You can change the image of one service at a time. Clear the marks first.',
   },
   title: ({ name }) => `Change the image of ${name}?`,
-  guard: (operation, entry) =>
-    hasImage(operation, entry)
-      ? `${entry.service.name} already has the image ${formatPinnedImage(entry.service.image).replace(/^.*\//, '')}`
-      : null,
+  guard: (operation, entry) => (hasImage(operation, entry) ? explainSameImage(operation, entry.service) : null),
   isDone: hasImage,
   consequences: explainImage,
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
@@ -50,6 +47,13 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
 /** Only the registry's answer shows whether the same tag has a newer build. */
 function hasImage({ image, resolution }: ChangeImage, { service }: ClusterService): boolean {
   return service.image === (resolution?.image ?? image)
+}
+
+function explainSameImage({ resolution }: ChangeImage, { name, image }: Service): string {
+  const text = `${name} already has the image ${formatPinnedImage(image).replace(/^.*\//, '')}`
+  return resolution === undefined || image.includes('@')
+    ? text
+    : `${text}, and no digest was found for it. A force update pulls it again`
 }
 
 /** The present image without its digest. The tag is selected, because it is what usually changes. */

@@ -16,7 +16,8 @@ export async function openBothClients(t, { socket, config, cli = 'docker' }) {
   const docker = (...words) => run(cli, ...onSockets(socket), ...words)
   const recording = join(home, 'swarm.jsonl')
   const options = [...onSockets(socket), '--record', recording, '--cast', join(home, 'screen.cast')]
-  const terminal = openProgram(t, options, { env })
+  // At this width, nothing stands beside the wrapped lines of a question.
+  const terminal = openProgram(t, options, { env, columns: 80, rows: 60 })
   const shows = pattern => terminal.waitForScreen(screen => pattern.test(screen.replace(/[\s┃]+/g, ' ')))
   await shows(/● live/)
 

@@ -34,7 +34,7 @@ function ask(line) {
     app,
     swarm,
     plan: () => app.consider(rehearseOn(swarm, [app.state.swarm.operations.question.question.action])),
-    screen: () => frameOf(app.state).replace(/(?: \\)?[\s┃]+/g, ' '),
+    screen: () => frameOf(app.state).replace(/[\s┃\\]+/g, ' '),
     sent: () => app.effects.flatMap(effect => (effect.kind === 'operate' ? effect.operation : [])),
   }
 }
