@@ -5,13 +5,14 @@ import { advise, DISK_FULL, type Failure, type Fix, runOnNode, type Step } from 
 
 /**
  * Before Engine 29.7, every failed pull ends as `No such image`, and only the engine's log has the reason.
+ * With containerd's image store, an error has the registry's message without its code, sometimes on two lines.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare), daemon/containerd/image_pull.go,
- * daemon/internal/distribution/errors.go; containerd/containerd core/remotes/docker
+ * daemon/containerd/registry_errors.go, daemon/internal/distribution/errors.go; containerd/containerd core/remotes/docker
  */
 export const PULL: Step = {
   name: 'pull',
   marker:
-    /^unauthorized: |failed to resolve reference|error from registry: |(?:Get|Head) "?https?:\/\/[^\s/]+\/v2\/|failed to (?:register|extract) layer|error pulling image|io\.containerd\.content\./,
+    /^unauthorized: |^authentication required - |failed to resolve reference|error from registry: |(?:Get|Head) "?https?:\/\/[^\s/]+\/v2\/|failed to (?:register|extract) layer|error pulling image|io\.containerd\.content\./,
   // A task with a container has its image.
   isPossible: ({ state, containerId }) => containerId === '' && state !== 'failed',
   errors: [
@@ -29,7 +30,7 @@ export const PULL: Step = {
       ],
     },
     {
-      sentence: /toomanyrequests: |pull rate limit|429 Too Many Requests/,
+      sentence: /toomanyrequests: |pull rate limit|429 Too Many Requests|from registry: too many requests/i,
       cause: ({ node }) => `The registry limits how many images ${node} may pull`,
       fixes: failure => [...sendLogin(failure), advise('Or use a mirror of the registry')],
     },
@@ -39,7 +40,8 @@ export const PULL: Step = {
       fixes: sendLogin,
     },
     {
-      sentence: /pull access denied|^denied: |requested access to the resource is denied/,
+      sentence:
+        /pull access denied|^denied: |requested access to the resource is denied|from registry: (?:denied|access forbidden)/,
       cause: explainRefusal,
       fixes: sendLogin,
     },
@@ -52,6 +54,16 @@ export const PULL: Step = {
       sentence: /manifest unknown|^manifest for \S+ not found|^failed to resolve reference \S+ \S+: not found$/,
       cause: ({ task }) => `The registry does not have this ${task.image.includes('@') ? 'digest' : 'name or tag'}`,
       fixes: () => [advise('Correct the tag of the image, or push it')],
+    },
+    {
+      sentence: /repository name not known to registry/,
+      cause: () => 'The registry does not have this repository',
+      fixes: () => [advise('Correct the name of the image, or push it')],
+    },
+    {
+      sentence: /from registry: service unavailable/,
+      cause: () => 'The registry reports that it is unavailable',
+      fixes: () => [advise('Check the registry and its storage')],
     },
     {
       sentence: /(?:received unexpected HTTP status|unexpected status from .*): (5\d\d)\b/,
@@ -67,7 +79,7 @@ export const PULL: Step = {
   details: [
     DISK_FULL,
     {
-      sentence: /\bunauthorized(?:: |$)|: denied(?:: |$)|401 Unauthorized|403 Forbidden/,
+      sentence: /\bunauthorized(?:: |$)|: denied(?:: |$)|authentication required|401 Unauthorized|403 Forbidden/,
       cause: ({ node }) => `The registry or its proxy refused ${node}. Usually the login is missing or has expired`,
       fixes: sendLogin,
     },
