@@ -4,7 +4,7 @@ import type { EngineClient } from '../../engine/client.ts'
 import { type EngineResult, okResult } from '../../engine/engine.ts'
 import { findShell, prepareSshExec, startExec } from '../../engine/nodes/exec.ts'
 import type { NodeEffect } from '../state/effect.ts'
-import type { ShellEnd, ShellRequest } from '../state/node-requests.ts'
+import { type ShellEnd, type ShellRequest, WINDOWS_SHELL } from '../state/node-requests.ts'
 import type { NodeLinks, NodeRoute } from './node-links.ts'
 import type { Event } from './program.ts'
 import type { ProgramTerminal, Shell } from './terminal-port.ts'
@@ -34,8 +34,9 @@ export async function openShell(effect: ShellEffect, context: ShellContext): Pro
   return result.ok ? result.value : { kind: 'unreachable', problem: result.problem }
 }
 
-/** The runtime wraps the reason in three other errors. */
-const shortenExecError = (message: string): string => message.replace(/^OCI runtime .*?\bexec: |: unknown$/g, '')
+/** The runtimes of Linux and Windows wrap the reason in other errors. */
+const shortenExecError = (message: string): string =>
+  message.replace(/^OCI runtime .*?\bexec: |^.* in a Windows system call: |: unknown$/g, '')
 
 async function runShell(
   { target, shell, size }: ShellEffect,
@@ -68,10 +69,11 @@ async function runShell(
 /** Resolves with `null` if a shell is needed and the image has none. */
 async function findWords(
   client: EngineClient,
-  { containerId, command }: ShellRequest,
+  { containerId, isWindows, command }: ShellRequest,
   signal: AbortSignal,
 ): Promise<EngineResult<readonly string[] | null>> {
   if ('words' in command) return okResult(command.words)
+  if (isWindows) return okResult([WINDOWS_SHELL])
   const shell = await findShell(client, containerId, signal)
   if (!shell.ok) return shell
   return okResult(shell.value === null ? null : [shell.value, ...(command.script === '' ? [] : ['-c', command.script])])

@@ -96,10 +96,10 @@ export function createNodePerformer(
   }
 
   /** Without a way to the node, the command has to run on the node itself. */
-  async function copyShellCommand({ target, containerId }: EffectOf<'copy-shell-command'>): Promise<Event> {
+  async function copyShellCommand({ target, containerId, shell }: EffectOf<'copy-shell-command'>): Promise<Event> {
     const route = await links.findRoute(target)
     const docker = route.ok ? listDockerWords(route.value.commandLine, ['-t']) : ['docker']
-    const command = formatShellCommand([...docker, 'exec', '-it', containerId.slice(0, 12), 'sh'])
+    const command = formatShellCommand([...docker, 'exec', '-it', containerId.slice(0, 12), shell])
     terminal.copy(command)
     return { kind: 'shell-command-copied', command, runsOn: route.ok ? '' : target.node.name }
   }

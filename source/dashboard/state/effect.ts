@@ -155,7 +155,12 @@ export type NodeEffect =
   | (NodeRequest & { readonly kind: 'open-shell'; readonly shell: ShellRequest; readonly size: TerminalSize })
   /** A shell that is still connecting does not get the terminal. */
   | { readonly kind: 'cancel-node-call' }
-  | { readonly kind: 'copy-shell-command'; readonly target: NodeTarget; readonly containerId: string }
+  | {
+      readonly kind: 'copy-shell-command'
+      readonly target: NodeTarget
+      readonly containerId: string
+      readonly shell: string
+    }
 
 /** The next state after an event, and the effects to carry out. */
 export type Step = { readonly state: State; readonly effects: readonly Effect[] }

@@ -54,8 +54,12 @@ export type ShellRequest = {
   readonly task: string
   readonly service: string
   readonly containerId: string
+  readonly isWindows: boolean
   readonly command: { readonly words: readonly string[] } | { readonly script: string }
 }
+
+/** Every Windows base image has cmd. Nano Server has no PowerShell. */
+export const WINDOWS_SHELL = 'cmd'
 
 /** The exit code of a process that was killed, as when its container stops. */
 export const KILLED = 137

@@ -39,10 +39,11 @@ export function findProgram({ machine, container }: ExecContext, path: string): 
   const shell = machine.tasks[container.taskId]?.behaviour.shell ?? findDefaultShell(container.image)
   if (shell === 'none') return null
   const name = removeFolder(path)
+  if (name === 'cmd' && machine.os === 'windows') return runCmd
   return name === shell || name === 'sh' ? runShell : (getField(PROGRAMS, name) ?? null)
 }
 
-export const isShell = (path: string): boolean => SHELLS.some(shell => shell === removeFolder(path))
+export const isShell = (path: string): boolean => [...SHELLS, 'cmd'].includes(removeFolder(path))
 
 const removeFolder = (path: string): string => path.replace(/^(?:\/usr)?\/bin\//, '')
 
@@ -50,6 +51,10 @@ const runShell: Program = ([option, script = ''], context) => {
   const { output, exitCode } = runLine(context, option === '-c' ? script : '')
   return { output, exitCode }
 }
+
+/** Leaves out: the syntax and the commands of Windows. */
+const runCmd: Program = ([option, ...words], context) =>
+  option === '/c' ? runWords(context, words) : runShell([], context)
 
 const print = (...lines: readonly string[]): CommandResult => ({ output: `${lines.join('\n')}\n`, exitCode: 0 })
 const fail = (text: string, exitCode = 1): CommandResult => ({ ...print(text), exitCode })

@@ -15,7 +15,7 @@ export function startExec(context: ExecContext): string | null {
     endExec(world, exec, 126)
     return error
   }
-  if (!isShell(program) || words[0] === '-c') {
+  if (!isShell(program) || words[0] === '-c' || words[0] === '/c') {
     const { output, exitCode } = runWords(context, exec.command)
     write(world, exec, output)
     endExec(world, exec, exitCode)

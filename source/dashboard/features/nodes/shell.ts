@@ -10,7 +10,7 @@ import type { Action, NamedRef } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
-import { KILLED, type NodeCall, type ShellEnd, type ShellRequest } from '../../state/node-requests.ts'
+import { KILLED, type NodeCall, type ShellEnd, type ShellRequest, WINDOWS_SHELL } from '../../state/node-requests.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from '../connection/node-calls.ts'
@@ -19,7 +19,6 @@ import { explainAmbiguity, findByKinds, listNamed } from '../navigation/find-by-
 import { NO_DATA_YET } from '../operations/send-operation.ts'
 
 const USAGE = ':exec api.3 -- COMMAND'
-const INTERACTIVE = { script: '' }
 
 export const SHELL_KEYS: readonly Action[] = [
   {
@@ -31,8 +30,8 @@ export const SHELL_KEYS: readonly Action[] = [
     description: 'open a shell in it; on a service, in one of its tasks',
     barLabel: 'shell',
     effect: 'opens a shell in a task',
-    run: state => openShell(state, findTargetTask(state), INTERACTIVE),
-    isUseful: state => openShell(state, findTargetTask(state), INTERACTIVE).effects.length > 0,
+    run: state => openShell(state, findTargetTask(state)),
+    isUseful: state => openShell(state, findTargetTask(state)).effects.length > 0,
     command: {
       name: 'exec',
       aliases: ['shell'],
@@ -72,10 +71,13 @@ const explainNoAccess = (state: State): string | null =>
   explainNoChangeNow(state) ??
   (state.settings.isReadOnly ? 'A shell can change anything, and swarmtop was started with --read-only' : null)
 
-function openShell(state: State, task: Task | null, command: ShellRequest['command']): Step {
+/** `text`: a command as the user typed it. Without one, the shell is interactive. */
+function openShell(state: State, task: Task | null, text = ''): Step {
   const place = explainNoAccess(state) ?? findPlace(state, task)
   if (typeof place === 'string') return warn(state, place)
   const { entry, ...request } = place
+  const command = request.isWindows ? parseWindowsCommand(text) : parseCommand(text)
+  if (command === null) return warn(state, 'The command has a quote that is not closed')
   const call = { task: request.task, text: `Connecting to ${request.task} on ${entry.name}…` }
   return startNodeCall(state, entry, call, sent => ({
     kind: 'open-shell',
@@ -89,8 +91,12 @@ function openShell(state: State, task: Task | null, command: ShellRequest['comma
 function copyShellCommand(state: State): Step {
   const place = explainNoChangeNow(state) ?? findPlace(state, findTargetTask(state))
   if (typeof place === 'string') return warn(state, place)
-  const { entry, containerId } = place
-  return { state, effects: [{ kind: 'copy-shell-command', target: createNodeTarget(state, entry), containerId }] }
+  const { entry, containerId, isWindows } = place
+  const shell = isWindows ? WINDOWS_SHELL : 'sh'
+  return {
+    state,
+    effects: [{ kind: 'copy-shell-command', target: createNodeTarget(state, entry), containerId, shell }],
+  }
 }
 
 export const onShellCommandCopied = (state: State, command: string, runsOn: string): State =>
@@ -109,7 +115,7 @@ function findPlace(
   if (task.state !== 'running') return `This task of ${name} is not running (${task.state}): choose one that runs`
   if (entry === undefined || !hasContainer(task)) return `The swarm lists no container for ${name}: choose another task`
   const service = cluster.serviceById.get(task.serviceId)?.service.name ?? ''
-  return { entry, task: name, service, containerId: task.containerId }
+  return { entry, task: name, service, containerId: task.containerId, isWindows: entry.node.platform.os === 'windows' }
 }
 
 /** `argument`: a task or a service, and optionally `--` and a command. */
@@ -118,7 +124,6 @@ function runExecCommand(state: State, argument: string): Step {
   const [, name = '', text = ''] = /^(\S*)\s*(?:--(?:\s+|$))?(.*)$/s.exec(argument.trim()) ?? []
   if (cluster === undefined) return warn(state, NO_DATA_YET)
   if (name.startsWith('-')) return warn(state, `:exec takes a task and then the command: ${USAGE}`)
-  if (/['"]/.test(removeQuoted(text))) return warn(state, 'The command has a quote that is not closed')
   const found = findByKinds(state, ['service', 'task'], name)
   const [named] = found
   if (named === undefined) {
@@ -128,7 +133,7 @@ function runExecCommand(state: State, argument: string): Step {
   const problem = explainAmbiguity(found, name)
   const task = chooseTask(named, name, cluster)
   if (problem !== null || task === null) return warn(state, problem ?? `${named.name} has no task: scale it up first`)
-  return openShell(state, task, parseCommand(text))
+  return openShell(state, task, text)
 }
 
 const removeQuoted = (text: string): string => text.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"/gs, '')
@@ -141,10 +146,22 @@ function chooseTask({ id, slot }: NamedRef, typed: string, cluster: Cluster): Ta
   return chooseRunningTask(tasks, cluster)
 }
 
-/** Plain words and single quotes need no shell, so they work in every image. */
-function parseCommand(text: string): ShellRequest['command'] {
+/** Plain words and single quotes need no shell, so they work in every image. `null`: a quote is not closed. */
+function parseCommand(text: string): ShellRequest['command'] | null {
+  if (/['"]/.test(removeQuoted(text))) return null
   if (text === '' || /[|&;<>$`"\\*?~(){}]|^\w+=/.test(text.replace(/'[^']*'/g, ''))) return { script: text }
   return { words: splitShellCommand(text).map(({ value }) => value) }
+}
+
+/**
+ * Even plain words need cmd, because `dir` and `type` are not programs. The words are sent separately: within one word
+ * the engine escapes quotes with backslashes, which cmd does not read.
+ */
+function parseWindowsCommand(text: string): ShellRequest['command'] | null {
+  if (text === '') return { script: '' }
+  if (text.replace(/"[^"]*"/g, '').includes('"')) return null
+  const words = text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []
+  return { words: [WINDOWS_SHELL, '/c', ...words.map(word => word.replaceAll('"', ''))] }
 }
 
 export function onShellEnded(before: State, requestId: number, end: ShellEnd): State {

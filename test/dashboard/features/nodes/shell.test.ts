@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict'
-import { describe, test } from 'node:test'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, type TestContext, test } from 'node:test'
 import { pointedAt } from '../../../helpers/dashboard-screen.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { temporaryFolder } from '../../../helpers/whole-program.ts'
 
 describe('x', () => {
   test('opens a shell in the selected task, and returns to the same row', async t => {
@@ -76,4 +79,46 @@ test('C copies the whole command line, with --read-only too', async t => {
   const program = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
   await program.press('4 C')
   assert.match(program.clipboard(), /^docker --host unix:\/\/\/swarm\/node3\.sock exec -it [0-9a-f]{12} sh$/)
+})
+
+describe('in a swarm with a Windows node', () => {
+  function start(t: TestContext) {
+    const path = join(temporaryFolder(t), 'mixed.yaml')
+    const machines = [
+      { name: 'm1', role: 'manager' },
+      { name: 'win1', os: 'windows' },
+    ]
+    const services = {
+      iis: { image: 'shop/iis:2022', constraints: ['node.platform.os==windows'] },
+      web: { image: 'shop/web:1', constraints: ['node.platform.os==linux'] },
+    }
+    writeFileSync(path, JSON.stringify({ history: '5m', machines, services }))
+    return startSimulatedProgram(t, path)
+  }
+
+  test("C copies the shell of the task's node", async t => {
+    const program = await start(t)
+    await program.press('3 C')
+    assert.match(program.clipboard(), /win1\.sock exec -it \w+ cmd$/)
+    await program.press('down C')
+    assert.match(program.clipboard(), /m1\.sock exec -it \w+ sh$/)
+  })
+
+  test('x starts cmd', async t => {
+    const program = await start(t)
+    await program.press('3 x')
+    assert.match(program.screen(), /^cmd in iis\.1 of the service iis on win1;/)
+  })
+
+  test(':exec runs a command in cmd, where only double quotes join words', async t => {
+    const program = await start(t)
+    await program.enter(`:exec iis -- echo   it's "C:\\two  spaces\\" %PATH%`)
+    assert.match(program.screen(), /^Command in iis\.1 .*\nit's C:\\two {2}spaces\\ %PATH%\n/)
+    await program.press('q')
+    await program.enter(':exec iis -- exit 3')
+    assert.match(program.screen(), /Exit code 3\./)
+    await program.press('q')
+    await program.enter(':exec iis -- dir "C:')
+    assert.match(program.screen(), /The command has a quote that is not closed/)
+  })
 })
