@@ -1,6 +1,7 @@
 import { incrementCounter } from '../basics/exact-json.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { formatPinnedImage } from '../swarm/cluster/docker-format.ts'
+import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { asUint64 } from '../swarm/snapshot/read-field.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
@@ -17,10 +18,13 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
   fields: { serviceId: 'service-id', name: 'service' },
   title: ({ name }) => `Force update ${name}?`,
   // A job can be forced, too: every update runs it again, and the question says so.
-  guard: (_, { service }) =>
-    service.mode.kind === 'replicated' && service.mode.replicas === 0
+  guard: (_, { service }, cluster) => {
+    if (!canForceUpdates(cluster))
+      return `A force update does nothing on API ${cluster.snapshot.apiVersion}: upgrade to Docker 1.13`
+    return service.mode.kind === 'replicated' && service.mode.replicas === 0
       ? `${service.name} is scaled to 0: there are no tasks to replace`
-      : null,
+      : null
+  },
   consequences: (_, service, cluster) => explainForceUpdate(service, cluster),
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
@@ -49,6 +53,9 @@ export const forceUpdate: OperationDefinition<ForceUpdate> = {
       })
     }),
 }
+
+/** Source: moby/moby api/docs/CHANGELOG.md (v1.25). An older engine drops the counter without an error. */
+export const canForceUpdates = ({ snapshot }: Cluster): boolean => !isApiBelow(snapshot, '1.25')
 
 export const explainForceUpdate = (entry: ClusterService, cluster: Cluster): readonly Consequence[] => [
   ...explainRenewal(entry, cluster),

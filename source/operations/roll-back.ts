@@ -1,5 +1,6 @@
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { formatImageChange } from '../swarm/cluster/docker-format.ts'
+import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/update-progress.ts'
@@ -26,8 +27,9 @@ export type RollBack = { readonly kind: 'roll-back' } & OnService
 export const rollBack: OperationDefinition<RollBack> = {
   fields: { serviceId: 'service-id', name: 'service' },
   title: ({ name }) => `Roll ${name} back?`,
-  guard: (_, { service }) =>
-    service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`,
+  guard: (_, { service }, cluster) =>
+    explainUnsupportedRollback(cluster) ??
+    (service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`),
   consequences: (_, service, cluster) => explainRollback(service, cluster),
   data: (_, entry, { cluster }) =>
     findDataEffectOfUpdate(readPreviousVersion(entry.service), findDataOfService(entry, cluster), cluster),
@@ -46,6 +48,12 @@ export const rollBack: OperationDefinition<RollBack> = {
       }),
     ),
 }
+
+/** An engine without the parameter `rollback` makes a plain update, which stores the present spec as the previous one. */
+export const explainUnsupportedRollback = ({ snapshot }: Cluster): string | null =>
+  isApiBelow(snapshot, '1.30')
+    ? `A rollback may lose the previous spec on API ${snapshot.apiVersion}: upgrade to Docker 17.06`
+    : null
 
 /** Source: moby/swarmkit manager/controlapi/service.go (UpdateService, ROLLBACK_PREVIOUS): the whole spec goes back. */
 function explainRollback(entry: ClusterService, cluster: Cluster): readonly Consequence[] {

@@ -9,7 +9,7 @@ import { type Consequence, info } from '../consequences/consequence.ts'
 import { findRoomElsewhere } from '../consequences/open-nodes.ts'
 import { tasksOnNode } from '../consequences/tasks-on-node.ts'
 import { explainDrains } from '../drain.ts'
-import { explainForceUpdate } from '../force-update.ts'
+import { canForceUpdates, explainForceUpdate } from '../force-update.ts'
 import { explainLock } from '../maintenance/lock.ts'
 import type { Operation } from '../operation.ts'
 import { isRisk, warning } from '../risks/risk.ts'
@@ -159,6 +159,7 @@ function findReasonToLeave(
     return { isObstacle: false, reason: 'the data stays on the node either way' }
   // The tasks that an update has not reached yet can keep the volume from the new ones.
   if (hasClusterMounts(service)) return { isObstacle: false, reason: 'an update could wait for its cluster volume' }
+  if (!canForceUpdates(cluster)) return { isObstacle: true, reason: 'force updates need Docker 1.13' }
   const reason = findUpdateObstacle(entry) ?? findLackOfRoom(entry, tasks, node, cluster)
   return reason === null ? null : { isObstacle: true, reason }
 }

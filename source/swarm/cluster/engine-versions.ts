@@ -1,4 +1,10 @@
+import { compareNaturally } from '../../basics/text.ts'
 import type { Node } from '../snapshot/node.ts'
+import type { Snapshot } from '../snapshot/snapshot.ts'
+
+/** An engine that reports no version counts as current. */
+export const isApiBelow = ({ apiVersion }: Snapshot, version: string): boolean =>
+  apiVersion !== '' && compareNaturally(apiVersion, version) < 0
 
 /** Compares the numbers of versions such as `28.5.2` and `20.10.24+dfsg1`. A version such as `dev` is the oldest. */
 export function compareEngineVersions(one: string, other: string): number {

@@ -2,6 +2,7 @@ import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listFixes } from '../../../operations/remedies/remedies-for-failure.ts'
 import { listWaysAroundOldTask, replaceReferenceRemedy } from '../../../operations/remedies/remedies-for-service.ts'
 import { manualRemedy, operationRemedy, type Proposal } from '../../../operations/remedies/remedy.ts'
+import { explainUnsupportedRollback } from '../../../operations/roll-back.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
   canBeMissingNetwork,
@@ -27,7 +28,8 @@ export type WayToFinish = 'roll-back' | 'resume-update' | 'force-update'
  */
 export function findWaysToFinish(entry: ClusterService, cluster: Cluster): readonly WayToFinish[] {
   if (findRemovedReference(entry) !== null || canBeMissingNetwork(entry)) return []
-  const rollBack = hasVersionToReturnTo(entry.service) ? (['roll-back'] as const) : []
+  const canRollBack = hasVersionToReturnTo(entry.service) && explainUnsupportedRollback(cluster) === null
+  const rollBack = canRollBack ? (['roll-back'] as const) : []
   const paused = judgePausedUpdate(entry, cluster.snapshot.takenAt)
   if (paused === 'failing') return [...rollBack, 'resume-update']
   if (paused !== null) return ['resume-update', ...(paused === 'done' ? [] : rollBack)]
