@@ -57,6 +57,8 @@ export const LIMITS = {
     nodeRead: 45 * SECOND,
     /** Measurements on the connected engine wait for the readings of the swarm. */
     sharedNodeRead: 5 * MINUTE,
+    /** For all images of a prune together. After this time the question calls the remaining ones local. */
+    imageOrigins: 10 * SECOND,
     prune: 10 * MINUTE,
     shellStart: 30 * SECOND,
     shellControl: 3 * SECOND,

@@ -7,6 +7,7 @@ import {
   createImageMatcher,
   formatImageName,
   listNeededImages,
+  mayBeLocal,
   type NodeImage,
   summarizeImages,
 } from '../swarm/nodes/unused-images.ts'
@@ -63,9 +64,6 @@ export function explainDeletion({ nodeId, name, images }: Prune): readonly Conse
     })),
   ]
 }
-
-/** The image store of containerd uses the ID as the digest, even for an image that was built on the node. */
-const mayBeLocal = ({ id, digests }: NodeImage): boolean => digests.every(digest => digest.endsWith(`@${id}`))
 
 /** An image with several tags can be deleted by its ID only with force, which would also ignore stopped containers. */
 const listReferences = ({ id, tags, digests }: NodeImage): readonly string[] =>

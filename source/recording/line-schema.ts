@@ -219,13 +219,22 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
   name: text,
   swarm: text,
   image: text,
-  images: z.array(z.object({ id: text, tags: texts, digests: texts, bytes: count, isUpperBound: z.boolean() })),
   'image-resolution': z.object({
     image: text,
     platforms: z.array(z.object({ Architecture: z.exactOptional(text), OS: text })),
     isPrivate: z.boolean(),
     sendsLogin: z.boolean(),
   }),
+  images: z.array(
+    z.object({
+      id: text,
+      tags: texts,
+      digests: texts,
+      bytes: count,
+      isUpperBound: z.boolean(),
+      isPulled: z.literal(true).exactOptional(),
+    }),
+  ),
   services: texts,
   program: text,
   arguments: texts,

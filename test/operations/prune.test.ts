@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { markPulledImages } from '../../source/engine/nodes/read-health.ts'
+import { openEngine } from '../../source/engine/open-engine.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { explainDeletion, type Prune } from '../../source/operations/prune.ts'
 import { buildWorld } from '../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../source/simulator/simulator.ts'
 import { type ApiImage, findUnusedImages } from '../../source/swarm/nodes/unused-images.ts'
 import { apiManager, apiService, nodeIdOf } from '../helpers/api-builders.ts'
+import { atEnd } from '../helpers/at-end.ts'
 import { carryOut } from '../helpers/carry-out.ts'
 import { clusterOf } from '../helpers/cluster-builders.ts'
+import { startFakeEngine } from '../helpers/fake-engine.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec } from '../helpers/simulated-swarm.ts'
 
 /** One machine with three images, and the operation that deletes all of them. */
@@ -57,4 +61,27 @@ test('the question warns unless each image has the digest of a registry', () => 
     true,
     false,
   ])
+})
+
+test("in containerd's image store, an image is marked as local unless the engine has pulled it", async t => {
+  const hash = (digit: number) => `sha256:${String(digit).repeat(64)}`
+  const listed = ['built:1', 'gone:1', `pinned:latest@${hash(2)}`, 'pulled:1'].map((tag, digit) => ({
+    Id: hash(digit),
+    RepoTags: [tag],
+    RepoDigests: [tag.replace(/:.*/, `@${hash(digit)}`)],
+  }))
+  const { endpoint, requests } = await startFakeEngine(t, {
+    [`/images/${hash(0)}/json`]: { Identity: null },
+    [`/images/${hash(3)}/json`]: { Identity: { Pull: [{ Repository: 'docker.io/library/pulled' }] } },
+  })
+  const { client, close } = openEngine(endpoint)
+  atEnd(t, close)
+  const listRows = async (signal: AbortSignal) => {
+    const images = await markPulledImages(client, findUnusedImages(listed, [], []), signal)
+    return explainDeletion({ ...listImages().operation, images }).flatMap(({ label, text }) => (label ? text : []))
+  }
+  const others = ['built:1  local', 'gone:1  local', 'pinned:latest (222222222222)']
+  assert.deepEqual(await listRows(t.signal), [...others, 'pulled:1'])
+  assert.deepEqual(await listRows(AbortSignal.abort()), [...others, 'pulled:1  local'])
+  assert.equal(requests.length, 3)
 })

@@ -4,7 +4,7 @@ import { LIMITS } from '../../basics/limits.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { leaveSwarm } from '../../engine/change-membership.ts'
 import { okResult } from '../../engine/engine.ts'
-import { listUnusedImages, readHealth } from '../../engine/nodes/read-health.ts'
+import { listUnusedImages, markPulledImages, readHealth } from '../../engine/nodes/read-health.ts'
 import { performOperation } from '../../engine/perform-operation.ts'
 import { refusedOutcome } from '../../operations/changes/calls.ts'
 import type { NodeReport } from '../../recording/line.ts'
@@ -63,8 +63,10 @@ export function createNodePerformer(
 
   const listImages = ({ target, neededImages }: EffectOf<'list-images'>) =>
     links.use(target, async ({ client }, { commandLine }) => {
-      const images = await within(LIMITS.callsMs.nodeRead, signal => listUnusedImages(client, neededImages, signal))
-      return images.ok ? okResult({ images: images.value, docker: listDockerWords(commandLine) }) : images
+      const unused = await within(LIMITS.callsMs.nodeRead, signal => listUnusedImages(client, neededImages, signal))
+      if (!unused.ok) return unused
+      const images = await within(LIMITS.callsMs.imageOrigins, signal => markPulledImages(client, unused.value, signal))
+      return okResult({ images, docker: listDockerWords(commandLine) })
     })
 
   async function deleteImages({ requestId, target, operation }: EffectOf<'delete-images'>): Promise<Event> {

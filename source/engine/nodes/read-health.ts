@@ -1,9 +1,9 @@
 import type { NodeHealth } from '../../swarm/nodes/health.ts'
-import { findUnusedImages, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
-import { asText } from '../../swarm/snapshot/read-field.ts'
+import { findUnusedImages, mayBeLocal, type NodeImage, summarizeImages } from '../../swarm/nodes/unused-images.ts'
+import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
-import { A_LIST, requestTyped } from '../request.ts'
+import { A_LIST, AN_OBJECT, requestTyped } from '../request.ts'
 import { identifyEngine, type NodeLink } from './node-link.ts'
 
 /** `manager`: the connected engine; `null` if it is this node. `neededImages`: as in `findUnusedImages`. */
@@ -61,4 +61,30 @@ export async function listUnusedImages(
   if (!containers.ok) return containers
   const usedIds = containers.value.map(({ ImageID }) => asText(ImageID))
   return okResult(findUnusedImages(images.value, usedIds, neededImages))
+}
+
+type InspectedImage = { readonly Id?: string; readonly Identity?: { readonly Pull?: readonly object[] } }
+
+/**
+ * Since API 1.53, containerd's image store reports the registries of an image. This takes a call for each image. An
+ * image without an answer may still be local.
+ * Source: moby/moby daemon/containerd/image_identity.go
+ */
+export async function markPulledImages(
+  client: EngineClient,
+  images: readonly NodeImage[],
+  signal: AbortSignal,
+): Promise<readonly NodeImage[]> {
+  const pulledIds = new Set<string>()
+  for (const { id } of images.filter(mayBeLocal)) {
+    if (signal.aborted) break
+    const answer = await requestTyped<InspectedImage>(client, {
+      path: `/images/${id}/json`,
+      run: docker => docker.getImage(id).inspect(),
+      shape: AN_OBJECT,
+      signal,
+    })
+    if (answer.ok && asList(asObject(answer.value.Identity).Pull).length > 0) pulledIds.add(id)
+  }
+  return images.map(image => (pulledIds.has(image.id) ? { ...image, isPulled: true } : image))
 }

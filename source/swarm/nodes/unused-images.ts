@@ -7,7 +7,10 @@ import { asCount, asObject, asText, asTexts } from '../snapshot/read-field.ts'
 import type { Snapshot } from '../snapshot/snapshot.ts'
 import type { UnusedImages } from './health.ts'
 
-/** An image on a node. `digests`: as in `api@sha256:…`. */
+/**
+ * An image on a node. `digests`: as in `api@sha256:…`. In containerd's image store, `tags` also has the references that
+ * were pulled with a digest, as in `api:latest@sha256:…`.
+ */
 export type NodeImage = {
   readonly id: string
   readonly tags: readonly string[]
@@ -15,6 +18,8 @@ export type NodeImage = {
   /** Without the layers that other images share, unless `isUpperBound`. */
   readonly bytes: number
   readonly isUpperBound: boolean
+  /** The engine has recorded a registry for the image. */
+  readonly isPulled?: true
 }
 
 /** An entry of `GET /images/json`. */
@@ -67,29 +72,40 @@ function readImage({ Id, RepoTags, RepoDigests, Size, SharedSize }: ApiImage): N
   }
 }
 
-/** A reference with a tag and a digest matches by either: the tag may have moved on this node. */
+/**
+ * A reference with a tag and a digest matches by either: the tag may have moved on this node. An image's own tag with a
+ * digest matches only by the digest, because every old version keeps such a tag.
+ * Source: moby/moby daemon/containerd/image.go (resolveImage)
+ */
 export function createImageMatcher(references: readonly string[]): (image: NodeImage) => boolean {
   const names = new Set(references.map(normaliseName))
   const digests = new Set(references.flatMap(digestOf))
   const ids = references.flatMap(reference => /^(?:sha256:)?([0-9a-f]{4,64})(?::latest)?$/.exec(reference)?.[1] ?? [])
   return image =>
-    image.tags.some(tag => names.has(normaliseName(tag))) ||
+    image.tags.some(tag => !hasDigest(tag) && names.has(normaliseName(tag))) ||
     [image.id, ...image.digests.flatMap(digestOf)].some(digest => digests.has(digest)) ||
     ids.some(start => image.id.startsWith(`sha256:${start}`))
 }
 
+/** The image store of containerd uses the ID as the digest, even for an image that was built on the node. */
+export const mayBeLocal = ({ id, tags, digests, isPulled }: NodeImage): boolean =>
+  !isPulled && !tags.some(hasDigest) && digests.every(digest => digest.endsWith(`@${id}`))
+
+const hasDigest = (reference: string): boolean => reference.includes('@')
+const removeDigest = (reference: string): string => reference.replace(/@.*$/, '')
 const digestOf = (reference: string): readonly string[] => reference.split('@').slice(1)
 
 /** Source: distribution/reference normalize.go (splitDockerDomain, TagNameOnly) */
 function normaliseName(reference: string): string {
-  const name = reference.replace(/@.*$/, '').replace(/^(?:(?:index\.)?docker\.io\/)?(?:library\/)?/, '')
+  const name = removeDigest(reference).replace(/^(?:(?:index\.)?docker\.io\/)?(?:library\/)?/, '')
   return /:[^/]*$/.test(name) ? name : `${name}:latest`
 }
 
-/** Its tags, or its repository and the start of its ID. */
+/** Its tags, or the name that it was pulled by and the start of its ID. */
 export function formatImageName({ id, tags, digests }: NodeImage): string {
-  if (tags.length > 0) return tags.join(', ')
-  return `${digests[0]?.replace(/@.*$/, '') ?? 'no name'} (${id.replace('sha256:', '').slice(0, 12)})`
+  const plainTags = tags.filter(tag => !hasDigest(tag))
+  if (plainTags.length > 0) return plainTags.join(', ')
+  return `${removeDigest(tags[0] ?? digests[0] ?? 'no name')} (${id.replace('sha256:', '').slice(0, 12)})`
 }
 
 export const summarizeImages = (images: readonly NodeImage[]): UnusedImages => ({

@@ -53,3 +53,16 @@ test('images of containers and parents of images stay, and the others come large
     ],
   )
 })
+
+test("in containerd's image store, a tag with a digest matches only by the digest", () => {
+  const latest = (digit: string) => `shop/api:latest@${hash(digit)}`
+  const images = [...'abcde'].map(digit => ({
+    Id: hash(digit),
+    RepoTags: [latest(digit), ...(digit === 'd' ? ['shop/api:stable'] : [])],
+    RepoDigests: [`shop/api@${hash(digit)}`],
+  }))
+  const needed = [latest('a'), `shop/api:2@${hash('b')}`, 'shop/api:stable', 'shop/api']
+  assert.deepEqual(findUnusedImages(images, [hash('c')], needed).map(formatImageName), [
+    'shop/api:latest (eeeeeeeeeeee)',
+  ])
+})
