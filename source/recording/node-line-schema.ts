@@ -10,7 +10,7 @@ const usage = z.object({
 })
 
 const health = z.object({
-  disk: z.object({ freeBytes: amount, totalBytes: amount }).nullable(),
+  disk: z.object({ freeBytes: amount, totalBytes: amount, isContainerd: z.literal(true).exactOptional() }).nullable(),
   images: z.object({ count: amount, bytes: amount, isUpperBound: z.boolean() }).nullable(),
   clock: z.object({ offsetMs: z.number(), errorMs: amount }).nullable(),
   lacksMemoryCgroup: z.literal(true).exactOptional(),

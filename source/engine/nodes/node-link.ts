@@ -1,12 +1,8 @@
-import { statfs } from 'node:fs/promises'
-import { hostname } from 'node:os'
-import { dirname } from 'node:path'
 import type { Clock } from '../../basics/clock.ts'
 import { parseTime } from '../../basics/durations.ts'
-import type { ApiInfo } from '../../swarm/api/info.ts'
 import type { DiskSpace } from '../../swarm/nodes/health.ts'
 import { parseUsageLines, type Usage } from '../../swarm/nodes/usage.ts'
-import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { reportsNoMemoryCgroup } from '../../swarm/snapshot/snapshot.ts'
 import { createEngineClient, type EngineClient } from '../client.ts'
 import { diagnoseConnectionError } from '../connection-problem.ts'
@@ -19,6 +15,7 @@ import { AN_OBJECT, requestTyped } from '../request.ts'
 import type { SharedLogin } from '../shared-login.ts'
 import { VersionNegotiation } from '../version-negotiation.ts'
 import { NodeSession } from './node-session.ts'
+import { measureLocalDisk, measureRemoteDisk, readDriverSpace, type StorageInfo } from './read-disk.ts'
 import { createStatsReader, type TaskContainer } from './read-stats.ts'
 
 /** A connection to the engine of one node. */
@@ -48,17 +45,21 @@ export function openSshLink(
   const session = new NodeSession(endpoint, logins, shared)
   const socket = { kind: 'unix', name: endpoint.name, context: '', path: '' } as const
   const agent = new EngineAgent(socket, { keepAlive: false }, () => session.connect())
-  const client = createEngineClient(endpoint, agent)
+  const plainClient = createEngineClient(endpoint, agent)
+  const client = new VersionNegotiation({ client: plainClient, limit: null }, apiVersion).addVersionTo(plainClient)
   const read = <T>(word: 'info' | 'stats', signal: AbortSignal, parse: (text: string) => T): Promise<EngineResult<T>> =>
     session.run(word, signal).then(
       output => okResult(parse(output.toString())),
       async error => failedResult(await diagnoseConnectionError(error, endpoint, `docker ${word}`)),
     )
   return {
-    client: new VersionNegotiation({ client, limit: null }, apiVersion).addVersionTo(client),
+    client,
     identify: signal => read('info', signal, parseIdentity),
     readUsage: (_, signal) => read('stats', signal, parseUsageLines),
-    readDisk: signal => runDf(session, signal),
+    readDisk: async signal => {
+      const info = await readInfo(client, signal)
+      return measureRemoteDisk(session, info.ok ? info.value : {}, signal)
+    },
     close: () => {
       agent.destroy()
       session.close()
@@ -77,13 +78,6 @@ function parseIdentity(text: string): NodeIdentity {
   }
 }
 
-async function runDf(session: NodeSession, signal: AbortSignal): Promise<DiskSpace | null> {
-  const output = await session.run('disk', signal).catch(() => '')
-  const [, usedKib, freeKib] = /\s(\d{1,15})\s+(\d{1,15})\s+\d+%\s/.exec(output.toString()) ?? []
-  if (freeKib === undefined) return null
-  return { freeBytes: Number(freeKib) * 1024, totalBytes: (Number(usedKib) + Number(freeKib)) * 1024 }
-}
-
 /** Uses the Engine API. An endpoint with ssh is the connected engine, whose readings share the connection. */
 export function createApiLink(
   endpoint: Endpoint,
@@ -96,12 +90,11 @@ export function createApiLink(
     identify: signal => identifyEngine(client, signal),
     readUsage: createStatsReader(client, clock, { isShared: endpoint.kind === 'ssh' }),
     readDisk: async signal => {
-      if (endpoint.kind === 'ssh') {
-        const session = new NodeSession(endpoint, logins.guard, logins)
-        return runDf(session, signal).finally(() => session.close())
-      }
       const info = await readInfo(client, signal)
-      return info.ok ? (readDriverSpace(info.value) ?? measureLocalDisk(endpoint, info.value)) : null
+      if (!info.ok) return null
+      if (endpoint.kind !== 'ssh') return readDriverSpace(info.value) ?? measureLocalDisk(endpoint, info.value)
+      const session = new NodeSession(endpoint, logins.guard, logins)
+      return measureRemoteDisk(session, info.value, signal).finally(() => session.close())
     },
     close,
   }
@@ -118,28 +111,5 @@ export async function identifyEngine(client: EngineClient, signal: AbortSignal):
   })
 }
 
-type StorageInfo = ApiInfo & { readonly DockerRootDir?: string; readonly DriverStatus?: readonly unknown[] }
-
 const readInfo = (client: EngineClient, signal: AbortSignal) =>
   requestTyped<StorageInfo>(client, { path: '/info', run: docker => docker.info(), shape: AN_OBJECT, signal })
-
-/** Only the storage driver devicemapper and the simulator report their space. The units are powers of 1000. */
-function readDriverSpace({ DriverStatus }: StorageInfo): DiskSpace | null {
-  const [freeBytes, totalBytes] = ['Data Space Available', 'Data Space Total'].map(name => {
-    const pair = asList(DriverStatus).find(entry => Array.isArray(entry) && entry[0] === name)
-    const [, amount, unit = ''] =
-      /^(\d{1,7}(?:\.\d{1,9})?) ?([kMGT]?)B$/.exec(asText(asList(pair as string[])[1])) ?? []
-    return amount === undefined ? null : Math.round(Number(amount) * 1000 ** ['', 'k', 'M', 'G', 'T'].indexOf(unit))
-  })
-  return freeBytes == null || totalBytes == null ? null : { freeBytes, totalBytes }
-}
-
-/** A socket may also lead to a virtual machine or through a tunnel. The same path is another disk there. */
-async function measureLocalDisk(endpoint: Endpoint, info: StorageInfo): Promise<DiskSpace | null> {
-  const root = asText(info.DockerRootDir)
-  const isHere = endpoint.kind === 'unix' && (info.Name === hostname() || dirname(root) === dirname(endpoint.path))
-  const space = isHere ? await statfs(root).catch(() => null) : null
-  if (space === null) return null
-  const { bsize, blocks, bfree, bavail } = space
-  return { freeBytes: bavail * bsize, totalBytes: (blocks - bfree + bavail) * bsize }
-}

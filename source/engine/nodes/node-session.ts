@@ -7,6 +7,9 @@ import type { SharedLogin } from '../shared-login.ts'
 import { createSshArguments, listDockerOptions } from '../ssh-arguments.ts'
 import { SshError, startSsh } from '../ssh-connection.ts'
 
+/** The engine does not report containerd's folder. It is the quoted value of `root` in this file, or the default. */
+export const CONTAINERD = { configFile: '/etc/containerd/config.toml', defaultRoot: '/var/lib/containerd' }
+
 /**
  * The only commands that a session can run. `stats` prints the task ID, which ends the name of a task's container.
  * `api` serves one HTTP request: the engine then closes the connection, which ends `dial-stdio`.
@@ -20,6 +23,11 @@ const COMMANDS = {
     '|| { echo "$lines"; false; }',
   ].join(' '),
   disk: 'df -Pk "$(docker "$@" info --format "{{.DockerRootDir}}")" 2>&1',
+  containerd: [
+    `root=${CONTAINERD.defaultRoot}; while IFS=" =" read -r key value rest || [ "$key" ]; do case $key in`,
+    `root) root=\${value#?}; root=\${root%?};; "["*) break;; esac; done 2>/dev/null <${CONTAINERD.configFile};`,
+    'df -Pk "$root" 2>&1',
+  ].join(' '),
   api: 'docker "$@" system dial-stdio 2>/dev/null',
 } as const
 

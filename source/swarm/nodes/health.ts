@@ -11,8 +11,11 @@ export type NodeHealth = {
   readonly lacksMemoryCgroup?: true
 }
 
-/** The file system of Docker's root folder. As in `df`, space that is reserved for root counts in neither number. */
-export type DiskSpace = { readonly freeBytes: number; readonly totalBytes: number }
+/**
+ * The file system of Docker's root folder, or of containerd's. As in `df`, space that is reserved for root counts in
+ * neither number.
+ */
+export type DiskSpace = { readonly freeBytes: number; readonly totalBytes: number; readonly isContainerd?: true }
 
 /** `isUpperBound`: the engine does not report shared layers, so `bytes` counts them once for each image. */
 export type UnusedImages = { readonly count: number; readonly bytes: number; readonly isUpperBound: boolean }
@@ -26,14 +29,27 @@ const GIB = 2 ** 30
 export const isDiskLow = ({ freeBytes, totalBytes }: DiskSpace): boolean =>
   freeBytes < Math.min(0.1 * totalBytes, 10 * GIB)
 
+/** Both folders are usually on one disk, which changes between the two measurements. So small differences don't count. */
+export function chooseFullerDisk(docker: DiskSpace | null, containerd: DiskSpace | null): DiskSpace | null {
+  if (containerd === null) return docker
+  return docker === null || isFuller(containerd, docker) ? { ...containerd, isContainerd: true } : docker
+}
+
+const isFuller = (one: DiskSpace, other: DiskSpace): boolean =>
+  isDiskLow(one) === isDiskLow(other) ? freeShareOf(one) < freeShareOf(other) - 0.005 : isDiskLow(one)
+
+const freeShareOf = ({ freeBytes, totalBytes }: DiskSpace): number => freeBytes / Math.max(1, totalBytes)
+
 export const isWorthPruning = ({ bytes, isUpperBound }: UnusedImages): boolean => bytes >= (isUpperBound ? 10 : 5) * GIB
 
 /** True only if the difference is certain, however slow the connection is. */
 export const isClockOff = ({ offsetMs, errorMs }: ClockDifference): boolean => Math.abs(offsetMs) - errorMs >= 2_000
 
 /** `3.2 GiB free of 40 GiB (8%)` */
-export const formatDiskSpace = ({ freeBytes, totalBytes }: DiskSpace): string =>
-  `${formatMemory(freeBytes)} free of ${formatMemory(totalBytes)} (${formatPercent(freeBytes / Math.max(1, totalBytes))})`
+export function formatDiskSpace(disk: DiskSpace): string {
+  const amounts = `${formatMemory(disk.freeBytes)} free of ${formatMemory(disk.totalBytes)}`
+  return `${amounts} (${formatPercent(freeShareOf(disk))})${disk.isContainerd ? ' for containerd' : ''}`
+}
 
 /** `5 unused images, 6.5 GiB` */
 export const formatUnusedImages = ({ count, bytes, isUpperBound }: UnusedImages): string =>
