@@ -3,6 +3,7 @@ import type { CallReply, OperationCall, Outcome } from '../operations/changes/ca
 import { resolvedImageOf } from '../operations/changes/image-resolution.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
+import { isVersionBelow } from '../simulator/state/engine-version.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
@@ -67,13 +68,16 @@ export function performOnSimulator(
     return { ok: false, status: 503, text: '' }
   }
 
-  /** Prefers the leader. Any other running manager forwards the call to it. */
+  /** Prefers the leader, unless its engine is older than another manager's: it would drop newer settings of a service. */
   function findManager(): string | null {
     const managers = Object.values(world.machines).filter(
       ({ power, membership }) => power === 'on' && membership?.manager != null,
     )
-    const leader = managers.find(({ membership }) => membership?.nodeId === swarm.raft.leaderId)
-    return (leader ?? managers[0])?.name ?? null
+    const newest = managers.filter(
+      ({ engine }) => !managers.some(other => isVersionBelow(engine.apiVersion, other.engine.apiVersion)),
+    )
+    const leader = newest.find(({ membership }) => membership?.nodeId === swarm.raft.leaderId)
+    return (leader ?? newest[0])?.name ?? null
   }
 }
 

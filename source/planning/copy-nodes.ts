@@ -1,8 +1,9 @@
 import { isId, newRecord } from '../basics/objects.ts'
+import { describeEngine, type EngineVersion, isVersionBelow } from '../simulator/state/engine-version.ts'
 import { type Machine, newManagerState } from '../simulator/state/machine.ts'
 import type { Node, NodeDescription, NodePlugin } from '../simulator/state/objects.ts'
 import type { Raft } from '../simulator/state/swarm.ts'
-import type { ApiReading } from '../swarm/api/info.ts'
+import type { ApiReading, ApiVersion } from '../swarm/api/info.ts'
 import type { ApiGenericResource, ApiNode } from '../swarm/api/node.ts'
 import { judgeVotes, type Vote } from '../swarm/cluster/votes.ts'
 import { readNode, readTopologies } from '../swarm/snapshot/node.ts'
@@ -18,7 +19,7 @@ type CopiedNodes = {
   readonly raft: Raft
 }
 
-type ReadingWithNodes = Pick<ApiReading, 'nodes' | 'info'>
+type ReadingWithNodes = Pick<ApiReading, 'nodes' | 'info' | 'version'>
 
 export const SWARM_KEY = 's0'
 
@@ -28,7 +29,7 @@ export const SWARM_KEY = 's0'
  * reading. The order in which raft members joined is unknown, so it is the order of the reading.
  */
 export function copyNodes(
-  { nodes: apiNodes, info }: ReadingWithNodes,
+  { nodes: apiNodes, info, version }: ReadingWithNodes,
   clock: ReadingClock,
   nameMachine: NameMachine,
 ): CopiedNodes {
@@ -45,7 +46,7 @@ export function copyNodes(
       copyNode(
         copied,
         entry,
-        { isAnswering: entry.ID === answeringNodeId, vote: votes.get(entry.ID) },
+        { isAnswering: entry.ID === answeringNodeId, vote: votes.get(entry.ID), version },
         clock,
         nameMachine,
       )
@@ -58,10 +59,13 @@ export function copyNodes(
 
 const TERM = 1
 
+/** `version`: of the engine that sent the reading. */
+type NodeContext = { readonly isAnswering: boolean; readonly vote: Vote | undefined; readonly version: ApiVersion }
+
 function copyNode(
   { nodes, machines, machineNameByNodeId, raft }: CopiedNodes,
   apiNode: ApiNode,
-  { isAnswering, vote }: { readonly isAnswering: boolean; readonly vote: Vote | undefined },
+  { isAnswering, vote, version }: NodeContext,
   clock: ReadingClock,
   nameMachine: NameMachine,
 ): void {
@@ -78,6 +82,7 @@ function copyNode(
   const machine = createMachine(
     node,
     nameMachine(node, name => machines[name] !== undefined),
+    copyEngine(node.description.engineVersion, asObject(version), isAnswering),
     isOff,
     isMember,
   )
@@ -144,7 +149,29 @@ function isGenericResource(value: unknown): value is ApiGenericResource {
   return typeof value === 'object' && value !== null
 }
 
-function createMachine({ id, description, status }: Node, name: string, isOff: boolean, isManager: boolean): Machine {
+/**
+ * Only the answering engine reports its API versions. They can differ from those of its release, because the minimum is
+ * a setting. Engines of the same version are presumed to have the same ones.
+ */
+function copyEngine(nodeVersion: string, reported: ApiVersion, isAnswering: boolean): EngineVersion {
+  const version = (isAnswering && asText(reported.Version)) || nodeVersion
+  // The version is sent in an HTTP header.
+  const release = describeEngine(version.replace(/[^ -~]/g, '?'))
+  if (!isAnswering && version !== reported.Version) return release
+  const apiVersion = asApiVersion(reported.ApiVersion) ?? release.apiVersion
+  const minimum = asApiVersion(reported.MinAPIVersion) ?? release.minApiVersion
+  return { ...release, apiVersion, minApiVersion: isVersionBelow(apiVersion, minimum) ? apiVersion : minimum }
+}
+
+const asApiVersion = (value: unknown): string | undefined => /^\d+\.\d+$/.exec(asText(value))?.[0]
+
+function createMachine(
+  { id, description, status }: Node,
+  name: string,
+  engine: EngineVersion,
+  isOff: boolean,
+  isManager: boolean,
+): Machine {
   // Ready nodes have a session with the leader. All others must register first.
   const session = !isOff && status.state === 'ready' ? TERM : null
   return {
@@ -154,6 +181,7 @@ function createMachine({ id, description, status }: Node, name: string, isOff: b
     architecture: description.architecture,
     nanoCpus: description.nanoCpus,
     memoryBytes: description.memoryBytes,
+    engine,
     engineId: id,
     engineLabels: description.engineLabels,
     descriptionOverride: description,

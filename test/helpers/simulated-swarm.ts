@@ -20,6 +20,8 @@ export type SwarmOptions = {
   readonly workers?: number
   /** The number of machines that are not in a swarm. Their names follow those of the workers. */
   readonly strangers?: number
+  /** The engine versions of the machines. The last one is for all remaining machines. */
+  readonly engines?: readonly string[]
   readonly seed?: number
   /** The start of the simulated time. Clients that compare it with their own clock need the current time. */
   readonly epochMs?: number
@@ -39,6 +41,7 @@ export function emptyScenario({
   managers = 3,
   workers = 2,
   strangers = 0,
+  engines = [],
   memoryBytes = 8e9,
   images = {},
 }: SwarmOptions): Scenario {
@@ -56,6 +59,7 @@ export function emptyScenario({
       architecture: 'x86_64',
       labels: {},
       engineLabels: {},
+      engineVersion: engines[index] ?? engines.at(-1),
     })),
     images: Object.fromEntries(Object.entries(images).map(([name, image]) => [name, { ...LOCAL_IMAGE, ...image }])),
     services: [],

@@ -77,7 +77,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
       if (!isSettled) trial.waitUntilLimit()
       return null
     }
-    const answer = trial.send(toSimulatedRequest(request))
+    const answer = trial.send(request)
     return watchedId === null || !isDone(watchedId)
       ? answer
       : withJson(answer, service => ({ ...service, UpdateStatus: { State: 'completed' } }))

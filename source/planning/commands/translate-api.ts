@@ -1,6 +1,5 @@
 import { parseExactJson } from '../../basics/exact-json.ts'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
-import { API_VERSION, isVersionBelow } from '../../simulator/engine-api/request.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { LeftOut } from '../../swarm/rules/left-out.ts'
@@ -10,8 +9,8 @@ import type { CopyAnswer, CopyRequest } from './command-trial.ts'
 import { routeOf } from './writes.ts'
 
 /*
- * The simulator is one version of the engine, and the real engine may be another. The docker CLI decides by the version
- * what it sends, and it sends back every setting that it reads. So the copy has to look like the real engine.
+ * The real engine may have settings that the simulator does not support. The docker CLI sends back every setting that
+ * it reads, so the copy has to look like the real engine.
  */
 
 /** Whether the copy has the data to answer as the real engine would. It has no images, containers, volumes or logs. */
@@ -38,32 +37,21 @@ export function createsLocalNetwork(request: CopyRequest): boolean {
   return ConfigOnly === true || (Driver !== 'overlay' && Scope !== 'swarm')
 }
 
-/**
- * Lowers an API version that the simulator does not have, and passes on the settings that it does not support. `kept`:
- * the unsupported settings that the service has now.
- */
+/** Passes on the settings that the simulator does not support. `kept`: those that the service has now. */
 export function toSimulatedRequest(request: CopyRequest, kept: LeftOut = {}): CopyRequest {
-  const path = request.path.replace(/^\/v([\d.]+)(?=\/)/, (prefix, version: string) =>
-    isVersionBelow(API_VERSION, version) ? `/v${API_VERSION}` : prefix,
-  )
-  if (request.method !== 'POST' || !routeOf(request).startsWith('/services/')) return { ...request, path }
+  if (request.method !== 'POST' || !routeOf(request).startsWith('/services/')) return request
   const sent = normaliseSpec(parseJsonOrNull(request.body) as ApiServiceSpec).TaskTemplate?.LeftOut ?? {}
   // A list is left out as a whole, in the engine's form. The CLI's form of the same list would look like a change.
   const entries = [
     ...Object.entries(kept).filter(([, value]) => Array.isArray(value)),
     ...Object.entries(sent).filter(([, value]) => !Array.isArray(value)),
   ]
-  return { ...request, path, leftOut: Object.fromEntries(entries) }
+  return { ...request, leftOut: Object.fromEntries(entries) }
 }
 
-/** Puts the versions of the real engine and the unsupported settings of services into an answer of the simulator. */
+/** Puts the description of the real engine and the unsupported settings of services into an answer of the simulator. */
 export function toRealAnswer(request: CopyRequest, answer: CopyAnswer, { version, info }: ApiReading): CopyAnswer {
-  const headers = {
-    ...answer.headers,
-    'Api-Version': asText(version.ApiVersion) || API_VERSION,
-    Server: `Docker/${asText(version.Version)} (${asText(version.Os)})`,
-    Ostype: asText(version.Os) || 'linux',
-  }
+  const headers = { ...answer.headers, Ostype: asText(version.Os) || 'linux' }
   const route = routeOf(request)
   if (answer.status !== 200 || request.method !== 'GET') return { ...answer, headers }
   if (route === '/version') return withJson({ ...answer, headers }, () => version)

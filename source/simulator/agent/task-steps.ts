@@ -3,6 +3,7 @@ import { containsLogin } from '../../swarm/rules/images.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitPullEvent } from '../events/local-events.ts'
 import type { Container } from '../state/container.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
 import { withTag } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
 import { formatTaskName } from '../state/objects.ts'
@@ -196,8 +197,9 @@ function rejectUnattached(world: World, machine: Machine, task: AgentTask): void
 }
 
 function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
-  const image = withTag(task.assigned.spec.ContainerSpec?.Image ?? '')
-  const error = task.behaviour.prepareError ?? (hasImage(world, machine, image) ? '' : `No such image: ${image}`)
+  const image = task.assigned.spec.ContainerSpec?.Image ?? ''
+  const error =
+    task.behaviour.prepareError ?? (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image))
   if (error !== '') {
     reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error })
     return
@@ -302,4 +304,20 @@ function isNodeAttached(world: World, machine: Machine, { assigned }: AgentTask)
   return (assigned.networks ?? []).every(
     ({ networkId, addresses }) => addresses.length === 0 || attachments.some(other => other.networkId === networkId),
   )
+}
+
+/**
+ * Before 29.7, an engine only logs the error of the pull. An image ID is never pulled.
+ * Leaves out: the texts of the classic image store, which an upgraded engine keeps.
+ * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare)
+ */
+function formatPullError({ engine }: Machine, image: string): string {
+  if (isVersionBelow(engine.version, '29.7') || image.startsWith('sha256:')) return `No such image: ${withTag(image)}`
+  const reference = withRegistry(image.includes('@') ? image : withTag(image))
+  return `failed to resolve reference "${reference}": ${reference}: not found`
+}
+
+function withRegistry(image: string): string {
+  if (!image.includes('/')) return `docker.io/library/${image}`
+  return /^(?:localhost|[^/]*[.:][^/]*)\//.test(image) ? image : `docker.io/${image}`
 }

@@ -45,6 +45,13 @@ export function getAllocatedAddresses(memory: AllocatorMemory, networkId: string
   return allocated
 }
 
+/** The addresses of services, tasks and nodes in a network, as numbers. */
+export function listAllocatedAddresses(swarm: Swarm, network: Network): readonly number[] {
+  const { allocatedAddresses } = swarm.leaderMemory.allocator ?? rebuildAllocatorMemory(swarm)
+  const base = findAddressRange(network)?.base ?? 0
+  return Object.keys(allocatedAddresses[network.id]?.used ?? {}).map(offset => base + Number(offset))
+}
+
 function markAddressUsed(allocated: AllocatedAddresses, network: Network, address: string): void {
   const offset = findAddressOffset(network, address)
   if (offset !== null) allocated.used[offset] = true

@@ -105,6 +105,13 @@ export function checkSecretsAndConfigs(swarm: Swarm, spec: ApiServiceSpec): Answ
   return problem === null ? granted(null) : refusedBySwarm('InvalidArgument', problem)
 }
 
+/** Swappiness needs no memory limit. Source: moby/moby daemon/cluster/convert/service.go (resourcesToGRPC) */
+export function checkSwap({ TaskTemplate }: ApiServiceSpec): Answer<null> {
+  const { SwapBytes, Limits } = TaskTemplate?.Resources ?? {}
+  if (SwapBytes == null || Limits?.MemoryBytes) return granted(null)
+  return refused(400, 'memory swap provided, but no memory-limit was set')
+}
+
 export function checkModeAndName(service: Service, spec: ApiServiceSpec): Answer<null> {
   const [before] = Object.keys(service.spec.Mode ?? {})
   const [after] = Object.keys(spec.Mode ?? {})

@@ -12,6 +12,7 @@ import {
   checkNetworksAndPorts,
   checkSecretsAndConfigs,
   checkServiceSpec,
+  checkSwap,
 } from './check-service.ts'
 import { convertServiceSpec, resolveNetworks } from './convert-service.ts'
 import { findService } from './find.ts'
@@ -121,7 +122,9 @@ export function removeService(world: World, swarm: Swarm, idOrName: string): Ans
 /** Resolves networks first, so a missing network is reported before other problems. */
 function prepareSpec(swarm: Swarm, body: ApiServiceSpec, localNetworks: readonly string[]): Answer<ApiServiceSpec> {
   const resolved = resolveNetworks(swarm, body, localNetworks)
-  return resolved.ok ? convertServiceSpec(resolved.value) : resolved
+  if (!resolved.ok) return resolved
+  const swap = checkSwap(body)
+  return swap.ok ? convertServiceSpec(resolved.value) : swap
 }
 
 type Check = () => Answer<null>

@@ -2,10 +2,10 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 import { refusedBySwarm } from '../state/answer.ts'
 import type { Headers, PendingCall, Reply, Request, RouteResult, WaitCondition } from '../state/call.ts'
-import { ENGINE_VERSION } from '../state/machine.ts'
+import type { Machine } from '../state/machine.ts'
 import { setTimer } from '../state/timers.ts'
 import { type Delivery, machineOfNode, swarmOf, type World } from '../state/world.ts'
-import { API_VERSION, type Call, findVersionError } from './request.ts'
+import { type Call, findVersionError } from './request.ts'
 import { toResult } from './result.ts'
 import { ROUTES } from './routes.ts'
 
@@ -19,8 +19,7 @@ const SWARM_TIMEOUT_MS = 20_000
  * Source: moby/moby daemon/cluster/cluster.go (swarmRequestTimeout)
  */
 export function handleRequest(world: World, request: Request): Reply {
-  const machine = world.machines[request.machine]
-  if (machine === undefined) throw new Error(`There is no machine ${request.machine}`)
+  const machine = getMachine(world, request)
   if (machine.power === 'off') return { kind: 'closed' }
   const reply = machine.bootsUntil === null ? callRoute(world, request) : BOOTING
   if (!isPending(reply)) return reply
@@ -29,6 +28,12 @@ export function handleRequest(world: World, request: Request): Reply {
   if (reply === BOOTING) world.pendingCalls[id] = call
   else keepPending(world, call, reply)
   return { kind: 'pending', stream: id }
+}
+
+function getMachine(world: World, request: Request): Machine {
+  const machine = world.machines[request.machine]
+  if (machine === undefined) throw new Error(`There is no machine ${request.machine}`)
+  return machine
 }
 
 const BOOTING: PendingResult = { kind: 'wait', waitsFor: { kind: 'boot' } }
@@ -61,7 +66,7 @@ export function retryPendingCalls(world: World): void {
 export function onCallDeadline(world: World, id: string): void {
   const call = world.pendingCalls[id]
   if (call?.deadline == null || world.now < Math.floor(call.deadline)) return
-  if (call.waitsFor.kind === 'delayed') deliverReply(world, call, renderReply(call.waitsFor.result))
+  if (call.waitsFor.kind === 'delayed') deliverResult(world, call, call.waitsFor.result)
   else retryCall(world, call, 'over')
 }
 
@@ -104,6 +109,10 @@ function deliverReply(world: World, call: PendingCall, reply: Reply | PendingRes
   world.deliveries.splice(firstDelivery < 0 ? world.deliveries.length : firstDelivery, 0, head)
 }
 
+function deliverResult(world: World, call: PendingCall, result: RouteResult): void {
+  deliverReply(world, call, renderReply(getMachine(world, call.request), result))
+}
+
 function hasSteppedDown(world: World, call: PendingCall, leader: string): boolean {
   const calledMachine = world.machines[call.request.machine]
   const swarm = calledMachine && swarmOf(world, calledMachine)
@@ -113,7 +122,7 @@ function hasSteppedDown(world: World, call: PendingCall, leader: string): boolea
 
 function refuseAfterStepDown(world: World, call: PendingCall): void {
   const text = 'raft: failed to process the request: node lost leader status'
-  deliverReply(world, call, renderReply(toResult(refusedBySwarm('Unknown', text))))
+  deliverResult(world, call, toResult(refusedBySwarm('Unknown', text)))
 }
 
 function isPending(reply: Reply | PendingResult): reply is PendingResult {
@@ -126,18 +135,17 @@ type PendingResult = Extract<RouteResult, { readonly kind: 'wait' | 'delayed' }>
 
 /** Finds the route of a request and calls it. Source: moby/moby api/server/server.go */
 function callRoute(world: World, request: Request, waitPhase: Call['waitPhase'] = 'fresh'): Reply | PendingResult {
-  const machine = world.machines[request.machine]
-  if (machine === undefined) throw new Error(`There is no machine ${request.machine}`)
+  const machine = getMachine(world, request)
   const queryAt = request.path.indexOf('?')
   const fullPath = queryAt < 0 ? request.path : request.path.slice(0, queryAt)
-  const [, version = API_VERSION, path = fullPath] = VERSIONED_PATH.exec(fullPath) ?? []
+  const [, version = machine.engine.apiVersion, path = fullPath] = VERSIONED_PATH.exec(fullPath) ?? []
 
   for (const route of ROUTES) {
     if (route.method !== request.method || !path.startsWith(route.prefix)) continue
     const match = route.path.exec(path)
     if (match === null) continue
-    const refusal = findVersionError(version)
-    if (refusal !== null) return renderReply(refusal)
+    const refusal = findVersionError(version, machine.engine)
+    if (refusal !== null) return renderReply(machine, refusal)
     const query = new URLSearchParams(queryAt < 0 ? '' : request.path.slice(queryAt + 1))
     const result = route.answer({
       world,
@@ -148,7 +156,7 @@ function callRoute(world: World, request: Request, waitPhase: Call['waitPhase'] 
       version,
       waitPhase,
     })
-    return renderReply(result, { 'Docker-Experimental': 'false' })
+    return renderReply(machine, result, { 'Docker-Experimental': 'false' })
   }
   return NOT_FOUND
 }
@@ -160,10 +168,10 @@ const NOT_FOUND: Reply = {
   body: '{"message":"page not found"}\n',
 }
 
-function renderReply(result: RouteResult, extraHeaders: Headers = {}): Reply | PendingResult {
+function renderReply({ engine }: Machine, result: RouteResult, extraHeaders: Headers = {}): Reply | PendingResult {
   const headers = {
-    'Api-Version': API_VERSION,
-    Server: `Docker/${ENGINE_VERSION} (linux)`,
+    'Api-Version': engine.apiVersion,
+    Server: `Docker/${engine.version} (linux)`,
     Ostype: 'linux',
     ...extraHeaders,
   }

@@ -3,10 +3,11 @@ import { deliverLogBytes, findLogSources, followLog, readLines, readMergedLines 
 import { encodeLogLines, encodeLogProblem } from '../logs/lines.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
 import type { Swarm } from '../state/swarm.ts'
 import type { LogFormat, LogSelection } from '../state/world.ts'
 import { findContainer } from './containers.ts'
-import { type Call, type ClusterCall, isVersionBelow, readLooseBoolean } from './request.ts'
+import { type Call, type ClusterCall, readLooseBoolean } from './request.ts'
 import { errorResult, toResult } from './result.ts'
 
 export function streamServiceLogs(call: ClusterCall): RouteResult {

@@ -5,6 +5,7 @@ import { type Filters, hasLabel, matchesFilter } from '../events/filters.ts'
 import { emitNetworkEvent } from '../events/local-events.ts'
 import { type Answer, granted, type Refusal, refused } from '../state/answer.ts'
 import type { RouteResult } from '../state/call.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { attachedNetworksOf, isPredefinedNetwork, localNetworksOf } from './engine-networks.ts'
 import { readFilters } from './filters.ts'
@@ -14,6 +15,7 @@ import {
   type RenderedNetwork,
   renderAttachedNetwork,
   renderLocalNetwork,
+  renderNetworkStatus,
   renderSwarmNetwork,
 } from './render-network.ts'
 import { type Call, readBoolean } from './request.ts'
@@ -44,7 +46,12 @@ export function inspectNetwork(call: Call): RouteResult {
   const filters: Filters = scope === '' ? {} : { scope: [scope] }
   const answer = askSwarm(call, 'read')
   if (answer.kind === 'wait') return answer
-  return toResult(findRenderedNetwork(call, answer.swarm, filters))
+  return toResult(findRenderedNetwork(call, answer.swarm, filters), network => {
+    if (isVersionBelow(call.version, '1.52')) return jsonResult(network)
+    // For the whole ID of a network that it uses, the engine does not ask the leader.
+    const isOwnView = network.Id === call.id && network.Containers !== null
+    return jsonResult({ ...network, Status: renderNetworkStatus(network, isOwnView ? null : answer.swarm) })
+  })
 }
 
 export function deleteNetwork(call: Call): RouteResult {

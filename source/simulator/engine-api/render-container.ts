@@ -12,6 +12,7 @@ import { formatTime, ZERO_TIME } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { BUILT_IN_NETWORKS } from './engine-networks.ts'
 import { imageId, measureImage } from './images.ts'
+import { removeNewerTaskSettings } from './newer-settings.ts'
 import { renderEndpoints } from './render-network.ts'
 import { type Call, readLooseBoolean } from './request.ts'
 
@@ -25,7 +26,7 @@ export function renderContainer(call: Call, container: Container) {
   const [path = '', ...args] = [...process.entrypoint, ...process.command]
   const formatOptionalTime = (time: number | null) => (time === null ? ZERO_TIME : formatTime(world, time))
   const directory = `/var/lib/docker/containers/${id}`
-  const hostConfig = renderHostConfig(container, task)
+  const hostConfig = renderHostConfig(call, container, task)
   const exposedPorts = [
     ...new Set([...findImageProgram(image).ports, ...Object.keys(hostConfig.PortBindings)]),
   ].toSorted()
@@ -194,10 +195,13 @@ const DEFAULT_LOG_DRIVER = 'json-file'
  * Source: moby/moby daemon/cluster/executor/container/container.go (hostConfig), api/types/container/hostconfig.go
  * Leaves out: settings that a service cannot change, apart from those that people look at.
  */
-function renderHostConfig(container: Container, task: Task | undefined) {
-  const { Resources, LogDriver } = task?.spec ?? {}
-  const spec: ContainerSpec = task?.spec.ContainerSpec ?? {}
+function renderHostConfig({ machine }: Call, container: Container, task: Task | undefined) {
+  const template = removeNewerTaskSettings(task?.spec ?? {}, machine.engine.apiVersion)
+  const { Resources, LogDriver } = template
+  const spec: ContainerSpec = template.ContainerSpec ?? {}
   const { MemoryBytes = 0, NanoCPUs = 0, Pids = 0 } = Resources?.Limits ?? {}
+  // By default, Docker allows a container as much swap as memory.
+  const swapBytes = Number(Resources?.SwapBytes ?? MemoryBytes)
   const ports = task === undefined ? [] : hostPortsOf(task)
   return {
     Binds: null,
@@ -244,9 +248,8 @@ function renderHostConfig(container: Container, task: Task | undefined) {
     CpusetMems: '',
     Devices: null,
     MemoryReservation: 0,
-    // Docker allows a container as much swap as memory.
-    MemorySwap: Number(MemoryBytes) * 2,
-    MemorySwappiness: null,
+    MemorySwap: swapBytes < 0 ? -1 : Number(MemoryBytes) + swapBytes,
+    MemorySwappiness: Resources?.MemorySwappiness ?? null,
     OomKillDisable: null,
     PidsLimit: Pids || null,
     Ulimits: spec.Ulimits ?? [],

@@ -1,5 +1,9 @@
+import type { ApiNetwork } from '../../swarm/api/network.ts'
+import { countAddressesIn, parseIpv4Address, parseSubnet, subnetContains } from '../../swarm/rules/subnets.ts'
 import { formatBridgeAddress } from '../agent/bridge.ts'
+import { listAllocatedAddresses } from '../allocator/ipam.ts'
 import type { Container } from '../state/container.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
 import type { Machine } from '../state/machine.ts'
 import type { LocalNetwork, Network, Pool } from '../state/objects.ts'
 import { deriveHexId, deriveShortHexId } from '../state/random.ts'
@@ -7,7 +11,6 @@ import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
 import { swarmOf, type World } from '../state/world.ts'
 import { networksOfContainer } from './engine-networks.ts'
-import { isVersionBelow } from './request.ts'
 
 /* Source: moby/moby daemon/network.go, daemon/cluster/convert/network.go (BasicNetworkFromGRPC) */
 
@@ -80,6 +83,33 @@ export function renderLocalNetwork(world: World, network: LocalNetwork) {
     Labels: network.labels as Readonly<Record<string, string>> | null,
     Peers: undefined as readonly { readonly Name: string; readonly IP: string }[] | undefined,
   }
+}
+
+/**
+ * Counts the used and free addresses of each subnet. Without `swarm`, only the engine's own endpoints count.
+ * Leaves out: IPv6 subnets.
+ * Source: moby/moby daemon/libnetwork/ipams/defaultipam/address_space.go (allocationStatus)
+ */
+export function renderNetworkStatus(
+  { Id, IPAM, Containers }: RenderedNetwork,
+  swarm: Swarm | null,
+): ApiNetwork['Status'] {
+  const endpoints = swarm?.networks[Id]
+    ? listAllocatedAddresses(swarm, swarm.networks[Id])
+    : Object.values(Containers ?? {}).flatMap(
+        ({ IPv4Address }) => parseIpv4Address(IPv4Address.split('/')[0] ?? '') ?? [],
+      )
+  const subnets = (IPAM.Config ?? []).flatMap(({ Subnet, IPRange = '', Gateway = '' }) => {
+    const subnet = parseSubnet(Subnet)
+    if (subnet === null) return []
+    const range = parseSubnet(IPRange) ?? subnet
+    const broadcast = subnet.base + countAddressesIn(subnet) - 1
+    const used = [...new Set([subnet.base, broadcast, parseIpv4Address(Gateway) ?? subnet.base, ...endpoints])]
+    const IPsInUse = used.filter(address => subnetContains(subnet, address)).length
+    const DynamicIPsAvailable = countAddressesIn(range) - used.filter(address => subnetContains(range, address)).length
+    return [[Subnet, { IPsInUse, DynamicIPsAvailable }] as const]
+  })
+  return { IPAM: subnets.length === 0 ? {} : { Subnets: Object.fromEntries(subnets) } }
 }
 
 /** A container's addresses and DNS names, by network name. Source: moby/moby api/types/network/endpoint.go */

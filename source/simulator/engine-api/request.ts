@@ -1,6 +1,7 @@
 import { parseExactJson } from '../../basics/exact-json.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
 import type { Request, RouteResult } from '../state/call.ts'
+import { type EngineVersion, isVersionBelow } from '../state/engine-version.ts'
 import type { Machine } from '../state/machine.ts'
 import type { Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
@@ -85,35 +86,18 @@ export function readLooseBoolean({ query }: Pick<Call, 'query'>, name: string): 
   return !['', '0', 'no', 'false', 'none'].includes(text)
 }
 
-export const API_VERSION = '1.50'
-export const MIN_API_VERSION = '1.24'
-
 /**
- * Returns the error for an unsupported API version; null if the version is supported. Engines report a version that is
- * too old as plain text, and one that is too new as JSON.
- * Source: moby/moby api/server/middleware/version.go, api/server/httputils/errors.go
+ * Returns the error for an unsupported API version; null if the version is supported. Clients below 1.24 get errors as
+ * plain text.
+ * Source: moby/moby daemon/server/middleware/version.go, daemon/server/server.go (makeHTTPHandler)
  */
-export function findVersionError(version: string): RouteResult | null {
-  if (isVersionBelow(API_VERSION, version)) {
-    return errorResult(400, `client version ${version} is too new. Maximum supported API version is ${API_VERSION}`)
+export function findVersionError(version: string, { apiVersion, minApiVersion }: EngineVersion): RouteResult | null {
+  if (isVersionBelow(apiVersion, version)) {
+    return errorResult(400, `client version ${version} is too new. Maximum supported API version is ${apiVersion}`)
   }
-  if (isVersionBelow(version, MIN_API_VERSION)) {
-    const advice = 'please upgrade your client to a newer version'
-    const text = `client version ${version} is too old. Minimum supported API version is ${MIN_API_VERSION}, ${advice}\n`
-    return { kind: 'text', status: 400, text, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
-  }
-  return null
-}
-
-export function isVersionBelow(version: string, limit: string): boolean {
-  return (majorOf(version) - majorOf(limit) || minorOf(version) - minorOf(limit)) < 0
-}
-
-function majorOf(version: string): number {
-  return Number.parseInt(version, 10) || 0
-}
-
-function minorOf(version: string): number {
-  const dotAt = version.indexOf('.')
-  return dotAt < 0 ? 0 : majorOf(version.slice(dotAt + 1))
+  if (!isVersionBelow(version, minApiVersion)) return null
+  const advice = 'please upgrade your client to a newer version'
+  const text = `client version ${version} is too old. Minimum supported API version is ${minApiVersion}, ${advice}`
+  if (!isVersionBelow(version, '1.24')) return errorResult(400, text)
+  return { kind: 'text', status: 400, text: `${text}\n`, headers: { 'Content-Type': 'text/plain; charset=utf-8' } }
 }

@@ -1,6 +1,4 @@
-import type { FieldTable } from '../../swarm/api/field.ts'
 import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
-import { SERVICE_SPEC } from '../../swarm/api/service-spec.ts'
 import { insertDefaults } from '../control-api/convert-service.ts'
 import { findService } from '../control-api/find.ts'
 import { createService, removeService, updateService } from '../control-api/services.ts'
@@ -8,6 +6,7 @@ import { type Filters, matchesFilter } from '../events/filters.ts'
 import { type Answer, granted } from '../state/answer.ts'
 import { explainIgnoredLabels } from '../state/behaviour-fields.ts'
 import type { RouteResult } from '../state/call.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
 import {
   isGlobal,
   isGlobalJob,
@@ -23,7 +22,8 @@ import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { localNetworksOf } from './engine-networks.ts'
 import { matchesLabels, readFilters } from './filters.ts'
-import { type Call, type ClusterCall, isVersionBelow, readBody, readBoolean, readVersion } from './request.ts'
+import { removeNewerSettings } from './newer-settings.ts'
+import { type Call, type ClusterCall, readBody, readBoolean, readVersion } from './request.ts'
 import { serviceSpecShape } from './request-shapes.ts'
 import { EMPTY_RESULT, jsonResult, toResult } from './result.ts'
 
@@ -31,7 +31,7 @@ const FILTERS = ['id', 'name', 'label', 'mode', 'runtime']
 const STATUS_MIN_VERSION = '1.41'
 
 export function listServices(call: ClusterCall): RouteResult {
-  const { world, swarm } = call
+  const { swarm } = call
   const filters = readFilters(call, FILTERS)
   if (!filters.ok) return toResult(filters)
   const status = isVersionBelow(call.version, STATUS_MIN_VERSION) ? granted(false) : readBoolean(call, 'status')
@@ -40,7 +40,7 @@ export function listServices(call: ClusterCall): RouteResult {
   return jsonResult(
     services.map(service => {
       const counts = status.value ? countTasks(swarm, service) : undefined
-      return renderService(world, service, service.spec, counts)
+      return renderService(call, service, service.spec, counts)
     }),
   )
 }
@@ -49,7 +49,7 @@ export function inspectService(call: ClusterCall): RouteResult {
   const defaults = readBoolean(call, 'insertDefaults')
   if (!defaults.ok) return toResult(defaults)
   return toResult(findService(call.swarm, call.id), service =>
-    jsonResult(renderService(call.world, service, defaults.value ? insertDefaults(service.spec) : service.spec)),
+    jsonResult(renderService(call, service, defaults.value ? insertDefaults(service.spec) : service.spec)),
   )
 }
 
@@ -118,7 +118,7 @@ function getMode(service: Service): string {
  * Source: moby/moby daemon/cluster/convert/service.go
  */
 function renderService(
-  world: World,
+  { world, machine }: Call,
   service: Service,
   spec: ApiServiceSpec,
   status?: ApiService['ServiceStatus'],
@@ -130,8 +130,8 @@ function renderService(
     Version: { Index: service.version },
     CreatedAt: formatTime(world, service.createdAt),
     UpdatedAt: formatTime(world, service.updatedAt),
-    Spec: spec,
-    ...(previous !== null && { PreviousSpec: previous.spec }),
+    Spec: removeNewerSettings(spec, machine.engine.apiVersion),
+    ...(previous !== null && { PreviousSpec: removeNewerSettings(previous.spec, machine.engine.apiVersion) }),
     Endpoint: {
       Spec: isAllocated ? (service.spec.EndpointSpec ?? {}) : {},
       ...(ports.length > 0 && { Ports: ports }),
@@ -189,35 +189,4 @@ function countDesiredTasks(service: Service, tasks: ReturnType<typeof tasksOfSer
   }
   if (isJob(service)) return Number(service.spec.Mode?.ReplicatedJob?.MaxConcurrent ?? 1)
   return tasks.filter(({ desiredState }) => desiredState === 'running').length
-}
-
-/** A setting with its path in the spec, and the API version that introduced it. */
-type NewSetting = { readonly path: readonly string[]; readonly since: string }
-
-function findNewSettings(fields: FieldTable, parent: readonly string[] = []): readonly NewSetting[] {
-  return Object.entries(fields).flatMap(([name, field]) => {
-    const path = [...parent, name]
-    if (field.since !== undefined) return [{ path, since: field.since }]
-    const value = field.type === 'list' ? field.item : field
-    return value.type === 'struct' ? findNewSettings(value.fields, path) : []
-  })
-}
-
-const NEW_SETTINGS = findNewSettings(SERVICE_SPEC.fields)
-
-/**
- * Like an engine, silently removes settings that are newer than the API version of the call.
- * Source: moby/moby api/server/router/swarm/helpers.go (adjustForAPIVersion)
- */
-function removeNewerSettings(spec: ApiServiceSpec, version: string): ApiServiceSpec {
-  const newer = NEW_SETTINGS.filter(({ since }) => isVersionBelow(version, since))
-  return newer.reduce<unknown>((value, { path }) => removeSetting(value, path), spec) as ApiServiceSpec
-}
-
-/** Returns a copy without the setting. In a list, the setting is removed from each item. */
-function removeSetting(value: unknown, [name = '', ...rest]: readonly string[]): unknown {
-  if (Array.isArray(value)) return value.map(item => removeSetting(item, [name, ...rest]))
-  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, name)) return value
-  const { [name]: found, ...others } = value as Readonly<Record<string, unknown>>
-  return rest.length === 0 ? others : { ...value, [name]: removeSetting(found, rest) }
 }

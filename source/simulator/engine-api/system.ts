@@ -1,11 +1,11 @@
 import type { RouteResult } from '../state/call.ts'
-import { ENGINE_VERSION } from '../state/machine.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
 import { ENGINE_PLUGINS_BY_KIND } from '../state/objects.ts'
 import { formatTime } from '../state/time.ts'
 import { listImageUsage, measureAllImages } from './images.ts'
 import { askLeader, checkManager, formatSwarmHeader, isManagerReady, type LeaderAnswer } from './leader.ts'
 import { renderContainerSummary } from './render-container.ts'
-import { API_VERSION, type Call, isVersionBelow, MIN_API_VERSION } from './request.ts'
+import type { Call } from './request.ts'
 import { errorResult, jsonResult } from './result.ts'
 import { renderSwarmInfo } from './swarm-info.ts'
 import { listVolumeUsage } from './volumes.ts'
@@ -20,38 +20,40 @@ const COMMITS = {
 }
 
 export function ping(call: Call): RouteResult {
+  const isOld = isVersionBelow(call.machine.engine.apiVersion, '1.42')
   const headers = {
-    'Builder-Version': '2',
+    ...(!isOld && { 'Builder-Version': '2' }),
     'Cache-Control': 'no-cache, no-store, must-revalidate',
     Pragma: 'no-cache',
-    Swarm: formatSwarmHeader(call.machine),
+    ...(!isOld && { Swarm: formatSwarmHeader(call.machine) }),
     'Content-Type': 'text/plain; charset=utf-8',
   }
   return { kind: 'text', status: 200, text: call.request.method === 'HEAD' ? '' : 'OK', headers }
 }
 
 /** Source: moby/moby api/types/types.go (Version), daemon/info_unix.go (fillPlatformVersion) */
-export function getVersion(_call: Call): RouteResult {
+export function getVersion({ machine }: Call): RouteResult {
+  const { version, apiVersion, minApiVersion } = machine.engine
   const engine = {
-    ApiVersion: API_VERSION,
+    ApiVersion: apiVersion,
     Arch: 'amd64',
     BuildTime: '2025-05-30T12:07:28.000000000+00:00',
     Experimental: 'false',
     GitCommit: '45873be',
     GoVersion: 'go1.24.3',
     KernelVersion: KERNEL,
-    MinAPIVersion: MIN_API_VERSION,
+    MinAPIVersion: minApiVersion,
     Os: 'linux',
   }
   return jsonResult({
     Platform: { Name: 'swarmtop simulation' },
     Components: [
-      { Name: 'Engine', Version: ENGINE_VERSION, Details: engine },
+      { Name: 'Engine', Version: version, Details: engine },
       { Name: 'containerd', Version: '1.7.27', Details: { GitCommit: COMMITS.ContainerdCommit } },
       { Name: 'runc', Version: '1.2.5', Details: { GitCommit: COMMITS.RuncCommit } },
       { Name: 'docker-init', Version: '0.19.0', Details: { GitCommit: COMMITS.InitCommit } },
     ],
-    Version: ENGINE_VERSION,
+    Version: version,
     ApiVersion: engine.ApiVersion,
     MinAPIVersion: engine.MinAPIVersion,
     GitCommit: engine.GitCommit,
@@ -88,6 +90,7 @@ export function getInfo(call: Call): RouteResult {
     ContainersStopped: containers.length - running,
     Images: Object.keys(machine.images).length,
     ...COMMON_INFO,
+    ServerVersion: machine.engine.version,
     DriverStatus: [...COMMON_INFO.DriverStatus, ...renderDiskSpace(call)],
     SystemTime: formatTime(world, world.now + (machine.clockOffsetMs ?? 0)),
     NEventsListener: Object.values(world.eventStreams).filter(stream => stream.machine === machine.name).length,
@@ -186,7 +189,6 @@ const COMMON_INFO = {
   HttpsProxy: '',
   NoProxy: '',
   ExperimentalBuild: false,
-  ServerVersion: ENGINE_VERSION,
   Runtimes: { 'io.containerd.runc.v2': { path: 'runc' }, runc: { path: 'runc' } },
   DefaultRuntime: 'runc',
   LiveRestoreEnabled: false,

@@ -11,13 +11,14 @@ import type { Swarm } from '../state/swarm.ts'
 import { formatTime } from '../state/time.ts'
 import type { World } from '../state/world.ts'
 import { matchesLabels, readFilters } from './filters.ts'
+import { removeNewerTaskSettings } from './newer-settings.ts'
 import type { ClusterCall } from './request.ts'
 import { jsonListResult, jsonResult, toResult } from './result.ts'
 
 const FILTERS = ['id', 'name', 'service', 'node', 'label', 'desired-state', 'runtime', '_up-to-date']
 
 export function listTasks(call: ClusterCall): RouteResult {
-  const { world, swarm } = call
+  const { swarm } = call
   const filters = readFilters(call, FILTERS)
   if (!filters.ok) return toResult(filters)
   const resolved = resolveFilters(swarm, filters.value)
@@ -27,11 +28,11 @@ export function listTasks(call: ClusterCall): RouteResult {
   const matchesId = createPrefixMatcher(resolved.value.id ?? [])
   const matches = (id: string) => matchesId(id) && matchesFilters(swarm, resolved.value, swarm.tasks[id] as Task)
   const tasks = listSortedById(swarm.tasks, isFiltered ? candidates.filter(matches) : candidates)
-  return jsonListResult(tasks.map(task => stringifyTask(world, swarm, task)))
+  return jsonListResult(tasks.map(task => stringifyTask(call, task)))
 }
 
 export function inspectTask(call: ClusterCall): RouteResult {
-  return toResult(findTask(call.swarm, call.id), task => jsonResult(renderTask(call.world, call.swarm, task)))
+  return toResult(findTask(call.swarm, call.id), task => jsonResult(renderTask(call, task)))
 }
 
 /** Replaces names of services and nodes with IDs. Returns an error if one of them does not exist. */
@@ -85,7 +86,7 @@ function isUpToDate(swarm: Swarm, task: Task): boolean {
 }
 
 /** Source: moby/moby daemon/cluster/convert/task.go */
-function renderTask(world: World, swarm: Swarm, task: Task): ApiTask & { readonly Volumes: unknown } {
+function renderTask({ world, swarm, machine }: ClusterCall, task: Task): ApiTask & { readonly Volumes: unknown } {
   const attachments = renderAttachments(world, swarm, task.networks ?? [])
   const { status } = task
   return {
@@ -94,7 +95,7 @@ function renderTask(world: World, swarm: Swarm, task: Task): ApiTask & { readonl
     CreatedAt: formatTime(world, task.createdAt),
     UpdatedAt: formatTime(world, task.updatedAt),
     Labels: {},
-    Spec: task.spec,
+    Spec: removeNewerTaskSettings(task.spec, machine.engine.apiVersion),
     ServiceID: task.serviceId,
     ...(task.slot !== 0 && { Slot: task.slot }),
     ...(task.nodeId !== '' && { NodeID: task.nodeId }),
@@ -126,15 +127,16 @@ function renderTask(world: World, swarm: Swarm, task: Task): ApiTask & { readonl
  * Returns the task as JSON and caches the text. Clients request up to 100,000 tasks every second, and most have not
  * changed. Tasks with networks are not cached: their JSON contains the networks, which can change separately.
  */
-function stringifyTask(world: World, swarm: Swarm, task: Task): string {
+function stringifyTask(call: ClusterCall, task: Task): string {
+  const { apiVersion } = call.machine.engine
   const cached = cachedJson.get(task)
-  if (cached !== undefined) return cached
-  const text = JSON.stringify(renderTask(world, swarm, task))
-  if (!task.networks?.length) cachedJson.set(task, text)
+  if (cached?.apiVersion === apiVersion) return cached.text
+  const text = JSON.stringify(renderTask(call, task))
+  if (!task.networks?.length) cachedJson.set(task, { apiVersion, text })
   return text
 }
 
-const cachedJson = new WeakMap<Task, string>()
+const cachedJson = new WeakMap<Task, { readonly apiVersion: string; readonly text: string }>()
 
 /**
  * Each entry contains the whole network and the task's addresses in it. Removed networks are included.

@@ -3,6 +3,7 @@ import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { initialiseAllocator } from '../allocator/allocator.ts'
 import { raftAddress } from '../membership/addresses.ts'
 import { scheduleCertificateRenewal } from '../membership/certificates.ts'
+import { DEFAULT_ENGINE_VERSION, describeEngine } from '../state/engine-version.ts'
 import { withTag } from '../state/images.ts'
 import { describeMachine, type Machine, newManagerState } from '../state/machine.ts'
 import { newSwarm } from '../state/new-swarm.ts'
@@ -64,6 +65,7 @@ function buildMachine(scenario: Scenario, machine: ScenarioMachine, random: Rand
     address: machine.address,
     nanoCpus: machine.nanoCpus,
     memoryBytes: machine.memoryBytes,
+    engine: describeEngine(machine.engineVersion ?? DEFAULT_ENGINE_VERSION),
     engineId: drawUuid(random),
     engineLabels: { ...machine.engineLabels, 'swarmtop.simulation': scenario.name },
     power: 'on',

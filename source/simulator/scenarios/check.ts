@@ -3,9 +3,12 @@ import type { YamlPath } from '../../files/yaml.ts'
 import { formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
 import { isMachineAction } from '../../swarm/api/simulation.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { checkServiceSpec } from '../control-api/check-service.ts'
 import { convertServiceSpec } from '../control-api/convert-service.ts'
+import { removeNewerSettings } from '../engine-api/newer-settings.ts'
 import { BEHAVIOUR_FIELDS, findBehaviourField } from '../state/behaviour-fields.ts'
+import { describeEngine } from '../state/engine-version.ts'
 import { DEFAULT_BEHAVIOUR } from '../state/images.ts'
 import { publishedPortKey } from '../state/objects.ts'
 import { expandMachines, findActionWords, listAllServices, toServiceSpec } from './convert.ts'
@@ -26,6 +29,7 @@ export function checkScenario(file: ScenarioFile): readonly ProblemAtPath[] {
     ...checkImages(file),
     ...listAllServices(file).flatMap(({ path, name, service }) => [
       ...checkService(path, name, service),
+      ...checkEngines(path, name, service, file),
       ...checkReferences(path, service, file),
     ]),
     ...checkPorts(file),
@@ -82,6 +86,22 @@ function checkImages({ images }: ScenarioFile): readonly ProblemAtPath[] {
       return [{ path, text: `images.${image}.${name} should be ${field.expected}, not ${quoteForMessage(text)}` }]
     }),
   )
+}
+
+/** A manager does not show settings that are newer than its engine, such as the mode of a job before 20.10. */
+function checkEngines(
+  path: YamlPath,
+  name: string,
+  service: ServiceEntry,
+  file: ScenarioFile,
+): readonly ProblemAtPath[] {
+  const spec = toServiceSpec(name, service)
+  const tooOld = file.machines
+    .flatMap(({ role, engine }) => (role === 'manager' && engine !== undefined ? describeEngine(engine) : []))
+    .find(({ apiVersion }) => !isSameSpec(spec, removeNewerSettings(spec, apiVersion)))
+  if (tooOld === undefined) return []
+  const text = `Engine ${tooOld.version} does not support all settings of ${name}: use a newer engine on the managers`
+  return [{ path, text }]
 }
 
 /** Reports what Swarm would refuse when the service is created. */

@@ -39,6 +39,7 @@ function toMachine({ name, address, entry }: ExpandedMachine): ScenarioMachine {
   return {
     ...(Object.keys(health).length > 0 && { health }),
     ...(entry.images !== undefined && { images: entry.images }),
+    ...(entry.engine !== undefined && { engineVersion: entry.engine }),
     name,
     address,
     role: entry.role === 'none' ? null : entry.role,

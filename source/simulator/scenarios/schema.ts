@@ -20,11 +20,14 @@ import {
 import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ApiMount } from '../../swarm/api/task.ts'
 import { DEFAULT_RESTART_POLICY, DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
+import { parseEngineVersion } from '../state/engine-version.ts'
 
 /** The name is the machine's hostname and the name of its socket. */
 const machineName = textSchema('a name of letters, digits, dots and hyphens', text =>
   /^[a-zA-Z0-9][a-zA-Z0-9.-]{0,62}$/.test(text) ? text : null,
 )
+
+const engineVersion = textSchema('a version of Docker Engine like 29, 20.10 or 28.5.2', parseEngineVersion)
 
 /** An entry of `machines:`. */
 const machineSchema = mapWithKeys({
@@ -49,6 +52,8 @@ const machineSchema = mapWithKeys({
   address: textSchema('an IPv4 address like 10.0.1.1', text => (isAddress(text) ? text : null)).optional(),
   /** Node labels, as set by `docker node update --label-add`. */
   labels: mapByName(labelText).default({}),
+  /** If missing, the `engine` of the scenario. */
+  engine: engineVersion.optional(),
   /** Engine labels, as in `daemon.json`. */
   'engine-labels': mapByName(labelText).default({}),
 })
@@ -208,6 +213,8 @@ export const scenarioSchema = mapWithKeys({
   about: nonEmptyText.optional(),
   /** The time that the swarm runs before time 0. If missing, 10 minutes, or 0 without services. */
   history: durationMs.optional(),
+  /** The version of Docker Engine on the machines that name none. */
+  engine: engineVersion.optional(),
   machines: z.array(machineSchema).min(1),
   /** Behaviour of the containers, by image. `state/behaviour-fields.ts` defines the fields. */
   images: mapByName(mapByName(possiblyEmptyListOf(z.string()))).default({}),
@@ -219,6 +226,7 @@ export const scenarioSchema = mapWithKeys({
   timeline: z.array(stepSchema).default([]),
 }).transform(text => ({
   ...text,
+  machines: text.machines.map(machine => ({ ...machine, engine: machine.engine ?? text.engine })),
   history: text.history ?? (Object.keys(text.services).length > 0 ? DEFAULT_HISTORY_MS : 0),
 }))
 

@@ -1,4 +1,5 @@
 import type { Container, LogLoop, TimedLine } from './container.ts'
+import type { EngineVersion } from './engine-version.ts'
 import type { EngineEvent } from './event.ts'
 import type { ImageBehaviour } from './images.ts'
 import type {
@@ -20,6 +21,7 @@ export type Machine = MachineHealth & {
   readonly architecture: string
   readonly nanoCpus: number
   readonly memoryBytes: number
+  readonly engine: EngineVersion
   readonly engineId: string
   engineLabels: Readonly<Record<string, string>>
   /** In copied swarms only: the description that the agent reports, if it has more fields than this machine. */
@@ -210,8 +212,6 @@ export function newManagerState(known: Partial<ManagerState> = {}): ManagerState
   }
 }
 
-export const ENGINE_VERSION = '28.2.2'
-
 /** The description that the machine's agent reports to the managers. */
 export function describeMachine(machine: Machine): NodeDescription {
   if (machine.descriptionOverride !== undefined) return machine.descriptionOverride
@@ -221,7 +221,7 @@ export function describeMachine(machine: Machine): NodeDescription {
     architecture: machine.architecture,
     nanoCpus: machine.nanoCpus,
     memoryBytes: machine.memoryBytes,
-    engineVersion: ENGINE_VERSION,
+    engineVersion: machine.engine.version,
     engineLabels: machine.engineLabels,
   }
 }

@@ -33,6 +33,8 @@ export type ScenarioMachine = {
   readonly architecture: string
   /** Node labels, as `docker node update --label-add` sets them. */
   readonly labels: Readonly<Record<string, string>>
+  /** If missing, the default version. */
+  readonly engineVersion?: string
   readonly engineLabels: Readonly<Record<string, string>>
 }
 

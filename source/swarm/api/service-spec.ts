@@ -198,9 +198,9 @@ export const TASK_SPEC = struct('swarm.TaskSpec', {
       Pids: since('1.41', int64),
     }),
     Reservations: RESOURCES,
-    // Both since API 1.52. −1 means no limit for swap, and the value of the image or the node for swappiness.
-    SwapBytes: unsimulated(nullable(memory)),
-    MemorySwappiness: unsimulated(nullable(int64)),
+    // −1 means no limit for swap, and the value of the image or the node for swappiness.
+    SwapBytes: since('1.52', nullable(pointer(memory))),
+    MemorySwappiness: since('1.52', nullable(pointer(int64))),
   }),
   RestartPolicy: named(
     'restart',
