@@ -191,3 +191,10 @@ for (const [engine, image, error] of [
     assert.equal(swarm.tasks().find(({ Status }) => Status.State === 'rejected').Status.Err, error)
   })
 }
+
+test('29.8 reports that a private image has no login', () => {
+  const swarm = simulatedSwarm({ managers: 1, engines: ['29.8.0'], images: { app: { isPrivate: true } } })
+  swarm.create(serviceSpec('app', { image: 'app:1', constraints: ['node.role==manager'] }))
+  swarm.pass(10_000)
+  assert.ok(swarm.tasks('app').some(({ Status }) => Status.Err?.endsWith('no basic auth credentials')))
+})

@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { containsLogin } from '../../swarm/rules/images.ts'
+import { containsLogin, DOCKER_HUB, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitPullEvent } from '../events/local-events.ts'
 import type { Container } from '../state/container.ts'
@@ -199,7 +199,8 @@ function rejectUnattached(world: World, machine: Machine, task: AgentTask): void
 function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
   const image = task.assigned.spec.ContainerSpec?.Image ?? ''
   const error =
-    task.behaviour.prepareError ?? (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image))
+    task.behaviour.prepareError ??
+    (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image, lacksLogin(task)))
   if (error !== '') {
     reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error })
     return
@@ -271,14 +272,14 @@ function nextEventAt({ health, plan }: Container): number | null {
 }
 
 /** Time until the image is pulled, or found to be missing. Tasks that need the same image wait for one pull. */
-function pullMs(world: World, machine: Machine, { assigned, behaviour }: AgentTask): number {
+function pullMs(world: World, machine: Machine, task: AgentTask): number {
+  const { assigned, behaviour } = task
   const image = withTag(assigned.spec.ContainerSpec?.Image ?? '')
   if (hasImage(world, machine, image)) return 0
   const pulledAt = machine.pulls[image]
   if (pulledAt !== undefined) return pulledAt - world.now
   const ms = drawWithin(world.random, behaviour.pullMs)
-  const isRefused = behaviour.isPrivate === true && !containsLogin(assigned.registryAuth)
-  if (!behaviour.isMissing && !isRefused) machine.pulls[image] = world.now + ms
+  if (!behaviour.isMissing && !lacksLogin(task)) machine.pulls[image] = world.now + ms
   return ms
 }
 
@@ -311,13 +312,20 @@ function isNodeAttached(world: World, machine: Machine, { assigned }: AgentTask)
  * Leaves out: the texts of the classic image store, which an upgraded engine keeps.
  * Source: moby/moby daemon/cluster/executor/container/controller.go (Prepare)
  */
-function formatPullError({ engine }: Machine, image: string): string {
+function formatPullError({ engine }: Machine, image: string, isRefused: boolean): string {
   if (isVersionBelow(engine.version, '29.7') || image.startsWith('sha256:')) return `No such image: ${withTag(image)}`
-  const reference = withRegistry(image.includes('@') ? image : withTag(image))
-  return `failed to resolve reference "${reference}": ${reference}: not found`
+  const reference = withRegistry(normaliseImage(image))
+  const reason = isRefused ? NO_LOGIN_ERROR : `${reference}: not found`
+  return `failed to resolve reference "${reference}": ${reason}`
 }
 
+const NO_LOGIN_ERROR =
+  'pull access denied, repository does not exist or may require authorization: authorization failed: no basic auth credentials'
+
+const lacksLogin = ({ assigned, behaviour }: AgentTask): boolean =>
+  behaviour.isPrivate === true && !containsLogin(assigned.registryAuth)
+
 function withRegistry(image: string): string {
-  if (!image.includes('/')) return `docker.io/library/${image}`
-  return /^(?:localhost|[^/]*[.:][^/]*)\//.test(image) ? image : `docker.io/${image}`
+  if (registryOf(image) !== DOCKER_HUB) return image
+  return `${DOCKER_HUB}/${image.includes('/') ? '' : 'library/'}${image}`
 }
