@@ -3,6 +3,7 @@ import { getField } from '../basics/objects.ts'
 import { MASKED_VALUE } from '../basics/shell-command.ts'
 import type { ApiPort } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { formatMaskedCommand } from '../swarm/masking/format-masked-command.ts'
 import { isSameRepository } from '../swarm/rules/images.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
@@ -37,7 +38,7 @@ export const createService: OperationDefinition<CreateService> = {
   },
   format: ({ name, image }) => (name === '' ? `create a service from ${image}` : `create ${name}`),
   title: ({ name, image }) => (name === '' ? `Create a service from ${image}?` : `Create the service ${name}?`),
-  guard: (operation, _, cluster) => findConflict(operation, cluster)?.text ?? null,
+  guard: (operation, _, cluster) => findConflict(operation, cluster)?.text ?? explainNewOption(operation, cluster),
   consequences: explainCreation,
   mayStopTasks: () => false,
   command: operation =>
@@ -84,6 +85,23 @@ export function findConflict(
     }
   }
   return null
+}
+
+/** An old engine would create the service without these settings. The docker CLI refuses them too. */
+function explainNewOption({ options }: CreateService, { snapshot }: Cluster): string | null {
+  for (const [option] of pairOptions(options)) {
+    const version = getField(FIRST_API_VERSIONS, option)
+    if (version !== undefined && isApiBelow(snapshot, version))
+      return `${option} needs API ${version}, and this engine has ${snapshot.apiVersion}: leave it out`
+  }
+  return null
+}
+
+const FIRST_API_VERSIONS = {
+  '--replicas-max-per-node': '1.40',
+  '--update-order': '1.29',
+  '--health-start-period': '1.29',
+  '--update-monitor': '1.25',
 }
 
 /** The plan shows where the tasks start. */

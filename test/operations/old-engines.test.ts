@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findWaysToFinish } from '../../source/dashboard/screens/service/finish-update.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
+import { parseCreateArguments } from '../../source/operations/new-service/parse-arguments.ts'
 import { gracefulDrain } from '../../source/operations/questions/graceful-drain.ts'
 import type { ApiService } from '../../source/swarm/api/service.ts'
 import { apiManager, apiNode, apiService, apiTasks } from '../helpers/api-builders.ts'
@@ -49,4 +50,11 @@ test('a graceful drain is a plain one without force updates', () => {
     return gracefulDrain(nodeNamed(cluster, 'w1'), cluster).sequence.operations.map(({ kind }) => kind)
   }
   assert.deepEqual(['1.24', '1.25'].map(listSteps), [['drain'], ['pause', 'force-update', 'drain']])
+})
+
+test('a new service is refused with an option that the engine would drop', () => {
+  const { operation } = parseCreateArguments('--replicas-max-per-node 1 redis')
+  const guardOn = version => guardOperation(operation, clusterOf(readingOn(version)), { isReadOnly: false })
+  assert.equal(guardOn('1.39'), '--replicas-max-per-node needs API 1.40, and this engine has 1.39: leave it out')
+  assert.equal(guardOn('1.40'), null)
 })
