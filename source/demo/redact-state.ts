@@ -11,10 +11,12 @@ import { summariseQuestion } from '../operations/questions/summary.ts'
 import { RECORDERS } from '../recording/allowed-fields.ts'
 import { recordState } from '../recording/record-state.ts'
 import type { ObjectKind } from '../swarm/api/references.ts'
+import type { ApiService } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import type { LogTail } from '../swarm/logs/tail.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
+import type { Service } from '../swarm/snapshot/service.ts'
 import { redactPrompt } from './redact-prompt.ts'
 
 /**
@@ -53,7 +55,13 @@ const redactService = memoize((entry: ClusterService): ClusterService => {
     environmentNames: hideList(environmentNames),
     healthCheck: healthCheck === null ? null : { ...healthCheck, test: hideList(healthCheck.test) },
   }
-  return { ...entry, service: { ...entry.service, settings: redacted } }
+  return { ...entry, service: { ...entry.service, settings: redacted, specs: redactSpecs(entry.service) } }
+})
+
+const redactSpecs = memoize(({ id, specs }: Service): Service['specs'] => {
+  const service = { ID: id, Spec: specs.present, PreviousSpec: specs.previous }
+  const { Spec, PreviousSpec }: Partial<ApiService> = redactObject(service, 'service')
+  return { present: Spec, previous: PreviousSpec }
 })
 
 const hideList = (list: readonly string[]): readonly string[] => (list.length === 0 ? list : [NOT_RECORDED])

@@ -207,7 +207,6 @@ const resources = {
     { Id: 'net-front', Name: 'shop_front', Driver: 'overlay', Scope: 'swarm', Labels: SHOP },
     { Id: 'net-back', Name: 'shop_back', Driver: 'overlay', Scope: 'swarm', Labels: SHOP },
   ]),
-  ...answered({ kind: 'service', id: serviceIdOf('shop_web') }, { Spec: web.Spec, PreviousSpec: previousSpec }),
   ...answered(
     { kind: 'node', id: nodeIdOf('w1') },
     {
@@ -254,8 +253,10 @@ testFrames('service-slots', serviceScreen('shop_web'), 'slots', shop)
 testFrames('service-tasks', serviceScreen('shop_web'), 'tasks', shop)
 testFrames('service-progress', serviceScreen('shop_web'), 'progress', shop)
 testFrames('service-spec', serviceScreen('shop_web'), 'service-facts', shop)
-testFrames('service-change', serviceScreen('shop_web'), 'spec-diff', shop)
-testFrames('service-change-unread', serviceScreen('shop_api'), 'spec-diff', shop)
+testFrames('service-change', serviceScreen('shop_web'), 'spec-diff', {
+  ...shop,
+  reading: { ...shopReading, services: [{ ...web, PreviousSpec: previousSpec }, ...shopReading.services.slice(1)] },
+})
 testFrames('service-paused', serviceScreen('shop_api'), 'progress', shop)
 testFrames('service-job', serviceScreen('reindex'), 'progress', shop)
 testFrames('service-global', serviceScreen('agent'), 'service-facts', shop)

@@ -34,13 +34,13 @@ describe('navigation between pages', () => {
     assert.equal(app.view.selection['service-facts'], 'created')
   })
 
-  test('a panel requests its data only when it gets the focus', () => {
+  test('the panels of a service request only the networks', () => {
     const app = appWith(reading).press('3', 'enter')
     const fetched = () => app.effects.flatMap(effect => (effect.kind === 'fetch' ? [effect.ref.kind] : []))
     app.pass(100)
     assert.deepEqual(fetched(), ['networks'])
     app.press('tab', 'tab', 'tab').pass(100)
-    assert.deepEqual(fetched(), ['networks', 'service'])
+    assert.deepEqual(fetched(), ['networks'])
   })
 
   test('Enter opens a service that is listed on the page of its node', () => {

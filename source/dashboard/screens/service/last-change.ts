@@ -1,11 +1,9 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
-import { explainEngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { diffSpecs, type SettingChange, whyNothingDiffers } from '../../../swarm/snapshot/diff-specs.ts'
 import { readNetworkList } from '../../../swarm/snapshot/network.ts'
-import { asObject } from '../../../swarm/snapshot/read-field.ts'
 import { type Fact, heading } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
 import { DANGER, GOOD, QUIET, WARNING } from '../../components/theme/theme.ts'
@@ -14,47 +12,37 @@ import { findResource } from '../../state/resource.ts'
 import type { State } from '../../state/state.ts'
 import { findShownService } from '../shown-service.ts'
 
-/** The page about the last change of a service's spec. */
+/**
+ * The page about the last change of a service's spec. It uses the reading: an inspected service has default values in
+ * its present spec only, which would all look new.
+ */
 export function lastChangeFacts(state: State): readonly Fact[] {
   const service = findShownService(state)
-  if (service === null) return []
-  const object = { kind: 'service', id: service.service.id } as const
-  return factsOf(service, findResource(state, object), findResource(state, { kind: 'networks' }))
+  return service === null ? [] : factsOf(service, findResource(state, { kind: 'networks' }))
 }
 
-const factsOf = memoizeLast(
-  (entry: ClusterService, resource: Resource | null, networks: Resource | null): readonly Fact[] => {
-    if (resource === null || resource.receivedAt === null) return [unreadFact(resource)]
-    const { Spec, PreviousSpec } = asObject(
-      resource.value as { readonly Spec: unknown; readonly PreviousSpec: unknown },
-    )
-    if (typeof PreviousSpec !== 'object' || PreviousSpec === null) return noPreviousSpecFacts(entry)
-    const names = new Map(readNetworkList(networks?.value).map(({ id, name }) => [id, name]))
-    const settings = diffSpecs(PreviousSpec, Spec).map(setting => replaceNetworkId(setting, names))
-    const changed = settings.filter(isChanged).length
-    return [
-      heading(
-        changed === 0
-          ? NOTHING_DIFFERS[whyNothingDiffers(PreviousSpec, Spec)]
-          : `${formatCount(changed, 'setting')} changed`,
-        span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
-      ),
-      ...settingLines(settings),
-    ]
-  },
-)
+const factsOf = memoizeLast((entry: ClusterService, networks: Resource | null): readonly Fact[] => {
+  const { present, previous } = entry.service.specs
+  if (typeof previous !== 'object' || previous === null) return noPreviousSpecFacts(entry)
+  const names = new Map(readNetworkList(networks?.value).map(({ id, name }) => [id, name]))
+  const settings = diffSpecs(previous, present).map(setting => replaceNetworkId(setting, names))
+  const changed = settings.filter(isChanged).length
+  return [
+    heading(
+      changed === 0
+        ? NOTHING_DIFFERS[whyNothingDiffers(previous, present)]
+        : `${formatCount(changed, 'setting')} changed`,
+      span(isRolledBack(entry) ? '  by the rollback' : '', QUIET),
+    ),
+    ...settingLines(settings),
+  ]
+})
 
 const NOTHING_DIFFERS = {
   same: 'No settings changed',
   'same as recorded': 'No settings changed, as far as they are recorded',
   'other form': 'Only the order of settings changed, or empty ones',
 } as const
-
-function unreadFact(resource: Resource | null): Fact {
-  const problem = resource?.problem ?? null
-  if (problem === null) return { id: 'unread', label: '', parts: [span('loading…', QUIET)] }
-  return { id: 'unread', label: '', parts: [span(`could not be read: ${explainEngineProblem(problem)}`, WARNING)] }
-}
 
 /** An automatic rollback leaves no previous spec to compare with: it restored that spec. */
 function noPreviousSpecFacts(entry: ClusterService): readonly Fact[] {

@@ -49,10 +49,7 @@ export const SERVICE_SCREEN = {
   panels: [SLOTS, TASKS, PROGRESS, SERVICE_DETAILS, LAST_CHANGE],
   firstFocus: 'tasks',
   keys: ['service'],
-  needs: ({ screen, focus }) => [
-    { kind: 'networks' },
-    ...(focus === 'spec-diff' && screen.ref?.kind === 'service' ? [screen.ref] : []),
-  ],
+  needs: () => [{ kind: 'networks' }],
   exists: hasService,
   layout: layoutService,
   adjustView: focusProgress,
