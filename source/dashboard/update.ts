@@ -39,7 +39,7 @@ import { onNodeAnswered, readAfterPrune } from './features/nodes/read-nodes.ts'
 import { onShellCommandCopied, onShellEnded } from './features/nodes/shell.ts'
 import { onPlanFailed, onPlanReceived } from './features/operations/ask-question.ts'
 import { onLeaveRouteFound } from './features/operations/leave-swarm.ts'
-import { onImageLookedUp } from './features/operations/resolve-image.ts'
+import { cancelUnwantedLookup, onImageLookedUp } from './features/operations/resolve-image.ts'
 import { onMembershipAnswered } from './features/operations/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './features/operations/send-operation.ts'
 import { advanceSequences } from './features/operations/sequences.ts'
@@ -100,7 +100,8 @@ function handleLive(before: State, event: AppEvent): Step {
   const next = dispatch(state, event)
   if (next.state.past !== null) return next
   const advanced = [advanceSequences, advanceMaintenance, cancelUnwantedPlan].reduce(andThen, next)
-  const read = andThen(advanced, next => readNeededNodes(next, state, event))
+  const cancelled = andThen(advanced, next => cancelUnwantedLookup(next, state))
+  const read = andThen(cancelled, next => readNeededNodes(next, state, event))
   return andThen(read, next => ringIfWorse(next, state))
 }
 

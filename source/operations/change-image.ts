@@ -1,6 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { formatImage, formatImageChange, formatPinnedImage } from '../swarm/cluster/docker-format.ts'
+import { formatImage, formatImageChange, formatPinnedImage, formatShortImage } from '../swarm/cluster/docker-format.ts'
 import { isImageReference, isSameRepository, normaliseImage, repositoryOf } from '../swarm/rules/images.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
@@ -29,8 +29,8 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
     whyOnlyOne: 'You can change the image of one service at a time. Clear the marks first.',
   },
   title: ({ name }) => `Change the image of ${name}?`,
-  guard: (operation, entry) => (hasImage(operation, entry) ? explainSameImage(operation, entry.service) : null),
-  isDone: hasImage,
+  guard: (operation, entry) => (changesNothing(operation, entry) ? explainSameImage(operation, entry) : null),
+  isDone: changesNothing,
   consequences: explainImage,
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),
@@ -44,16 +44,18 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
   follow: (operation, watch) => followService(operation, watch, entry => followImage(operation, entry, watch)),
 }
 
-/** Only the registry's answer shows whether the same tag has a newer build. */
-function hasImage({ image, resolution }: ChangeImage, { service }: ClusterService): boolean {
-  return service.image === (resolution?.image ?? image)
+/**
+ * Only the registry's answer shows whether the same tag has a newer build. The same build can be sent again with a
+ * login, so the question also stays open if a missing login may be the reason for missing tasks.
+ */
+function changesNothing({ image, resolution }: ChangeImage, { service, running, desired }: ClusterService): boolean {
+  if (resolution === undefined) return service.image === image
+  return service.image === resolution.image && !resolution.sendsLogin && !(resolution.isPrivate && running < desired)
 }
 
-function explainSameImage({ resolution }: ChangeImage, { name, image }: Service): string {
+function explainSameImage({ resolution }: ChangeImage, { service: { name, image } }: ClusterService): string {
   const text = `${name} already has the image ${formatPinnedImage(image).replace(/^.*\//, '')}`
-  return resolution === undefined || image.includes('@')
-    ? text
-    : `${text}, and no digest was found for it. A force update pulls it again`
+  return resolution === undefined || image.includes('@') ? text : `${text}. A force update pulls it`
 }
 
 /** The present image without its digest. The tag is selected, because it is what usually changes. */
@@ -76,10 +78,12 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
   const { service } = entry
   const image = resolvedImageOf(operation)
   return [
-    {
-      ...info(`Image: ${formatImageChange(service.image, image)}`),
-      fullText: `Image: ${formatPinnedImage(service.image)} → ${formatPinnedImage(image)}`,
-    },
+    service.image === image
+      ? info(`Image stays the same: ${formatShortImage(image)}`)
+      : {
+          ...info(`Image: ${formatImageChange(service.image, image)}`),
+          fullText: `Image: ${formatPinnedImage(service.image)} → ${formatPinnedImage(image)}`,
+        },
     ...(isSameRepository(service.image, image)
       ? []
       : [

@@ -93,6 +93,8 @@ export function createPerform(
         return operate(effect, commandContext, dispatch)
       case 'look-up-image':
         return askRegistry(effect, dispatch)
+      case 'cancel-image-lookup':
+        return imageLookup?.abort()
       case 'request-plan':
         return planner.plan(effect, dispatch, signal => readExistingIds(engineOf(effect.host), effect, signal, clock))
       case 'plan-command':

@@ -54,6 +54,7 @@ export type Effect =
   /** Runs the command on a copy of the swarm, and reports the plan. Ends the command of an earlier request. */
   | { readonly kind: 'plan-command'; readonly requestId: number; readonly host: number; readonly command: UserCommand }
   | { readonly kind: 'cancel-command-plan' }
+  | { readonly kind: 'cancel-image-lookup' }
   /** Ends the previous lookup. */
   | {
       readonly kind: 'look-up-image'

@@ -57,14 +57,14 @@ export function readRegistryAnswer(result: EngineResult<RawAnswer>): RegistryAns
   const problem = diagnoseErrorAnswer({ status, path: '/distribution', body }, { address: '' })
   if (problem.kind !== 'http') return unreachable(explainEngineProblem(problem))
   const text = problem.message.replace(/^(?:Get|Head) "?https?:\/\/\S+: /, '')
-  if (text === 'page not found') return unreachable('engines before 17.06 answer no questions about images')
+  if (text.endsWith('page not found')) return unreachable('the engine or its proxy does not serve /distribution')
   if (NO_CONNECTION.test(text)) return unreachable(text)
   if (REFUSAL.test(text)) return { kind: 'refused' }
   return ABSENCE.test(text) ? { kind: 'missing' } : { kind: 'failed', text, isUnreachable: false }
 }
 
 const NO_CONNECTION = /dial tcp|x509: |HTTPS client|handshake timeout|Client\.Timeout|deadline exceeded|by plugin/
-const REFUSAL = /\b(?:unauthorized|denied|forbidden)\b|authentication required|no basic auth credentials/i
+const REFUSAL = /\b(?:unauthorized|denied|403 forbidden)\b|authentication required|no basic auth credentials/i
 const ABSENCE = /(?:manifest|name|tag) unknown|not found/i
 
 type ApiDistribution = {

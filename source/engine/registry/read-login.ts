@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { LIMITS } from '../../basics/limits.ts'
 import { isJsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { explainMissingLogin } from '../../swarm/connection/image-lookup.ts'
-import { DOCKER_HUB, registryOf } from '../../swarm/rules/images.ts'
+import { DEFAULT_REGISTRY, registryOf } from '../../swarm/rules/images.ts'
 import { asText } from '../../swarm/snapshot/read-field.ts'
 import { parseFirstValue, readDockerJson, readFieldIgnoringCase } from '../docker-config.ts'
 import { getDockerConfigDirectory } from '../find-endpoints.ts'
@@ -23,7 +23,7 @@ type Login = Readonly<Partial<Record<'username' | 'password' | 'identitytoken' |
  */
 export async function readLogin(image: string, env: NodeJS.ProcessEnv, signal: AbortSignal): Promise<LoginResult> {
   const registry = registryOf(image)
-  const server = registry === DOCKER_HUB ? 'https://index.docker.io/v1/' : registry
+  const server = registry === DEFAULT_REGISTRY ? 'https://index.docker.io/v1/' : registry
   const login =
     findInAuths(parseJsonOrNull(env.DOCKER_AUTH_CONFIG ?? ''), server) ?? (await readStoredLogin(server, env, signal))
   if (login === null) return { ok: false, text: explainMissingLogin(image) }

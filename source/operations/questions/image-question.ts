@@ -1,4 +1,4 @@
-import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
 import { LOGIN_SWITCH, LOGIN_SWITCH_KEY, resolveImage, UNRESOLVED } from '../changes/image-resolution.ts'
 import type { Consequence } from '../consequences/consequence.ts'
@@ -6,7 +6,7 @@ import { remark } from '../consequences/consequence.ts'
 import type { OperationOf } from '../operation.ts'
 import { targetKeyOf } from '../operation.ts'
 import { findImageRisk } from '../risks/image-risks.ts'
-import { createClauseRisk, danger } from '../risks/risk.ts'
+import { createClauseRisk, danger, warning } from '../risks/risk.ts'
 import { askQuestion } from './ask-question.ts'
 import type { Question } from './question.ts'
 
@@ -45,9 +45,15 @@ function explainLookup({ operation, sendsLogin, lookup }: ImageChange, cluster: 
   const { answer, login } = lookup
   if (sendsLogin && login.kind === 'unavailable')
     return [danger('cannot-pull', subject, `${LOGIN_SWITCH} needs a login, but ${login.text}`)]
-  const risk = findImageRisk({ image, lookup, sendsLogin, entry })
-  const stored = sendsLogin ? [remark('The swarm stores your login with the service, instead of any earlier one')] : []
+  const risk = findImageRisk({ image, lookup, sendsLogin, entry }, cluster)
+  const stored = sendsLogin && entry !== undefined ? [warnOfReplacedLogin(entry)] : []
   if (risk !== null) return [createClauseRisk(risk.weight, risk.kind, subject, risk.clause), ...stored]
   const isLoginKept = answer.kind === 'found' && login.kind === 'sent' && !sendsLogin
   return isLoginKept ? [remark('The image is private: the nodes use the login that the service has now')] : stored
 }
+
+/** A plan has no logins, so it does not show the rejected tasks that start with the new one. */
+const warnOfReplacedLogin = (entry: ClusterService): Consequence => ({
+  ...warning('replaces-login', entry, `Your login replaces any that ${entry.service.name} has now`),
+  hasUnplannedTasks: true,
+})

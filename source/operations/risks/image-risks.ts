@@ -1,8 +1,8 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import type { ClusterService } from '../../swarm/cluster/cluster.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import type { ImageLookup, LoginUse } from '../../swarm/connection/image-lookup.ts'
 import { formatLoginCommand } from '../../swarm/connection/image-lookup.ts'
-import { isSameRepository, registryOf } from '../../swarm/rules/images.ts'
+import { isSameRepository, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import { LOGIN_SWITCH } from '../changes/image-resolution.ts'
 import type { Risk } from './risk.ts'
 
@@ -18,24 +18,36 @@ export type ImageUse = {
 export type ImageRisk = Pick<Risk, 'weight' | 'kind'> & { readonly clause: string }
 
 /** The risk in a registry's answer about the new image of a service, for questions and for plans of commands. */
-export function findImageRisk({ image, lookup, sendsLogin, entry }: ImageUse): ImageRisk | null {
+export function findImageRisk({ image, lookup, sendsLogin, entry }: ImageUse, { snapshot }: Cluster): ImageRisk | null {
   const { answer, login } = lookup
   const registry = registryOf(image)
-  // The API never shows the login that is stored with a service. Running tasks suggest that it has one.
-  const mayHaveLogin = entry !== undefined && entry.running > 0 && isSameRepository(entry.service.image, image)
+  const mayHaveLogin =
+    entry !== undefined && isSameRepository(entry.service.image, image) && !isRejected(entry, snapshot)
+  const name = normaliseImage(image)
+  const isRunning = snapshot.tasks.some(task => task.image === name && task.state === 'running')
   const unchecked = image.includes('@') ? "the image isn't checked" : "the image isn't checked or pinned"
   switch (answer.kind) {
     case 'no-registry':
       return null
     case 'found':
-      return login.kind === 'sent' && !sendsLogin && !mayHaveLogin
-        ? cannotPull(`the nodes need your login for ${registry} to pull the image: use ${LOGIN_SWITCH}`)
-        : null
+      if (login.kind !== 'sent' || sendsLogin) return null
+      if (!mayHaveLogin)
+        return cannotPull(`the nodes need your login for ${registry} to pull the image: use ${LOGIN_SWITCH}`)
+      // The API never shows a service's login. The docker CLI pins a private image only if it sends one.
+      return entry.service.image.includes('@')
+        ? null
+        : unconfirmed(`the image is private, and the service may have no login: use ${LOGIN_SWITCH}`)
     case 'missing':
-      return cannotPull(`${registry} doesn't have this image, so the nodes can't pull it. Check the name and the tag`)
+      return isRunning
+        ? unconfirmed(`${registry} doesn't have this image, so ${ONLY_LOCAL}`)
+        : cannotPull(`${registry} doesn't have this image, so the nodes can't pull it. Check the name and the tag`)
     case 'refused': {
       const refusal = explainRefusal(image, login, sendsLogin)
-      return mayHaveLogin && !sendsLogin ? unconfirmed(`${unchecked}: ${refusal}`) : cannotPull(refusal)
+      if (sendsLogin) return cannotPull(refusal)
+      if (mayHaveLogin) return unconfirmed(`${unchecked}: ${refusal}`)
+      return isRunning
+        ? unconfirmed(`${registry} refuses the image, so ${ONLY_LOCAL}. A private one needs ${LOGIN_SWITCH}`)
+        : cannotPull(refusal)
     }
     case 'failed':
       return unconfirmed(`${unchecked}, because asking ${registry} failed: ${answer.text}`)
@@ -43,6 +55,15 @@ export function findImageRisk({ image, lookup, sendsLogin, entry }: ImageUse): I
       return assertNever(answer)
   }
 }
+
+const ONLY_LOCAL = 'it starts only on nodes that have it'
+
+/** Whether the nodes may have failed to pull the present image. A task that crashes has pulled it. */
+const isRejected = ({ service, running }: ClusterService, { tasks }: Cluster['snapshot']): boolean =>
+  running === 0 &&
+  tasks.some(
+    ({ serviceId, image, state }) => serviceId === service.id && image === service.image && state === 'rejected',
+  )
 
 const cannotPull = (clause: string): ImageRisk => ({ weight: 'danger', kind: 'cannot-pull', clause })
 const unconfirmed = (clause: string): ImageRisk => ({ weight: 'warning', kind: 'unconfirmed-image', clause })

@@ -56,6 +56,7 @@ type UpdateRisk =
   | 'undone-by-swarm'
   | 'unchangeable'
   | 'other-image'
+  | 'replaces-login'
   | 'unconfirmed-image'
   | 'not-graceful'
   | 'not-reverted'

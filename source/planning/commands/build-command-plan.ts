@@ -178,7 +178,7 @@ function findImageProblems(
   if (lookup === undefined) return []
   const entry = cluster.serviceById.get(id)
   const sendsLogin = lookup.login.kind !== 'unused'
-  const risk = findImageRisk({ image, lookup, sendsLogin, entry })
+  const risk = findImageRisk({ image, lookup, sendsLogin, entry }, cluster)
   const isInUse = image === before?.spec.TaskTemplate?.ContainerSpec?.Image && entry?.isBelowTarget === false
   return risk === null || isInUse
     ? []

@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { containsLogin, DOCKER_HUB, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
+import { containsLogin, DEFAULT_REGISTRY, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitPullEvent } from '../events/local-events.ts'
 import type { Container } from '../state/container.ts'
@@ -326,6 +326,6 @@ const lacksLogin = ({ assigned, behaviour }: AgentTask): boolean =>
   behaviour.isPrivate === true && !containsLogin(assigned.registryAuth)
 
 function withRegistry(image: string): string {
-  if (registryOf(image) !== DOCKER_HUB) return image
-  return `${DOCKER_HUB}/${image.includes('/') ? '' : 'library/'}${image}`
+  if (registryOf(image) !== DEFAULT_REGISTRY) return image
+  return `${DEFAULT_REGISTRY}/${image.includes('/') ? '' : 'library/'}${image}`
 }

@@ -1,4 +1,4 @@
-import { DOCKER_HUB, registryOf } from '../rules/images.ts'
+import { DEFAULT_REGISTRY, registryOf } from '../rules/images.ts'
 
 /** The result of a question to an engine about an image. The engine asks the registry. It never contains the login. */
 export type ImageLookup = { readonly answer: RegistryAnswer; readonly login: LoginUse }
@@ -20,6 +20,6 @@ export type ImagePlatform = { readonly Architecture?: string; readonly OS: strin
 export type LoginUse = { readonly kind: 'unused' | 'sent' } | { readonly kind: 'unavailable'; readonly text: string }
 
 export const formatLoginCommand = (image: string): string =>
-  registryOf(image) === DOCKER_HUB ? 'docker login' : `docker login ${registryOf(image)}`
+  registryOf(image) === DEFAULT_REGISTRY ? 'docker login' : `docker login ${registryOf(image)}`
 
 export const explainMissingLogin = (image: string): string => `you have none: run ${formatLoginCommand(image)}`

@@ -38,12 +38,12 @@ export function normaliseImage(image: string): string {
   return /[:@][^/]*$/.test(short) ? short : `${short}:latest`
 }
 
-export const DOCKER_HUB = 'docker.io'
+export const DEFAULT_REGISTRY = 'docker.io'
 
 /** The host of the image's registry, with its port. Source: distribution/reference normalize.go (splitDockerDomain) */
 export function registryOf(image: string): string {
   const [, host = ''] = /^([^/]+)\//.exec(image) ?? []
-  return /[.:A-Z]|^localhost$/.test(host) && host !== 'index.docker.io' ? host : DOCKER_HUB
+  return /[.:A-Z]|^localhost$/.test(host) && host !== 'index.docker.io' ? host : DEFAULT_REGISTRY
 }
 
 export const isDigest = (text: string): boolean => DIGEST.test(text)

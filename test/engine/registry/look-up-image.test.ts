@@ -26,6 +26,8 @@ describe("an engine's answer about an image", () => {
     [error(404, 'manifest unknown: manifest unknown'), 'missing'],
     [error(500, 'unknown: artifact team/api:9 not found'), 'missing'],
     [DOWN, 'failed'],
+    [okResult({ status: 404, body: '404 page not found\n' }), 'failed'],
+    [error(500, 'Get "https://reg/v2/": Forbidden'), 'failed'],
     [error(500, 'Get "https://reg/v2/": dial tcp 10.0.0.9:443: connect: permission denied'), 'failed'],
     [error(500, 'Head "https://reg/v2/denied/manifests/1": EOF'), 'failed'],
     [error(429, 'toomanyrequests: You have reached your pull rate limit'), 'failed'],

@@ -8,6 +8,7 @@ import { andThen, stay } from '../../state/effect.ts'
 import type { ImageRequest } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { askForOperations, completeRequest, replaceQuestion } from './ask-question.ts'
+import { isLookupAwaited } from './plan-question.ts'
 import { withOperations } from './send-operation.ts'
 
 /**
@@ -46,4 +47,11 @@ export function pressLoginKey(state: State, key: string): Step | null {
   return request?.kind === 'image' && key === LOGIN_SWITCH_KEY
     ? startLookup(state, request.operation, !request.sendsLogin)
     : null
+}
+
+/** Ends the lookup if its question was closed, so that it reads and sends no login. Runs after every event. */
+export function cancelUnwantedLookup(state: State, before: State): Step {
+  const { question } = before.swarm.operations
+  const isClosed = question !== null && isLookupAwaited(question) && state.swarm.operations.question === null
+  return isClosed ? { state, effects: [{ kind: 'cancel-image-lookup' }] } : stay(state)
 }

@@ -19,15 +19,14 @@ const DOWN = { kind: 'failed', text: 'connection refused', isUnreachable: true }
 const [UNUSED, SENT] = [{ kind: 'unused' }, { kind: 'sent' }]
 const NO_LOGIN = { kind: 'unavailable', text: 'you have none: run docker login' }
 
-function createSwarm(images = {}) {
+function createSwarm(images = {}, image = `${API}:1.5.0@${OLD}`) {
   const swarm = simulatedSwarm({ images })
-  swarm.create(serviceSpec('api', { image: `${API}:1.5.0@${OLD}`, replicas: 2 }))
+  swarm.create(serviceSpec('api', { image, replicas: 2 }))
   swarm.pass(60_000)
   return swarm
 }
 
-function ask(line) {
-  const swarm = createSwarm()
+function ask(line, swarm = createSwarm()) {
   const app = appWith(readingOf(swarm)).happen({ kind: 'resized', columns: 80, rows: 24 })
   app.press(':').type(line).press('enter')
   return {
@@ -118,6 +117,16 @@ describe('a new image', () => {
     assert.match(screen(), /Asking the registry…/)
   })
 
+  test('is not looked up any further after Esc', () => {
+    assert.ok(ask('image api :2').app.press('esc').asked().includes('cancel-image-lookup'))
+  })
+
+  test('that runs although the registry refuses it may be local', () => {
+    const { app, screen } = ask('create --name b mine:1', createSwarm({}, 'mine:1'))
+    app.lookUp(REFUSED, NO_LOGIN)
+    assert.match(screen(), /it starts only on nodes that have it/)
+  })
+
   test('is not looked up with --no-resolve-image', () => {
     const { app, screen } = ask('create --no-resolve-image redis')
     assert.ok(!app.asked().includes('look-up-image 0'))
@@ -140,6 +149,39 @@ describe('the login', () => {
     app.lookUp(FOUND, SENT).press('ctrl+r').lookUp(FOUND, SENT).consider()
     assert.match(screen(), /\$ docker service create --with-registry-auth .*\[x\] --with-registry-auth/)
     assert.doesNotMatch(screen(), /▲ b/)
+    app.press('y')
+    assert.equal(sent()[0].resolution.sendsLogin, true)
+  })
+
+  for (const [title, images, image, expected] of [
+    [
+      'is presumed for a pinned image that crashes',
+      { [API]: { exit: { chance: 1, afterMs: [1, 1], code: 1 } } },
+      undefined,
+      /^(?!.*login)/,
+    ],
+    ['is missing if the tasks are rejected', { [API]: { isPrivate: true } }, undefined, /the nodes need your login/],
+    ['is doubtful for an image without a digest', {}, `${API}:1`, /the service may have no login/],
+  ]) {
+    test(`of a service ${title}`, () => {
+      const { app, screen } = ask('image api :2', createSwarm(images, image))
+      app.lookUp(FOUND, SENT)
+      assert.match(screen(), expected)
+    })
+  }
+
+  test('of a service is replaced only after a warning', () => {
+    const { app, screen } = ask('image api :2')
+    app.press('ctrl+r').lookUp(REFUSED, SENT)
+    assert.match(screen(), /your login is wrong.*▲ Your login replaces any that api has now/)
+  })
+
+  test('can be sent with the same image', () => {
+    const { app, plan, screen, sent } = ask('image api :1.5.0', createSwarm({ [API]: { isPrivate: true } }))
+    const same = { ...FOUND, digest: OLD, platforms: [] }
+    app.lookUp(same, SENT).press('ctrl+r').lookUp(same, SENT)
+    plan()
+    assert.match(screen(), /Image stays the same/)
     app.press('y')
     assert.equal(sent()[0].resolution.sendsLogin, true)
   })
