@@ -117,7 +117,10 @@ export function formatImageDifference(from: string, to: string): string {
     const shown = needsDigest ? formatPinnedImage(image) : formatImage(image)
     return shown.slice(repository.length + 1) || 'latest'
   }
-  return `${formatVersion(from)} → ${formatVersion(to)}`
+  const versions = [from, to].map(formatVersion)
+  // Many tags are the hash of a commit.
+  const short = versions.map(version => version.replace(/\b([\da-f]{12})[\da-f]{28}\b/, '$1'))
+  return (short[0] === short[1] ? versions : short).join(' → ')
 }
 
 /**

@@ -120,6 +120,7 @@ test('a change of the image shows only what differs', () => {
     [`reg:5000/team/api:1.5${a}`, `reg:5000/team/api:1.6${b}`, 'api 1.5 → 1.6'],
     ['api:latest', `api:latest${b}`, 'api latest → latest@bbbbbbbbbbbb'],
     [`api${a}`, 'api:2', 'api aaaaaaaaaaaa → 2'],
+    [`api:${'c'.repeat(40)}`, `api:sha-${'d'.repeat(40)}`, 'api cccccccccccc → sha-dddddddddddd'],
     ['api', 'api:2', 'api latest → 2'],
     [`old/api:1${a}`, `new/api:1${a}`, 'old/api:1 → new/api:1'],
   ])
