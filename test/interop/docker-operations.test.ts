@@ -100,7 +100,7 @@ for (const cli of clis) {
     ]) {
       const parsed = parseCreateArguments(typed)
       assert.ok(parsed.kind === 'valid')
-      const words = listCreateWords(parsed.operation).slice(1).toSpliced(2, 0, '--detach')
+      const words = listCreateWords(parsed.operation).slice(1).toSpliced(2, 0, '--detach', '--no-resolve-image')
       assert.equal((await runDocker(cli, pathOf('node1'), words)).err, '')
       assert.equal(carryOut(ours, parsed.operation).outcome.kind, 'accepted')
       const [our, their] = [ours, theirs].map(swarm => {
