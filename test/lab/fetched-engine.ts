@@ -31,8 +31,7 @@ const PROGRAMS = {
 /** Unpacks Debian's packages without installing them. The programs of an earlier fetch stay until all new ones have run. */
 export function fetchEngine(): void {
   const mirror = findMirror()
-  mkdirSync(dirname(FETCHED_FOLDER), { recursive: true })
-  const work = mkdtempSync(`${FETCHED_FOLDER}-`)
+  const work = createWorkFolder()
   try {
     downloadPackages(mirror, work)
     const programs = unpackPrograms(work)
@@ -54,9 +53,20 @@ export function readEngineVersion(dockerd: string): string {
   return /version ([\d.]+)/.exec(runSync(dockerd, ['--version']))?.[1] ?? '0'
 }
 
+export const hasDebianKeyring = (): boolean => existsSync(KEYRING)
+
+/** Also removes the folders of fetches that were interrupted. */
+function createWorkFolder(): string {
+  const cache = dirname(FETCHED_FOLDER)
+  mkdirSync(cache, { recursive: true })
+  const stale = readdirSync(cache).filter(name => name.startsWith('fetch-'))
+  for (const name of stale) rmSync(join(cache, name), { recursive: true })
+  return mkdtempSync(join(cache, 'fetch-'))
+}
+
 /** The label tells Debian's main archive from its security archive, and from the archives of others. */
 function findMirror(): string {
-  if (!existsSync(KEYRING)) throw new Error(`${KEYRING} is missing. Docker can only be fetched on Debian.`)
+  if (!hasDebianKeyring()) throw new Error(`${KEYRING} is missing. Docker can only be fetched on Debian.`)
   const [mirror] = runSync('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian']).split('\n')
   if (!mirror) throw new Error('apt lists no Debian mirror. Run this first: apt-get update')
   return mirror
