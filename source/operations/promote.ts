@@ -89,7 +89,7 @@ function explainPromotions(nodes: readonly ClusterNode[], cluster: Cluster): rea
 
 /**
  * The only manager may have a new address, which the other nodes do not use. A second manager could not reach it, and
- * two managers need each other for a quorum. Seen on engine 20.10.
+ * two managers need each other for a quorum. Seen on engines 20.10 and 28.
  */
 function explainMovedManager({ nodes, quorum }: Cluster): readonly Consequence[] {
   const self = nodes.find(({ isSelf }) => isSelf)
@@ -133,8 +133,8 @@ function explainStuckPromotion(entry: ClusterNode, cluster: Cluster): readonly C
  * A promoted node that joined the swarm through an unreachable manager waits for this manager: its engine asks no other
  * one to let it join the raft. The API does not report through which manager a node joined. `goesDown`: engines before
  * 23 also stop working as a worker, so that the node goes Down and its tasks are replaced. Later engines are listed as
- * Reachable.
- * Source: moby/swarmkit node/node.go (runManager); seen on engine 20.10.
+ * Reachable. Engine 28 joins through another manager, but reports the state `error` until it is restarted.
+ * Source: moby/swarmkit node/node.go (runManager); seen on engines 20.10 and 28.
  */
 type StuckPromotion = { readonly managers: readonly string[]; readonly goesDown: boolean }
 

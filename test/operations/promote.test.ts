@@ -199,6 +199,6 @@ describe('the progress while another manager is unreachable', () => {
   test('says how to check a node with a later engine, which is listed as Reachable in any case', () => {
     const { kind, text } = follow(apiManager('w1'), 1_000)
     assert.equal(kind, 'converged')
-    assert.match(text, /; if docker info on w1 says Swarm: error, it waits for m3$/)
+    assert.match(text, /; if docker info on w1 says Swarm: error, restart its engine when m3 is back or demoted$/)
   })
 })

@@ -50,11 +50,11 @@ export const RESULT_DETAILS = {
   managers: detail({ members: 'count', reachable: 'count' }, ({ members, reachable }) =>
     formatTolerance(toleranceOf(members, reachable)),
   ),
-  /** The engine lists the node as a manager, and may not have let it join. `waitsFor`: unreachable managers. */
+  /** The node is listed as a manager, and its engine may be in the state `error`. `waitsFor`: unreachable managers. */
   'joined-in-doubt': detail(
     { members: 'count', reachable: 'count', node: 'node', waitsFor: 'nodes' },
     ({ members, reachable, node, waitsFor }) =>
-      `${formatTolerance(toleranceOf(members, reachable))}; if docker info on ${node} says Swarm: error, it waits for ${formatAlternatives(waitsFor)}`,
+      `${formatTolerance(toleranceOf(members, reachable))}; if docker info on ${node} says Swarm: error, restart its engine when ${formatAlternatives(waitsFor)} is back or demoted`,
   ),
 
   // Reasons why an accepted operation has failed

@@ -61,7 +61,7 @@ const NEEDS_RESTART: readonly Finding['kind'][] = ['agent-stuck', 'down-but-answ
 /**
  * For a node that answers but is listed as Down. It recovers within seconds if it gets its old address again, even in
  * addition to the new one. `docker swarm init --force-new-cluster --advertise-addr` does not help, because managers
- * keep advertising the old address to the others. Seen on engine 20.10.
+ * keep advertising the old address to the others. Seen on engines 20.10 and 28.
  */
 export function remediesForNewAddress(
   nodeId: string,
@@ -85,8 +85,8 @@ export const rejoinRemedy = (nodeId: string, name: string, cluster: Cluster): Pr
 
 /**
  * If the connected manager is listed as Down, the other nodes use an old address for it. This must be fixed before
- * another manager joins: the new manager could not reach the first one, and the quorum would be lost. Seen on engine
- * 20.10. `null` if there is nothing to fix.
+ * another manager joins: the new manager could not reach the first one, and the quorum would be lost. Seen on engines
+ * 20.10 and 28. `null` if there is nothing to fix.
  */
 export function remediesForOldAddress({ nodes }: Cluster): readonly Proposal[] | null {
   const self = nodes.find(({ isSelf }) => isSelf)

@@ -81,7 +81,7 @@ const findMovedManagers = ({ nodes }: Cluster): readonly CheckResult[] =>
 
 /**
  * Whether the other managers contact this manager at an old address. A worker reports its new address when its engine
- * starts, but a manager keeps the address with which it joined raft. Observed on engine 20.10.
+ * starts, but a manager keeps the address with which it joined raft. Observed on engines 20.10 and 28.
  */
 function hasOutdatedRaftAddress({ node, isSelf }: ClusterNode): boolean {
   const { manager, address } = node
