@@ -1,3 +1,4 @@
+import { describeEngine } from '../lab/engine.ts'
 import { type Lab, startLab } from '../lab/lab.ts'
 import { labObstacle } from '../lab/obstacle.ts'
 import { waitFor } from '../lab/wait-for.ts'
@@ -11,6 +12,7 @@ const WORLD = { nodes: 5, services: 20, tasks: 100 }
 export async function onRealSwarm(work: (lab: Lab, watched: Watched) => Promise<void>): Promise<void> {
   const obstacle = labObstacle()
   if (obstacle !== null) throw new Error(`This needs five real engines: ${obstacle}`)
+  console.error(describeEngine())
   const lab = await startLab({ engines: WORLD.nodes })
   try {
     await fillSwarm(lab)

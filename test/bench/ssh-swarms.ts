@@ -2,6 +2,7 @@ import { hash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { atEnd, type TestScope } from '../helpers/at-end.ts'
 import { groupMembers, readProcessName } from '../lab/control-group.ts'
+import { describeEngine } from '../lab/engine.ts'
 import { startLab } from '../lab/lab.ts'
 import { waitFor } from '../lab/wait-for.ts'
 import type { World } from './figures.ts'
@@ -18,6 +19,7 @@ export type SshSwarm = {
 
 /** The manager runs no tasks, so that its engine is almost idle. */
 export async function startRealSwarm(scope: TestScope, world: World): Promise<SshSwarm> {
+  console.error(describeEngine())
   const lab = await startLab({ engines: world.nodes })
   atEnd(scope, lab.down)
   await lab.loadImages()

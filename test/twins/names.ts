@@ -13,7 +13,7 @@ export type Names = {
   readonly say: (text: string) => string
 }
 
-export function newNames({ machines }: Twin, wordsOfTheScript: string): Names {
+export function newNames({ machines }: Pick<Twin, 'machines'>, wordsOfTheScript: string): Names {
   const known = new Map<string, string>()
   const services = new Map<string, string>()
   const globals = new Set<string>()
@@ -60,5 +60,6 @@ const FLEETING: readonly (readonly [RegExp, string])[] = [
   [/(less than a second|about an? (minute|hour)|\d+ (second|minute|hour)s?) ago/gi, '<age> ago'],
   [/"Index": ?\d+/g, '"Index": "<version>"'],
   [/\.\d+\.(?=<task of)/g, '.<slot>.'],
-  [/\b(20\.10\.24\S*|28\.2\.2)/g, '<version>'],
+  // An engine's version has three numbers, an address four.
+  [/(?<![\w.])\d\d\.\d+\.\d+(\+\w+)?(?![\w.])/g, '<version>'],
 ]
