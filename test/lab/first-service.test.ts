@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { openDashboard } from '../helpers/dashboard-keys.ts'
+import { answer, openDashboard } from '../helpers/dashboard-keys.ts'
 import { newSwarm } from './process-lab.ts'
 
 test('by keys: leave, init, a join command that works, and a running service', async t => {
@@ -39,8 +39,8 @@ test('by keys: leave, init, a join command that works, and a running service', a
     terminal.press('tab')
   }
   enter('5s')
-  await showsQuestion('Create the service web?')
-  terminal.press('y')
+  await showsQuestion('Create the service web?', "the image isn't checked or pinned")
+  await answer(terminal)
   await shows('create web: 2 of 2 running')
   const format =
     '{{.Spec.Mode.Replicated.Replicas}} {{.Spec.TaskTemplate.ContainerSpec.Args}} {{.Spec.UpdateConfig.Delay}}'
