@@ -3,23 +3,15 @@ export type Box = { readonly x: number; readonly y: number; readonly width: numb
 /** The size of a character cell, and the thickness of a light line. All are whole pixels. */
 export type CellSize = { readonly width: number; readonly height: number; readonly stroke: number }
 
-/** `boxes`: relative to the top left corner of the cell. `opacity`: from 0 to 1. */
-type CharacterBoxes = { readonly boxes: readonly Box[]; readonly opacity: number }
-
 /**
  * Builds lines, blocks and Braille dots from boxes, because those of fonts can leave gaps between cells. Returns `null`
- * for all other characters.
+ * for all other characters. The boxes are relative to the top left corner of the cell.
  */
-export function findCharacterBoxes(character: string, cell: CellSize): CharacterBoxes | null {
+export function findCharacterBoxes(character: string, cell: CellSize): readonly Box[] | null {
   const code = character.codePointAt(0) ?? 0
   if (character.length !== 1 || code < 0x2500) return null
   const shade = '░▒▓'.indexOf(character)
-  if (shade >= 0) return { boxes: [createBlock(cell, 0, 0, 8, 8)], opacity: (shade + 1) / 4 }
-  const boxes = createBoxes(character, code, cell)
-  return boxes === null ? null : { boxes, opacity: 1 }
-}
-
-function createBoxes(character: string, code: number, cell: CellSize): readonly Box[] | null {
+  if (shade >= 0) return createShade(shade, cell)
   if (code < 0x2580) return createLines(character, code - 0x2500, cell)
   if (code < 0x25a0) return createBlocks(code, cell)
   return code >= 0x2800 && code < 0x2900 ? createBrailleDots(code, cell) : null
@@ -132,6 +124,10 @@ function createBlocks(code: number, cell: CellSize): readonly Box[] {
     createBlock(cell, quarter === '1' || quarter === '3' ? 4 : 0, quarter < '2' ? 0 : 4, 4, 4),
   )
 }
+
+/** Rows of dots, of which every second is shifted. `darkness`: from 0 to 2. */
+const createShade = (darkness: number, cell: CellSize): readonly Box[] =>
+  [0, 2, 4, 6].flatMap(y => [0, 4].map(x => createBlock(cell, x + (y % 4), y, 2, 1 + darkness / 2)))
 
 /** The filled quarters of the characters from U+2596 on. 0 and 1 are the upper ones, 2 and 3 the lower ones. */
 const QUADRANTS = ['2', '3', '0', '023', '03', '012', '013', '1', '12', '123']

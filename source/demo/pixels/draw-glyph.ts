@@ -6,9 +6,9 @@ import { readFont } from './read-font.ts'
 
 /**
  * The pixels of a character in its one or two cells. `mask`: the share of ink in each pixel, row by row, from 0 to
- * `countInkShades`. `opacity`: of the ink, from 0 to 1. `isMissing`: the mask is a placeholder.
+ * `countInkShades`. `isMissing`: the mask is a placeholder.
  */
-export type Glyph = { readonly mask: Uint8Array; readonly opacity: number; readonly isMissing: boolean }
+export type Glyph = { readonly mask: Uint8Array; readonly isMissing: boolean }
 
 /** The number of shades of ink, up to the full one. Each makes a GIF larger, and large letters need few. */
 export const countInkShades = ({ width }: CellSize): number => (width < 13 ? 5 : 2)
@@ -24,10 +24,10 @@ export function drawGlyph(cell: ScreenCell, size: CellSize): Glyph {
     const placed = placePolygons(polygons, cell, size)
     mask.set(fillPolygons(placed, width, size.height).map(share => Math.round(share * fullInk)))
   }
-  const boxes = polygons === null ? createPlaceholder(width, size) : (shape?.boxes ?? [])
+  const boxes = polygons === null ? createPlaceholder(width, size) : (shape ?? [])
   const underline = { x: 0, y: findBaseline(size) + size.stroke, width, height: size.stroke }
   for (const box of cell.isUnderlined ? [...boxes, underline] : boxes) fillBox(mask, width, box, fullInk)
-  return { mask, opacity: shape?.opacity ?? 1, isMissing: polygons === null }
+  return { mask, isMissing: polygons === null }
 }
 
 type Polygons = readonly (readonly Point[])[]

@@ -2,7 +2,7 @@ import { cutToWidth, splitGraphemes, takeCells, textWidth } from '../../dashboar
 import { visibleText } from '../../dashboard/components/text/visible-text.ts'
 import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-screen.ts'
 import type { Box } from '../picture/character-boxes.ts'
-import { type CellColours, getCellColours, mixColours, type WindowColours } from '../picture/palette.ts'
+import { type CellColours, getCellColours, type WindowColours } from '../picture/palette.ts'
 import { countInkShades, drawGlyph, type Glyph } from './draw-glyph.ts'
 import { type Bitmap, paintTiles, type Tile } from './paint-tiles.ts'
 import type { PictureLayout } from './picture-layout.ts'
@@ -50,8 +50,7 @@ export class WindowPainter {
     const { width, height } = this.#layout.cell
     const paper = colours.paper ?? this.#window.paper
     const glyph = cell.text === ' ' && !cell.isUnderlined ? null : this.#findGlyph(cell)
-    const ink = glyph === null || glyph.opacity === 1 ? colours.ink : mixColours(paper, colours.ink, glyph.opacity)
-    return { x, y, width: cell.width * width, height, mask: glyph?.mask ?? null, ink, paper }
+    return { x, y, width: cell.width * width, height, mask: glyph?.mask ?? null, ink: colours.ink, paper }
   }
 
   #findGlyph(cell: ScreenCell): Glyph {

@@ -1,12 +1,11 @@
 import { type Box, type CellSize, findCharacterBoxes } from '../picture/character-boxes.ts'
 import { CELL_HEIGHT, CELL_WIDTH, formatNumber, formatPoint, ROW_BOTTOM, ROW_TOP } from './svg-markup.ts'
 
-/** The shapes that replace a character. `opacity`: from 0 to 1. */
+/** The shapes that replace a character. */
 export type CharacterDrawing = {
   readonly boxes: readonly Box[]
   /** Returns an SVG path for a cell that starts at `left`. Only for shapes that are not made of boxes. */
   readonly outline: ((left: number) => string) | null
-  readonly opacity: number
 }
 
 /**
@@ -17,17 +16,17 @@ export function drawCharacter(character: string): CharacterDrawing | null {
   const found = findCharacterBoxes(character, CELL)
   if (found === null) {
     const outline = OUTLINES[character]
-    return outline === undefined ? null : { boxes: [], outline, opacity: 1 }
+    return outline === undefined ? null : { boxes: [], outline }
   }
   const gap = BARS.test(character) ? 1 : 0
-  const boxes = found.boxes.map(box => ({ ...box, y: ROW_TOP + box.y + gap, height: box.height - 2 * gap }))
-  return { boxes, outline: null, opacity: found.opacity }
+  const boxes = found.map(box => ({ ...box, y: ROW_TOP + box.y + gap, height: box.height - 2 * gap }))
+  return { boxes, outline: null }
 }
 
 const CELL: CellSize = { width: CELL_WIDTH, height: CELL_HEIGHT, stroke: 1 }
 
 /** Blocks of full height are slightly lower than the row, because bars in adjacent rows would otherwise form one area. */
-const BARS = /[\u2588-\u2593\u2595]/
+const BARS = /[\u2588-\u2590\u2595]/
 
 const MIDDLE_X = CELL_WIDTH / 2
 const MIDDLE_Y = (ROW_TOP + ROW_BOTTOM) / 2

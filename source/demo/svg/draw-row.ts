@@ -1,6 +1,6 @@
 import type { ScreenCell } from '../cast/headless-screen.ts'
 import type { Box } from '../picture/character-boxes.ts'
-import { getCellColours, mixColours, type WindowColours } from '../picture/palette.ts'
+import { getCellColours, type WindowColours } from '../picture/palette.ts'
 import { type CharacterDrawing, drawCharacter } from './draw-character.ts'
 import { CELL_HEIGHT, CELL_WIDTH, escapeXml, formatNumber, formatPoint, ROW_TOP } from './svg-markup.ts'
 
@@ -45,7 +45,6 @@ type PlacedCell = {
 function placeCell(cell: ScreenCell, column: number, getClass: GetClassAttribute, window: WindowColours): PlacedCell {
   const { ink, paper } = getCellColours(cell, window)
   const drawing = drawCharacter(cell.text)
-  const isShade = drawing !== null && drawing.opacity < 1
   const weight = `${cell.isBold ? ';font-weight:700' : ''}${cell.isItalic ? ';font-style:italic' : ''}`
   return {
     column,
@@ -55,7 +54,7 @@ function placeCell(cell: ScreenCell, column: number, getClass: GetClassAttribute
     isUnderlined: cell.isUnderlined,
     paper: paper === null ? null : getClass(`fill:${paper}`),
     letter: cell.text === ' ' || drawing !== null ? '' : getClass(`fill:${ink}${weight}`),
-    shape: getClass(`fill:${isShade ? mixColours(paper ?? window.paper, ink, drawing.opacity) : ink}`),
+    shape: getClass(`fill:${ink}`),
   }
 }
 

@@ -34,11 +34,18 @@ for (const fontSize of [12, 14, 16, 18, 20, 22, 26, 32]) {
       assert.match(edgesOf(left).r, /^ *#[# ]*$/, left)
       assert.equal(edgesOf(left).r, edgesOf(right).l, left + right)
     }
-    for (const [top, bottom] of ['││', '┌│', '│┘', '┬┴', '┃┃', '┏┗', '║╝', '██', '▄▀', '▌▌', '▕▕', '▒▒']) {
+    for (const [top, bottom] of ['││', '┌│', '│┘', '┬┴', '┃┃', '┏┗', '║╝', '██', '▄▀', '▌▌', '▕▕']) {
       assert.match(edgesOf(top).d, /^ *#[# ]*$/, top)
       assert.equal(edgesOf(top).d, edgesOf(bottom).u, top + bottom)
     }
     assert.match(rowsOf('█', {}, fontSize).join(''), /^#+$/)
+  })
+
+  test(`shades are dotted, and each is darker than the one before, at size ${fontSize}`, () => {
+    const [light, medium, dark, full] = [...'░▒▓█'].map(
+      text => rowsOf(text, {}, fontSize).join('').replaceAll(' ', '').length,
+    )
+    assert.ok(0 < light && light < medium && medium < dark && light < full / 3, `${[light, medium, dark, full]}`)
   })
 
   test(`letters have sharp tops and bottoms at size ${fontSize}`, () => {

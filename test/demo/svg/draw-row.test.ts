@@ -43,9 +43,9 @@ test('adjacent lines are joined', async () => {
   assert.deepEqual(await draw('┌──'), ['<path#d5dae3 d="M4-5h20v1h-20zM4-5h1v9h-1z"/>'])
 })
 
-test('shades have a paler colour, and partial blocks their exact width', async () => {
+test('a shade has separate dots, and partial blocks have their exact width', async () => {
   assert.deepEqual(await draw('██▌'), ['<path#d5dae3 d="M0-12h20v15h-20z"/>'])
-  assert.deepEqual(await draw('░'), ['<path#454a52 d="M0-12h8v15h-8z"/>'])
+  assert.equal((await draw('░')).join().match(/h2v2\.\d+h-2z/g).length, 8)
 })
 
 test('the paper layer comes before the ink layer', async () => {
