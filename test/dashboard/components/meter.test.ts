@@ -10,10 +10,10 @@ import { stateOf } from '../../helpers/state-builders.ts'
 const meter = (percent: number, width = 15, { isAscii = false, label = `${percent}%` } = {}) =>
   meterRow(typesetterOf(withTerminal(stateOf(), { isAscii })), { share: percent / 100, label, look: GOOD }, width)
 
-test('a meter is empty only at 0, and never longer than its width', () => {
+test('a meter lights the cells that are at least half covered, and is never longer than its width', () => {
   assert.deepEqual(
-    [0, 1, 50, 100, 125].map(percent => textOfRow(meter(percent))),
-    ['··········   0%', '■·········   1%', '■■■■■·····  50%', '■■■■■■■■■■ 100%', '■■■■■■■■■■ 125%'],
+    [4, 5, 50, 100, 125].map(percent => textOfRow(meter(percent))),
+    ['··········   4%', '■·········   5%', '■■■■■·····  50%', '■■■■■■■■■■ 100%', '■■■■■■■■■■ 125%'],
   )
   assert.equal(textOfRow(meter(50, 15, { isAscii: true })), '#####.....  50%')
 })
@@ -22,6 +22,13 @@ test('a meter without room for four cells of a bar has one block', () => {
   assert.equal(textOfRow(meter(50, 9)), '■■··  50%')
   assert.equal(textOfRow(meter(50, 8)), '▅    50%')
   assert.equal(textOfRow(meter(100, 5)), '█100%')
+})
+
+test('a share that reads 0% lights nothing at any width', () => {
+  assert.deepEqual(
+    [9, 5].map(width => textOfRow(meter(0.4, width, { label: '0%' }))),
+    ['····   0%', '·  0%'],
+  )
 })
 
 test('a label in parentheses takes its room from the bar', () => {

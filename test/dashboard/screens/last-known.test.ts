@@ -12,7 +12,7 @@ test('without a leader, tasks are last known, and unknown on a machine that is o
   await program.pass(70_000)
   await program.press('escape')
   for (const [command, texts] of [
-    [':overview', [/node3 .*Unknown/, /node4 .*Was running/, /node3 \(off\).* \?+ /, /web .*●+\?+ /, /was 10\/10/]],
+    [':overview', [/node3 .*Unknown/, /node4 .*Was running/, /node3 +\(off\).* \?+ /, /web .*●+\?+ /, /was 10\/10/]],
     [':services', [/last known/, /web .*●+\?+ /]],
     [':tasks', [/node3 .*Unknown/, /node4 .*Was running/]],
     [':top', [/Was running/]],

@@ -56,7 +56,7 @@ export const HIT: Look = { role: 'warning', bold: true, inverse: true }
 /** The name of a field beside its value. */
 export const FIELD: Look = { role: 'series-1' }
 
-/** Distinguish tasks in logs and lines in charts. They repeat after the last one. */
+/** Distinguish tasks in logs. They repeat after the last one. */
 export const SERIES: readonly [Look, ...Look[]] = [
   { role: 'series-1' },
   { role: 'series-2' },
@@ -68,6 +68,13 @@ export const SERIES: readonly [Look, ...Look[]] = [
 
 export const CPU_LOOK: Look = { role: 'series-1' }
 export const MEMORY_LOOK: Look = { role: 'series-4' }
+
+/** The look of a used share, where 1 is all. `calm`: while there is room. */
+export const levelLook = (share: number, calm: Look = GOOD): Look =>
+  share >= DANGER_SHARE ? DANGER : share >= WARNING_SHARE ? WARNING : calm
+
+const WARNING_SHARE = 0.8
+const DANGER_SHARE = 0.95
 
 /** The style of a look on this terminal. */
 export function styleOf(look: Look, palette: Palette): Style {

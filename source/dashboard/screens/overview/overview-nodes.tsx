@@ -1,5 +1,6 @@
 import { Box } from 'ink'
 import type { ReactNode } from 'react'
+import { sum } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
@@ -84,7 +85,7 @@ function OverviewNodes(pane: PaneProps): ReactNode {
   const shown = table.rows.slice(table.window.first, table.window.end)
   const isConfigured = state.ui.preferences.columns.nodes !== undefined
   const meters = findMeterKind(state, shown)
-  const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, shown, meters, pane.width) }
+  const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, meters, pane.width) }
   const isWide = pane.width >= measureNarrowNodes(state)
   const hasMeters = !isConfigured && (isWide || listVisibleColumns(state, own, pane).includes('cpu'))
   const advice = explainDraining(shown) ?? explainMeters(state, shown, meters)
@@ -147,26 +148,14 @@ function explainMeters(state: State, shown: readonly ClusterNode[], meters: Mete
   return failedCount === 0 ? [] : [span(`${failedCount} not measured`, WARNING), span(hint, QUIET)]
 }
 
-function chooseColumns(
-  state: State,
-  shown: readonly ClusterNode[],
-  meters: MeterKind,
-  width: number,
-): readonly Column<ClusterNode>[] {
-  const { hasMachineStates, hasRole, meterWidth, signsWidth } = shareSpareWidth(
-    state,
-    shown,
-    meters,
-    width - measureNarrowNodes(state),
-  )
+function chooseColumns(state: State, meters: MeterKind, width: number): readonly Column<ClusterNode>[] {
+  const { hasRole, meterWidth, signsWidth } = shareSpareWidth(state, meters, width - measureNarrowNodes(state))
   const sorted = currentView(state).sorts.nodes?.column ?? ''
   const isRoleShown = hasRole || sorted === 'manager'
   const managers = new Map(listKnownManagers(state).map(manager => [manager.nodeId, manager]))
   const ofList = (...names: readonly string[]) => (NODES.columns ?? []).filter(({ name }) => names.includes(name))
   return [
-    ...ofList('hostname').map(column =>
-      hasMachineStates ? column : { ...column, minWidth: MIN_NAME_WIDTH, cell: drawShortName },
-    ),
+    ...ofList('hostname').map(column => ({ ...column, minWidth: MIN_NAME_WIDTH, cell: drawShortName })),
     {
       name: 'status',
       title: 'STATUS',
@@ -174,7 +163,7 @@ function chooseColumns(
       reservedWidth: 'Drained'.length,
       cell: entry => {
         const manager = managers.get(entry.node.id)
-        const status = drawStatus(entry, manager, hasMachineStates ? '' : formatMachineState(state, entry))
+        const status = drawStatus(entry, manager, formatMachineState(state, entry))
         return isRoleShown || manager === undefined ? status : [status, span(' '), drawManagerSign(state, manager)]
       },
     },
@@ -201,39 +190,37 @@ function chooseColumns(
   ]
 }
 
-/** `hasMachineStates`: the names have room for ` (off)`. */
 type Widths = {
-  readonly hasMachineStates: boolean
   readonly hasRole: boolean
   readonly meterWidth: number
   readonly signsWidth: number
 }
 
-/** Spare cells go to the states of simulated machines, the role, short bars, the signs, and then to longer bars. */
-function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: MeterKind, spare: number): Widths {
+/** Spare cells go to the role, short bars, the signs, and then to longer bars. */
+function shareSpareWidth(state: State, meters: MeterKind, spare: number): Widths {
   let left = spare + (meters === 'none' ? 2 * (MIN_CELL_WIDTH + COLUMN_GAP) : 0)
   const take = (cells: number) => {
     const fits = cells <= left
     if (fits) left -= cells
     return fits
   }
-  const hasMachineStates = take(Math.max(0, ...shown.map(entry => formatMachineState(state, entry).length)))
   const hasRole = measureReservedRole(state) > 0 || take(ROLE_WIDTH + COLUMN_GAP)
   const barWidth = meters !== 'none' && take(2 * MIN_BAR_CELLS) ? MIN_BAR_CELLS : 0
-  // The width grows in steps, so that the columns stay when a task moves.
-  const allSigns =
-    Math.floor(
-      (Math.max(0, ...shown.map(({ running, stopping, unknown }) => running + stopping + unknown)) + 1) /
-        MIN_CELL_WIDTH,
-    ) * MIN_CELL_WIDTH
+  const allSigns = Math.floor(estimateMostTasks(state) / MIN_CELL_WIDTH) * MIN_CELL_WIDTH
   const moreSigns = [allSigns, MIN_CELL_WIDTH].find(take) ?? 0
   const longerBar = barWidth === 0 ? 0 : Math.floor(left / 2)
   return {
-    hasMachineStates,
     hasRole,
     meterWidth: Math.min(MAX_METER_WIDTH, MIN_CELL_WIDTH + barWidth + longerBar),
     signsWidth: MIN_CELL_WIDTH + moreSigns,
   }
+}
+
+/** The tasks of a busy node. The real number would move all columns when a node fails and its tasks go to the others. */
+function estimateMostTasks({ swarm: { reading } }: State): number {
+  const { nodes = [], services = [] } = reading?.cluster ?? {}
+  const total = sum(services.map(({ service, desired }) => (service.mode.kind === 'global' ? nodes.length : desired)))
+  return Math.min(total, (2 * total) / Math.max(1, nodes.length))
 }
 
 const MIN_NAME_WIDTH = 13
@@ -284,8 +271,12 @@ const METERS = {
   mem: { resource: 'memoryBytes', titles: ['MEMORY', 'MEM'], look: MEMORY_LOOK },
 } as const
 
+/** A simulated node that is down has the state of its machine here, because longer names would shrink the meters. */
 function drawTaskSigns(state: State, entry: ClusterNode, width: number): Row {
   if (lacksTasks(state)) return [span('?', QUIET)]
+  const machineState = formatMachineState(state, entry).trim()
+  if (entry.node.state === 'down' && machineState !== '' && machineState.length <= width)
+    return [span(machineState, QUIET)]
   const shown = withShownCounts(state, entry)
   const { running, stopping, unknown, isAbsent } = shown
   const services = state.swarm.reading?.cluster.serviceById

@@ -1,12 +1,10 @@
-import { memoizePair } from '../../../basics/memoize.ts'
 import type { Usage } from '../../../swarm/nodes/usage.ts'
-import { span } from '../../components/text/row.ts'
+import { drawShareBar } from '../../components/meter.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import type { Look } from '../../components/theme/theme.ts'
-import { CPU_LOOK, FAINT, MEMORY_LOOK } from '../../components/theme/theme.ts'
+import { CPU_LOOK, MEMORY_LOOK } from '../../components/theme/theme.ts'
 import { isStale } from '../../state/last-known.ts'
-import { findTaskUsage, readTaskUsage } from '../../state/node-reports.ts'
-import type { NodeReports } from '../../state/observations.ts'
+import { findNodeUsage, findTaskUsage } from '../../state/node-reports.ts'
 import type { Sort } from '../../state/screen.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
@@ -61,29 +59,19 @@ const TOP: PanelDefinition<TaskRow, 'tasks'> = {
   Component: pane => <TaskTable pane={pane} panel={TOP} />,
 }
 
-/** The task that uses the most fills its bar. */
+/** The share of the task's limit. As in `docker stats`, the node is the limit of a task that has none. */
 function barColumn(resource: keyof Usage, look: Look, isSorted: (state: State) => boolean): Column<TaskRow> {
   return {
     name: `${resource} bar`,
+    title: 'OF LIMIT',
     rank: state => (isSorted(state) ? 3 : 4),
     isMinor: state => !isSorted(state),
     yieldsToNames: true,
     fixedWidth: BAR_WIDTH,
     cell: ({ task }, { state }) => {
-      const { full, empty } = typesetterOf(state).glyphs.meter
       const used = findTaskUsage(state, task)[resource]
-      if (used === null) return []
-      const most = findMostUsed(state.swarm.nodeReports, TASKS.rows(state))[resource]
-      const filled = Math.min(BAR_WIDTH, Math.round((used / (most || 1)) * BAR_WIDTH))
-      return [span(full.repeat(filled), look), span(empty.repeat(BAR_WIDTH - filled), FAINT)]
+      const limit = task.limit[resource] || findNodeUsage(state, task.nodeId)?.capacity[resource]
+      return used === null || !limit ? [] : drawShareBar(typesetterOf(state), used / limit, look, BAR_WIDTH)
     },
   }
 }
-
-const findMostUsed = memoizePair(
-  ({ usage }: NodeReports, rows: readonly TaskRow[]): Readonly<Record<keyof Usage, number>> => {
-    const all = rows.map(({ task }) => readTaskUsage(usage.get(task.nodeId)?.at(-1)?.value ?? null, task))
-    const findMost = (resource: keyof Usage) => all.reduce((most, used) => Math.max(most, used[resource] ?? 0), 0)
-    return { nanoCpus: findMost('nanoCpus'), memoryBytes: findMost('memoryBytes') }
-  },
-)

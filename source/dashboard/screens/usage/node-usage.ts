@@ -3,7 +3,7 @@ import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import type { NodeUsage } from '../../../swarm/nodes/usage.ts'
 import { measureUsedShare, type Usage } from '../../../swarm/nodes/usage.ts'
 import { type Row, type Span, span } from '../../components/text/row.ts'
-import { PLAIN, QUIET, WARNING } from '../../components/theme/theme.ts'
+import { levelLook, PLAIN, QUIET } from '../../components/theme/theme.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { findNodeUsage, isMeasuring } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
@@ -16,7 +16,7 @@ export function findUsedShare(state: State, { node }: ClusterNode, name: keyof U
 
 export function drawUsedShare(state: State, entry: ClusterNode, name: keyof Usage): Span {
   const share = findUsedShare(state, entry, name)
-  return share === null ? span('?', QUIET) : span(formatPercent(share), share > 0.9 ? WARNING : PLAIN)
+  return share === null ? span('?', QUIET) : span(formatPercent(share), levelLook(share, PLAIN))
 }
 
 export const hasKnownReservations = (state: State, { node, reservedShare }: ClusterNode): boolean =>

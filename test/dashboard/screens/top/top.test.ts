@@ -37,10 +37,17 @@ test(':top lists the running tasks by CPU, and m switches to memory and back', a
   ] as const) {
     expectLargestFirst(program.state(), resource)
     assert.match(readPanel(program.screen(), 'Top').heading, new RegExp(`^Top 97 ${title} 1-`))
-    assert.match(readRows(program.screen(), 'Top')[1] ?? '', /^›.*■{10}/)
+    assert.match(readRows(program.screen(), 'Top')[1] ?? '', /^›.*[■·]{10}/)
     assert.ok(program.screen().includes(key))
     await program.press('G m')
   }
+})
+
+test('a bar shows the share of the limit, or of the node for a task without a limit', async t => {
+  const program = await startSimulatedProgram(t, 'real-stacks')
+  await program.enter(':top')
+  assert.match(program.screen(), /CPU↓ +OF LIMIT +MEM +OF LIMIT/)
+  assert.match(program.screen(), /shop_postgres\.1 .* \d+% +■·{9} +[\d.]+G\/12G +■{6}·{4} /)
 })
 
 test('the first row stays selected while the order changes, until the user selects a task', async t => {

@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+
+const measureMeters = screen =>
+  screen
+    .match(/node2 .*?([■·▁-█]+) +\d+%.*?([■·▁-█]+) +\d+%/)
+    ?.slice(1)
+    .map(bar => bar.length)
+
+for (const columns of [80, 100, 110, 120, 200]) {
+  test(`the meters keep their width in ${columns} columns while a machine goes off and its tasks move`, async t => {
+    const program = await startSimulatedProgram(t, 'lost-leader', { columns })
+    await program.pass(1000)
+    const before = measureMeters(program.screen())
+    assert.equal(before.length, 2)
+    for (let seconds = 0; seconds < 60; seconds += 5) {
+      await program.pass(5000)
+      assert.deepEqual(measureMeters(program.screen()), before, program.screen())
+    }
+    assert.match(program.screen(), /node1 .*Down .*\(off\)/)
+  })
+}
