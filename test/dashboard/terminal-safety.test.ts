@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
-import { before, test } from 'node:test'
+import { test } from 'node:test'
 import fc from 'fast-check'
-import { loadCharts } from '../../source/dashboard/components/chart/load-charts.ts'
 import { splitGraphemes, textWidth } from '../../source/dashboard/components/text/cells.ts'
 import { visibleText } from '../../source/dashboard/components/text/visible-text.ts'
 import { hasSecretPart } from '../../source/swarm/masking/masking.ts'
@@ -11,7 +10,6 @@ import { openScreen, type Screen } from '../helpers/memory-screen.tsx'
 import { stateWithText } from '../helpers/state-with-text.ts'
 
 /** Otherwise the charts would appear between two frames that are compared. */
-before(loadCharts)
 
 const SIZES = [
   [80, 24, false],

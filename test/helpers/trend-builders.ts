@@ -2,7 +2,7 @@ import type { JournalEntry, TrendSample } from '../../source/dashboard/state/obs
 import { sampleUsage } from '../../source/dashboard/state/usage-sample.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { SwarmEvent } from '../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiNode, apiService, apiTasks, MINUTE, NOW, SECOND } from './api-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks, MINUTE, NOW, nodeIdOf, SECOND } from './api-builders.ts'
 import { clusterOf } from './cluster-builders.ts'
 
 /** By default a sample from now, with 48 of 48 tasks running. */
@@ -60,6 +60,15 @@ export function measure(reading: Partial<ApiReading>, nodeCount = 48) {
   ])
   return { reading, change: { trends, journal } }
 }
+
+/** A reading each second, in which m1 uses each of these shares of its CPU for 30 s, and always a tenth of its memory. */
+export const trendsWithCpu = (shares: readonly number[]): readonly TrendSample[] =>
+  shares.flatMap((share, index) => {
+    const takenAt = NOW - (shares.length - index) * 30 * SECOND
+    const nodes = { ids: [nodeIdOf('m1')], nanoCpus: [share], memoryBytes: [0.1] }
+    const usage = { takenAt, nodes, services: { ids: [], nanoCpus: [], memoryBytes: [] } }
+    return Array.from({ length: 30 }, (_, second) => trendSample({ at: takenAt + (second + 1) * SECOND, usage }))
+  })
 
 export const journalOf = (events: readonly SwarmEvent[]): readonly JournalEntry[] =>
   events.map((happening, index) => ({ kind: 'happening', at: happening.at, happening, number: index + 1 }))

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import { assertNever } from '../../source/basics/assert-never.ts'
-import { loadCharts } from '../../source/dashboard/components/chart/load-charts.ts'
 import { loadScenario } from '../../source/dashboard/runtime/load-scenario.ts'
 import type { Event } from '../../source/dashboard/runtime/program.ts'
 import { liveStateOf } from '../../source/dashboard/state/live-state.ts'
@@ -28,7 +27,6 @@ const HOME = ['esc', 'esc', 'esc', 'end', '1', 'esc']
 
 describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
   test('a day leaves every frame whole, and nothing in the state that grows on after its first half', async () => {
-    await loadCharts()
     const scenario = await dayScenario()
     const swarm = driveSwarm(createSimulator(buildWorld(scenario, SEED, START)), 'm1')
     const day = new AppOnSwarm(swarm, { machines: ['m1', 'm2', 'm3'] })

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
-import { before, suite, type TestContext, test } from 'node:test'
+import { suite, type TestContext, test } from 'node:test'
 import { runReport } from '../../source/cli/run-report.ts'
-import { loadCharts } from '../../source/dashboard/components/chart/load-charts.ts'
 import { createLineBuilder } from '../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep } from '../../source/dashboard/features/history/recorder/observe-step.ts'
 import { loadTimeline } from '../../source/dashboard/features/history/replay/load-timeline.ts'
@@ -20,8 +19,6 @@ import { driveSwarm, EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm 
 import { compareWithReplay, watchFrames } from '../helpers/watched-frames.ts'
 
 process.env.TZ = 'UTC'
-
-before(loadCharts)
 
 const SETTINGS: Settings = {
   source: { kind: 'engine', name: 'prod-eu' },

@@ -8,7 +8,7 @@ import { openTerminal, type Terminal } from '../helpers/terminal.ts'
 import { openProgram, temporaryFolder } from '../helpers/whole-program.ts'
 
 const LIVE = /● live/
-const CHARTS = /CPU used by node[\s\S]*[\u2801-\u28ff]/
+const CHARTS = /CPU used: [\s\S]*[\u2801-\u28ff]/
 
 describe('the trends screen', () => {
   test('does not change the modes of the terminal at any size', async t => {
@@ -62,16 +62,16 @@ test('the dashboard reports charts that an update has deleted, and continues', a
   await terminal.waitForScreen('Quorum')
 })
 
-test('the overview draws its charts without blessed, which the trends load', async t => {
+test('blessed is loaded only when a chart is shown', async t => {
   const home = temporaryFolder(t)
   const [dist, marker] = [join(home, 'dist'), join(home, 'loaded')]
   cpSync(join(ROOT, 'dist'), dist, { recursive: true })
   const spy = `process.getBuiltinModule('node:fs').writeFileSync('${marker}', ''); throw new Error('a spy')`
   for (const chunk of globSync('blessed-charts-*.js', { cwd: dist })) writeFileSync(join(dist, chunk), spy)
-  const command = [process.execPath, join(dist, 'cli.js'), '--simulate']
+  const command = [process.execPath, join(dist, 'cli.js'), '--simulate', 'tutorial']
   const terminal = openTerminal({ columns: 200, rows: 50, command, env: { HOME: home, TMPDIR: home } })
   atEnd(t, terminal.close)
-  await terminal.waitForScreen(/CPU used[\s\S]*[\u2801-\u28ff]/)
+  await terminal.waitForScreen(/CPU used[\s\S]*Events/)
   assert.equal(existsSync(marker), false)
   terminal.press('9')
   await terminal.waitForScreen("Can't load the charts: ")

@@ -8,11 +8,11 @@ import {
   type NodeProblem,
   needsManualRetry,
 } from '../../swarm/nodes/node-problem.ts'
-import { measureUsedShare, NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
+import { NOT_REPORTED, type NodeUsage, type Usage } from '../../swarm/nodes/usage.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import { findKeyName } from './key-hints.ts'
-import type { NodeReports, Reported, TrendSample } from './observations.ts'
+import type { NodeReports, Reported } from './observations.ts'
 import { isSimulated } from './simulation.ts'
 import type { State } from './state.ts'
 
@@ -90,15 +90,6 @@ export function adviseOnNode(bindings: readonly KeyBinding[], name: string, prob
   const key = findKeyName(bindings, 'read-now')
   const hint = key !== '' && needsManualRetry(problem) ? ` (${key} retries)` : ''
   return { text: text.replace(/:?$/, end => hint + end), command }
-}
-
-/** The use on all nodes that were measured in the last minute, for the trends. Empty if there are none. */
-export function measureUsedShares({ usage }: NodeReports, now: number): Pick<TrendSample, 'usedCpu' | 'usedMemory'> {
-  if (usage.size === 0) return {}
-  const recent = [...usage.values()].flatMap(all => all.slice(-1).filter(last => isRecent(last, now, USAGE_VALID_MS)))
-  const usages = recent.map(({ value }) => value)
-  const [usedCpu, usedMemory] = [measureUsedShare(usages, 'nanoCpus'), measureUsedShare(usages, 'memoryBytes')]
-  return { ...(usedCpu !== null && { usedCpu }), ...(usedMemory !== null && { usedMemory }) }
 }
 
 /**

@@ -143,9 +143,6 @@ export type TrendSample = {
   /** Tasks that failed since the previous sample. */
   readonly failures: number
   readonly roundTripMs: number
-  /** The share of the measured nodes that their tasks use. Omitted if no node reports it. */
-  readonly usedCpu?: number
-  readonly usedMemory?: number
   /** Omitted if no node is measured. */
   readonly usage?: UsageSample
   /** Of all services of a simulation. Omitted if none has a load. */

@@ -6,7 +6,6 @@ import type { Cluster, SwarmEvent } from '../../swarm/cluster/cluster.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { withSwarm } from './change-state.ts'
 import { displayNow } from './clock.ts'
-import { measureUsedShares } from './node-reports.ts'
 import type { Reading, RequestRates, TrendSample } from './observations.ts'
 import type { State } from './state.ts'
 import { mergeUsage, sampleUsage } from './usage-sample.ts'
@@ -27,7 +26,6 @@ export function addReadingToTrends(state: State, next: Reading, events: readonly
       desired: cluster.desired,
       failures: countEndedTasks(events),
       roundTripMs,
-      ...measureUsedShares(state.swarm.nodeReports, state.now),
       ...sampleUsage(state.swarm.nodeReports, state.now, state.swarm.trends.at(-1)?.usage, (taskId, nodeId) =>
         mapServiceIds(cluster.nodeById.get(nodeId)?.tasks ?? []).get(taskId),
       ),
@@ -140,7 +138,6 @@ export function mergeTrendSamples(one: TrendSample, other: TrendSample): TrendSa
     desired,
     failures: one.failures + other.failures,
     roundTripMs: Math.max(one.roundTripMs, other.roundTripMs),
-    ...findPeakUse([one, other]),
     ...mergeUsage(one.usage, other.usage),
     ...findWorstRequests([one, other]),
   }
@@ -149,12 +146,4 @@ export function mergeTrendSamples(one: TrendSample, other: TrendSample): TrendSa
 export function findWorstRequests(samples: readonly TrendSample[]): Pick<TrendSample, 'requests'> {
   const rates = samples.flatMap(({ requests }) => requests ?? [])
   return rates.length === 0 ? {} : { requests: rates.reduce((one, other) => (one.failed > other.failed ? one : other)) }
-}
-
-export function findPeakUse(samples: readonly TrendSample[]): Pick<TrendSample, 'usedCpu' | 'usedMemory'> {
-  const peaks = (['usedCpu', 'usedMemory'] as const).flatMap(name => {
-    const shares = samples.flatMap(sample => sample[name] ?? [])
-    return shares.length === 0 ? [] : [[name, Math.max(...shares)]]
-  })
-  return Object.fromEntries(peaks)
 }

@@ -97,7 +97,7 @@ function keepLargest(table: UsageTable): UsageTable {
   return createTable(ids, (id, name) => readUsed(table, id, name))
 }
 
-/** By CPU, and as many by memory. More than the charts show, so that a service that grows has a past. */
+/** By CPU, and as many by memory. */
 export const KEPT_SERVICES = 30
 
 const createTable = (ids: readonly string[], read: (id: string, name: keyof Usage) => number | null): UsageTable => ({

@@ -1,6 +1,7 @@
 import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
 import { loadCharts, loadedCharts } from '../components/chart/load-charts.ts'
+import { layoutDashboard } from '../frame/layout-dashboard.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
 import { findScreen } from '../screens/registry.ts'
@@ -45,7 +46,6 @@ export function drawOnChange(options: {
   let shownLines: readonly string[] = []
   let drawnAt = clock.monotonicNow()
   let changedAt = drawnAt
-  prepareCharts(latest.state)
   onDrawn(latest.state)
   const unsubscribe = program.subscribe((state, event) => {
     const urgency = rateChange(latest.state, state, event)
@@ -60,7 +60,6 @@ export function drawOnChange(options: {
   function draw(): void {
     latest = { state: program.state() }
     drawnAt = clock.monotonicNow()
-    prepareCharts(latest.state)
     for (const listener of listeners) listener()
     onDrawn(latest.state)
   }
@@ -69,11 +68,12 @@ export function drawOnChange(options: {
     // A change in the header is no sign that the screen shows seconds again.
     if (drawnAt - changedAt <= TICKING_MS || !isSameList(lines.slice(1), shownLines.slice(1))) changedAt = drawnAt
     shownLines = lines
+    prepareCharts(latest.state)
   }
 
-  /** The first screen with charts loads them, and is drawn again when they are there. */
+  /** The first frame with charts loads them, and is drawn again when they are there. */
   function prepareCharts(state: State): void {
-    if (loadedCharts() === null && findScreen(currentView(state).screen).panels.some(({ hasCharts }) => hasCharts)) {
+    if (loadedCharts() === null && showsCharts(state)) {
       void loadCharts().then(() => pace.requestFrame(DELAY_MS.answer))
     }
   }
@@ -91,6 +91,9 @@ export function drawOnChange(options: {
     },
   }
 }
+
+const showsCharts = (state: State): boolean =>
+  findScreen(currentView(state).screen).hasCharts?.(state, layoutDashboard(state).body) ?? false
 
 /** Soon after this age of a reading, the header counts its seconds. */
 const FRESH_MS = 1_500

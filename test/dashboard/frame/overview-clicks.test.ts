@@ -1,13 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { rowIds, selectedId } from '../../../source/dashboard/screens/registry.ts'
+import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { apiService } from '../../helpers/api-builders.ts'
 import { type App, appWith } from '../../helpers/app.ts'
 import { clickTargetsOf } from '../../helpers/click-targets.tsx'
 import { frameOf } from '../../helpers/frame.tsx'
 import { troubledReading } from '../../helpers/readings.ts'
+import { eventfulTrends } from '../../helpers/trend-builders.ts'
 
-const open = (): App => appWith(troubledReading).happen({ kind: 'resized', columns: 160, rows: 50 })
+function open(reading = troubledReading): App {
+  const app = appWith(reading).happen({ kind: 'resized', columns: 160, rows: 50 })
+  app.state = withSwarm(app.state, { trends: eventfulTrends })
+  return app
+}
 
 function targetOf({ state }: App, text: RegExp) {
   const lines = frameOf(state).split('\n')
@@ -48,6 +54,6 @@ test('the wheel moves the selection of the problems that have the focus', () => 
 
 test('a click on a chart below the nodes selects no node', () => {
   const services = Array.from({ length: 20 }, (_, index) => apiService({ name: `shop_${index}` }))
-  const app = appWith({ ...troubledReading, services }).happen({ kind: 'resized', columns: 160, rows: 50 })
+  const app = open({ ...troubledReading, services })
   assert.notEqual(targetOf(app, /Running tasks/)?.kind, 'row')
 })

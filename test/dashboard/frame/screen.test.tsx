@@ -13,7 +13,7 @@ test('the panels of a screen fill the body, side by side and one below the other
   const titles = linesAt(160)
     .filter(line => /^[┌┏]/.test(line))
     .map(line => line.match(/(?<=[┌┏]. )\w+/g))
-  assert.deepEqual(titles, [['Quorum', 'Problems'], ['Nodes', 'Services'], ['Slots'], ['Running', 'Events']])
+  assert.deepEqual(titles, [['Quorum', 'Problems'], ['Nodes', 'Services'], ['Slots'], ['Events']])
   assert.deepEqual(
     linesAt(100).map(({ length }) => length),
     Array(30).fill(100),

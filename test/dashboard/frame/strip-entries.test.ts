@@ -18,7 +18,7 @@ const addPendingTask = (app: App, service: string) => {
 }
 
 test('the result of an operation stays before newer events until a key is pressed', () => {
-  const app = appWith(wellReading).happen({ kind: 'resized', columns: 80, rows: 24 })
+  const app = appWith(wellReading).happen({ kind: 'resized', columns: 80, rows: 20 })
   const operation = { kind: 'scale', serviceId: 'service-api', name: 'api', replicas: 3 } as const
   const result = { kind: 'converged', detail: { kind: 'text', text: '3 of 3 running' }, afterMs: 0 } as const
   app.state = addToJournal(app.state, [{ kind: 'operation', operation, command: '', result }])

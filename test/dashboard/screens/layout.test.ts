@@ -10,6 +10,7 @@ import { wellReading } from '../../helpers/cluster-builders.ts'
 import { everyPlace } from '../../helpers/every-screen.ts'
 import { troubledReading } from '../../helpers/readings.ts'
 import { stateOf } from '../../helpers/state-builders.ts'
+import { eventfulTrends } from '../../helpers/trend-builders.ts'
 import { MOCK_CASES } from '../../mock-cases/cases.ts'
 
 const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events', 'problems'] as const
@@ -20,7 +21,7 @@ const bandsOf = (
   view: { readonly screen: ScreenRef; readonly focus: string },
   reading = troubledReading,
 ) => {
-  const state = stateOf({ columns, rows, reading, view })
+  const state = stateOf({ columns, rows, reading, view, change: { trends: eventfulTrends } })
   const { body } = layoutDashboard(state)
   return { body, ...placePanels(state, body) }
 }
@@ -30,18 +31,17 @@ const overviewPanels = (columns: number, rows: number, focus: (typeof OVERVIEW_P
     band.map(({ panel }) => panel.name).join(' | '),
   )
 
-test('further rows of the overview go to the slots, then to charts, then to events', () => {
+test('further rows of the overview go to the slots, then to events, then to charts', () => {
   const top = ['quorum | problems', 'nodes | services', 'slots']
   assert.deepEqual(overviewPanels(120, 20, 'services'), ['problems', ...top.slice(1)])
-  assert.deepEqual(overviewPanels(119, 28, 'services'), [...top, 'tasks-chart'])
-  assert.deepEqual(overviewPanels(120, 28, 'services'), [...top, 'tasks-chart | events'])
-  assert.deepEqual(overviewPanels(120, 36, 'services'), [...top, 'tasks-chart', 'events'])
+  assert.deepEqual(overviewPanels(155, 28, 'services'), [...top, 'events'])
+  assert.deepEqual(overviewPanels(156, 28, 'services'), [...top, 'events | tasks-chart'])
+  assert.deepEqual(overviewPanels(120, 40, 'services'), [...top, 'events', 'tasks-chart'])
 })
 
 test('a small terminal shows nodes and services together, whichever panel has the focus', () => {
   for (const focus of OVERVIEW_PANELS) {
-    const last = focus === 'events' ? 'events' : 'tasks-chart'
-    assert.deepEqual(overviewPanels(80, 24, focus), ['problems', 'nodes | services', 'slots', last])
+    assert.deepEqual(overviewPanels(80, 24, focus), ['problems', 'nodes | services', 'slots', 'events'])
   }
 })
 

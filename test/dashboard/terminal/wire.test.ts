@@ -98,17 +98,17 @@ for (const size of SIZES) {
   })
 }
 
-for (const [screen, keys, maxMoved] of [
-  // The slots of another service move to the top and unfold.
-  ['the overview', '', 1664],
-  ['services', '3', 1024],
-  ['tasks', '4', 1088],
+for (const [screen, keys, maxChanged, maxMoved] of [
+  // The chart of the tasks appears. The slots of another service move to the top and unfold.
+  ['the overview', '', 1536, 1664],
+  ['services', '3', 1024, 1024],
+  ['tasks', '4', 1024, 1088],
 ] as const) {
-  test(`a changed row and a moved selection cost about 1 KB each in ${screen}`, async t => {
+  test(`a changed row and a moved selection cost under 2 KB each in ${screen}`, async t => {
     const { app, countBytes } = await open(t, keys, readingWithFailures(keys === '' ? 1 : 0))
     const changed = await countBytes(app.readNext(readingWithFailures(keys === '' ? 2 : 1)))
     const moved = await countBytes(app.press('down'))
-    assert.ok(changed > 0 && changed <= 1024, `${changed} bytes`)
+    assert.ok(changed > 0 && changed <= maxChanged, `${changed} bytes`)
     assert.ok(moved > 0 && moved <= maxMoved, `${moved} bytes for the selection`)
   })
 }

@@ -7,7 +7,7 @@ const COLUMNS = [
 ] as const
 
 export const BARS = '▁▂▃▄▅▆▇█'
-const ASCII_BARS = '_.-:=+*#'
+const ASCII_BARS = '_.-=+*##'
 
 /**
  * The ASCII character that looks most like a character of a chart: `#` if most of its dots are set, else a stroke of

@@ -5,7 +5,7 @@
 declare module 'blessed-contrib/lib/widget/charts/line.js' {
   import type { Widgets } from 'blessed'
 
-  type LineData = { x: readonly string[]; y: readonly number[]; style: { line: string } }
+  type LineData = { x: readonly string[]; y: readonly number[] }
 
   class Line extends Widgets.BoxElement {
     constructor(options: { screen: Widgets.Screen; width: number; height: number; numYLabels: number; maxY: number })
@@ -15,13 +15,13 @@ declare module 'blessed-contrib/lib/widget/charts/line.js' {
   export = Line
 }
 
-declare module 'blessed-contrib/lib/widget/gauge.js' {
+declare module 'blessed-contrib/lib/widget/sparkline.js' {
   import type { Widgets } from 'blessed'
 
-  class Gauge extends Widgets.BoxElement {
-    constructor(options: { screen: Widgets.Screen; width: number; height: number; stroke: string; showLabel: boolean })
-    setData(percent: number): void
+  class Sparkline extends Widgets.BoxElement {
+    constructor(options: { screen: Widgets.Screen; width: number; height: number; wrap: boolean })
+    setData(titles: readonly string[], datasets: readonly (readonly number[])[]): void
   }
 
-  export = Gauge
+  export = Sparkline
 }

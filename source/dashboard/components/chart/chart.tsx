@@ -2,47 +2,76 @@ import { memo, type ReactNode } from 'react'
 import { isSameData } from '../../../basics/objects.ts'
 import { useTypesetter } from '../contexts.ts'
 import { Lines } from '../line.tsx'
-import { mergeSpans, type Row, span } from '../text/row.ts'
-import { FAINT, QUIET } from '../theme/theme.ts'
-import { drawLegend, type Legend } from './legend.ts'
-import { drawMarks, type Mark } from './marks.ts'
-import { type Curve, drawPlot, fillBlanks } from './plot.ts'
-import type { ValueAxis } from './value-axis.ts'
+import { mergeSpans, type Row, type Span, span } from '../text/row.ts'
+import type { Typesetter } from '../text/typesetter.ts'
+import { FAINT, type Look, QUIET, WARNING } from '../theme/theme.ts'
+import { asciiOf } from './ascii-strokes.ts'
+import type { ChartValues, CurveShape } from './blessed-charts.ts'
+import type { Charts } from './load-charts.ts'
+import { findAxisRow, type Scale, toDots, toShare, type ValueAxis } from './value-axis.ts'
 import { useCharts } from './with-charts.tsx'
 
-type ChartProps = {
-  readonly axis: ValueAxis
-  /** The cells of the value axis, and the columns of the curves. */
-  readonly axisWidth: number
-  readonly columns: number
-  readonly curves: readonly Curve[]
-  readonly marks: readonly Mark[]
-  readonly legend?: Legend | undefined
+/** The numbers of one thing over time, with a look for each. */
+export type Curve = {
+  readonly values: ChartValues
+  readonly looks: readonly Look[]
+  /** The values that were wanted, in the columns where they differ. */
+  readonly targets?: ChartValues
 }
 
-/** A row of marks above curves over time, with a legend beside them. Drawing is slow, so equal data is not drawn again. */
-export const Chart = memo(function Chart({ axis, axisWidth, columns, curves, marks, legend }: ChartProps): ReactNode {
-  const charts = useCharts()
-  const typesetter = useTypesetter()
-  const { glyphs, fit } = typesetter
-  const guided = marks.length * MIN_COLUMNS_PER_GUIDE <= columns ? marks : []
-  const guides = new Map(guided.map(({ column }) => [column, span(glyphs.border.left, FAINT)]))
-  const plot = drawPlot(charts, typesetter, curves, axis, columns).map((cells, row): Row => {
-    const label = axis.labels[row] ?? ''
-    const grid = label === '' ? null : span(glyphs.waiting, FAINT)
-    const shown = cells.map((cell, column) => {
-      const isBackground = cell === null || cell.isFill === true
-      return (isBackground ? guides.get(column) : cell) ?? cell ?? (column % 2 === 0 ? grid : null)
-    })
-    return [span(`${label} `.padStart(axisWidth), QUIET), ...mergeSpans(fillBlanks(shown))]
-  })
-  const top = [span(' '.repeat(axisWidth)), ...fit(drawMarks(typesetter, marks, columns), columns)]
-  const beside = legend === undefined ? [] : drawLegend(charts, typesetter, legend)
-  return <Lines rows={[top, ...plot].map((row, index) => [...row, ...(beside[index] ?? [])])} isTable />
+type ChartProps = {
+  readonly curve: Curve
+  readonly shape: CurveShape
+  readonly axis: ValueAxis
+  readonly axisWidth: number
+  /** The columns of marks. Each gets a vertical line down to the curve. */
+  readonly marked?: readonly number[]
+}
+
+/** One curve beside its axis. Drawing is slow, so equal data is not drawn again. */
+export const Chart = memo(function Chart({ curve, shape, axis, axisWidth, marked = [] }: ChartProps): ReactNode {
+  const { glyphs, isCoarse } = useTypesetter()
+  const { values, looks, targets = [] } = curve
+  const guides = marked.length * MIN_COLUMNS_PER_GUIDE <= values.length ? marked : []
+
+  function drawCell(character: string, row: number, column: number): Span | null {
+    if (character !== ' ') return span(isCoarse ? asciiOf(character) : character, looks[column])
+    const target = targets[column]
+    if (target != null && findAxisRow(axis, target) === row) return span(glyphs.line, WARNING)
+    const isAbove = row <= findAxisRow(axis, values[column] ?? axis.base)
+    return isAbove && guides.includes(column) ? span(glyphs.border.left, FAINT) : null
+  }
+
+  const heights = values.map(value => (value === null ? null : toDots(axis, value)))
+  const rows = useCharts()
+    .drawCurve(heights, shape, axis.labels.length)
+    .map((text, row) => [
+      span(`${axis.labels[row]} `.padStart(axisWidth), QUIET),
+      ...joinCells(Array.from(text, (character, column) => drawCell(character, row, column))),
+    ])
+  return <Lines rows={rows} isTable />
 }, isSameData)
 
-/** More guides would hide the curves. */
+/** More guides would hide the curve. */
 const MIN_COLUMNS_PER_GUIDE = 6
 
-/** The rows of a chart that its value axis does not have. */
-export const MARK_ROWS = 1
+/** A curve in one row. */
+export function drawSmallGraph(charts: Charts, { isCoarse }: Typesetter, { values, looks }: Curve, scale: Scale): Row {
+  const blocks = charts.drawSparkline(values.map(value => (value === null ? null : toShare(scale, value))))
+  return joinCells(
+    Array.from(blocks, (block, column) =>
+      block === ' ' ? null : span(isCoarse ? asciiOf(block) : block, looks[column]),
+    ),
+  )
+}
+
+/** Gives blanks the look of the cell before them, because each change of colour costs bytes. */
+function joinCells(cells: readonly (Span | null)[]): Row {
+  let look = FAINT
+  return mergeSpans(
+    cells.map(cell => {
+      look = cell?.look ?? look
+      return cell ?? span(' ', look)
+    }),
+  )
+}

@@ -8,7 +8,7 @@ let loaded: LoadedCharts | null = null
 /** The charts, or why they cannot be loaded. `null` before `loadCharts` has finished. */
 export const loadedCharts = (): LoadedCharts | null => loaded
 
-/** Loading takes as long as the first frame, so it begins when a screen with charts is opened. */
+/** Loading takes as long as the first frame, so it begins after the first frame that needs a chart. */
 export async function loadCharts(): Promise<LoadedCharts> {
   loaded ??= await import('./blessed-charts.ts').then(
     charts => ({ charts }),

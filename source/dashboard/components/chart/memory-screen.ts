@@ -3,33 +3,25 @@ import type { Widgets } from 'blessed'
 import blessed from 'blessed'
 import type { Area } from '../area.ts'
 
-/** A cell drawn by blessed. Colours are numbers in the terminal's palette; null is the default colour. */
-export type BlessedCell = {
-  readonly character: string
-  readonly colour: number | null
-  readonly background: number | null
-}
-
 /** The screen and size of a widget. */
-export type Place = { readonly screen: Widgets.Screen; readonly width: number; readonly height: number }
+type Place = { readonly screen: Widgets.Screen; readonly width: number; readonly height: number }
 
 /**
- * Draws a blessed widget on a screen in memory, which has the size of the widget. `read` renders the widget and returns
- * its cells. Nothing keeps a reference to the screen afterwards.
+ * Draws a blessed widget on a screen in memory, which has the size of the widget, and returns its rows without
+ * colours. Nothing keeps a reference to the screen afterwards.
  */
-export function drawInMemory<W extends Widgets.BoxElement, T>(
+export function drawInMemory<W extends Widgets.BoxElement>(
   { width, height }: Area,
   widget: (place: Place) => W,
-  draw: (widget: W, read: () => readonly (readonly BlessedCell[])[]) => T,
-): T {
+  fill: (widget: W) => void,
+): readonly string[] {
   const screen = blessed.screen({ program: new MemoryTerminal(width, height) as never }) as MemoryScreen
   screen.alloc()
   const drawn = widget({ screen, width, height })
   screen.append(drawn)
-  return draw(drawn, () => {
-    drawn.render()
-    return screen.lines.map(line => line.map(readCell))
-  })
+  fill(drawn)
+  drawn.render()
+  return screen.lines.map(line => line.map(([, character]) => character).join(''))
 }
 
 /**
@@ -65,16 +57,4 @@ class MemoryTerminal extends EventEmitter {
   setupTput(): void {}
 
   clear(): void {}
-}
-
-const DEFAULT_COLOUR = 0x1ff
-
-function readCell([attributes, character]: readonly [number, string]): BlessedCell {
-  const colour = (attributes >> 9) & DEFAULT_COLOUR
-  const background = attributes & DEFAULT_COLOUR
-  return {
-    character,
-    colour: colour === DEFAULT_COLOUR ? null : colour,
-    background: background === DEFAULT_COLOUR ? null : background,
-  }
 }

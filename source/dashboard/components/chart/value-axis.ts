@@ -1,11 +1,9 @@
-import { formatMemory } from '../../../basics/amounts.ts'
+import { formatMemory, formatPercent } from '../../../basics/amounts.ts'
 
 /** The kind of number on an axis. `steps`: the round distances between two labels, in ascending order. */
 export type Quantity = {
   readonly steps: readonly number[]
   readonly format: (value: number) => string
-  /** No label is above it, unless a value is. */
-  readonly limit?: number
 }
 
 /** 1, 2, 5, 10, 20 … times the unit. */
@@ -13,11 +11,7 @@ const listDecimalSteps = (unit: number): readonly number[] =>
   Array.from({ length: 9 }, (_, power) => [1, 2, 5].map(digit => digit * 10 ** power * unit)).flat()
 
 export const COUNT: Quantity = { steps: listDecimalSteps(1), format: String }
-export const PERCENT: Quantity = {
-  steps: [1, 2, 5, 10, 20, 25, 50, 100, 200, 500],
-  format: value => `${value}%`,
-  limit: 100,
-}
+export const SHARE: Quantity = { steps: [0.25], format: formatPercent }
 export const NANO_CPUS: Quantity = { steps: listDecimalSteps(1e7), format: value => `${value / 1e9}` }
 export const BYTES: Quantity = {
   steps: Array.from({ length: 30 }, (_, power) => 2 ** (20 + power)),
@@ -28,48 +22,47 @@ export const BYTES: Quantity = {
 export const MILLISECONDS: Quantity = { steps: COUNT.steps, format: value => `${value} ms` }
 export const PER_SECOND: Quantity = { steps: COUNT.steps, format: value => `${value}/s` }
 
-/** `labels`: one for each row from the top, `''` between round numbers. `base`: the value of the lowest row. */
-export type ValueAxis = { readonly labels: readonly string[]; readonly base: number; readonly perRow: number }
+/** The values at the bottom and at the top of a chart. */
+export type Scale = { readonly base: number; readonly top: number }
 
-/** The axis with round labels on whole rows that leaves the least room above `highest`. It begins at or below `lowest`. */
-export function fitAxis(quantity: Quantity, rows: number, highest: number, lowest = 0): ValueAxis {
-  const { steps, format, limit = Number.POSITIVE_INFINITY } = quantity
-  const reach = rows - 1 + HEADROOM_ROWS
-  const choices = listLabelDistances(rows).map(distance => {
-    const findBase = (step: number) => Math.floor(lowest / step) * step
-    const step = steps.find(one => findBase(one) + (one / distance) * reach >= highest) ?? Math.max(...steps)
-    return { distance, step, base: findBase(step), perRow: step / distance }
-  })
-  const { distance, step, base, perRow } = choices.reduce((best, one) => (one.perRow < best.perRow ? one : best))
-  const labels = Array.from({ length: rows }, (_, row) => {
-    const value = base + (row / distance) * step
-    if (row % distance !== 0 || value > Math.max(limit, highest)) return ''
-    return value === 0 ? '0' : format(value)
-  })
-  return { labels: labels.toReversed(), base, perRow }
+/** `labels`: one for each row from the top, `''` between round numbers. */
+export type ValueAxis = Scale & { readonly labels: readonly string[] }
+
+/** An axis that has this scale between two round numbers. Those in between get labels if they are evenly spaced. */
+export function fitAxis(quantity: Quantity, rows: number, scale: Scale): ValueAxis {
+  const { base, top, step } = roundScale(quantity, scale)
+  const steps = Math.round((top - base) / step)
+  const parts =
+    [4, 3, 2].find(count => steps % count === 0 && 2 * count < rows && (count === 2 || (rows - 1) % count === 0)) ?? 1
+  const axis = { base, top, labels: Array<string>(rows).fill('') }
+  for (let part = 0; part <= parts; part += 1) {
+    const value = base + ((part * steps) / parts) * step
+    axis.labels[findAxisRow(axis, value)] = value === 0 ? '0' : quantity.format(value)
+  }
+  return axis
 }
 
-/** In rows. Labels have a free row between them, unless the axis would then have only one or two. */
-function listLabelDistances(rows: number): readonly number[] {
-  const most = Math.min(5, rows < 7 ? rows - 1 : Math.floor((rows - 1) / 2))
-  return rows <= 3 ? [1, Math.max(1, most)] : Array.from({ length: most - 1 }, (_, index) => index + 2)
+/** The smallest scale that contains this one, and has round numbers at its ends and in its middle. */
+export function roundScale({ steps }: Quantity, { base, top }: Scale): Scale & { readonly step: number } {
+  const countSteps = (step: number) => 2 * Math.max(1, Math.ceil((top / step - Math.floor(base / step)) / 2))
+  const step = steps.find(one => countSteps(one) <= MAX_STEPS) ?? Math.max(...steps)
+  const first = Math.floor(base / step)
+  return { base: first * step, top: (first + countSteps(step)) * step, step }
 }
+
+const MAX_STEPS = 6
 
 /** A Braille character is four dots high. */
 export const DOTS_PER_ROW = 4
-/** The value of a label is on the second dot of its row, so two dots are above the highest row's value. */
-const LABEL_DOT = 1
-const HEADROOM_ROWS = 2 / DOTS_PER_ROW
+
+/** The place of a value on a scale, from 0 to 1. */
+export const toShare = ({ base, top }: Scale, value: number): number =>
+  top > base ? Math.max(0, Math.min(1, (value - base) / (top - base))) : 0
 
 /** The height of a value in dots. The lowest dot is 0. */
-export const toDots = ({ labels, base, perRow }: ValueAxis, value: number): number =>
-  Math.max(
-    0,
-    Math.min(labels.length * DOTS_PER_ROW - 1, LABEL_DOT + Math.round(((value - base) / perRow) * DOTS_PER_ROW)),
-  )
+export const toDots = (axis: ValueAxis, value: number): number =>
+  Math.round(toShare(axis, value) * (axis.labels.length * DOTS_PER_ROW - 1))
 
-/** The first multiple of a round step that is not below `highest`, for an axis with a label only at its top. */
-export function roundUp({ steps }: Quantity, highest: number): number {
-  const step = steps.find(one => one * 5 >= highest) ?? 1
-  return Math.max(1, Math.ceil(highest / step)) * step
-}
+/** The top row is 0. */
+export const findAxisRow = (axis: ValueAxis, value: number): number =>
+  axis.labels.length - 1 - Math.floor(toDots(axis, value) / DOTS_PER_ROW)

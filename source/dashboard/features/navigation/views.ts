@@ -166,12 +166,12 @@ const MAX_SAVED_VIEWS = 100
  * and readings leave the first row of an order by CPU or memory selected.
  */
 export function storeSelections(state: State, before: State = state): State {
-  const { screen, focus, selection } = currentView(state)
+  const { screen, selection } = currentView(state)
   const moved = panelNames(screen).flatMap(panel => {
     const chosen = selection[panel]
-    const isGrowing = panel === 'events' || (panel === 'problems' && focus !== panel)
+    const isUnsettled = findPanel(panel).isUnsettled?.(state) === true
     const followsTop = before !== state && isSortedByUsage(state, findPanel(panel))
-    if (chosen === undefined && (isGrowing || followsTop)) return []
+    if (chosen === undefined && (isUnsettled || followsTop)) return []
     const id =
       chosen === undefined
         ? (selectedId(state, panel) ?? undefined)

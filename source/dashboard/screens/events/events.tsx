@@ -1,15 +1,18 @@
 import type { ReactNode } from 'react'
 import { AGE_WIDTH } from '../../../swarm/cluster/docker-format.ts'
+import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { useDashboardState } from '../../components/contexts.ts'
 import { Panel } from '../../components/panel.tsx'
 import { List, ListRow } from '../../components/table/list.tsx'
-import { listWidth } from '../../components/table/list-size.ts'
+import { listWidth, MARKER_COLUMNS, visibleWindow } from '../../components/table/list-size.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { typesetterOf } from '../../components/text/typesetter.ts'
 import { PLAIN, QUIET } from '../../components/theme/theme.ts'
 import { describeEntry } from '../../state/journal-text.ts'
+import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { useList } from '../panels/use-list.ts'
 import { entryRow, formatEntryTime } from './entry-row.ts'
 import type { EarlierEvent, EventRow } from './event-rows.ts'
@@ -33,6 +36,7 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
         },
   columns: [{ name: 'time', sortBy: ({ kind, at }, state) => (kind === 'earlier' ? at : toSwarmTime(state, at)) }],
   preselected: ({ past }) => (past === null || past.foundEntry === null ? null : String(past.foundEntry)),
+  isUnsettled: () => true,
   opens: (entry, { swarm: { reading } }) => (reading === null ? null : findEventScreen(entry, reading.cluster)),
   inspects: (entry, { swarm: { reading } }) => (reading === null ? null : findEventObject(entry, reading.cluster)),
   copies: (row, state) => (row.kind === 'earlier' ? formatEarlierEvent(row, state) : describeEntry(row).text),
@@ -43,15 +47,29 @@ export const EVENTS: PanelDefinition<EventRow, 'events'> = {
 function Events(pane: PaneProps): ReactNode {
   const state = useDashboardState()
   const list = useList(EVENTS, pane, pane.isFocused ? {} : { selectedId: null })
-  const width = listWidth(pane)
-  const gap = listEventRows(state).at(-1)?.kind === 'earlier' ? GAP_ABOVE_AGES : '  '
-  const drawRow = (row: EventRow) =>
-    row.kind === 'earlier' ? drawEarlierEvent(state, row, width) : entryRow(state, row, gap, width)
   return (
     <Panel {...pane} position={list.position}>
-      <List {...list}>{row => <ListRow>{drawRow(row)}</ListRow>}</List>
+      <List {...list}>{row => <ListRow>{drawEvent(state, row, listWidth(pane))}</ListRow>}</List>
     </Panel>
   )
+}
+
+/** The width of a panel of this height in which no visible event is cut. */
+export function measureEventsWidth(state: State, height: number): number {
+  const rows = listRows(state, EVENTS)
+  const selected = currentView(state).focus === EVENTS.name ? findSelectedRow(state, EVENTS) : null
+  const { first, end } = visibleWindow(
+    rows.length,
+    height - BORDER_ROWS,
+    selected === null ? 0 : rows.indexOf(selected),
+  )
+  const drawn = rows.slice(first, end).map(row => drawEvent(state, row, Number.POSITIVE_INFINITY))
+  return BORDER_COLUMNS + MARKER_COLUMNS + Math.max(0, ...drawn.map(typesetterOf(state).measure))
+}
+
+function drawEvent(state: State, row: EventRow, width: number): Row {
+  if (row.kind === 'earlier') return drawEarlierEvent(state, row, width)
+  return entryRow(state, row, listEventRows(state).at(-1)?.kind === 'earlier' ? GAP_ABOVE_AGES : '  ', width)
 }
 
 const AGE_COLUMNS = AGE_WIDTH + 1

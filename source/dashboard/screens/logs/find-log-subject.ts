@@ -31,10 +31,12 @@ function subjectOfMarks(cluster: Cluster, { focus, screen }: View, markedIds: re
   switch (focus) {
     case 'services':
     case 'matrix':
+    case 'service-trends':
       return createGroupSubject(formatCount(markedIds.length, 'service'), markedIds.map(serviceSource))
     case 'tasks':
       return createGroupSubject(formatCount(markedIds.length, 'task'), markedIds.map(taskSource))
     case 'nodes':
+    case 'trends':
       return createGroupSubject(
         `tasks on ${formatCount(markedIds.length, 'node')}`,
         markedIds.flatMap(id => runningTasksOn(cluster, id)),
@@ -58,9 +60,9 @@ function subjectOfMarks(cluster: Cluster, { focus, screen }: View, markedIds: re
 
 function subjectOfRow(cluster: Cluster, { focus }: View, id: string | null): LogSubject | null {
   if (id === null) return null
-  if (focus === 'services' || focus === 'matrix' || focus === 'rebalance') return { kind: 'service', id }
+  if (['services', 'matrix', 'rebalance', 'service-trends'].includes(focus)) return { kind: 'service', id }
   if (focus === 'stacks') return { kind: 'stack', id }
-  return focus === 'nodes' || focus === 'maintenance' ? subjectOfNode(cluster, id) : null
+  return ['nodes', 'maintenance', 'trends'].includes(focus) ? subjectOfNode(cluster, id) : null
 }
 
 function subjectOfScreen(cluster: Cluster, { screen }: View): LogSubject | null {

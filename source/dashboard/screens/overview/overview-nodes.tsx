@@ -35,7 +35,7 @@ import type { State } from '../../state/state.ts'
 import { drawNodeName, formatMachineState, NODES } from '../nodes/nodes.tsx'
 import type { CellContext, Column } from '../panels/column.ts'
 import { shareWidth } from '../panels/layout.ts'
-import type { PanelDefinition, PaneProps } from '../panels/panel.ts'
+import type { Band, PanelDefinition, PaneProps } from '../panels/panel.ts'
 import { Panes } from '../panels/panes.tsx'
 import { findSelectedRow, listRows } from '../panels/rows.ts'
 import { listColumns, listVisibleColumns } from '../panels/table-columns.ts'
@@ -71,21 +71,21 @@ const HEADING_NAME_WIDTH = 4
 const MAX_NAME_WIDTH = 24
 const BESIDE_NAME = 40
 
-/** 0 if there is no room for charts in a band of this height. */
-export function measureChartsBelowNodes(state: State, height: number): number {
-  const left = height - BORDER_ROWS - 1 - Math.max(1, NODES.rows(state).length)
-  return left < BORDER_ROWS + 2 ? 0 : left
+/** The charts in the rows of this area that the nodes do not need. */
+export function placeChartsBelowNodes(state: State, { width, height }: Area): Band {
+  const area = { width, height: height - BORDER_ROWS - 1 - Math.max(1, NODES.rows(state).length) }
+  return shareWidth(listCharts(state, area), area)
 }
 
 function OverviewNodes(pane: PaneProps): ReactNode {
   const state = useDashboardState()
-  const chartsHeight = measureChartsBelowNodes(state, pane.height)
-  const tablePane = { ...pane, height: pane.height - chartsHeight }
+  const charts = placeChartsBelowNodes(state, pane)
+  const tablePane = { ...pane, height: pane.height - (charts[0]?.area.height ?? 0) }
   const table = useTable(NODES, tablePane)
   const shown = table.rows.slice(table.window.first, table.window.end)
   const isConfigured = state.ui.preferences.columns.nodes !== undefined
   const meters = findMeterKind(state, shown)
-  const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, meters, pane.width) }
+  const own = isConfigured ? NODES : { ...NODES, columns: chooseColumns(state, shown, meters, pane.width) }
   const isWide = pane.width >= measureNarrowNodes(state)
   const hasMeters = !isConfigured && (isWide || listVisibleColumns(state, own, pane).includes('cpu'))
   const advice = explainDraining(shown) ?? explainMeters(state, shown, meters)
@@ -99,9 +99,7 @@ function OverviewNodes(pane: PaneProps): ReactNode {
       >
         <Table {...table} marks={pane.isFocused ? table.marks : []} columns={listColumns(state, own, pane.width)} />
       </Panel>
-      {chartsHeight > 0 && (
-        <Panes bands={[shareWidth(listCharts(state), { width: pane.width, height: chartsHeight })]} />
-      )}
+      {charts.length > 0 && <Panes bands={[charts]} />}
     </Box>
   )
 }
@@ -148,8 +146,13 @@ function explainMeters(state: State, shown: readonly ClusterNode[], meters: Mete
   return failedCount === 0 ? [] : [span(`${failedCount} not measured`, WARNING), span(hint, QUIET)]
 }
 
-function chooseColumns(state: State, meters: MeterKind, width: number): readonly Column<ClusterNode>[] {
-  const { hasRole, meterWidth, signsWidth } = shareSpareWidth(state, meters, width - measureNarrowNodes(state))
+function chooseColumns(
+  state: State,
+  shown: readonly ClusterNode[],
+  meters: MeterKind,
+  width: number,
+): readonly Column<ClusterNode>[] {
+  const { hasRole, meterWidth, signsWidth } = shareSpareWidth(state, shown, meters, width - measureNarrowNodes(state))
   const sorted = currentView(state).sorts.nodes?.column ?? ''
   const isRoleShown = hasRole || sorted === 'manager'
   const managers = new Map(listKnownManagers(state).map(manager => [manager.nodeId, manager]))
@@ -197,7 +200,7 @@ type Widths = {
 }
 
 /** Spare cells go to the role, short bars, the signs, and then to longer bars. */
-function shareSpareWidth(state: State, meters: MeterKind, spare: number): Widths {
+function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: MeterKind, spare: number): Widths {
   let left = spare + (meters === 'none' ? 2 * (MIN_CELL_WIDTH + COLUMN_GAP) : 0)
   const take = (cells: number) => {
     const fits = cells <= left
@@ -206,21 +209,44 @@ function shareSpareWidth(state: State, meters: MeterKind, spare: number): Widths
   }
   const hasRole = measureReservedRole(state) > 0 || take(ROLE_WIDTH + COLUMN_GAP)
   const barWidth = meters !== 'none' && take(2 * MIN_BAR_CELLS) ? MIN_BAR_CELLS : 0
-  const allSigns = Math.floor(estimateMostTasks(state) / MIN_CELL_WIDTH) * MIN_CELL_WIDTH
-  const moreSigns = [allSigns, MIN_CELL_WIDTH].find(take) ?? 0
-  const longerBar = barWidth === 0 ? 0 : Math.floor(left / 2)
+  // Otherwise the table would drop a whole meter.
+  left = Math.max(0, left - measureLongStatus(state, shown))
+  const moreSigns = [widenForSigns(estimateMostTasks(state)), MIN_CELL_WIDTH].find(take) ?? 0
+  const longerBar = barWidth === 0 ? 0 : Math.min(MAX_METER_WIDTH - MIN_CELL_WIDTH - barWidth, Math.floor(left / 2))
+  take(2 * longerBar)
+  const allSigns = widenForSigns(
+    Math.max(0, ...shown.map(({ running, stopping, unknown }) => running + stopping + unknown)),
+  )
   return {
     hasRole,
-    meterWidth: Math.min(MAX_METER_WIDTH, MIN_CELL_WIDTH + barWidth + longerBar),
-    signsWidth: MIN_CELL_WIDTH + moreSigns,
+    meterWidth: MIN_CELL_WIDTH + barWidth + longerBar,
+    signsWidth: MIN_CELL_WIDTH + (allSigns > moreSigns && take(allSigns - moreSigns) ? allSigns : moreSigns),
   }
 }
 
-/** The tasks of a busy node. The real number would move all columns when a node fails and its tasks go to the others. */
+/** The cells that a status such as `Unreachable` needs beyond those of `Draining`. */
+function measureLongStatus(state: State, shown: readonly ClusterNode[]): number {
+  const managers = listKnownManagers(state)
+  const statuses = shown.map(entry =>
+    drawStatus(
+      entry,
+      managers.find(({ nodeId }) => nodeId === entry.node.id),
+      formatMachineState(state, entry),
+    ),
+  )
+  return Math.max(0, ...statuses.map(({ text }) => text.length - 'Draining'.length))
+}
+
+/** The width grows in steps, so that the columns stay when a task moves. */
+const widenForSigns = (tasks: number): number => Math.floor((tasks + 1) / MIN_CELL_WIDTH) * MIN_CELL_WIDTH
+
+/** The tasks of a node if another one fails. Room for the real number would shrink the meters at that moment. */
 function estimateMostTasks({ swarm: { reading } }: State): number {
   const { nodes = [], services = [] } = reading?.cluster ?? {}
-  const total = sum(services.map(({ service, desired }) => (service.mode.kind === 'global' ? nodes.length : desired)))
-  return Math.min(total, (2 * total) / Math.max(1, nodes.length))
+  const others = Math.max(1, nodes.length - 1)
+  return Math.ceil(
+    sum(services.map(({ service, desired }) => (service.mode.kind === 'global' ? others : desired))) / others,
+  )
 }
 
 const MIN_NAME_WIDTH = 13

@@ -3,7 +3,7 @@ import { BORDER_ROWS } from '../../components/area.ts'
 import { lacksTasks } from '../../state/live-state.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { EVENTS } from '../events/events.tsx'
+import { EVENTS, measureEventsWidth } from '../events/events.tsx'
 import { NODES } from '../nodes/nodes.tsx'
 import { placeAlone, shareWidth } from '../panels/layout.ts'
 import type { Band, PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
@@ -11,19 +11,26 @@ import { SERVICES } from '../services/services.tsx'
 import { countSlots } from '../slots/share-rows.ts'
 import { countRemovedSlots } from '../slots/slot-order.ts'
 import { SLOTS } from '../slots/slots-panel.tsx'
-import { listCharts } from './overview-charts.tsx'
-import { measureChartsBelowNodes, measureNarrowNodes, measureReservedRole, OVERVIEW_NODES } from './overview-nodes.tsx'
+import { isOverviewChart, listCharts, MIN_CHART_WIDTH } from './overview-charts.tsx'
+import { measureNarrowNodes, measureReservedRole, OVERVIEW_NODES, placeChartsBelowNodes } from './overview-nodes.tsx'
 import { measureNarrowServices, OVERVIEW_SERVICES } from './overview-services.tsx'
 import { measureProblems, PROBLEMS } from './problems-panel.tsx'
 import { measureQuorumWidth, QUORUM } from './quorum.tsx'
 
-/** The first screen: quorum and problems, nodes and services, slots, and charts and events if there is room. */
+/** The first screen: quorum and problems, nodes and services, slots, and events and charts if there is room. */
 export const OVERVIEW_SCREEN = {
   name: 'overview',
   command: { aliases: ['home', 'pulse'], argument: null, description: 'overview' },
   panels: [NODES, SERVICES, SLOTS, EVENTS, PROBLEMS],
   firstFocus: 'services',
   layout: layoutOverview,
+  hasCharts: (state, body) =>
+    listCharts(state, body).length > 0 &&
+    layoutOverview(state, body)
+      .bands.flat()
+      .some(({ panel, area }) =>
+        panel === OVERVIEW_NODES ? placeChartsBelowNodes(state, area).length > 0 : isOverviewChart(panel),
+      ),
 } as const satisfies ScreenDefinition
 
 /** The sizes depend on the terminal and on the size of the swarm. Only problems that do not fit take rows from the slots. */
@@ -41,10 +48,10 @@ function layoutOverview(state: State, { width, height }: Area): ScreenLayout {
     placeAlone(OVERVIEW_SERVICES, { width: width - nodesWidth, height: listsHeight }),
   ]
   const rest = { width, height: height - healthHeight - listsHeight }
-  const hasCharts = measureChartsBelowNodes(state, listsHeight) === 0
+  const takesCharts = placeChartsBelowNodes(state, { width: nodesWidth, height: listsHeight }).length === 0
   return {
     top: 0,
-    bands: [placeHealth({ width, height: healthHeight }, quorumWidth), lists, ...placeRest(state, rest, hasCharts)],
+    bands: [placeHealth({ width, height: healthHeight }, quorumWidth), lists, ...placeRest(state, rest, takesCharts)],
   }
 }
 
@@ -87,8 +94,8 @@ function measureNodesWidth(state: State, width: number): number {
 const NODES_SHARE = 0.58
 const MAX_NARROW_NODES_SHARE = 0.62
 
-/** Rows go to the slots of all services first, then to charts, then to events. Events with the focus are always shown. */
-function placeRest(state: State, { width, height }: Area, hasCharts: boolean): readonly Band[] {
+/** Rows go to the slots of all services first, then to events, then to charts. Events with the focus are always shown. */
+function placeRest(state: State, { width, height }: Area, takesCharts: boolean): readonly Band[] {
   const slotsHeight =
     BORDER_ROWS + Math.max(1, countSlots(state.swarm.reading?.cluster.services ?? []) + countRemovedSlots(state))
   const left = height - slotsHeight
@@ -96,20 +103,27 @@ function placeRest(state: State, { width, height }: Area, hasCharts: boolean): r
   if (left < MIN_BAND_HEIGHT || lacksTasks(state))
     return [[placeAlone(wantsEvents ? EVENTS_BELOW : SLOTS, { width, height })]]
   const slots = [placeAlone(SLOTS, { width, height: slotsHeight })]
-  const charts = hasCharts ? listCharts(state) : []
-  if (charts.length > 0 && left >= CHART_HEIGHT + MIN_BAND_HEIGHT + 2) {
-    const events = [placeAlone(EVENTS_BELOW, { width, height: left - CHART_HEIGHT })]
-    return [slots, shareWidth(charts, { width, height: CHART_HEIGHT }), events]
+  const rest = { width, height: left }
+  return [slots, ...((takesCharts && placeEventsAndCharts(state, rest)) || [[placeAlone(EVENTS_BELOW, rest)]])]
+}
+
+/** Charts stand below enough events, or beside events that are not cut. `null` if there is no chart or no room. */
+function placeEventsAndCharts(state: State, { width, height }: Area): readonly Band[] | null {
+  if (listCharts(state, { width, height }).length === 0) return null
+  if (height >= MIN_EVENTS_HEIGHT + CHART_HEIGHT) {
+    const area = { width, height: CHART_HEIGHT }
+    const below = shareWidth(listCharts(state, area), area)
+    return below.length === 0 ? null : [[placeAlone(EVENTS_BELOW, { width, height: height - CHART_HEIGHT })], below]
   }
-  const hasRoomForBoth = width >= MIN_COLUMNS_FOR_EVENTS_BESIDE
-  if (charts.length === 0 || (wantsEvents && !hasRoomForBoth))
-    return [slots, [placeAlone(EVENTS_BELOW, { width, height: left })]]
-  const chartsWidth = hasRoomForBoth ? Math.floor(width * 0.55) : width
-  const events = hasRoomForBoth ? [placeAlone(EVENTS_BELOW, { width: width - chartsWidth, height: left })] : []
-  return [slots, [...shareWidth(charts, { width: chartsWidth, height: left }), ...events]]
+  const spare = width - Math.max(MIN_EVENTS_WIDTH, measureEventsWidth(state, height))
+  const charts = listCharts(state, { width: spare, height })
+  const beside = charts.map(chart => placeAlone(chart, { width: MIN_CHART_WIDTH, height }))
+  return [[placeAlone(EVENTS_BELOW, { width: width - charts.length * MIN_CHART_WIDTH, height }), ...beside]]
 }
 
 const EVENTS_BELOW: typeof EVENTS = { ...EVENTS, isCounted: false }
 const MIN_BAND_HEIGHT = BORDER_ROWS + 2
-const CHART_HEIGHT = BORDER_ROWS + 8
-const MIN_COLUMNS_FOR_EVENTS_BESIDE = 120
+const CHART_HEIGHT = BORDER_ROWS + 7
+const MIN_EVENTS_HEIGHT = BORDER_ROWS + 8
+/** Fits most events, so that charts seldom come and go. */
+const MIN_EVENTS_WIDTH = 120

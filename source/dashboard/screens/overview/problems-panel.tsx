@@ -43,6 +43,7 @@ export const PROBLEMS: PanelDefinition<ListedProblem, 'problems'> = {
   title: 'Problems',
   isCounted: true,
   isSkippedIfEmpty: true,
+  isUnsettled: state => currentView(state).focus !== 'problems',
   worksWithoutTasks: true,
   rows: listProblems,
   idOf: ({ id }) => id,

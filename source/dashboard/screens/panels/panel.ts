@@ -41,6 +41,8 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly hasFixedColumns?: boolean
   /** The row that is selected until the user selects another one. Omitted: the first. */
   readonly preselected?: (state: State) => string | null
+  /** While this is true, a selection that the user has not made is not stored, so it can still change. */
+  readonly isUnsettled?: (state: State) => boolean
   /** Tab passes over the panel while it has no rows. */
   readonly isSkippedIfEmpty?: true
   /** The screen that Enter opens. */
@@ -65,8 +67,6 @@ export type PanelDefinition<T = unknown, Name extends string = string> = {
   readonly timeScale?: (place: PanelPlace) => TimeScale
   /** The panel is shown while the tasks of a large swarm are still being read. Others only say that. */
   readonly worksWithoutTasks?: true
-  /** Loads the charts when the panel is shown. */
-  readonly hasCharts?: boolean
   /** Shown if there are no rows. */
   readonly empty: string | ((state: State) => string)
   readonly Component: ComponentType<PaneProps>
@@ -133,6 +133,8 @@ export type ScreenDefinition = {
   readonly exists?: (screen: ScreenRef, cluster: Cluster) => boolean
   /** Omitted: the first panel fills the body. */
   readonly layout?: (state: State, body: Area) => ScreenLayout
+  /** Whether the screen shows a chart at present. The first chart loads blessed. */
+  readonly hasCharts?: (state: State, body: Area) => boolean
   /** Fills the `top` rows of the layout. */
   readonly Summary?: ComponentType<{ readonly height: number }>
   /**

@@ -1,44 +1,119 @@
+import { Box } from 'ink'
 import type { ReactNode } from 'react'
-import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
-import { Chart, MARK_ROWS } from '../../components/chart/chart.tsx'
-import type { Legend } from '../../components/chart/legend.ts'
-import type { Curve } from '../../components/chart/plot.ts'
-import { fitAxis, type Quantity } from '../../components/chart/value-axis.ts'
+import { type Area, BORDER_COLUMNS, BORDER_ROWS, titleWidth } from '../../components/area.ts'
+import type { Curve } from '../../components/chart/chart.tsx'
+import { Chart } from '../../components/chart/chart.tsx'
+import type { Mark } from '../../components/chart/marks.ts'
+import { drawMarks } from '../../components/chart/marks.ts'
+import type { ValueAxis } from '../../components/chart/value-axis.ts'
+import { fitAxis } from '../../components/chart/value-axis.ts'
 import { WithCharts } from '../../components/chart/with-charts.tsx'
-import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
+import { useDashboardState, useTypesetter, useWidth, WidthContext } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
 import { Panel } from '../../components/panel.tsx'
 import { axisRow } from '../../components/slots/time-axis.ts'
-import { type Row, span } from '../../components/text/row.ts'
-import { borderLook } from '../../components/theme/theme.ts'
+import type { Row } from '../../components/text/row.ts'
+import { joinRows, span } from '../../components/text/row.ts'
+import { typesetterOf } from '../../components/text/typesetter.ts'
+import { borderLook, QUIET, STRONG, WARNING } from '../../components/theme/theme.ts'
 import { formatClockTime, formatDate } from '../../state/calendar.ts'
 import { isStale } from '../../state/last-known.ts'
-import { listMarks } from './trend-marks.ts'
+import type { State } from '../../state/state.ts'
+import type { Series, TrendList, TrendRow } from './series.ts'
+import { findScale, formatSpan, measureExtent } from './series.ts'
+import { explainMarks, placeMarks } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
 
-/** The place of a chart, with its border. */
-export type ChartPlace = Area & { readonly range: TimeRange; readonly isFocused: boolean }
-
-type TrendChartProps = ChartPlace & {
-  readonly title: string
-  /** The first that fits is shown. */
-  readonly notes: readonly Row[]
-  readonly quantity: Quantity
-  readonly listCurves: (columns: number) => readonly Curve[]
-  /** The lowest value that the axis must have, from those of the curves. Omitted: 0. */
-  readonly findLowest?: (lowest: number, highest: number) => number
-  readonly legend?: Legend
+type LargeChartsProps = Area & {
+  readonly list: TrendList
+  readonly row: TrendRow
+  readonly range: TimeRange
+  readonly footer: readonly Row[]
 }
 
-/** A chart in a panel, with the marks of the journal, and with clock times on the lower border. */
-export function TrendChart(props: TrendChartProps): ReactNode {
-  const { width, height, range, isFocused, title, notes, legend } = props
+/** A chart for each series of the selected row, with its incidents. They stand side by side, unless the panel is high. */
+export function LargeCharts({ list, row, range, footer, width, height }: LargeChartsProps): ReactNode {
   const state = useDashboardState()
-  const { swarm, ui } = state
+  const { glyphs, keepName } = useTypesetter()
+  const all = list.listSeries(state, row.id, range)
+  const incidents = list.listIncidents(state, row.id).filter(({ at }) => at > range.from)
+  const innerHeight = height - BORDER_ROWS - footer.length
+  const across = innerHeight >= all.length * MIN_STACKED_HEIGHT ? 1 : all.length
+  const area = {
+    width: Math.floor((width - BORDER_COLUMNS + GAP) / across) - GAP,
+    height: Math.floor((innerHeight * across) / all.length) - ROWS_ABOVE_CURVE,
+  }
+  const { charts, axisWidth, columns } = fitCharts(all, area)
+  const marks = placeMarks(incidents, range, columns, glyphs)
+  const times = drawTimes(state, range, axisWidth, columns)
+  const caption = joinRows(Array<Row>(across).fill(times), span(glyphs.border.bottom.repeat(GAP), borderLook(false)))
+  const during = ` ${formatSpan(state, range)}`
+  const title = [span(keepName(row.name, titleWidth({ width, height }) - during.length), STRONG), span(during, QUIET)]
+  return (
+    <Panel {...{ width, height, title, caption, footer }} note={explainMarks(incidents, glyphs)}>
+      <WithCharts>
+        <Box flexDirection={across === 1 ? 'column' : 'row'} columnGap={GAP}>
+          <WidthContext value={area.width}>
+            {charts.map(chart => (
+              <MarkedChart key={chart.series.title} {...{ chart, axisWidth, marks }} />
+            ))}
+          </WidthContext>
+        </Box>
+      </WithCharts>
+    </Panel>
+  )
+}
+
+const GAP = 2
+const MIN_STACKED_HEIGHT = 11
+/** The heading and the marks. */
+const ROWS_ABOVE_CURVE = 2
+
+type MarkedChartProps = { readonly chart: FittedChart; readonly axisWidth: number; readonly marks: readonly Mark[] }
+
+function MarkedChart({ chart: { series, curve, axis }, axisWidth, marks }: MarkedChartProps): ReactNode {
   const typesetter = useTypesetter()
-  const { glyphs, measure } = typesetter
-  const { timeZone } = ui.preferences
-  const { axis, axisWidth, columns, curves } = fitCurves(props)
-  const line = span((isFocused ? glyphs.focusedBorder : glyphs.border).bottom, borderLook(isFocused))
+  const width = useWidth()
+  const { title, present, detail = '', formatPeak, shape } = series
+  const isKnown = curve.values.some(value => value !== null)
+  const parts: readonly Row[] = [
+    [span(`${title}: `, STRONG), present],
+    [span(detail && ` ${detail}`, QUIET)],
+    isKnown && formatPeak ? [span(`, peak ${formatPeak(measureExtent(curve).top)}`, QUIET)] : [],
+    curve.targets?.some(target => target !== null)
+      ? [span(`  ${typesetter.glyphs.line}`, WARNING), span(' target', QUIET)]
+      : [],
+  ]
+  return (
+    <Box flexDirection="column" flexShrink={0} width={width}>
+      <Line>{typesetter.takeFitting(parts, span(''), width)}</Line>
+      <Line>{[span(' '.repeat(axisWidth)), ...drawMarks(typesetter, marks, curve.values.length)]}</Line>
+      <Chart {...{ curve, shape, axis, axisWidth }} marked={marks.map(({ column }) => column)} />
+    </Box>
+  )
+}
+
+type FittedChart = { readonly series: Series; readonly curve: Curve; readonly axis: ValueAxis }
+type FittedCharts = { readonly charts: readonly FittedChart[]; readonly axisWidth: number; readonly columns: number }
+
+/** Charts of one size, with equal columns. The labels depend on the values, and their number on the width of the labels. */
+export function fitCharts(all: readonly Series[], area: Area, axisWidth = MIN_AXIS_WIDTH): FittedCharts {
+  const columns = Math.max(1, area.width - axisWidth)
+  const charts = all.map(series => {
+    const curve = series.createCurve(columns)
+    return { series, curve, axis: fitAxis(series.quantity, Math.max(1, area.height), findScale(series, curve)) }
+  })
+  const needed = 1 + Math.max(...charts.flatMap(({ axis }) => axis.labels.map(({ length }) => length)))
+  return needed > axisWidth ? fitCharts(all, area, needed) : { charts, axisWidth, columns }
+}
+
+const MIN_AXIS_WIDTH = '100% '.length
+
+/** Clock times, for the border below a chart. */
+function drawTimes(state: State, range: TimeRange, axisWidth: number, columns: number): Row {
+  const { glyphs } = typesetterOf(state)
+  const { timeZone } = state.ui.preferences
+  const line = span(glyphs.border.bottom, borderLook(false))
   const cellMs = (range.to - range.from) / columns
   const times = axisRow(
     // The axis ends with a blank, which takes the last column.
@@ -53,35 +128,5 @@ export function TrendChart(props: TrendChartProps): ReactNode {
       line,
     },
   )
-  const note = notes.find(row => measure(title) + measure(row) + HEADING_MARGINS < width - BORDER_COLUMNS)
-  const caption = [span(line.text.repeat(axisWidth), line.look), ...times]
-  const marks = listMarks(swarm.journal, range, columns, typesetter)
-  return (
-    <Panel {...{ width, height, isFocused, title, note, caption }}>
-      <WithCharts>
-        <Chart {...{ axis, axisWidth, columns, curves, marks, legend }} />
-      </WithCharts>
-    </Panel>
-  )
+  return [span(line.text.repeat(axisWidth), line.look), ...times]
 }
-
-/** A blank on each side of the title and of the note. */
-const HEADING_MARGINS = 4
-
-/** The labels depend on the values, and the number of values on the width of the labels. */
-function fitCurves({ width, height, quantity, listCurves, findLowest = () => 0, legend }: TrendChartProps) {
-  const rows = Math.max(1, height - BORDER_ROWS - MARK_ROWS)
-  for (let axisWidth = MIN_AXIS_WIDTH; ; ) {
-    const columns = Math.max(1, width - BORDER_COLUMNS - (legend?.width ?? 0) - axisWidth)
-    const curves = listCurves(columns)
-    const known = curves.flatMap(({ values }) => values.filter(value => value !== null))
-    const highest = Math.max(0, ...known)
-    const lowest = Math.max(0, findLowest(Math.min(highest, ...known), highest))
-    const axis = fitAxis(quantity, rows, highest, lowest)
-    const needed = Math.max(...axis.labels.map(({ length }) => length)) + 1
-    if (needed <= axisWidth) return { axis, axisWidth, columns, curves }
-    axisWidth = needed
-  }
-}
-
-const MIN_AXIS_WIDTH = 4

@@ -1,5 +1,5 @@
 import type { TrendSample } from '../../state/observations.ts'
-import { findPeakUse, findWorstRequests } from '../../state/trends.ts'
+import { findWorstRequests } from '../../state/trends.ts'
 
 /** The values of one part of the time. `null` if the engine could not be read. */
 export type TrendPoint = Omit<TrendSample, 'from' | 'at' | 'usage'> | null
@@ -80,7 +80,6 @@ function mergeSamples(samples: readonly TrendSample[], to: number): TrendPoint {
     desired: worstSample.desired,
     failures: samples.reduce((sum, { at, failures }) => sum + (at <= to ? failures : 0), 0),
     roundTripMs: Math.max(...samples.map(({ roundTripMs }) => roundTripMs)),
-    ...findPeakUse(samples),
     ...findWorstRequests(samples),
   }
 }

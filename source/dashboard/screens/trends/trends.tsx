@@ -1,200 +1,108 @@
-import { Box } from 'ink'
-import type { ComponentType, ReactNode } from 'react'
-import { type Area, BORDER_COLUMNS, BORDER_ROWS, TITLE_COLUMN } from '../../components/area.ts'
-import { useDashboardState, useTypesetter } from '../../components/contexts.ts'
-import { Line, Lines } from '../../components/line.tsx'
-import { Panel } from '../../components/panel.tsx'
-import type { Passage } from '../../components/text/passage.ts'
-import { addMargins, type Row, span } from '../../components/text/row.ts'
-import { typesetterOf } from '../../components/text/typesetter.ts'
-import { borderLook, QUIET } from '../../components/theme/theme.ts'
-import { findNodeProblem } from '../../state/node-reports.ts'
+import type { ReactNode } from 'react'
+import { sum } from '../../../basics/amounts.ts'
+import type { Area } from '../../components/area.ts'
+import { useDashboardState, useWidth } from '../../components/contexts.ts'
+import { Line } from '../../components/line.tsx'
+import { Panel, useFooter } from '../../components/panel.tsx'
+import { QUIET } from '../../components/theme/theme.ts'
+import { MAX_READ_NODES } from '../../state/node-requests.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { fixedWindowMs, formatTimeWindow } from '../../state/time-window.ts'
-import { findPanelNamed, placeAlone } from '../panels/layout.ts'
-import type { PanelDefinition, PaneProps, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
-import { WITHOUT_ROWS } from '../panels/panel.ts'
-import { explainMissingUsage, listAllNodes } from '../usage/usage-table.ts'
-import {
-  drawResponseTime,
-  FailuresChart,
-  listSamplesIn,
-  RequestsChart,
-  ResponseTimeChart,
-  RunningChart,
-} from './task-charts.tsx'
-import type { ChartPlace } from './trend-chart.tsx'
-import { type TimeRange, trendRange } from './trend-points.ts'
-import { divide, hasRoomFor, placeCharts } from './trends-layout.ts'
-import { NodesChart, ServicesChart } from './usage-charts.tsx'
+import { placeAlone, shareFairly } from '../panels/layout.ts'
+import type { PanelDefinition, ScreenDefinition, ScreenLayout } from '../panels/panel.ts'
+import { findSelectedId, findSelectedRow, listRows } from '../panels/rows.ts'
+import { explainMissingUsage, isSortedByUsage, listAllNodes } from '../usage/usage-table.ts'
+import type { TrendPanel } from './graph-list.tsx'
+import { GraphList, measureGraphList } from './graph-list.tsx'
+import { NODE_TRENDS } from './node-trends.ts'
+import type { TrendList, TrendRow } from './series.ts'
+import { SERVICE_TRENDS } from './service-trends.ts'
+import { SWARM_TRENDS } from './swarm-trends.ts'
+import { LargeCharts } from './trend-chart.tsx'
 
-const [NODE_TRENDS, SERVICE_TRENDS, TASK_TRENDS] = createSections(false)
-const SECTIONS_WITH_TABS = createSections(true)
+const NODE_PANEL = createPanel('trends', NODE_TRENDS)
+const SERVICE_PANEL = createPanel('service-trends', SERVICE_TRENDS)
+const SWARM_PANEL = createPanel('task-trends', SWARM_TRENDS)
+const PANELS = [NODE_PANEL, SERVICE_PANEL, SWARM_PANEL] as const
 
-/** Charts of the CPU and memory in use by nodes and services, of running tasks, and of failures. */
+/** Small graphs of nodes, services and the whole swarm, below large charts of the selected one. */
 export const TRENDS_SCREEN = {
   name: 'trends',
   command: { aliases: ['trend', 'charts'], argument: null, description: 'trends' },
-  panels: [NODE_TRENDS, SERVICE_TRENDS, TASK_TRENDS],
+  panels: PANELS,
   layout: layoutTrends,
+  hasCharts: () => true,
+  Summary: SelectedTrend,
 } as const satisfies ScreenDefinition
 
-/** `hasTabs`: the sections take turns. */
-type SectionPane = PaneProps & { readonly hasTabs: boolean }
-
-function createSections(hasTabs: boolean) {
-  const create = <Name extends string>(
-    name: Name,
-    title: string,
-    Component: ComponentType<SectionPane>,
-  ): PanelDefinition<never, Name> => ({
+function createPanel<Name extends string>(name: Name, list: TrendList): TrendList & PanelDefinition<TrendRow, Name> {
+  const panel: TrendList & PanelDefinition<TrendRow, Name> = {
+    ...list,
     name,
-    title,
-    hasCharts: true,
-    ...WITHOUT_ROWS,
-    // The tasks need no measurements, but the hidden sections would get gaps.
-    nodeNeeds: ({ state }) => ({ usage: listAllNodes(state) }),
-    Component: pane => <Component {...pane} hasTabs={hasTabs} />,
-  })
-  return [
-    create('trends', 'Nodes', pane => <UsageSection pane={pane} charts={NODE_CHARTS} />),
-    create('service-trends', 'Services', pane => <UsageSection pane={pane} charts={SERVICE_CHARTS} />),
-    create('task-trends', 'Tasks', TaskSection),
-  ] as const
+    idOf: ({ id }) => id,
+    fieldsOf: row => ({ name: row.name }),
+    // Also for the swarm's list, because the hidden ones would get gaps.
+    nodeNeeds: ({ state }) => ({ usage: listNodesToMeasure(state) }),
+    Component: pane => <GraphList panel={panel} peers={PANELS} pane={pane} />,
+  }
+  return panel
 }
 
-/** All sections, or one at a time. Without measurements, the tasks take the rows that the explanation leaves. */
+/** The lists take turns in a low terminal. The large charts get the rows that the lists do not need. */
 function layoutTrends(state: State, { width, height }: Area): ScreenLayout {
-  const { focus } = currentView(state)
-  const sections: readonly PanelDefinition[] = TRENDS_SCREEN.panels
-  if (isUnmeasured(state)) {
-    const tabs = [NODE_TRENDS, SERVICE_TRENDS]
-    const area = { width, height: BORDER_ROWS + explainNoCharts(state, width).length }
-    const tasks = placeAlone(TASK_TRENDS, { width, height: height - area.height })
-    return { top: 0, bands: [[{ panel: findPanelNamed(focus, tabs) ?? NODE_TRENDS, area, tabs }], [tasks]] }
+  const hasTabs = height < MIN_ROWS_FOR_ALL
+  const room = height - Math.max(Math.min(USUAL_CHART_HEIGHT, Math.ceil(height / 2)), Math.floor(height * CHART_SHARE))
+  const wishes = PANELS.map(panel => measureGraphList(state, panel, width))
+  if (hasTabs) {
+    const area = { width, height: Math.min(room, Math.max(...wishes)) }
+    return { top: height - area.height, bands: [[{ panel: findFocused(state), area, tabs: PANELS }]] }
   }
-  if (width < MIN_COLUMNS_FOR_ALL || height < MIN_ROWS_FOR_ALL) {
-    const panel = findPanelNamed(focus, SECTIONS_WITH_TABS) ?? SECTIONS_WITH_TABS[0]
-    return { top: 0, bands: [[{ panel, area: { width, height }, tabs: SECTIONS_WITH_TABS }]] }
+  const heights = shareFairly(wishes, room)
+  return {
+    top: height - sum(heights),
+    bands: PANELS.map((panel, index) => [placeAlone(panel, { width, height: heights[index] ?? 0 })]),
   }
-  const heights = divide(height, sections.length)
-  return { top: 0, bands: sections.map((panel, index) => [placeAlone(panel, { width, height: heights[index] ?? 0 })]) }
 }
 
-const MIN_COLUMNS_FOR_ALL = 110
-const MIN_ROWS_FOR_ALL = 27
+const MIN_ROWS_FOR_ALL = 30
+const USUAL_CHART_HEIGHT = 11
+const CHART_SHARE = 0.33
 
-const findUsageRange = (state: State): TimeRange | null =>
-  trendRange(state.swarm.trends, fixedWindowMs(state), ({ usage }) => usage !== undefined)
+const findFocused = (state: State): TrendPanel =>
+  PANELS.find(({ name }) => name === currentView(state).focus) ?? NODE_PANEL
 
-/** No measurement is there to show, and none is on its way. */
-function isUnmeasured(state: State): boolean {
-  const { nodeRequests, polling } = state.swarm
-  if (findUsageRange(state) !== null) return false
-  if (state.past !== null || polling.link.kind !== 'live') return true
-  return nodeRequests.needs.usage.every(id => findNodeProblem(state, id, 'usage') !== null)
-}
-
-function explainNoCharts(state: State, width: number): readonly Row[] {
-  const passages: readonly Passage[] = isUnmeasured(state)
-    ? [{ text: 'Used CPU and memory were not measured', look: QUIET }, ...explainMissingUsage(state, '')]
-    : [{ text: 'Measuring used CPU and memory…', look: QUIET }]
-  return typesetterOf(state)
-    .layOut(passages, width - BORDER_COLUMNS)
-    .slice(0, MAX_EXPLANATION_ROWS)
-}
-
-const MAX_EXPLANATION_ROWS = 4
-
-type ChartComponent = ComponentType<ChartPlace>
-
-const NodesCpu: ChartComponent = place => <NodesChart {...place} resource="nanoCpus" />
-const NodesMemory: ChartComponent = place => <NodesChart {...place} resource="memoryBytes" />
-const ServicesCpu: ChartComponent = place => <ServicesChart {...place} resource="nanoCpus" />
-const ServicesMemory: ChartComponent = place => <ServicesChart {...place} resource="memoryBytes" />
-const NODE_CHARTS = [NodesCpu, NodesMemory]
-const SERVICE_CHARTS = [ServicesCpu, ServicesMemory]
-
-function UsageSection({
-  pane,
-  charts,
-}: {
-  readonly pane: SectionPane
-  readonly charts: readonly ChartComponent[]
-}): ReactNode {
+/** Without a selected node or service, the tasks are large. Advice takes its rows from the charts, so the lists stay. */
+function SelectedTrend({ height }: { readonly height: number }): ReactNode {
   const state = useDashboardState()
-  const { layOut } = useTypesetter()
-  const range = findUsageRange(state)
-  if (range === null) {
-    return (
-      <Panel {...pane}>
-        <Lines rows={explainNoCharts(state, pane.width)} />
-      </Panel>
-    )
-  }
-  const isExplained = charts === NODE_CHARTS || pane.hasTabs
-  const advice = isExplained ? layOut(explainMissingUsage(state, ''), pane.width - BORDER_COLUMNS) : []
-  const footer = advice
-    .slice(0, pane.height < MIN_ROWS_FOR_LONG_ADVICE ? 2 : MAX_EXPLANATION_ROWS)
-    .map(row => [span('  '), ...row])
-  return <Section {...{ pane, range, charts, footer }} />
-}
-
-const MIN_ROWS_FOR_LONG_ADVICE = 18
-
-function TaskSection(pane: SectionPane): ReactNode {
-  const state = useDashboardState()
-  const { trends } = state.swarm
-  const range = trendRange(trends, fixedWindowMs(state))
-  if (range === null) {
-    return (
-      <Panel {...pane}>
-        <Line look={QUIET}>No numbers yet</Line>
-      </Panel>
-    )
-  }
-  const hasRequests = listSamplesIn(trends, range).some(({ requests }) => requests !== undefined)
-  const charts = [RunningChart, FailuresChart, ...(hasRequests ? [RequestsChart] : [])]
-  return hasRoomFor(charts.length + 1, pane) ? (
-    <Section {...{ pane, range }} charts={[...charts, ResponseTimeChart]} footer={[]} />
-  ) : (
-    <Section {...{ pane, range, charts }} footer={[drawResponseTime(trends, range)]} />
-  )
-}
-
-type SectionProps = {
-  readonly pane: SectionPane
-  readonly range: TimeRange
-  readonly charts: readonly ChartComponent[]
-  readonly footer: readonly Row[]
-}
-
-/** Charts of one time span. Sections that take turns have their titles in a row above. */
-function Section({ pane, range, charts, footer }: SectionProps): ReactNode {
-  const { hasTabs } = pane
-  const areas = placeCharts(charts.length, { width: pane.width, height: pane.height - footer.length - Number(hasTabs) })
+  const width = useWidth()
+  const list = findSelectedRow(state, findFocused(state)) === null ? SWARM_PANEL : findFocused(state)
+  const [row, range] = [findSelectedRow(state, list), list.findRange(state)]
+  const advice = findFocused(state) === SWARM_PANEL ? [] : explainMissingUsage(state, row?.id ?? '')
+  const footer = useFooter(advice, Math.min(MAX_ADVICE_ROWS, Math.max(1, height - LOWEST_CHART_HEIGHT)))
+  if (row !== null && range !== null) return <LargeCharts {...{ list, row, range, footer, width, height }} />
   return (
-    <Box flexDirection="column" flexShrink={0} width={pane.width}>
-      {hasTabs && <SectionTabs {...pane} />}
-      <Box flexWrap="wrap" flexShrink={0}>
-        {areas.map(area => {
-          const position = areas.indexOf(area)
-          const Chart = charts[position]
-          return Chart && <Chart key={position} {...area} range={range} isFocused={pane.isFocused && !hasTabs} />
-        })}
-      </Box>
-      <Lines rows={footer} />
-    </Box>
+    <Panel {...{ width, height, footer }} title={row?.name ?? 'Trends'}>
+      {row !== null && (
+        <Line look={QUIET}>{list === SWARM_PANEL ? 'No numbers yet' : 'Measuring used CPU and memory…'}</Line>
+      )}
+    </Panel>
   )
 }
 
-/** The titles are in the columns of a panel's title, where clicks find them. */
-function SectionTabs({ title, width }: PaneProps): ReactNode {
-  const state = useDashboardState()
-  const { glyphs, measure } = useTypesetter()
-  const rule = (cells: number) => span(glyphs.focusedBorder.top.repeat(Math.max(0, cells)), borderLook(true))
-  const left = [rule(TITLE_COLUMN - 1), ...addMargins(title)]
-  const right = [...addMargins([span(formatTimeWindow(state), QUIET)]), rule(TITLE_COLUMN - 1)]
-  return <Line>{[...left, rule(width - measure(left) - measure(right)), ...right]}</Line>
+const MAX_ADVICE_ROWS = 4
+const LOWEST_CHART_HEIGHT = 7
+
+/**
+ * The most important first, because only some nodes of a large swarm are read: those around the selection, then those
+ * that have a graph. An order by use keeps its nodes, because each measurement would bring others into view.
+ */
+function listNodesToMeasure(state: State): readonly string[] {
+  const up = new Set(listAllNodes(state))
+  if (up.size <= MAX_READ_NODES) return [...up]
+  const ids = listRows(state, NODE_PANEL).map(({ id }) => id)
+  const selected = Math.max(0, ids.indexOf(findSelectedId(state, NODE_PANEL) ?? ''))
+  const reach = MAX_READ_NODES / 2 - 1
+  const near = ids.slice(Math.max(0, selected - reach), selected + reach + 1)
+  const kept = state.swarm.nodeRequests.needs.usage
+  return [...new Set([...(isSortedByUsage(state, NODE_PANEL) ? [] : near), ...kept, ...up])].filter(id => up.has(id))
 }

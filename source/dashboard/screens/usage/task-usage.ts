@@ -46,7 +46,7 @@ export function explainMissingMemory(state: State, task: Task): readonly Passage
     : []
 }
 
-/** One row with the CPU and memory of the last minutes. The top of the bars is the limit, or else the peak. */
+/** One row with the CPU and memory of the last minutes. The top of the bars is the limit, or else twice the peak. */
 export function describeTaskTrend(state: State, task: Task, width: number): readonly Passage[] {
   const { nodeReports, nodeRequests } = state.swarm
   const isShown = state.past !== null || nodeRequests.needs.usage.includes(task.nodeId)
@@ -64,7 +64,7 @@ export function describeTaskTrend(state: State, task: Task, width: number): read
     })
     const known = values.filter(value => value !== null)
     const peak = Math.max(0, ...known)
-    const top = Math.max(peak, task.limit[name], name === 'nanoCpus' ? MIN_CPU_TOP : 0)
+    const top = Math.max(peak, task.limit[name] || 2 * peak, name === 'nanoCpus' ? MIN_CPU_TOP : 0)
     const text = known.length === 0 ? '?' : ` peak ${FORMATS[name](peak)}`
     return [
       span(`${label} used `, QUIET),

@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict'
-import { before, test } from 'node:test'
+import { test } from 'node:test'
+import { drawSparkline } from '../../../../source/dashboard/components/chart/blessed-charts.ts'
 import { Chart } from '../../../../source/dashboard/components/chart/chart.tsx'
-import { type LegendEntry, layOutLegend } from '../../../../source/dashboard/components/chart/legend.ts'
-import { loadCharts } from '../../../../source/dashboard/components/chart/load-charts.ts'
 import { drawMarks } from '../../../../source/dashboard/components/chart/marks.ts'
-import type { Curve } from '../../../../source/dashboard/components/chart/plot.ts'
 import { COUNT, fitAxis } from '../../../../source/dashboard/components/chart/value-axis.ts'
 import { WithCharts } from '../../../../source/dashboard/components/chart/with-charts.tsx'
 import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
@@ -12,48 +10,49 @@ import { createTypesetter } from '../../../../source/dashboard/components/text/t
 import { PLAIN } from '../../../../source/dashboard/components/theme/theme.ts'
 import { renderLines } from '../../../helpers/render-component.tsx'
 
-before(loadCharts)
-
 const typesetter = createTypesetter('unicode')
 
-const draw = (props: Partial<Parameters<typeof Chart>[0]>, isAscii = false) =>
+const AXIS = fitAxis(COUNT, 2, { base: 0, top: 6 })
+
+const draw = (shape, values, { targets = [], marked = [], isAscii = false } = {}) =>
   renderLines(
     <WithCharts>
-      <Chart axis={fitAxis(COUNT, 3, 10)} axisWidth={3} columns={6} curves={[]} marks={[]} {...props} />
+      <Chart axis={AXIS} axisWidth={2} curve={{ values, looks: [], targets }} {...{ shape, marked }} />
     </WithCharts>,
     { isAscii },
   )
 
-const curve = (values: Curve['values'], fields: Partial<Curve> = {}): Curve => ({ values, look: PLAIN, ...fields })
-
-test('a line is in the row of its label, and unknown values leave a gap', () => {
-  const curves = [curve([10, 10, null, null, 10, 10]), curve([null, 5, null, 0, 0, 0])]
-  assert.deepEqual(draw({ curves }), ['', '10 ⠤⠤· ⠤⠤', ' 5 ·⠤· ·', ' 0 · ·⠤⠤⠤'])
-  assert.deepEqual(draw({ curves }, true), ['', '10 --. --', ' 5 .-. .', ' 0 . .---'])
+test('a line reaches from the lowest dot to the highest, and unknown values leave a gap', () => {
+  const values = [6, 6, null, 0, 0]
+  assert.deepEqual(draw('line', values), ['6 ⠉⠉', '0    ⣀⣀'])
+  assert.deepEqual(draw('line', values, { isAscii: true }), ['6 ""', '0    __'])
 })
 
-test('a sign stands over an area, and the guide of a mark crosses the area but not its edge', () => {
-  const curves = [
-    curve([null, null, null, 10, 10, null], { sign: '─' }),
-    curve([10, 10, 10, 5, 5, null], { shape: 'area' }),
-  ]
-  const marks = [{ column: 1, sign: '↑', labels: ['web'], look: PLAIN }]
-  assert.deepEqual(draw({ curves, marks }), ['    ↑ web', '10 ⣤⣤⣤──', ' 5 ⣿│⣿⣤⣤', ' 0 ⣿│⣿⣿⣿'])
+test('an area is filled up to each value, 0 is a thin line, and a value above the axis fills its column', () => {
+  const values = [0, null, 2, 2, null, 60]
+  assert.deepEqual(draw('area', values), ['6      ⣿', '0 ⣀ ⣶⣶ ⣿'])
+  assert.deepEqual(draw('area', values, { isAscii: true }), ['6      #', '0 _ ## #'])
 })
 
-test('marks have no guides if these would hide the curves', () => {
-  const marks = [1, 3].map(column => ({ column, sign: '↑', labels: [], look: PLAIN }))
-  assert.match(draw({ marks, columns: 12 }).join(), /│/)
-  assert.doesNotMatch(draw({ marks, columns: 11 }).join(), /│/)
+test('a bar stays in its column', () => {
+  assert.deepEqual(draw('bars', [0, 6, 0]), ['6  ⣿', '0 ⣀⣿⣀'])
 })
 
-test('bars are drawn for values above 0', () => {
-  assert.deepEqual(draw({ curves: [curve([0, 5, 0, 10, 0, 0], { shape: 'bars' })] }), [
-    '',
-    '10 · ·▄·',
-    ' 5 ·▄·█·',
-    ' 0 ·█·█·',
-  ])
+test('a target has a sign in its row', () => {
+  assert.deepEqual(draw('line', [0, 0, 0], { targets: [null, 6, null] }), ['6  ─', '0 ⣀⣀⣀'])
+})
+
+test('the guide of a mark ends at the curve, and many marks have none', () => {
+  const drawMarked = (value, columns) => draw('line', Array(columns).fill(value), { marked: [1, 3] }).join()
+  assert.match(drawMarked(0, 12), /^6 {2}│ │,0 ⣀{12}$/)
+  assert.doesNotMatch(drawMarked(6, 12), /│/)
+  assert.doesNotMatch(drawMarked(0, 11), /│/)
+})
+
+test('a sparkline has a fixed scale, whatever its values are', () => {
+  assert.equal(drawSparkline([0, 0.5, null, 1]), '▁▄ ▇')
+  assert.equal(drawSparkline([0.1, 0.2]), '▂▂')
+  assert.equal(drawSparkline(Array(300).fill(1)), '▇'.repeat(300))
 })
 
 for (const [columns, row] of [
@@ -68,28 +67,3 @@ for (const [columns, row] of [
     assert.equal(textOfRow(drawMarks(typesetter, marks, 20)), row)
   })
 }
-
-function drawLegendOf(count: number, width: number): readonly string[] {
-  const entries = Array.from(
-    { length: count },
-    (_, index): LegendEntry => ({
-      name: `node${index + 1}`,
-      lineLook: index === 0 ? PLAIN : null,
-      share: 0.5,
-      text: '50%',
-      textLook: PLAIN,
-    }),
-  )
-  const legend = layOutLegend(typesetter, entries, { width, height: 4 }, ({ length }) => `${length} more`)
-  return draw({ legend }).map(line => line.slice(11))
-}
-
-test('a legend counts the entries that do not fit, and takes a second column if it has the room', () => {
-  assert.equal(drawLegendOf(4, 18).at(-1), '  node4 ■■·· 50%')
-  assert.equal(drawLegendOf(5, 35).at(-1), '2 more')
-  assert.equal(drawLegendOf(5, 36).at(0), '● node1 ■■·· 50%    node5 ■■·· 50%')
-})
-
-test('a narrow legend has no gauges', () => {
-  assert.equal(drawLegendOf(1, 17).at(0), '● node1 50%')
-})

@@ -55,7 +55,7 @@ describe('i opens the document of the selected object', () => {
   }
 
   test('or shows a notice if there is none', () => {
-    assert.match(appWith(wellReading).press('9', 'i').notice, /^No YAML here/)
+    assert.match(appWith(wellReading).press('9', 'tab', 'tab', 'i').notice, /^No YAML here/)
     assert.match(inspectService().press('i').notice, /already looking at the raw object/)
   })
 

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
+import { frameOf } from '../../../helpers/frame.tsx'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 const measureMeters = screen =>
@@ -21,3 +23,11 @@ for (const columns of [80, 100, 110, 120, 200]) {
     assert.match(program.screen(), /node1 .*Down .*\(off\)/)
   })
 }
+
+test('an unreachable manager leaves both meters their bars', async t => {
+  const program = await startSimulatedProgram(t, 'lost-quorum')
+  await program.pass(51_000)
+  const frame = frameOf(withSwarm(program.state(), { simulation: null }))
+  assert.match(frame, /node\d +Unreachable /)
+  assert.match(frame, /node4 .*[■·]{4} +\d+% +[■·]{4,} +\d+%/)
+})

@@ -32,11 +32,13 @@ const SIZES = [
   [200, 50],
 ] as const
 
+/** The chart of the tasks appears with their first change, in room that the events leave at their end. */
 const listPlaces = (state: State) =>
   SIZES.map(
     ([columns, rows]) =>
       `${columns}x${rows}: ${readPanels(drawAt(state, columns, rows))
-        .map(({ place }) => place)
+        .filter(({ heading }) => !heading.startsWith('Running tasks'))
+        .map(({ heading, place }) => (heading.startsWith('Events') ? place.split(' ')[0] : place))
         .join('  ')}`,
   )
 

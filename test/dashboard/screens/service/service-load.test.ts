@@ -1,9 +1,6 @@
 import assert from 'node:assert/strict'
-import { before, test } from 'node:test'
-import { loadCharts } from '../../../../source/dashboard/components/chart/load-charts.ts'
+import { test } from 'node:test'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
-
-before(loadCharts)
 
 const SCENARIO = new URL('./one-replica.yaml', import.meta.url).pathname
 const SIZE = { columns: 80, rows: 24 }
@@ -33,8 +30,8 @@ for (const [service, hasFailures] of [
     assert.equal(isLoud, hasFailures, rows.join('\n'))
     assert.match(rows.at(-1) ?? '', hasFailures ? /none failing/ : /none failed/)
     assert.equal(failuresOf(program.screen()) > 0, hasFailures)
-    await program.press('9 tab tab')
-    assert.match(program.screen(), hasFailures ? /Requests ─+ failures: peak/ : /Requests ─+ served 200\/s/)
+    await program.press('9 tab tab j')
+    assert.match(program.screen(), /Served: 200\/s/)
     assert.equal(program.screen().includes('peak 100/s'), hasFailures)
   })
 }

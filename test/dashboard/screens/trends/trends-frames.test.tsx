@@ -1,5 +1,4 @@
-import { before, test } from 'node:test'
-import { loadCharts } from '../../../../source/dashboard/components/chart/load-charts.ts'
+import { test } from 'node:test'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
 import { MINUTE } from '../../../helpers/api-builders.ts'
@@ -9,8 +8,6 @@ import { stateOf } from '../../../helpers/state-builders.ts'
 import { eventfulTrends, measure, measuredShop, trendSample } from '../../../helpers/trend-builders.ts'
 
 process.env.TZ = 'UTC'
-
-before(loadCharts)
 
 const SIZES = [
   [80, 24],

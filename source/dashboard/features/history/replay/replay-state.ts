@@ -7,7 +7,7 @@ import { isAwaitingFirstReport } from '../../../../swarm/cluster/absent-node.ts'
 import type { Node } from '../../../../swarm/snapshot/node.ts'
 import { moveLinkBack } from '../../../state/clock.ts'
 import { appendEntries } from '../../../state/journal.ts'
-import { addNodeReport, measureUsedShares, NO_NODE_REPORTS } from '../../../state/node-reports.ts'
+import { addNodeReport, NO_NODE_REPORTS } from '../../../state/node-reports.ts'
 import type { PastMoment, PastReading, TrendSample } from '../../../state/observations.ts'
 import type { SwarmState } from '../../../state/state.ts'
 import { type ClusterStatus, updateStatusTimes } from '../../../state/status-times.ts'
@@ -259,7 +259,6 @@ export class ReplayState {
           desired,
           failures: 0,
           roundTripMs,
-          ...measureUsedShares(derived.nodeReports, this.at),
           ...sampleUsage(derived.nodeReports, this.at, derived.trends.at(-1)?.usage, id => swarm.findServiceId(id)),
         },
       }),

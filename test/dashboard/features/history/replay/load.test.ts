@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { exportRecording } from '../../../../../source/cli/run-export.ts'
-import { loadCharts } from '../../../../../source/dashboard/components/chart/load-charts.ts'
 import { loadTimeline } from '../../../../../source/dashboard/features/history/replay/load-timeline.ts'
 import { screenOf } from '../../../../../source/dashboard/state/screen.ts'
 import { openRecorder } from '../../../../helpers/open-recorder.ts'
@@ -12,7 +11,6 @@ import { compareWithReplay, watchFrames } from '../../../../helpers/watched-fram
 import { temporaryFolder } from '../../../../helpers/whole-program.ts'
 
 test('a replay shows the same requests as the live dashboard, and scrubbing replaces their services', async t => {
-  await loadCharts()
   const file = join(temporaryFolder(t), 'load.jsonl')
   const recorder = await openRecorder(file)
   const watch = watchFrames(({ swarm: { reading } }) => [
@@ -32,7 +30,7 @@ test('a replay shows the same requests as the live dashboard, and scrubbing repl
   await recorder.close()
 
   const frames = watch.frames()
-  for (const text of [/▲ \d+\/s failing/, /x failed [1-9]/])
+  for (const text of [/▲ \d+\/s failing/, /[1-9][\d.]*\/s failed/])
     assert.ok(frames.some(({ rows }) => text.test(rows.join())))
   const loaded = await loadTimeline(file)
   assert.ok(loaded.ok)

@@ -1,0 +1,134 @@
+import { formatPercent } from '../../../basics/amounts.ts'
+import { memoize } from '../../../basics/memoize.ts'
+import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
+import type { Usage } from '../../../swarm/nodes/usage.ts'
+import { SHARE } from '../../components/chart/value-axis.ts'
+import type { Row, Span } from '../../components/text/row.ts'
+import { span } from '../../components/text/row.ts'
+import { DANGER, levelLook, PLAIN, QUIET } from '../../components/theme/theme.ts'
+import { findNodeUsage } from '../../state/node-reports.ts'
+import type { UsageSample, UsageTable } from '../../state/observations.ts'
+import { currentView, screenOf } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { readUsed } from '../../state/usage-sample.ts'
+import { listAllNodes } from '../usage/usage-table.ts'
+import type { UsedResource } from './measured-usage.ts'
+import {
+  findUsageRange,
+  formatCoverage,
+  isReporting,
+  isUnmeasured,
+  listUsageSorts,
+  USED_RESOURCES,
+} from './measured-usage.ts'
+import type { Series, TrendList, TrendRow } from './series.ts'
+import { colourValues } from './series.ts'
+import { listNodeIncidents } from './trend-marks.ts'
+import type { TimeRange } from './trend-points.ts'
+import { usagePoints } from './usage-points.ts'
+
+/** The share of each node that its tasks use. */
+export const NODE_TRENDS: TrendList = {
+  title: 'Nodes',
+  rows: state => (isUnmeasured(state) ? NO_NODES : listNodeRows(state.swarm.reading?.cluster.nodes ?? [])),
+  columns: listUsageSorts(findPresentShare),
+  preselected: findFirstReporting,
+  isUnsettled: state => findNodeUsage(state, findFirstReporting(state) ?? '') === null,
+  opens: ({ id }) => screenOf({ kind: 'node', id }),
+  inspects: ({ id }) => ({ kind: 'node', id }),
+  empty: 'Used CPU and memory were not measured',
+  findRange: findUsageRange,
+  listSeries: (state, id, range) => USED_RESOURCES.map(used => createNodeSeries(state, id, range, used)),
+  listIncidents: listNodeIncidents,
+  listHeadings: () => USED_RESOURCES.map(({ name, heading }) => ({ name, title: heading, top: 1, topLabel: '100%' })),
+  drawNote: drawTotals,
+}
+
+/** Often only the connected node can be measured. An order of the user begins with its own first row. */
+function findFirstReporting(state: State): string | null {
+  if (currentView(state).sorts.trends !== undefined) return null
+  return listAllNodes(state).find(id => isReporting(state, id)) ?? null
+}
+
+const NO_NODES: readonly TrendRow[] = []
+const listNodeRows = memoize((nodes: readonly ClusterNode[]): readonly TrendRow[] =>
+  nodes.map(({ node, name }) => ({ id: node.id, name })),
+)
+
+/** The share of all measured nodes together. */
+export function createTotalSeries(state: State, range: TimeRange, { resource, title }: UsedResource): Series {
+  return {
+    ...createShareSeries(state, range, ({ nodes }) => sumShares(state, nodes, resource)),
+    title,
+    present: drawShare(sumPresentShares(state, resource)),
+    detail: formatCoverage(state),
+  }
+}
+
+function createNodeSeries(state: State, id: string, range: TimeRange, used: UsedResource): Series {
+  const { resource, title, formatRound } = used
+  const node = state.swarm.reading?.cluster.nodeById.get(id)?.node
+  const share = findPresentShare(state, id, resource)
+  return {
+    ...createShareSeries(state, range, ({ nodes }) => readUsed(nodes, id, resource)),
+    title,
+    present: node?.state === 'down' ? span('down', DANGER) : drawShare(share),
+    detail: share === null || !node?.capacity[resource] ? '' : `of ${formatRound(node.capacity[resource])}`,
+  }
+}
+
+const createShareSeries = (
+  { swarm: { trends } }: State,
+  range: TimeRange,
+  read: (usage: UsageSample) => number | null,
+): Omit<Series, 'title' | 'present'> => ({
+  quantity: SHARE,
+  shape: 'area',
+  createCurve: columns => colourValues(usagePoints(trends, range, columns, read), levelLook),
+  widenScale: () => ({ base: 0, top: 1 }),
+  formatPeak: formatPercent,
+})
+
+const drawShare = (share: number | null): Span =>
+  share === null ? span('?', QUIET) : span(formatPercent(share), levelLook(share, PLAIN))
+
+function findPresentShare(state: State, id: string, resource: keyof Usage): number | null {
+  const usage = state.swarm.trends.at(-1)?.usage
+  return usage === undefined || !isReporting(state, id) ? null : readUsed(usage.nodes, id, resource)
+}
+
+function sumPresentShares(state: State, resource: keyof Usage): number | null {
+  const usage = state.swarm.trends.at(-1)?.usage
+  return usage === undefined ? null : sumShares(state, usage.nodes, resource, id => isReporting(state, id))
+}
+
+/** Each node counts by its capacity. */
+function sumShares(
+  { swarm: { reading } }: State,
+  nodes: UsageTable,
+  resource: keyof Usage,
+  isCounted: (id: string) => boolean = () => true,
+): number | null {
+  let [used, total] = [0, 0]
+  for (const [index, id] of nodes.ids.entries()) {
+    const share = nodes[resource][index] ?? Number.NaN
+    if (Number.isNaN(share) || !isCounted(id)) continue
+    const capacity = reading?.cluster.nodeById.get(id)?.node.capacity[resource] ?? 0
+    used += share * capacity
+    total += capacity
+  }
+  return total === 0 ? null : used / total
+}
+
+/** `CPU 54%, memory 41% of all`. */
+function drawTotals(state: State): Row {
+  const usage = state.swarm.trends.at(-1)?.usage
+  if (usage === undefined || state.swarm.reading?.cluster.nodes.length === 1) return []
+  return [
+    span('CPU ', QUIET),
+    drawShare(sumPresentShares(state, 'nanoCpus')),
+    span(', memory ', QUIET),
+    drawShare(sumPresentShares(state, 'memoryBytes')),
+    span(` ${formatCoverage(state) || 'of all nodes'}`, QUIET),
+  ]
+}
