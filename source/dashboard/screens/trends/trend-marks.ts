@@ -139,8 +139,10 @@ function listLabels(kind: Incident['kind'], group: readonly Incident[]): readonl
   const name = group.at(-1)?.name ?? ''
   if (kind === 'node down') return count > 1 ? [`${count} nodes down`] : [`${name} down`, name]
   if (name === '') return kind === 'failure' ? [] : [kind]
-  return count > 1 && kind !== 'leader' ? [`${group.length} ${kind}s`] : [name, kind]
+  return count > 1 && kind !== 'leader' ? [`${group.length} ${kind}s`] : [name, name.replace(STACK_PREFIX, ''), kind]
 }
+
+const STACK_PREFIX = /^[^_]+_/
 
 /** `★ leader  ↑ update`: the signs that are in use. */
 export function explainMarks(incidents: readonly Incident[], glyphs: Glyphs): Row {

@@ -57,7 +57,9 @@ function layoutTrends(state: State, { width, height }: Area): ScreenLayout {
     const area = { width, height: Math.min(room, Math.max(...wishes)) }
     return { top: height - area.height, bands: [[{ panel: findFocused(state), area, tabs: PANELS }]] }
   }
-  const heights = shareFairly(wishes, room)
+  // A few nodes are all visible, however many services there are.
+  const [nodes = 0, ...others] = wishes
+  const heights = nodes <= room / 2 ? [nodes, ...shareFairly(others, room - nodes)] : shareFairly(wishes, room)
   return {
     top: height - sum(heights),
     bands: PANELS.map((panel, index) => [placeAlone(panel, { width, height: heights[index] ?? 0 })]),

@@ -195,3 +195,11 @@ test('the lists take turns in a small terminal, and their rows can be sorted and
     await program.press('esc')
   }
 })
+
+test('all six nodes are visible beside sixty services, which begin with the largest', async t => {
+  const program = await startSimulatedProgram(t, 'real-stacks')
+  await program.press('9')
+  await program.pass(12_000)
+  assert.equal(readRows(program.screen(), 'Nodes').filter(row => row.includes('prod-')).length, 6)
+  assert.match(readPanel(program.screen(), 'Services').heading, / 1-5 of /)
+})
