@@ -58,7 +58,7 @@ const SCREENS: readonly (readonly [keys: string, shown: Shown])[] = [
   ['6 v', 'swarm join --token'],
   ['7', '━ Events'],
   ['8', '━ Matrix 1 ━'],
-  ['9', /running \d+ .*target \d+/],
+  ['9', /0\/1 running/],
   [formatCommandKeys('networks'), '━ Networks 1 ━'],
   [formatCommandKeys('secrets'), '━ Secrets 1 ━'],
   [formatCommandKeys('configs'), '━ Configs 1 ━'],

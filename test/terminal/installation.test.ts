@@ -130,7 +130,7 @@ async function startDashboard(
   await confirm(terminal)
   await terminal.waitForScreen(/● live/)
   terminal.press('9')
-  await terminal.waitForScreen(/running \d+ .*target \d+/)
+  await terminal.waitForScreen(/\d+\/\d+ running/)
   terminal.press('ctrl+c')
   assert.equal((await terminal.exited).exitCode, 0)
 }
