@@ -6,6 +6,13 @@ import { addFiles, OUTPUT, rewriteChunks } from './source/build/output.ts'
 
 const FAST_SEGMENTER = join(import.meta.dirname, 'source/dashboard/components/text/fast-segmenter.ts')
 
+/** Each file has these modules with their imports, except for those that an earlier file has. */
+const START_FILES = [
+  { name: 'main', test: /\/source\/cli\/main\.ts$/ },
+  { name: 'connection', test: /\/source\/(cli\/run-configured-command|dashboard\/runtime\/connect)\.ts$/ },
+  { name: 'dashboard', test: /\/source\/cli\/start-dashboard\.ts$/ },
+]
+
 const notices = collectNotices()
 
 export default defineConfig([
@@ -16,9 +23,9 @@ export default defineConfig([
     output: {
       ...OUTPUT,
       cleanDir: true,
-      codeSplitting: { groups: [{ name: 'main', test: /\/source\/cli\/main\.ts$/ }] },
+      codeSplitting: { groups: START_FILES },
     },
-    // Ink's index only exports other files. `status` thus gets `<Box>` and `<Text>` without the renderer and yoga.
+    // Ink's index only exports other files. Those that swarmtop does not use are left out.
     treeshake: { moduleSideEffects: [{ test: /\/node_modules\/ink\/build\/index\.js$/, sideEffects: false }] },
     transform: {
       define: { 'process.env.NODE_ENV': '"production"' },

@@ -70,7 +70,19 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'simulator',
     'server',
   ],
-  dashboard: ['state', 'components', 'screens', 'features', 'input', 'frame', 'update', 'app', 'runtime', 'terminal'],
+  dashboard: [
+    'state',
+    'components',
+    'screens',
+    'features',
+    'input',
+    'frame',
+    'headless',
+    'update',
+    'app',
+    'runtime',
+    'terminal',
+  ],
   'dashboard/features': [
     'navigation',
     'connection',
@@ -182,22 +194,40 @@ function graphOf(imports: readonly Import[]): ReadonlyMap<string, readonly strin
   return new Map(Array.from(byFile, ([from, all]) => [from, all.map(({ to }) => join(dirname(from), to))]))
 }
 
-test('nothing heavy is loaded before a command needs it', () => {
+const STATUS_FILES = ['cli.ts', 'cli/main.ts', 'cli/help.ts', 'cli/run-configured-command.ts', 'cli/run-status.ts']
+
+function listLoaded(files: readonly string[]): readonly string[] {
   const imports = importsOfSource('start')
-  const loaded = new Set(['cli.ts', 'cli/main.ts', 'cli/run-status.ts'])
+  const loaded = new Set(files)
   for (const file of loaded) {
     for (const { to } of imports.filter(({ from }) => from === file)) {
       loaded.add(to.startsWith('.') ? join(dirname(file), to) : to)
     }
   }
-  assert.ok(loaded.has('dashboard/update.ts'), 'the dashboard is not found by its imports')
-  const heavy = [...loaded].filter(file => HEAVY.test(file) && !LIGHT.has(file))
-  assert.deepEqual(heavy, [])
+  return [...loaded]
+}
+
+test('nothing heavy is loaded before a command needs it', () => {
+  const loaded = listLoaded([...STATUS_FILES, 'cli/start-dashboard.ts'])
+  assert.ok(loaded.includes('dashboard/update.ts'), 'the dashboard is not found by its imports')
+  assert.deepEqual(
+    loaded.filter(file => HEAVY.test(file) && !LIGHT.has(file)),
+    [],
+  )
+})
+
+test('--version, --help and status load no screen', () => {
+  const loaded = listLoaded([...STATUS_FILES, 'cli/configuration/parse-configuration.ts'])
+  assert.ok(loaded.includes('dashboard/headless.ts'), 'the polling is not found by its imports')
+  assert.deepEqual(
+    loaded.filter(file => /^(ink|react)$|^dashboard\/(screens|frame|input)\/|\.tsx$/.test(file)),
+    [],
+  )
 })
 
 /** Modules that are loaded only when they are needed. */
 const HEAVY =
-  /^(yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/(components\/chart\/blessed|terminal\/live-dashboard|app\.)/
+  /^(yaml|zod|diff|blessed|blessed-contrib|@xterm\/headless)(\/|$)|^(simulator|planning|recording|report|demo|dashboard\/features\/history\/(recorder|replay))\/|^dashboard\/components\/chart\/blessed/
 
 /** The names of the scenarios alone, for the help. */
 const LIGHT: ReadonlySet<string> = new Set(['simulator/scenarios/names.ts'])

@@ -23,6 +23,20 @@ export function memoizePair<A extends object, B extends object, V>(
   return (one, other) => byOne(one)(other)
 }
 
+/** Like `memoize`, for short texts of which few are different. A full cache starts again. */
+export function memoizeText<V>(compute: (text: string) => V): (text: string) => V {
+  const kept = new Map<string, V>()
+  return text => {
+    if (!kept.has(text)) {
+      if (kept.size >= MAX_TEXTS) kept.clear()
+      kept.set(text, compute(text))
+    }
+    return kept.get(text) as V
+  }
+}
+
+const MAX_TEXTS = 500
+
 /**
  * Caches the last result for each object, and returns it while all other arguments are the same. The other arguments
  * are held weakly: the object may live much longer than they do.
@@ -44,6 +58,28 @@ const holdWeakly = (part: unknown): unknown => (typeof part === 'object' && part
 
 const isSameArgument = (kept: unknown, part: unknown): boolean =>
   kept instanceof WeakRef ? part !== undefined && kept.deref() === part : kept === part
+
+/** Whether the present is before this time. */
+export type IsBefore = (at: number) => boolean
+
+/**
+ * For a result that depends on the clock only through `isBefore`. The returned function keeps the result until one of
+ * these comparisons would have another answer.
+ */
+export function memoizeByTime<V>(compute: (isBefore: IsBefore) => V): (now: number) => V {
+  let kept: { readonly value: V; readonly from: number; readonly until: number } | null = null
+  return now => {
+    if (kept !== null && now >= kept.from && now < kept.until) return kept.value
+    let [from, until] = [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY]
+    const value = compute(at => {
+      if (now < at) until = Math.min(until, at)
+      else from = Math.max(from, at)
+      return now < at
+    })
+    kept = { value, from, until }
+    return value
+  }
+}
 
 /**
  * Returns a function that replaces a value by the last one if both have the same content. Results that are cached for

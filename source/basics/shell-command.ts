@@ -35,11 +35,12 @@ function quoteWord(word: ShellWord): string {
 
 export function quoteForShell(word: string): string {
   if (/^[\w.:@%+/-][\w.:@%+/=,-]*$/.test(word)) return word
-  return PRINTABLE.test(word) ? `'${word.replaceAll("'", String.raw`'\''`)}'` : `$'${escapeForShell(word)}'`
+  return isPrintable(word) ? `'${word.replaceAll("'", String.raw`'\''`)}'` : `$'${escapeForShell(word)}'`
 }
 
-/** Other characters act on a terminal or cannot be seen. */
-const PRINTABLE = /^(?:(?!\p{Default_Ignorable_Code_Point})[ \p{L}\p{M}\p{N}\p{P}\p{S}])*$/u
+/** Other characters act on a terminal or cannot be seen. The expression takes long to create, so it is no constant. */
+const isPrintable = (text: string): boolean =>
+  /^(?:(?!\p{Default_Ignorable_Code_Point})[ \p{L}\p{M}\p{N}\p{P}\p{S}])*$/u.test(text)
 
 /**
  * Escapes a text to ASCII, for use between `$'` and `'`. Characters are written as bytes, since bash reads `\u` only in

@@ -1,6 +1,7 @@
 import { openSync, readdirSync, readFileSync, watchFile } from 'node:fs'
 import { createRequire, Module } from 'node:module'
 import { dirname, join } from 'node:path'
+import type { SaveCompileCache } from './compile-cache.ts'
 import { borrowContent, type CompileCache } from './compile-cache.ts'
 
 /** The code of the running version of swarmtop. */
@@ -8,6 +9,13 @@ export type Bundle = {
   readonly readCode: (name: string) => string
   /** Calls the listener when other code is installed or swarmtop is removed, and when this code is back. */
   readonly watch: (listener: (isReplaced: boolean) => void) => void
+}
+
+/** The commands get this from the start of the program. */
+export type Start = {
+  readonly bundle: Bundle
+  /** For commands that run until they are ended, perhaps by a kill. */
+  readonly saveCompileCache: SaveCompileCache
 }
 
 /** Names the main file by a hash, which depends on all files that it loads. */

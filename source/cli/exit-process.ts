@@ -1,5 +1,17 @@
 import { constants } from 'node:os'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
 import { exitBySignal } from '../dashboard/terminal/exit-in-background.ts'
+
+/** As in sysexits.h. */
+export const EXIT_USAGE = 64
+export const EXIT_INPUT = 66
+
+/** `text`: may have several lines, for example one for each error in a scenario. */
+export function failCommand(text: string, exitCode: number): void {
+  const lines = text.split('\n').map(line => visibleText(line))
+  process.stderr.write(`swarmtop: ${lines.join('\n')}\n`)
+  process.exitCode = exitCode
+}
 
 const SIGNALS = ['SIGTERM', 'SIGHUP', 'SIGINT'] as const
 

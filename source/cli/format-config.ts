@@ -45,6 +45,6 @@ function formatSimulation(source: SourceOptions) {
 /** By name of the binding. */
 function listChangedKeys({ bindings }: Options): Readonly<Record<string, readonly string[]>> {
   const defaultKeys = new Map(KEY_ACTIONS.map(({ name, keys }) => [name, keys.join(' ')]))
-  const changed = bindings.filter(({ name, keys }) => defaultKeys.get(name) !== keys.join(' '))
+  const changed = (bindings ?? []).filter(({ name, keys }) => defaultKeys.get(name) !== keys.join(' '))
   return Object.fromEntries(changed.map(({ name, keys }) => [name, keys]))
 }

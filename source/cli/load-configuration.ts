@@ -3,6 +3,7 @@ import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import { explainFileError } from '../files/file-error.ts'
 import type { Configuration } from './configuration/configuration.ts'
+import type { ParsedConfiguration } from './configuration/parse-configuration.ts'
 
 export type LoadedConfiguration =
   /** `file`: null if there is none. `notice`: says that a second file is ignored. */
@@ -29,13 +30,10 @@ export async function loadConfiguration(environment: NodeJS.ProcessEnv): Promise
       return { ok: false, text }
     }
     if (!stats.isFile()) return { ok: false, text: `${file} is not a file: remove it, or replace it with a file` }
-    const [{ parseConfiguration }, { readTextFile }] = await Promise.all([
-      import('./configuration/parse-configuration.ts'),
-      import('../files/read-text-file.ts'),
-    ])
+    const { readTextFile } = await import('../files/read-text-file.ts')
     const read = await readTextFile(file, { maxBytes: MAX_FILE_BYTES })
     if (!read.ok) return { ok: false, text: `Can't read ${file}: ${read.reason}` }
-    const parsed = parseConfiguration(read.text, file)
+    const parsed = await parse(read.text, file)
     if (!parsed.ok) return parsed
     const notice =
       second === undefined ? {} : { notice: `${second} is ignored, because ${file} exists: remove one of them` }
@@ -45,6 +43,15 @@ export async function loadConfiguration(environment: NodeJS.ProcessEnv): Promise
       return { ok: false, text: `Can't read ${file}: ${explainFileError(error)}` }
     throw error
   }
+}
+
+/** Most files name no screen, column or action. They are valid without these names, so `status` loads no screen. */
+async function parse(text: string, file: string): Promise<ParsedConfiguration> {
+  const { parseConfiguration } = await import('./configuration/parse-configuration.ts')
+  const parsed = parseConfiguration(text, file, { screens: [], columnsByTable: new Map(), bindings: [] })
+  if (parsed.ok) return parsed
+  const { DASHBOARD_NAMES } = await import('./configuration/dashboard-names.ts')
+  return parseConfiguration(text, file, DASHBOARD_NAMES)
 }
 
 /** Ignores a relative path. Source: XDG Base Directory Specification */

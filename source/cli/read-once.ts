@@ -25,8 +25,6 @@ export function startReading(
   const connection = connect({
     options,
     source,
-    columns: 80,
-    rows: 24,
     observe: event => {
       if (event.kind === 'reading-received') reading = event.reading
     },

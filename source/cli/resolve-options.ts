@@ -1,4 +1,3 @@
-import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import type { Preferences } from '../dashboard/state/state.ts'
 import { isUtf8Locale } from '../dashboard/terminal/capabilities.ts'
@@ -41,7 +40,7 @@ export function resolveOptions(
       isMeasuring: isMeasuring ?? defaults.isMeasuring,
       columns: columns ?? defaults.columns,
     },
-    bindings: configuration.bindings ?? KEY_ACTIONS,
+    bindings: configuration.bindings ?? null,
     nodeRules: configuration.nodeRules ?? [],
   }
 }

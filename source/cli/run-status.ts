@@ -33,7 +33,7 @@ export async function runStatus(
   source: Source,
   { asJson, waitMs }: { readonly asJson: boolean; readonly waitMs: number },
 ): Promise<number> {
-  const connection = connect({ options, source, columns: 80, rows: 24 })
+  const connection = connect({ options, source })
   const state = await readStatus(connection, waitMs)
   await connection.close()
   return printVerdict(state, findReadingSource(state), { asJson, isAscii: options.isAscii })

@@ -33,7 +33,7 @@ export function runWatch(
   let isFirst = true
 
   print(`${new Date().toISOString()} watching ${source.name}`)
-  const { program } = connect({ options, source, columns: 80, rows: 24, hasHistory: false })
+  const { program } = connect({ options, source, hasHistory: false })
   watchMemory()
   program.subscribe(state => {
     const observation = observe(state, SYSTEM_CLOCK.monotonicNow())

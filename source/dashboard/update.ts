@@ -1,25 +1,12 @@
-import { assertNever } from '../basics/assert-never.ts'
+import { onConnectionEvent } from './features/connection/connection-events.ts'
 import { onContextChanged, onContextRefused, onContextsListed } from './features/connection/contexts.ts'
 import { onEarlyReadingReceived } from './features/connection/early-reading.ts'
-import { onFetchFailed, onResourceFetched } from './features/connection/fetch-resources.ts'
-import { onHostsFound } from './features/connection/find-hosts.ts'
+import { readNow } from './features/connection/polling.ts'
 import {
-  onPingAnswered,
-  onPingFailed,
-  onReadingFailed,
-  onReadingProgress,
-  onSwarmEvent,
-  onWatchEnded,
-  readNow,
-} from './features/connection/polling.ts'
-import { onProbeAnswered, onProbeFailed } from './features/connection/probe-hosts.ts'
-import {
-  detectSimulation,
   onClockRefused,
   onFaultInjected,
   onFaultRefused,
   onSimulationReported,
-  onSimulationUnavailable,
 } from './features/connection/simulation.ts'
 import { cancelUnwantedPlan, onCommandPlanned, onCommandStillRuns } from './features/deploy/plan-command.ts'
 import { askForAddressAgain } from './features/forms/init-form.ts'
@@ -44,20 +31,24 @@ import { onMembershipAnswered } from './features/operations/send-membership.ts'
 import { onOperationAnswered, onOperationFailed } from './features/operations/send-operation.ts'
 import { advanceSequences } from './features/operations/sequences.ts'
 import { ringIfWorse } from './features/readings/bell.ts'
+import { followReading } from './features/readings/follow-reading.ts'
 import { freeMemory } from './features/readings/free-memory.ts'
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onNewClusterAnswered } from './features/recovery/recovery.ts'
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
-import { runDueTimers } from './features/time/timers.ts'
+import { nextDueAt, runDueTimers } from './features/time/timers.ts'
 import { readNeededNodes } from './frame/find-node-needs.ts'
 import { onPasted, pressKey, resolveAltKey } from './input/key-press.ts'
 import { onClicked, onWheeled } from './input/mouse.ts'
 import { addToJournal } from './state/add-to-journal.ts'
-import { withSwarm, withUi } from './state/change-state.ts'
+import { withUi } from './state/change-state.ts'
+import type { Logic } from './state/effect.ts'
 import { andThen, type Step, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
 import type { State } from './state/state.ts'
+
+export const DASHBOARD_LOGIC: Logic = { update, nextDueAt }
 
 /**
  * The whole program as a function: takes a state and an event, and returns the next state and the effects to carry out.
@@ -125,26 +116,10 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(onWheeled(state, event.target, event.steps))
     case 'pasted':
       return onPasted(state, event.text)
-    case 'reading-progressed':
-      return onReadingProgress(state, event.requestId)
     case 'early-reading-received':
       return stay(onEarlyReadingReceived(state, event.requestId, event.cluster))
     case 'reading-received':
-      return onReadingReceived(state, event)
-    case 'reading-failed':
-      return onReadingFailed(addSimulation(state, event), event.requestId, event.problem, event.waitedMs)
-    case 'ping-answered':
-      return onPingAnswered(state, event.requestId)
-    case 'ping-failed':
-      return onPingFailed(state, event.requestId, event.problem)
-    case 'probe-answered':
-      return onProbeAnswered(state, event.requestId, event.clusterId)
-    case 'probe-failed':
-      return onProbeFailed(state, event.requestId, event.problem)
-    case 'swarm-event-received':
-      return onSwarmEvent(state)
-    case 'watch-ended':
-      return onWatchEnded(state)
+      return onReadingReceived(state, event, followReading)
     case 'operation-answered':
       return andThen(onOperationAnswered(state, event.requestId, event.outcome), next =>
         readAfterPrune(next, event.operation),
@@ -161,10 +136,6 @@ function dispatch(state: State, event: AppEvent): Step {
       return onImageLookedUp(state, event.requestId, event.lookup)
     case 'command-planned':
       return onCommandPlanned(state, event.requestId, event.result)
-    case 'simulation-reported':
-      return stay(onSimulationReported(state, event.requestId, event.simulation))
-    case 'simulation-unavailable':
-      return stay(onSimulationUnavailable(state, event.requestId))
     case 'clock-changed':
       return readNow(onSimulationReported(state, event.requestId, event.simulation))
     case 'clock-refused':
@@ -179,10 +150,6 @@ function dispatch(state: State, event: AppEvent): Step {
       return andThen(onMembershipAnswered(state, event.change, event.error), next =>
         askForAddressAgain(next, event.change, event.error),
       )
-    case 'fetched':
-      return stay(onResourceFetched(state, event.key, event.requestId, event.value))
-    case 'fetch-failed':
-      return stay(onFetchFailed(state, event.key, event.requestId, event.problem))
     case 'node-answered':
       return onNodeAnswered(state, event.requestId, event.nodeId, event.result)
     case 'images-listed':
@@ -221,8 +188,6 @@ function dispatch(state: State, event: AppEvent): Step {
       return freeMemory(state, event.outline)
     case 'contexts-listed':
       return stay(onContextsListed(state, event.list))
-    case 'hosts-found':
-      return stay(onHostsFound(state, event.connection))
     case 'context-changed':
       return onContextChanged(state, event.requestId, event.connection)
     case 'context-refused':
@@ -230,15 +195,6 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'quit-requested':
       return { state: withUi(state, { isQuitting: true }), effects: [{ kind: 'quit' }] }
     default:
-      return assertNever(event)
+      return onConnectionEvent(state, event)
   }
-}
-
-/**
- * Without a leader, no reading shows that the swarm is simulated. The machines of the simulation show whether the
- * quorum is lost.
- */
-function addSimulation(state: State, { host, problem }: AppEvent & { readonly kind: 'reading-failed' }): State {
-  if (problem.kind !== 'no-leader' || problem.isSimulated !== true || state.swarm.simulation !== null) return state
-  return withSwarm(state, { simulation: detectSimulation(state, host, true) })
 }

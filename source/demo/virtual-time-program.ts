@@ -4,6 +4,7 @@ import { type Event, type Observe, type Perform, type Program, startProgram } fr
 import type { ProgramTerminal } from '../dashboard/runtime/terminal-port.ts'
 import type { Effect } from '../dashboard/state/effect.ts'
 import type { State } from '../dashboard/state/state.ts'
+import { DASHBOARD_LOGIC } from '../dashboard/update.ts'
 import { FILE_EXISTS } from '../files/file-error.ts'
 import { createDemoShell } from './demo-shell.ts'
 import type { VirtualClock } from './virtual-clock.ts'
@@ -66,6 +67,7 @@ export function startVirtualTimeProgram(options: {
   }
   const effects = trackEffects(withoutLocalFiles(options.perform(terminal)))
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state,
     clock,
     perform: effects.perform,

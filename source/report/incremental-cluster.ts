@@ -1,5 +1,7 @@
+import { memoize } from '../basics/memoize.ts'
 import { isJsonObject } from '../basics/objects.ts'
-import { changedItem } from '../basics/sorted-lists.ts'
+import type { Groups } from '../basics/sorted-lists.ts'
+import { type Change, changedItem, updateGroups } from '../basics/sorted-lists.ts'
 import { runToEnd } from '../basics/steps.ts'
 import { compareTexts } from '../basics/text.ts'
 import { RecordedCollection } from '../dashboard/features/history/replay/recorded-collection.ts'
@@ -17,6 +19,7 @@ import type { ApiTaskSpec } from '../swarm/api/task.ts'
 import { listOutdatedAbsences } from '../swarm/cluster/absent-node.ts'
 import { buildCluster, compareServices } from '../swarm/cluster/build-cluster.ts'
 import { buildService, dependsOnClock, hasOutdatedKind } from '../swarm/cluster/build-service.ts'
+import type { NodeLookup } from '../swarm/cluster/build-slots.ts'
 import type { Cluster, ClusterService, ComparableCluster } from '../swarm/cluster/cluster.ts'
 import { isTroubled } from '../swarm/cluster/troubled.ts'
 import { dateSlotsOf } from '../swarm/life/date-tasks.ts'
@@ -47,15 +50,14 @@ export class IncrementalCluster {
   readonly #touched = { nodes: new Set<string>(), services: new Set<string>(), tasks: new Set<string>() }
   readonly #tasks = new Map<string, Task>()
   readonly #services = new Map<string, Service>()
-  /** By service ID, then by task ID. */
-  readonly #tasksByService = new Map<string, Map<string, Task>>()
+  #tasksByService: Groups<Task> = new Map()
   readonly #clusterServices = new Map<string, ClusterService>()
-  readonly #troubled = new Map<string, ClusterService>()
   readonly #clockDependent = new Set<ClusterService>()
   /** The nodes alone, without their tasks. */
   #ofNodes: Cluster = buildNodeCluster({}, [])
-  /** `#troubled` as a list; `null` after a change. */
-  #troubledList: readonly ClusterService[] | null = null
+  /** The IDs of the services, in the order of their names. */
+  #order: readonly string[] = []
+  #troubled: readonly ClusterService[] = []
   /** At the last `takeDiff`. */
   #swarmInfo = readSwarmInfo({})
   /** The time of the last reading, with or without changes, at the last `takeDiff`. */
@@ -106,10 +108,14 @@ export class IncrementalCluster {
     if (hasChangedNodes) this.#ofNodes = buildNodeCluster(this.#info, [...this.#recorded.nodes.values()])
     const affectedServiceIds = new Set<string>(hasChangedNodes ? this.#services.keys() : [])
     for (const key of services) this.#updateService(key, affectedServiceIds)
-    const changedTasks = Array.from(tasks, key => this.#updateTask(key, lastReadAt, affectedServiceIds))
-    this.#dateTasks(changedTasks.flatMap(({ before, after }) => after ?? before ?? []))
+    const changedTasks = [...tasks].sort(compareTexts).flatMap(key => this.#readTask(key, lastReadAt) ?? [])
+    for (const id of this.#changeTasks(changedTasks)) affectedServiceIds.add(id)
+    this.#changeTasks(this.#dateTasks(changedTasks.map(changedItem)))
     const servicesBefore = this.#buildServices(affectedServiceIds)
-    const tasksAfter = sortById(Array.from(tasks, key => this.#tasks.get(key) ?? null))
+    if (services.size > 0)
+      this.#order = [...this.#clusterServices.values()].sort(compareServices).map(({ service }) => service.id)
+    this.#troubled = this.#order.flatMap(id => this.#clusterServices.get(id) ?? []).filter(isTroubled)
+    const tasksAfter = changedTasks.flatMap(change => this.#tasks.get(changedItem(change).id) ?? [])
     for (const keys of [nodes, services, tasks]) keys.clear()
     return {
       before: {
@@ -118,7 +124,7 @@ export class IncrementalCluster {
         nodes: hasChangedNodes ? nodesBefore.nodes : [],
         services: [...servicesBefore.values()],
         serviceById: servicesBefore,
-        snapshot: { ...infoBefore, tasks: sortById(changedTasks.map(({ before }) => before)) },
+        snapshot: { ...infoBefore, tasks: changedTasks.flatMap(({ before }) => before ?? []) },
       },
       after: {
         ...this.#selectServices(affectedServiceIds),
@@ -132,9 +138,8 @@ export class IncrementalCluster {
 
   /** The nodes, and the services that can have a problem, at the last `takeDiff`. The time is that of the last reading. */
   get troubledParts(): Cluster {
-    this.#troubledList ??= [...this.#troubled.values()].sort(compareServices)
     const snapshot = { ...this.#ofNodes.snapshot, ...readSwarmInfo(this.#info), nodes: this.#ofNodes.snapshot.nodes }
-    return { ...this.#ofNodes, snapshot, services: this.#troubledList, serviceById: this.#clusterServices }
+    return { ...this.#ofNodes, snapshot, services: this.#troubled, serviceById: this.#clusterServices }
   }
 
   /** Ignores a service whose ID is not its key. Only an edited recording has one. */
@@ -146,41 +151,35 @@ export class IncrementalCluster {
     affectedServiceIds.add(key)
   }
 
-  #updateTask(
-    key: string,
-    lastReadAt: number,
-    affectedServiceIds: Set<string>,
-  ): { readonly before: Task | null; readonly after: Task | null } {
+  #readTask(key: string, lastReadAt: number): Change<Task> | null {
     const before = this.#tasks.get(key) ?? null
     const recorded = this.#recorded.tasks.get(key)
     const task = isJsonObject(recorded) ? readRecordedTask(recorded, this.#findSpec) : null
     const read = task?.id === key && key !== '' ? task : null
-    const after = read === null || before === null ? read : followTask(before, read, lastReadAt)
-    if (before !== null) {
-      this.#tasks.delete(key)
-      this.#tasksByService.get(before.serviceId)?.delete(key)
-      affectedServiceIds.add(before.serviceId)
+    if (before === null) return read && { before, after: read }
+    return { before, after: read && followTask(before, read, lastReadAt) }
+  }
+
+  /** Returns the IDs of the affected services. `changes`: in the order of their IDs. */
+  #changeTasks(changes: readonly Change<Task>[]): readonly string[] {
+    for (const change of changes) {
+      if (change.after === null) this.#tasks.delete(changedItem(change).id)
+      else this.#tasks.set(change.after.id, change.after)
     }
-    if (after !== null) {
-      this.#tasks.set(key, after)
-      const tasksOfService = this.#tasksByService.get(after.serviceId) ?? new Map<string, Task>()
-      this.#tasksByService.set(after.serviceId, tasksOfService.set(key, after))
-      affectedServiceIds.add(after.serviceId)
-    }
-    return { before, after }
+    const { groups, changedKeys } = updateGroups(
+      this.#tasksByService,
+      changes,
+      ({ serviceId }) => serviceId,
+      ({ id }) => id,
+    )
+    this.#tasksByService = groups
+    return changedKeys
   }
 
   /** Dates the slots of these tasks. The other tasks of their nodes are not used: a report has seen each change. */
-  #dateTasks(changed: readonly Task[]): void {
-    const serviceIds = new Set(changed.map(({ serviceId }) => serviceId))
-    const tasksByService = new Map(
-      Array.from(serviceIds, id => [id, [...(this.#tasksByService.get(id)?.values() ?? [])]]),
-    )
-    const dating = dateSlotsOf(changed, id => this.#services.get(id), { tasksByService, tasksByNode: new Map() })
-    for (const task of runToEnd(dating).map(changedItem)) {
-      this.#tasks.set(task.id, task)
-      this.#tasksByService.get(task.serviceId)?.set(task.id, task)
-    }
+  #dateTasks(changed: readonly Task[]): readonly Change<Task>[] {
+    const grouped = { tasksByService: this.#tasksByService, tasksByNode: new Map() }
+    return runToEnd(dateSlotsOf(changed, id => this.#services.get(id), grouped))
   }
 
   readonly #findSpec: FindSpec = key => this.#recorded.specs.get(key)
@@ -195,18 +194,11 @@ export class IncrementalCluster {
         this.#clockDependent.delete(previous)
       }
       const service = this.#services.get(id)
-      const tasks = this.#tasksByService.get(id)
-      const entry =
-        service && buildService(service, sortById([...(tasks?.values() ?? [])]), this.#ofNodes, this.#swarmInfo.takenAt)
+      const tasks = this.#tasksByService.get(id) ?? []
+      const entry = service && buildService(service, tasks, lookupOf(this.#ofNodes), this.#swarmInfo.takenAt)
       if (entry === undefined) this.#clusterServices.delete(id)
       else this.#clusterServices.set(id, entry)
       if (entry !== undefined && dependsOnClock(entry)) this.#clockDependent.add(entry)
-      if (this.#troubled.delete(id)) this.#troubledList = null
-      if (entry !== undefined && isTroubled(entry)) {
-        this.#troubled.set(id, entry)
-        this.#troubledList = null
-      }
-      if (tasks?.size === 0) this.#tasksByService.delete(id)
     }
     return previousServices
   }
@@ -221,10 +213,7 @@ export class IncrementalCluster {
   }
 }
 
+const lookupOf = memoize(({ nodes, nodeById }: Cluster): NodeLookup => ({ nodes, nodeById, builtSlots: new WeakMap() }))
+
 const buildNodeCluster = (info: ApiInfo, nodes: readonly ApiNode[]): Cluster =>
   buildCluster(readSnapshot({ info, version: {}, nodes, services: [], tasks: [] }))
-
-/** Snapshots have this order too. */
-function sortById(tasks: readonly (Task | null)[]): readonly Task[] {
-  return tasks.filter(task => task !== null).toSorted((a, b) => compareTexts(a.id, b.id))
-}

@@ -6,6 +6,7 @@ import type { TimeSpan, VisibilityPeriod } from '../dashboard/features/history/r
 import { listOutages, type NodeAbsences, updateNodeAbsences } from '../dashboard/state/node-absences.ts'
 import type { Cluster } from '../swarm/cluster/cluster.ts'
 import { diagnoseTroubles } from '../swarm/doctor/diagnose.ts'
+import type { Finding } from '../swarm/doctor/finding.ts'
 import { isLastingProblem } from '../swarm/doctor/finding.ts'
 import type { SwarmProblem } from '../swarm/doctor/verdict.ts'
 import { listSwarmProblems } from '../swarm/doctor/verdict.ts'
@@ -23,22 +24,31 @@ export function trackProblems() {
   let open = new Set<ProblemHistory>()
   let absences: NodeAbsences = new Map()
 
+  /** Such a finding needs no text: it cannot replace the worst problem of its service. */
+  const findKnownHistory = (finding: Finding): ProblemHistory | undefined =>
+    finding.kind === 'crash-loop' && finding.severity !== 'critical' ? histories.get(finding.spec.id) : undefined
+
   return {
     add(cluster: Cluster, at: number): void {
       absences = updateNodeAbsences(absences, cluster.snapshot.nodes, cluster.snapshot.takenAt, new CopyOnWrite())
       const findings = diagnoseTroubles(cluster, listOutages(absences))
-      const problems = listSwarmProblems(cluster, findings.filter(isLastingProblem))
       const present = new Set<ProblemHistory>()
-      for (const problem of problems.filter(({ severity }) => severity !== 'advice')) {
+      const news: Finding[] = []
+      for (const finding of findings.filter(isLastingProblem)) {
+        const known = findKnownHistory(finding)
+        if (known === undefined) news.push(finding)
+        else present.add(known)
+      }
+      for (const problem of listSwarmProblems(cluster, news).filter(({ severity }) => severity !== 'advice')) {
         const { object } = problem
         const key = 'id' in object ? object.id : object.kind
         const history = histories.get(key) ?? { worst: problem, periods: [] }
         histories.set(key, history)
-        if (!open.has(history) && !present.has(history))
-          history.periods.push({ from: at, to: Number.POSITIVE_INFINITY })
         if (problem.severity === 'critical' && history.worst.severity !== 'critical') history.worst = problem
         present.add(history)
       }
+      for (const history of present)
+        if (!open.has(history)) history.periods.push({ from: at, to: Number.POSITIVE_INFINITY })
       for (const history of open) if (!present.has(history)) endLastPeriod(history, at)
       open = present
     },

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util'
+import { benchCommands } from './bench-commands.ts'
 import { benchDashboard } from './bench-dashboard.ts'
 import { benchDay } from './bench-day.ts'
 import { benchFaults } from './bench-faults.ts'
@@ -20,6 +21,7 @@ import { writeRun } from './run.ts'
 
 /** What is measured unless parts are named: all that the dashboard and the simulator promise. */
 const USUAL: Readonly<Record<string, Bench>> = {
+  commands: benchCommands,
   simulator: benchSimulator,
   rehearsal: benchRehearsal,
   worlds: benchWorlds,

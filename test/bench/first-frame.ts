@@ -46,7 +46,7 @@ async function fillCache(watched: Watched, cache: string): Promise<number> {
   await terminal.waitForScreen(SHOWS_SERVICES, { limitMs: LIMIT_MS })
   const firstMs = performance.now() - startedAt
   await terminal.waitForScreen(SHOWS_ALL, { limitMs: LIMIT_MS })
-  await waitFor('the compile cache', async () => globSync('**/main.*', { cwd: cache }).length > 0)
+  await waitFor('the compile cache', async () => globSync('**/dashboard.*', { cwd: cache }).length > 0)
   await pause(500)
   await terminal.close()
   return firstMs

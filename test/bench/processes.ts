@@ -3,10 +3,16 @@ import type { Terminal } from '../helpers/terminal.ts'
 
 /** What a process has used, with all it has started, and with what has ended of that. */
 export function cpuSeconds(pid: number): number {
+  return childrenOf(pid).reduce((sum, child) => sum + cpuSecondsIfThere(child), sumSeconds(pid, [11, 12, 13, 14]))
+}
+
+/** The time of the programs that this process has run to their end. */
+export const cpuSecondsOfEnded = (): number => sumSeconds(process.pid, [13, 14])
+
+function sumSeconds(pid: number, indexes: readonly number[]): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  const ticks = [11, 12, 13, 14].reduce((sum, index) => sum + Number(fields[index]), 0)
-  return childrenOf(pid).reduce((sum, child) => sum + cpuSecondsIfThere(child), ticks / 100)
+  return indexes.reduce((sum, index) => sum + Number(fields[index]), 0) / 100
 }
 
 const childrenOf = (pid: number): readonly number[] =>
@@ -46,16 +52,12 @@ export function lookAt(terminal: Terminal): () => { readonly cpuPercent: number;
   }
 }
 
-/** Presses two keys in turn at all phases of the reading, as a person does; milliseconds from each to its frame. */
-export async function timeKeys(
-  terminal: Terminal,
-  keys: readonly [string, string],
-  presses: number,
-): Promise<number[]> {
+/** Presses the keys in turn at all phases of the reading, as a person does; milliseconds from each to its frame. */
+export async function timeKeys(terminal: Terminal, keys: readonly string[], presses: number): Promise<number[]> {
   const times: number[] = []
   for (let press = 0; press < presses; press += 1) {
     await pause(17 + ((press * 37) % 60))
-    times.push(await timeToFrame(terminal, keys[press % 2] ?? keys[0]))
+    times.push(await timeToFrame(terminal, keys[press % keys.length] ?? ''))
   }
   return times
 }

@@ -1,20 +1,21 @@
 import type { Bar } from './figures.ts'
 import type { Watched } from './watched.ts'
 
-type Promised = 'start' | 'processor' | 'bytes' | 'change' | 'memory' | 'peak' | 'keys' | 'pause'
+type Promised = 'start' | 'processor' | 'bytes' | 'change' | 'memory' | 'afterKeys' | 'peak' | 'keys' | 'pause'
 type Promises = Readonly<Partial<Record<Promised, Bar>>>
 
 const SMALL: Promises = {
   bytes: { atMost: 200 },
   change: { atMost: 1_000 },
   peak: { atMost: 110 },
+  afterKeys: { atMost: 110 },
   keys: { atMost: 33 },
 }
 
 const ON_REAL_ENGINES: Promises = {
   ...SMALL,
   start: { atMostTimes: 6.5 },
-  processor: { atMostTimes: 0.15 },
+  processor: { atMostTimes: 0.1 },
   memory: { atMost: 100 },
 }
 

@@ -15,5 +15,5 @@ export const SEED = Number(process.env.BENCH_SEED ?? 1)
 const [columns = 120, rows = 36] = process.env.BENCH_SIZE?.split('x').map(Number) ?? []
 export const SCREEN = { columns, rows }
 
-/** The `cli.js` of another build, with which the part `ssh` compares this one. */
+/** The `cli.js` of another build, with which some figures compare this one. */
 export const OTHER_BUILD = process.env.BENCH_OTHER_BUILD ?? null

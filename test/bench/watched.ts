@@ -17,6 +17,7 @@ export type Watched = {
 export const LIMIT_MS = 300_000
 
 type Start = {
+  readonly program?: string
   /** Node's. */
   readonly options?: readonly string[]
   /** The dashboard's. */
@@ -27,8 +28,11 @@ type Start = {
 export const SHOWS_SERVICES = /svc0*1\b/
 export const SHOWS_ALL = /● live[\s\S]*svc0*1\b/
 
-export function startDashboard({ socket }: Watched, { options = [], flags = [], env = {} }: Start = {}): Terminal {
-  const command = [process.execPath, ...options, 'dist/cli.js', '--host', `unix://${socket}`, ...flags]
+export function startDashboard(
+  { socket }: Watched,
+  { program = 'dist/cli.js', options = [], flags = [], env = {} }: Start = {},
+): Terminal {
+  const command = [process.execPath, ...options, program, '--host', `unix://${socket}`, ...flags]
   return openTerminal({ ...SCREEN, command, env })
 }
 

@@ -8,6 +8,7 @@ import { createPerform } from '../../source/dashboard/runtime/perform.ts'
 import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
 import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
+import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
 import { NOW } from './api-builders.ts'
 import { atEnd } from './at-end.ts'
@@ -26,6 +27,7 @@ export function startOnEngines(
   const engines = openEngines(source, { clock })
   const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: true }
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings, now: NOW, columns: 80, rows: 24 }),
     clock,
     perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }, { clock }),

@@ -11,6 +11,7 @@ import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import { MAX_ELECTION_MS } from '../../source/dashboard/state/lost-quorum.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
+import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import { atEnd } from '../helpers/at-end.ts'
 import { frameOf } from '../helpers/frame.tsx'
 import { onSockets, runProgram } from '../helpers/whole-program.ts'
@@ -53,6 +54,7 @@ async function watch(t: TestContext, lab: Lab, name: string): Promise<Watched> {
   let ledAt = SYSTEM_CLOCK.now()
   let isLong = false
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
     perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),

@@ -15,6 +15,7 @@ import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
+import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import { hasFailedOrWasLost } from '../../source/swarm/life/outcome.ts'
 import { openRecorder } from '../helpers/open-recorder.ts'
 import { compareWithReplay, type WatchedFrame, watchFrames } from '../helpers/watched-frames.ts'
@@ -99,6 +100,7 @@ async function record(file: string): Promise<typeof recording> {
   const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
   const steps: Parameters<Observe>[] = []
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
     perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),

@@ -10,6 +10,7 @@ import { type Program, startProgram } from '../../source/dashboard/runtime/progr
 import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
+import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
 import { openControl } from '../../source/engine/open-control.ts'
 import { buildWorld } from '../../source/simulator/scenarios/build-world.ts'
@@ -24,6 +25,7 @@ const SPEED = 10
 function startOn(context: TestContext, source: Source): Program {
   const engines = openEngines(source)
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({
       settings: { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 200, isReadOnly: false },
       now: Date.now(),

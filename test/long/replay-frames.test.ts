@@ -9,6 +9,7 @@ import { type Observe, type Perform, startProgram } from '../../source/dashboard
 import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
 import type { Settings, State } from '../../source/dashboard/state/state.ts'
+import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import type { RecordedLine } from '../../source/recording/line.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
@@ -38,6 +39,7 @@ function watched(
 ) {
   const clock = new HeldClock(EPOCH_MS + swarm.simulator.world.now)
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings: SETTINGS, now: clock.now(), ...size }),
     clock,
     perform: performOn(swarm),

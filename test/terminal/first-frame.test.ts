@@ -37,17 +37,20 @@ test('the first frame needs only the code of the start and of Ink, and no answer
 
   // A file that only exports another one has the same name.
   const steps = [...new Set(readFileSync(log, 'utf8').split('\n'))]
-  assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'live-dashboard', 'app', 'pin-columns'])
+  assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'connection', 'dashboard'])
 })
 
-test("the code that every command loads has Ink's components, but not yoga", () => {
+test('the code that status loads has neither Ink nor yoga', () => {
   const dist = new URL('../../dist/', import.meta.url)
   const read = (name: string) =>
     globSync(`${name}-*.js`, { cwd: dist })
       .map(file => readFileSync(new URL(file, dist)))
       .join('')
-  assert.deepEqual([read('main').includes('ink-box'), read('main').includes('WebAssembly')], [true, false])
-  assert.ok(read('app').includes('WebAssembly'))
+  for (const word of ['ink-box', 'WebAssembly'])
+    assert.deepEqual(
+      ['main', 'connection', 'dashboard'].filter(name => read(name).includes(word)),
+      ['dashboard'],
+    )
 })
 
 test('the screen is opened and erased once', async context => {
@@ -63,7 +66,7 @@ test('the screen is opened and erased once', async context => {
 test('the terminal stays as it is if the installation lacks Ink', async context => {
   const dist = join(temporaryFolder(context), 'dist')
   cpSync(new URL('../../dist', import.meta.url), dist, { recursive: true })
-  for (const chunk of globSync('live-dashboard-*.js', { cwd: dist })) rmSync(join(dist, chunk))
+  for (const chunk of globSync('dashboard-*.js', { cwd: dist })) rmSync(join(dist, chunk))
   const { endpoint } = await startFakeEngine(context)
   const terminal = openTerminal({ command: [process.execPath, join(dist, 'cli.js'), '--host', endpoint.name] })
   atEnd(context, terminal.close)
@@ -106,7 +109,7 @@ for (const [where, method, text, key] of CRASHES) {
     assert.equal((await terminal.exited).exitCode, 70)
     assert.match(terminal.rawOutput(), /swarmtop crashed[\s\S]*no lines/)
     assert.ok(terminal.rawOutput().includes(`swarmtop ${packageJson.version}, Node ${process.versions.node}`))
-    assert.match(terminal.rawOutput(), /at [a-z]+[A-Z][a-z]{2}\w* \(\S+\/dist\/app-/)
+    assert.match(terminal.rawOutput(), /at [a-z]+[A-Z][a-z]{2}\w* \(\S+\/dist\/dashboard-/)
     assert.deepEqual([terminal.isAlternateScreen(), terminal.isCursorVisible()], [false, true])
   })
 }

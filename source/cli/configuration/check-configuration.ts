@@ -1,14 +1,13 @@
-import { KEY_ACTIONS } from '../../dashboard/input/key-actions.ts'
-import { CONFIGURABLE_TABLES } from '../../dashboard/screens/registry.ts'
 import { explainInvalidRuleUrl } from '../../engine/nodes/node-rules.ts'
 import { formatSuggestion, formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
+import type { DashboardNames } from './configuration.ts'
 import type { ConfigurationText } from './configuration-schema.ts'
 import { findClashes, rebindKeys } from './rebind-keys.ts'
 
 /** Checks the names in the file and conflicts between its keys, which the schema can't check. */
-export function checkConfiguration(text: ConfigurationText): readonly ProblemAtPath[] {
-  return [...checkColumns(text), ...checkKeys(text), ...checkNodeUrls(text)]
+export function checkConfiguration(text: ConfigurationText, names: DashboardNames): readonly ProblemAtPath[] {
+  return [...checkColumns(text, names), ...checkKeys(text, names), ...checkNodeUrls(text)]
 }
 
 function checkNodeUrls({ nodes }: ConfigurationText): readonly ProblemAtPath[] {
@@ -18,12 +17,11 @@ function checkNodeUrls({ nodes }: ConfigurationText): readonly ProblemAtPath[] {
   })
 }
 
-function checkColumns({ columns }: ConfigurationText): readonly ProblemAtPath[] {
+function checkColumns({ columns }: ConfigurationText, { columnsByTable }: DashboardNames): readonly ProblemAtPath[] {
   return Object.entries(columns).flatMap(([name, columnNames]): readonly ProblemAtPath[] => {
     const path = ['columns', name]
-    const known = CONFIGURABLE_TABLES.get(name)
-    if (known === undefined)
-      return [{ path, text: formatUnknownKey(['columns'], name, [...CONFIGURABLE_TABLES.keys()]) }]
+    const known = columnsByTable.get(name)
+    if (known === undefined) return [{ path, text: formatUnknownKey(['columns'], name, [...columnsByTable.keys()]) }]
     return columnNames.flatMap((column, index) =>
       checkColumn([...path, index], { name, known }, column, columnNames.slice(0, index)),
     )
@@ -43,13 +41,13 @@ function checkColumn(
   return earlier.includes(column) ? [{ path, text: `The column ${column} is listed twice: remove one` }] : []
 }
 
-function checkKeys({ keys }: ConfigurationText): readonly ProblemAtPath[] {
-  const names = KEY_ACTIONS.map(({ name }) => name)
+function checkKeys({ keys }: ConfigurationText, { bindings }: DashboardNames): readonly ProblemAtPath[] {
+  const names = bindings.map(({ name }) => name)
   const unknown = Object.keys(keys).filter(name => !names.includes(name))
   if (unknown.length > 0) {
     return unknown.map(name => ({ path: ['keys', name], text: formatUnknownName('action', name, names) }))
   }
-  return findClashes(rebindKeys(KEY_ACTIONS, keys), KEY_ACTIONS).map(({ name, text }) => ({
+  return findClashes(rebindKeys(bindings, keys), bindings).map(({ name, text }) => ({
     path: ['keys', name],
     text,
   }))

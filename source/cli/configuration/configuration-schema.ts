@@ -1,7 +1,6 @@
 import { z } from 'zod'
 import { parseBoolean } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
-import { FIRST_SCREENS } from '../../dashboard/screens/registry.ts'
 import { THEME_NAMES } from '../../dashboard/state/state.ts'
 import { OFF } from '../../engine/nodes/node-rules.ts'
 import {
@@ -42,24 +41,25 @@ const nodeUrls = z.preprocess(
 )
 
 /** Does not check the names of panels, columns and bindings. */
-export const configurationSchema = mapWithKeys({
-  interval: interval.optional(),
-  theme: enumOf(THEME_NAMES).optional(),
-  screen: enumOf(FIRST_SCREENS).optional(),
-  time: enumOf(['local', 'utc']).optional(),
-  'zone-label': nonEmptyText.optional(),
-  bell: booleanText.optional(),
-  mouse: booleanText.optional(),
-  measure: booleanText.optional(),
-  /** By panel. The screens show the names in capitals. */
-  columns: mapByName(columnNames).default({}),
-  /** By `Binding.name`. */
-  keys: mapByName(keys).default({}),
-  /** By hostname, or by a pattern for hostnames. */
-  nodes: nodeUrls.default({}),
-  'read-only': booleanText.optional(),
-  ascii: booleanText.optional(),
-  color: booleanText.optional(),
-})
+export const createConfigurationSchema = (screens: readonly string[]) =>
+  mapWithKeys({
+    interval: interval.optional(),
+    theme: enumOf(THEME_NAMES).optional(),
+    screen: enumOf(screens).optional(),
+    time: enumOf(['local', 'utc']).optional(),
+    'zone-label': nonEmptyText.optional(),
+    bell: booleanText.optional(),
+    mouse: booleanText.optional(),
+    measure: booleanText.optional(),
+    /** By panel. The screens show the names in capitals. */
+    columns: mapByName(columnNames).default({}),
+    /** By `Binding.name`. */
+    keys: mapByName(keys).default({}),
+    /** By hostname, or by a pattern for hostnames. */
+    nodes: nodeUrls.default({}),
+    'read-only': booleanText.optional(),
+    ascii: booleanText.optional(),
+    color: booleanText.optional(),
+  })
 
-export type ConfigurationText = z.output<typeof configurationSchema>
+export type ConfigurationText = z.output<ReturnType<typeof createConfigurationSchema>>

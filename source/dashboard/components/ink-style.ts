@@ -1,5 +1,5 @@
 import chalk from 'chalk'
-import type { BoxProps, TextProps } from 'ink'
+import type { BoxProps } from 'ink'
 import { memoize } from '../../basics/memoize.ts'
 import type { BoxStyle } from './theme/glyphs.ts'
 import type { Palette } from './theme/theme.ts'
@@ -9,18 +9,6 @@ import { type Look, styleOf } from './theme/theme.ts'
 // the terminal of this frame, which can also be a cast or a picture.
 // This works only if Ink uses the same copy of chalk, so package.json must have Ink's version.
 chalk.level = 2
-
-/** The props that give a `<Text>` this look. */
-export function toTextProps(look: Look, palette: Palette): TextProps {
-  const { colour, background, bold = false, dim = false, inverse = false } = styleOf(look, palette)
-  return {
-    ...(colour !== undefined && { color: nameColour(colour) }),
-    ...(background !== undefined && { backgroundColor: nameColour(background) }),
-    bold,
-    dimColor: dim,
-    inverse,
-  }
-}
 
 /** The props that give a `<Box>` a border of these characters with this look. */
 export function toBorderProps(border: BoxStyle, look: Look, palette: Palette): BoxProps {

@@ -1,7 +1,6 @@
 import { Text } from 'ink'
 import { memo, type ReactNode } from 'react'
 import { usePalette, useTypesetter, useWidth } from './contexts.ts'
-import { toTextProps } from './ink-style.ts'
 import { paintRow } from './text/paint.ts'
 import { isSameRow, type Row, toRow } from './text/row.ts'
 import type { Look } from './theme/theme.ts'
@@ -13,32 +12,23 @@ type LineProps = {
   readonly look?: Look | undefined
   /** Omitted: the width of the terminal or of the panel. */
   readonly width?: number
-  /** Fills the width, and becomes one `<Text>` with prepared colours. A table has hundreds of spans. */
+  /** Fills the width. */
   readonly isTableRow?: boolean
 }
 
 /**
  * One line of text, and the only component that creates a `<Text>`. It makes control characters visible, so that text
  * from the cluster cannot control the terminal. It cuts the line itself, because Ink's `…` is not ASCII.
+ * The colours are prepared, because a frame has hundreds of spans.
  */
 export const Line = memo(function Line({ children, look, width, isTableRow = false }: LineProps): ReactNode {
   const palette = usePalette()
   const { fit, truncate } = useTypesetter()
   const available = useWidth()
   const row = toRow(children, look)
-  if (isTableRow) return <Text wrap="truncate">{paintRow(fit(row, width ?? available), palette)}</Text>
-  const spans = truncate(row, width ?? available)
+  const spans = (isTableRow ? fit : truncate)(row, width ?? available)
   // An empty text has no height in Ink.
-  if (spans.length === 0) return <Text> </Text>
-  return (
-    <Text wrap="truncate">
-      {spans.map((part, index) => (
-        <Text key={index} {...toTextProps(part.look, palette)}>
-          {part.text}
-        </Text>
-      ))}
-    </Text>
-  )
+  return <Text wrap="truncate">{paintRow(spans, palette) || ' '}</Text>
 }, isSameLine)
 
 /** Rows are new objects in each frame, though few of them change. */

@@ -4,6 +4,7 @@ import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
 import { type Step, stay } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
+import { isMeasuring } from '../state/node-reports.ts'
 import { MAX_READ_NODES, type NodeNeeds, type NodeTopic } from '../state/node-requests.ts'
 import { currentView } from '../state/screen.ts'
 import { isSimulated } from '../state/simulation.ts'
@@ -39,6 +40,8 @@ function findNeedsOfPanels(state: State): readonly Partial<NodeNeeds>[] {
   const { screen } = currentView(state)
   if (state.swarm.reading === null || isTerminalTooSmall(state.ui.size)) return []
   if (findScreen(screen).panels.every(({ nodeNeeds }) => nodeNeeds === undefined)) return []
+  // Placing the panels in each second would be a large part of the work at rest.
+  if (screen.kind === 'overview' && !isMeasuring(state)) return findDisksToCheck(state)
   const placed = placePanels(state, layoutDashboard(state).body).bands.flat()
   const ofPanels = placed.flatMap(({ panel, area }) => panel.nodeNeeds?.({ state, area }) ?? [])
   return screen.kind === 'overview' ? [...ofPanels, ...findDisksToCheck(state)] : ofPanels

@@ -1,7 +1,7 @@
 import { hasFailedOrWasLost } from '../../swarm/life/outcome.ts'
 import { openSelectedContext } from '../features/connection/contexts.ts'
-import { fetchNow } from '../features/connection/fetch-resources.ts'
 import { readNow } from '../features/connection/polling.ts'
+import { fetchNow } from '../features/connection/screen-resources.ts'
 import { goToNow } from '../features/history/past-keys.ts'
 import { openInspect } from '../features/inspect/inspect-keys.ts'
 import { openLogs } from '../features/logs/log-keys.ts'

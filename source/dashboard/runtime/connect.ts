@@ -2,9 +2,13 @@ import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
-import { firstView } from '../screens/registry.ts'
+import { HEADLESS_LOGIC } from '../headless.ts'
 import { notify } from '../state/change-state.ts'
+import type { Logic } from '../state/effect.ts'
 import { createInitialState } from '../state/initial-state.ts'
+import type { KeyBinding } from '../state/key-bindings.ts'
+import type { View } from '../state/screen.ts'
+import type { TerminalSize } from '../state/terminal-size.ts'
 import { type Engines, openEngines } from './engines.ts'
 import type { Source } from './find-source.ts'
 import type { Options } from './options.ts'
@@ -28,6 +32,24 @@ export type Connection = {
 
 export type EngineConnection = Connection & { readonly engines: Engines }
 
+/** All that depends on the screens comes from the caller, so that other commands do not load them. */
+type UserInterface = TerminalSize & {
+  readonly logic: Logic
+  /** The first view. Null: the overview. */
+  readonly view: View | null
+  readonly bindings: readonly KeyBinding[]
+  readonly terminal: TerminalPort
+}
+
+const NO_USER_INTERFACE: UserInterface = {
+  logic: HEADLESS_LOGIC,
+  view: null,
+  bindings: [],
+  terminal: NO_TERMINAL,
+  columns: 80,
+  rows: 24,
+}
+
 /** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
 const UNATTENDED_LOGIN_PAUSE_MS = 35 * 60_000
 
@@ -35,10 +57,8 @@ const UNATTENDED_LOGIN_PAUSE_MS = 35 * 60_000
 export function connect(options: {
   readonly options: Options
   readonly source: Source
-  readonly columns: number
-  readonly rows: number
   /** Omitted for programs that draw nothing. */
-  readonly terminal?: TerminalPort
+  readonly ui?: UserInterface
   readonly observe?: Observe
   /** Records the session to a file. Closed with the connection. */
   readonly recorder?: FlightRecorder | null
@@ -46,8 +66,9 @@ export function connect(options: {
   readonly hasHistory?: boolean
   readonly startPlanWorker?: StartPlanWorker
 }): EngineConnection {
-  const { source, columns, rows, terminal = NO_TERMINAL, observe, recorder = null, hasHistory = true } = options
-  const { intervalMs, isReadOnly, preferences, screen, bindings, record, nodeRules } = options.options
+  const { source, ui = NO_USER_INTERFACE, observe, recorder = null, hasHistory = true } = options
+  const { intervalMs, isReadOnly, preferences, record, nodeRules } = options.options
+  const { logic, view, bindings, terminal, columns, rows } = ui
   const engines = openEngines(source, terminal === NO_TERMINAL ? { loginPauseMs: UNATTENDED_LOGIN_PAUSE_MS } : {})
   const settings = {
     ...engines.connectionSettings(),
@@ -66,7 +87,7 @@ export function connect(options: {
   const initialState = createInitialState({
     settings,
     preferences,
-    view: firstView(screen),
+    view,
     now: SYSTEM_CLOCK.now(),
     columns,
     rows,
@@ -80,6 +101,7 @@ export function connect(options: {
     { timeline: history, nodeRules, startPlanWorker: options.startPlanWorker ?? startWorker },
   )
   const program = startProgram({
+    logic,
     state,
     clock: SYSTEM_CLOCK,
     perform,

@@ -5,40 +5,48 @@ import { lazy } from '../../basics/memoize.ts'
 /** The start leaves much garbage. The sooner it is collected, the less memory the process keeps. */
 const FIRST_CHECK_MS = 2_000
 const CHECK_EVERY_MS = 20_000
-/** A collection takes as much processor time as a quarter of a minute at rest, so a little garbage stays. */
-const MAX_GARBAGE_BYTES = 4 * 2 ** 20
 /** The heap for a swarm of a thousand tasks. Collecting it takes 10 ms. Ten times that would delay the screen. */
-const SMALL_BYTES = 32 * 2 ** 20
-/** By default, V8 lets the heap grow to several times the memory in use. A lower value delays keys in large swarms. */
-const HEAP_GROWING_PERCENT = 100
+const SMALL_BYTES = 40 * 2 ** 20
+/** By default, V8 lets the heap grow to several times the memory in use. A low value delays keys in large swarms. */
+const HEAP_GROWING_PERCENT = { small: 25, large: 100 } as const
 
 /**
- * Collects garbage when there is some, and returns the free memory to the system. The program runs for days and makes
- * little garbage per second, and V8 would keep far more garbage than data. This costs a third of what V8's own setting
- * for small memory costs. V8 collects large heaps itself, in small steps, until they are nearly full.
+ * Keeps the process small. The program runs for days and makes little garbage per second, and V8 would keep far more
+ * garbage than data. A forced collection costs as much as half a minute at rest, so there is one only after the start,
+ * and when the heap is nearly full.
  *
  * `onShort` is called when the data that remains after a collection nearly fills the heap. Returns a function that
  * stops this.
  */
 export function watchMemory(onShort?: () => void): () => void {
   limitHeapGrowth()
+  optimizeOnlyHotCode()
   const hasBecomeShort = createShortageDetector()
-  let keptBytes = 0
-  let timer = setTimeout(check, FIRST_CHECK_MS)
-  function check(): void {
-    timer = setTimeout(check, CHECK_EVERY_MS)
+  let timer = setTimeout(check, FIRST_CHECK_MS, true)
+  function check(isFirst: boolean): void {
+    timer = setTimeout(check, CHECK_EVERY_MS, false)
     const { used_heap_size: used, heap_size_limit: limit } = v8.getHeapStatistics()
-    const isDue = used > SMALL_BYTES ? used >= shortageThreshold(limit) : Math.abs(used - keptBytes) > MAX_GARBAGE_BYTES
-    if (isDue) keptBytes = measureHeapUse()
-    if (hasBecomeShort(isDue ? keptBytes : used, limit)) onShort?.()
+    const isSmall = used <= SMALL_BYTES
+    limitHeapGrowth(isSmall ? 'small' : 'large')
+    const isDue = (isFirst && isSmall) || used >= shortageThreshold(limit)
+    if (hasBecomeShort(isDue ? measureHeapUse() : used, limit)) onShort?.()
   }
   return () => clearTimeout(timer)
 }
 
 /** The objects of a frame or a reading are garbage by the next one, but V8 would let them fill a hundred megabytes. */
-export function limitHeapGrowth(): void {
+export function limitHeapGrowth(heap: keyof typeof HEAP_GROWING_PERCENT = 'large'): void {
   v8.setFlagsFromString('--semi-space-growth-factor=1')
-  v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT}`)
+  v8.setFlagsFromString(`--heap-growing-percent=${HEAP_GROWING_PERCENT[heap]}`)
+}
+
+/**
+ * A frame runs much code a few times. Optimizing that code costs more time than it saves, and the compiler's threads
+ * keep their memory. Loops over large swarms and logs soon reach these counts.
+ */
+function optimizeOnlyHotCode(): void {
+  v8.setFlagsFromString('--invocation-count-for-maglev=4000')
+  v8.setFlagsFromString('--invocation-count-for-turbofan=100000')
 }
 
 /**

@@ -4,10 +4,12 @@ import { visibleText } from '../components/text/visible-text.ts'
 import { loadTimeline } from '../features/history/replay/load-timeline.ts'
 import type { Timeline } from '../features/history/replay/timeline.ts'
 import { beginReplay, showMoment } from '../features/history/seek.ts'
+import { KEY_ACTIONS } from '../input/key-actions.ts'
 import { firstView } from '../screens/registry.ts'
 import { notify, withSwarm } from '../state/change-state.ts'
 import { createInitialState } from '../state/initial-state.ts'
 import type { State } from '../state/state.ts'
+import { DASHBOARD_LOGIC } from '../update.ts'
 import type { Connection } from './connect.ts'
 import type { Engines } from './engines.ts'
 import { isHeapFull, maxHeapBytes, measureHeapUse } from './limit-memory.ts'
@@ -59,6 +61,7 @@ type Size = { readonly columns: number; readonly rows: number }
 export function connectReplay(options: Options, replay: Replay, size: Size, terminal: TerminalPort): Connection {
   const { promise: whenQuit, resolve: quit } = Promise.withResolvers<void>()
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: notifyMissingParts(beginReplay(initialReplayState(options, replay, size)), replay.notices),
     clock: SYSTEM_CLOCK,
     perform: createPerform(NO_ENGINES, { ...terminal, quit }, { timeline: replay.timeline }),
@@ -98,7 +101,7 @@ function initialReplayState(options: Options, { name }: Replay, size: Size): Sta
     hosts: [],
     intervalMs,
     isReadOnly,
-    bindings,
+    bindings: bindings ?? KEY_ACTIONS,
   }
   return createInitialState({ settings, preferences, view: firstView(screen), now: SYSTEM_CLOCK.now(), ...size })
 }

@@ -17,8 +17,8 @@ export type Options = {
   /** The first screen. */
   readonly screen: string
   readonly preferences: Preferences
-  /** All actions, each with the keys of this user. */
-  readonly bindings: readonly KeyBinding[]
+  /** All actions, each with the keys of this user. Null: the user has changed no key. */
+  readonly bindings: readonly KeyBinding[] | null
   readonly nodeRules: readonly NodeRule[]
 }
 

@@ -1,10 +1,8 @@
 import type { Clock } from '../../basics/clock.ts'
-import { nextDueAt } from '../features/time/timers.ts'
-import type { Effect } from '../state/effect.ts'
+import type { Effect, Logic } from '../state/effect.ts'
 import type { AppEvent } from '../state/event.ts'
 import { liveStateOf, realNow } from '../state/live-state.ts'
 import type { State } from '../state/state.ts'
-import { update } from '../update.ts'
 
 type WithoutNow<T> = T extends unknown ? Omit<T, 'now'> : never
 /** An event without its time, which the program adds. */
@@ -37,13 +35,14 @@ const TICK_EVERY_MS = 1000
 
 /** Requests the first reading at once. */
 export function startProgram(options: {
+  readonly logic: Logic
   readonly state: State
   readonly clock: Clock
   readonly perform: Perform
   /** Called before the subscribers and before the effects of the event start. */
   readonly observe?: Observe
 }): Program {
-  const { clock, perform, observe } = options
+  const { logic, clock, perform, observe } = options
   const listeners = new Set<Listener>()
   const idleWaiters = new Set<() => void>()
   let state = options.state
@@ -64,7 +63,7 @@ export function startProgram(options: {
     if (isStopped) return
     const timedEvent = { ...event, now: clock.now() } as AppEvent
     const before = state
-    const step = update(before, timedEvent)
+    const step = logic.update(before, timedEvent)
     state = step.state
     observe?.(timedEvent, liveStateOf(before), liveStateOf(state))
     for (const effect of step.effects) performEffect(effect)
@@ -87,7 +86,7 @@ export function startProgram(options: {
 
   function scheduleTick(): void {
     timer.cancel()
-    const dueAt = Math.min(nextDueAt(state), realNow(state) + TICK_EVERY_MS)
+    const dueAt = Math.min(logic.nextDueAt(state), realNow(state) + TICK_EVERY_MS)
     timer = clock.after(Math.max(0, dueAt - clock.now()), tick)
   }
 

@@ -9,6 +9,7 @@ import type { ApiClockChange } from '../../swarm/api/simulation.ts'
 import type { ClusterOptions } from '../../swarm/cluster/build-cluster.ts'
 import type { ReadingScope } from '../../swarm/connection/reading-periods.ts'
 import type { Resources } from '../../swarm/snapshot/node.ts'
+import type { AppEvent } from './event.ts'
 import type { ManagerAddress } from './hosts.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { SeekTarget } from './observations.ts'
@@ -175,4 +176,11 @@ export function stay(state: State): Step {
 export function andThen(step: Step, next: (state: State) => Step): Step {
   const { state, effects } = next(step.state)
   return { state, effects: [...step.effects, ...effects] }
+}
+
+/** All that a program decides. */
+export type Logic = {
+  readonly update: (state: State, event: AppEvent) => Step
+  /** When the next timer is due, in milliseconds since 1970. */
+  readonly nextDueAt: (state: State) => number
 }

@@ -89,7 +89,7 @@ function isVisible(drawn: State, state: State): boolean {
 }
 
 /** A cluster keeps its parts while they do not change. Its snapshot has the time of the reading. */
-function hasOtherContent(drawn: State, state: State): boolean {
+export function hasOtherContent(drawn: State, state: State): boolean {
   const [before, after] = [drawn.swarm.reading, state.swarm.reading]
   return (
     before?.host !== after?.host ||

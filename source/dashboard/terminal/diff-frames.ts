@@ -1,5 +1,5 @@
 import { NARROW } from '../components/text/fast-segmenter.ts'
-import { PLAIN_STYLE, readCells, type StyledCell } from './styled-cells.ts'
+import { PLAIN_STYLE, readCells, type StyledCells } from './styled-cells.ts'
 
 /**
  * Returns the output that replaces one frame on a terminal with the next. Both frames have as many lines as the
@@ -35,7 +35,7 @@ function findMove(previous: readonly string[], next: readonly string[]): Move | 
   const countChangedLines = (from: number, to: number) => changed.slice(from, to).filter(Boolean).length
   let best: Move | null = null
   let maxMoved = MIN_MOVED - 1
-  if (countChangedLines(0, next.length) <= maxMoved) return null
+  if (next.filter((line, row) => changed[row] && previous.includes(line)).length < MIN_MOVED) return null
   for (let by = 1 - next.length; by < next.length; by += 1) {
     for (const [from, to] of findSame(previous, next, by)) {
       const moved = countChangedLines(from, to)
@@ -77,30 +77,31 @@ function changeLine(pen: Pen, row: number, before: string, line: string): void {
     return
   }
   const [old, cells] = [readCells(before), readCells(line)]
-  const end = cells.findLastIndex(hasContent) + 1
-  for (const { from, to } of findChanged(old, cells.slice(0, end))) pen.write(row, from, cells.slice(from, to))
-  const left = old.findIndex((cell, column) => column >= end && hasContent(cell))
+  const end = cells.styles.findLastIndex((_, column) => hasContent(cells, column)) + 1
+  for (const changed of findChanged(old, cells, end)) pen.write(row, cells, changed)
+  const left = old.styles.findIndex((_, column) => column >= end && hasContent(old, column))
   if (left >= 0) pen.clearFrom(row, left)
 }
 
 const ONLY_NARROW = new RegExp(`^(?:[\\u0020-\\u007e${NARROW}]|\\u001b\\[[\\d;]*m)*$`)
 
-const hasContent = ({ character, style }: StyledCell): boolean => character !== ' ' || style !== PLAIN_STYLE
+const hasContent = ({ text, styles }: StyledCells, column: number): boolean =>
+  text[column] !== ' ' || styles[column] !== PLAIN_STYLE
 
-/** The spans of cells that have changed; `to` is the column after the last. */
-function* findChanged(old: readonly StyledCell[], cells: readonly StyledCell[]) {
-  let span: { readonly from: number; readonly to: number } | null = null
-  for (const [column, cell] of cells.entries()) {
-    const before = old[column] ?? BLANK
-    if (cell.character === before.character && cell.style === before.style) continue
-    const isNear: boolean = span !== null && column - span.to <= MAX_REPEATED
-    if (span !== null && !isNear) yield span
-    span = { from: span !== null && isNear ? span.from : column, to: column + 1 }
+/** `to` is the column after the last. */
+type Columns = { readonly from: number; readonly to: number }
+
+/** The spans of cells before `end` that have changed. */
+function findChanged(old: StyledCells, { text, styles }: StyledCells, end: number): readonly Columns[] {
+  const spans: { from: number; to: number }[] = []
+  for (let column = 0; column < end; column += 1) {
+    if (text[column] === (old.text[column] ?? ' ') && styles[column] === (old.styles[column] ?? PLAIN_STYLE)) continue
+    const last = spans.at(-1)
+    if (last !== undefined && column - last.to <= MAX_REPEATED) last.to = column + 1
+    else spans.push({ from: column, to: column + 1 })
   }
-  if (span !== null) yield span
+  return spans
 }
-
-const BLANK: StyledCell = { character: ' ', style: PLAIN_STYLE }
 
 /** Skipping so few unchanged cells takes as many bytes as writing them again. */
 const MAX_REPEATED = 6
@@ -118,13 +119,13 @@ class Pen {
     this.#output += `\u001b[${deleteAt + 1}H\u001b[${count}M\u001b[${insertAt + 1}H\u001b[${count}L`
   }
 
-  write(row: number, column: number, cells: readonly StyledCell[]): void {
-    this.#goTo(row, column)
-    for (const { character, style } of cells) {
-      this.#setStyle(style)
-      this.#output += character
+  write(row: number, { text, styles }: StyledCells, { from, to }: Columns): void {
+    this.#goTo(row, from)
+    for (let column = from; column < to; column += 1) {
+      this.#setStyle(styles[column] ?? PLAIN_STYLE)
+      this.#output += text[column]
     }
-    this.#column += cells.length
+    this.#column = to
   }
 
   /** `line`: contains its own style codes and resets them at its end. */

@@ -1,13 +1,16 @@
 import type { Clock } from '../../basics/clock.ts'
 import { isSameList } from '../../basics/objects.ts'
+import { isUpdating } from '../../swarm/cluster/update-progress.ts'
 import { loadCharts, loadedCharts } from '../components/chart/load-charts.ts'
+import { isOperating } from '../features/connection/reading-scope.ts'
 import { layoutDashboard } from '../frame/layout-dashboard.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 import type { Program } from '../runtime/program.ts'
+import { problemsOf } from '../screens/problems/problems.ts'
 import { findScreen } from '../screens/registry.ts'
 import { currentView } from '../state/screen.ts'
 import type { State } from '../state/state.ts'
-import { rateChange, type Urgency } from './change-urgency.ts'
+import { hasOtherContent, rateChange, type Urgency } from './change-urgency.ts'
 import { type FrameOutput, paceFrames } from './frame-pace.ts'
 
 /** Decides which states of a running program become frames. */
@@ -30,6 +33,8 @@ const DELAY_MS = { answer: 0, news: 40, time: 250 } as const satisfies Partial<R
  */
 const TICKING_MS = 2_500
 const STILL_MS = 9_500
+/** In a calm swarm, nothing depends on the seconds. They are counted for this time after a change or a key. */
+const ATTENTION_MS = 10_000
 
 /** Draws the program's state at once, and again when the frame may look different, within the limits. */
 export function drawOnChange(options: {
@@ -46,15 +51,19 @@ export function drawOnChange(options: {
   let shownLines: readonly string[] = []
   let drawnAt = clock.monotonicNow()
   let changedAt = drawnAt
+  let activeAt = drawnAt
   onDrawn(latest.state)
   const unsubscribe = program.subscribe((state, event) => {
     const urgency = rateChange(latest.state, state, event)
+    if (urgency === 'answer' || (urgency === 'news' && hasOtherContent(latest.state, state)))
+      activeAt = clock.monotonicNow()
     if (urgency !== 'nothing' && !(urgency === 'time' && isStill())) pace.requestFrame(DELAY_MS[urgency])
   })
 
   function isStill(): boolean {
     const now = clock.monotonicNow()
-    return now - changedAt > TICKING_MS && now - drawnAt < STILL_MS && [latest.state, program.state()].every(isFresh)
+    const canWait = now - changedAt > TICKING_MS || (now - activeAt > ATTENTION_MS && isCalm(program.state()))
+    return canWait && now - drawnAt < STILL_MS && [latest.state, program.state()].every(isFresh)
   }
 
   function draw(): void {
@@ -94,6 +103,18 @@ export function drawOnChange(options: {
 
 const showsCharts = (state: State): boolean =>
   findScreen(currentView(state).screen).hasCharts?.(state, layoutDashboard(state).body) ?? false
+
+/** Nothing is broken or under way, and the screen has no clock of a simulation or of the past. */
+function isCalm(state: State): boolean {
+  const { reading, simulation } = state.swarm
+  // With a long interval, the header counts the age of the reading.
+  if (state.settings.intervalMs >= FRESH_MS) return false
+  if (reading === null || simulation !== null || state.past !== null || isOperating(state)) return false
+  return (
+    problemsOf(state).size === 0 &&
+    reading.cluster.services.every(({ service, isBelowTarget }) => !isBelowTarget && !isUpdating(service))
+  )
+}
 
 /** Soon after this age of a reading, the header counts its seconds. */
 const FRESH_MS = 1_500

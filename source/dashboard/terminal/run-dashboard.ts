@@ -13,6 +13,7 @@ import { exitBySignal, releaseTerminal } from './exit-in-background.ts'
 import { explainMaintenance, explainRecordings } from './exit-message.ts'
 import type { ExternalPrograms } from './external-program.ts'
 import { waitForFirstReading } from './first-reading.ts'
+import { showDashboard } from './live-dashboard.tsx'
 import { disableBlockingWrites, waitUntilStalled } from './non-blocking-output.ts'
 import { EXIT_CRASHED, exitOnCrash, explainCrash } from './report-crash.ts'
 
@@ -60,8 +61,6 @@ export async function runDashboard(
   const { program, whenQuit, close } = connection
   const size = () => ({ columns: process.stdout.columns || 80, rows: process.stdout.rows || 24 })
   program.dispatch({ kind: 'terminal-detected', terminal: detectTerminal(options, process.env, process.stdout) })
-  // Other commands start without Ink's renderer.
-  const { showDashboard } = await import('./live-dashboard.tsx')
   await waitForFirstReading(program)
   let castError: string | null = null
   const onStop = (text: string) => {

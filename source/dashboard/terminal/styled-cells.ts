@@ -1,5 +1,7 @@
-/** A character that takes one cell, and the codes of its style. `PLAIN_STYLE`: no codes. */
-export type StyledCell = { readonly character: string; readonly style: string }
+import { memoizeText } from '../../basics/memoize.ts'
+
+/** Characters that take one cell each, and the codes of each one's style. `PLAIN_STYLE`: no codes. */
+export type StyledCells = { readonly text: string; readonly styles: readonly string[] }
 
 export const PLAIN_STYLE = ''
 
@@ -7,36 +9,40 @@ export const PLAIN_STYLE = ''
  * The cells of a line in which every character takes one cell. Equal looks have equal styles, whatever the order of
  * their codes.
  */
-export function readCells(line: string): readonly StyledCell[] {
-  const cells: StyledCell[] = []
-  const attributes = new Map<string, string>()
-  let style = PLAIN_STYLE
-  for (const [piece, codes] of line.matchAll(PIECES)) {
-    if (codes === undefined) for (const character of piece) cells.push({ character, style })
+export function readCells(line: string): StyledCells {
+  const text = line.replace(SEQUENCES, '')
+  const styles = Array<string>(text.length)
+  let [style, column] = [PLAIN_STYLE, 0]
+  for (const piece of line.match(PIECES) ?? []) {
+    if (piece.startsWith('\u001b')) style = reduceCodes(style + piece)
     else {
-      applyCodes(attributes, codes)
-      style = [...attributes.keys()]
-        .toSorted()
-        .map(kind => attributes.get(kind))
-        .join(';')
+      styles.fill(style, column, column + piece.length)
+      column += piece.length
     }
   }
-  return cells
+  return { text, styles }
 }
 
-const PIECES = /\u001b\[([\d;]*)m|[^\u001b]+/g
+const SEQUENCES = /\u001b\[[\d;]*m/g
+const PIECES = /(?:\u001b\[[\d;]*m)+|[^\u001b]+/g
 
 /** A colour is one of 16, one of 256, or RGB. */
 const CODES = /[34]8;5;\d+|[34]8;2;\d+;\d+;\d+|\d+/g
 
-function applyCodes(attributes: Map<string, string>, codes: string): void {
-  for (const [code] of (codes || '0').matchAll(CODES)) {
+/** The style after these codes. A frame has hundreds of such changes, but few different ones. */
+const reduceCodes = memoizeText((codes: string): string => {
+  const attributes = new Map<string, string>()
+  for (const code of codes.replaceAll('[m', '[0m').match(CODES) ?? []) {
     const number = Number.parseInt(code, 10)
     if (number === 0) attributes.clear()
     else if (RESETS[number] === undefined) attributes.set(attributeOf(number), code)
     else for (const kind of RESETS[number]) attributes.delete(kind)
   }
-}
+  return [...attributes.keys()]
+    .toSorted()
+    .map(kind => attributes.get(kind))
+    .join(';')
+})
 
 /** By code, the attributes that it resets. Code 22 resets both bold and dim. */
 const RESETS: Readonly<Record<number, readonly string[]>> = {

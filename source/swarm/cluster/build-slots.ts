@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { isSameList } from '../../basics/objects.ts'
 import { hasEndedByItself, hasFailed } from '../life/outcome.ts'
 import type { TaskActivity } from '../rules/task-activity.ts'
 import { isLive } from '../rules/task-states.ts'
@@ -8,7 +9,10 @@ import { createEndedReason, findDownReason } from './down-reason.ts'
 import { findActivity } from './find-activity.ts'
 import { findEligibleNodes } from './placement.ts'
 
-export type NodeLookup = Pick<Cluster, 'nodes' | 'nodeById'>
+export type NodeLookup = Pick<Cluster, 'nodes' | 'nodeById'> & {
+  /** For a caller that builds the same services many times on these nodes. A slot is stored with its first task. */
+  readonly builtSlots?: WeakMap<Task, SlotOwner & { readonly tasks: readonly Task[]; readonly slot: Slot }>
+}
 
 /**
  * Creates the slots of a service: by number, or by node for a global service. Empty slots that should have a task are
@@ -68,10 +72,19 @@ function createGlobalSlots(owner: SlotOwner, tasks: readonly Task[], lookup: Nod
 }
 
 function createNumberedSlots(owner: SlotOwner, tasks: readonly Task[], lookup: NodeLookup): readonly Slot[] {
-  const { name } = owner.service
   return [...Map.groupBy(tasks, task => task.slot)]
     .toSorted(([a], [b]) => a - b)
-    .map(([number, inSlot]) => createSlot(owner, inSlot, lookup, String(number), `${name}.${number}`, number))
+    .map(([number, inSlot]) => createNumberedSlot(owner, inSlot, lookup, number))
+}
+
+function createNumberedSlot(owner: SlotOwner, tasks: readonly Task[], lookup: NodeLookup, number: number): Slot {
+  const { service, kind } = owner
+  const first = tasks[0] as Task
+  const built = lookup.builtSlots?.get(first)
+  if (built?.service === service && built.kind === kind && isSameList(built.tasks, tasks)) return built.slot
+  const slot = createSlot(owner, tasks, lookup, String(number), `${service.name}.${number}`, number)
+  lookup.builtSlots?.set(first, { service, kind, tasks, slot })
+  return slot
 }
 
 /** In the order of the nodes. Slots of removed nodes come last. */

@@ -17,24 +17,35 @@ export const findTroubledServices = memoize((services: readonly ClusterService[]
 
 export const isTroubled = memoize(
   (entry: ClusterService): boolean =>
-    entry.isBelowTarget ||
-    (entry.service.update?.state ?? 'completed') !== 'completed' ||
-    findTroubledSlots(entry).length > 0 ||
-    hasNoNode(entry) ||
-    hasMovedWithData(entry),
+    isIrregular(entry) || findTroubledSlots(entry).length > 0 || hasMovedWithData(entry),
 )
 
-/** The slots that do not run or wait for their next run, cannot be updated, or have a failed or an extra task. */
+/** Whether the trouble is in the present. Most troubled services only have failures in their history. */
+export const isIrregular = memoize(
+  (entry: ClusterService): boolean =>
+    entry.isBelowTarget ||
+    (entry.service.update?.state ?? 'completed') !== 'completed' ||
+    findIrregularSlots(entry).length > 0 ||
+    hasNoNode(entry),
+)
+
+export const findIrregularServices = memoize((services: readonly ClusterService[]): readonly ClusterService[] =>
+  services.filter(isIrregular),
+)
+
+/** The slots that do not run or wait for their next run, cannot be updated, or have an extra task. */
+export const findIrregularSlots = memoize(({ slots }: ClusterService): readonly Slot[] => slots.filter(isSlotIrregular))
+
+const isSlotIrregular = (slot: Slot): boolean =>
+  slot.downReason !== null ||
+  slot.stoppingTasks.length > 0 ||
+  slot.runningTasks.length > 1 ||
+  slot.idleReason?.kind === 'next-run' ||
+  findReplacementBlocker(slot) !== null
+
+/** The irregular slots, and those with a failed task. */
 export const findTroubledSlots = memoize(({ slots, kind }: ClusterService): readonly Slot[] =>
-  slots.filter(
-    slot =>
-      slot.downReason !== null ||
-      slot.stoppingTasks.length > 0 ||
-      slot.runningTasks.length > 1 ||
-      slot.idleReason?.kind === 'next-run' ||
-      slot.tasks.some(task => countsAsFailure(task, kind)) ||
-      findReplacementBlocker(slot) !== null,
-  ),
+  slots.filter(slot => isSlotIrregular(slot) || slot.tasks.some(task => countsAsFailure(task, kind))),
 )
 
 /**

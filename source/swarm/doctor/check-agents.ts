@@ -3,7 +3,7 @@ import { memoize } from '../../basics/memoize.ts'
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findAgentRejections, isRejectedByAgent } from '../cluster/stopped-agent.ts'
-import { findNotableNodes, findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
+import { findIrregularServices, findIrregularSlots, findNotableNodes } from '../cluster/troubled.ts'
 import { hasEndedByItself } from '../life/outcome.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { CheckResult, Explanations } from './finding.ts'
@@ -12,7 +12,7 @@ import { formatSubjects, nodeSubject } from './subject.ts'
 
 /** A node is known to reject tasks only while a slot is down for that reason. */
 export function checkAgents({ nodes, nodeById, services, snapshot }: Cluster): readonly CheckResult[] {
-  const rejections = findTroubledServices(services)
+  const rejections = findIrregularServices(services)
     .flatMap(listRejectedSlots)
     .flatMap(slot => listPresentFailures(slot, snapshot.takenAt).filter(isRejectedByAgent))
   const stuck = [...Map.groupBy(rejections, ({ nodeId }) => nodeId)]
@@ -29,7 +29,7 @@ export function checkAgents({ nodes, nodeById, services, snapshot }: Cluster): r
 }
 
 const listRejectedSlots = memoize((entry: ClusterService): readonly Slot[] =>
-  findTroubledSlots(entry).filter(({ tasks }) => tasks.some(isRejectedByAgent)),
+  findIrregularSlots(entry).filter(({ tasks }) => tasks.some(isRejectedByAgent)),
 )
 
 /** The rejections of a slot that Swarm does not restart count only for a few minutes. */

@@ -1,6 +1,6 @@
 import { formatList } from '../../basics/name-lists.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
-import { findTroubledServices, findTroubledSlots } from '../cluster/troubled.ts'
+import { findIrregularServices, findIrregularSlots } from '../cluster/troubled.ts'
 import { isUpdateRunning } from '../cluster/update-progress.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { formatNodeName, type Task } from '../snapshot/task.ts'
@@ -9,7 +9,7 @@ import { type Subjects, slotSubject } from './subject.ts'
 
 /** Finds containers that work although their service does not need them. Swarm does not remove them by itself. */
 export const checkExtraTasks = (cluster: Cluster): readonly CheckResult[] =>
-  findTroubledServices(cluster.services).flatMap(entry => [
+  findIrregularServices(cluster.services).flatMap(entry => [
     ...findOverdueStops(entry, cluster),
     ...findDuplicates(entry, cluster),
   ])
@@ -18,7 +18,7 @@ export const checkExtraTasks = (cluster: Cluster): readonly CheckResult[] =>
 const TOLERANCE_MS = 2 * 60_000
 
 function findOverdueStops(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const subjects = findTroubledSlots(entry).flatMap(slot => {
+  const subjects = findIrregularSlots(entry).flatMap(slot => {
     const tasks = listOverdueStops(slot, cluster)
     const since = Math.min(...tasks.map(findStopBegin))
     return tasks.length === 0 ? [] : slotSubject(entry, slot, { since, detail: formatTasks(tasks, cluster) })
@@ -43,7 +43,7 @@ export const listOverdueStops = ({ stoppingTasks }: Slot, { nodeById, snapshot }
  */
 function findDuplicates(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
   if (isUpdateRunning(entry.service)) return []
-  const subjects = findTroubledSlots(entry).flatMap(slot => {
+  const subjects = findIrregularSlots(entry).flatMap(slot => {
     const { runningTasks: tasks } = slot
     const since = Math.max(...tasks.map(({ stateAt }) => stateAt))
     if (tasks.length < 2 || cluster.snapshot.takenAt - since < TOLERANCE_MS) return []

@@ -1,8 +1,10 @@
 import { formatShortDuration } from '../../basics/durations.ts'
-import { memoize } from '../../basics/memoize.ts'
+import type { IsBefore } from '../../basics/memoize.ts'
+import { memoize, memoizeByTime, memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { createFailureKey } from '../cluster/failures.ts'
+import type { ServiceKind } from '../cluster/service-kind.ts'
 import { hasCrashed, hasEndedUnexpectedly } from '../cluster/service-kind.ts'
 import { findCurrentTask } from '../cluster/slot-task.ts'
 import type { TaskEnd } from '../cluster/task-end.ts'
@@ -20,13 +22,23 @@ import type { Subject } from './subject.ts'
 import { formatSubjects, SWARM_SUBJECT, slotSubject } from './subject.ts'
 
 /** Finds the slots of a service that are in a crash loop, and those that run again after failures. */
-export function checkFailures(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const now = cluster.snapshot.takenAt
-  const failing = findRecentlyFailing(entry, cluster)
-  const looping = failing.filter(one => isLooping(one, now))
-  if (looping.length > 0) return reportCrashLoop(entry, looping, cluster)
-  return entry.isBelowTarget ? [] : reportRecovery(entry, failing, now)
-}
+export const checkFailures = (entry: ClusterService, { snapshot }: Cluster): readonly CheckResult[] =>
+  failureCheckOf(entry, snapshot.swarm.historyLimit)(snapshot.takenAt)
+
+/** The cause depends on other objects, so it is not cached with the service. */
+export const addLoopCause = (result: CheckResult, cluster: Cluster): CheckResult =>
+  result.kind === 'crash-loop' ? { ...result, cause: explainError(result.task, cluster).cause } : result
+
+/** Old failures stay in the slots for days, and each reading checks them. */
+const failureCheckOf = memoizeLast((entry: ClusterService, historyLimit: number) =>
+  memoizeByTime((isBefore): readonly CheckResult[] => {
+    const rules = { isBefore, minFailures: countLoopFailures(entry.service, historyLimit) }
+    const all = listFailingSlots(entry)
+    const looping = findLooping(all, rules)
+    if (looping.length > 0) return reportCrashLoop(entry, looping)
+    return entry.isBelowTarget ? [] : reportRecovery(entry, findRecentlyFailing(all, rules), rules)
+  }),
+)
 
 export function checkHistoryLimit({ snapshot }: Cluster): readonly CheckResult[] {
   const limit = snapshot.swarm.historyLimit
@@ -35,7 +47,10 @@ export function checkHistoryLimit({ snapshot }: Cluster): readonly CheckResult[]
 
 /** Whether the slot is in a crash loop, even if it runs at the moment. */
 export const isInCrashLoop = (entry: ClusterService, { key }: Slot, cluster: Cluster): boolean =>
-  findRecentlyFailing(entry, cluster).some(one => one.slot.key === key && isLooping(one, cluster.snapshot.takenAt))
+  checkFailures(entry, cluster).some(
+    ({ kind, subjects }) =>
+      kind === 'crash-loop' && subjects.some(subject => subject.kind === 'slot' && subject.slot === key),
+  )
 
 /** The slots that had a failure a moment ago, whether they run again or not. */
 export const findJustFailedSlots = (entry: ClusterService, now: number): readonly Slot[] =>
@@ -43,8 +58,8 @@ export const findJustFailedSlots = (entry: ClusterService, now: number): readonl
 
 /** The latest failure comes first. */
 type FailingSlot = { readonly slot: Slot; readonly failures: readonly [Task, ...Task[]] }
-/** `isRepeated`: the failures are enough for a crash loop. */
-type RecentlyFailingSlot = FailingSlot & { readonly isRepeated: boolean }
+/** `minFailures`: enough for a crash loop. */
+type Rules = { readonly isBefore: IsBefore; readonly minFailures: number }
 
 /** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
 const MIN_LOOP_FAILURES = 3
@@ -54,35 +69,45 @@ const LOOP_LATEST_MS = 5 * 60_000
 const MAX_LOOP_INTERVAL_MS = 30 * 60_000
 
 /** Does not depend on the clock, so it is cached. Failures of earlier versions do not count: the update may have been the fix. */
-const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] => {
-  const { service, kind } = entry
-  return findTroubledSlots(entry).flatMap(slot => {
+const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
+  findTroubledSlots(entry)
+    .map(failureFinderOf(entry.service, entry.kind))
+    .filter(failing => failing !== null),
+)
+
+const failureFinderOf = memoizeLast((service: Service, kind: ServiceKind) =>
+  memoize((slot: Slot): FailingSlot | null => {
     const { liveTask, tasks } = slot
-    if (liveTask === null || slot.idleReason !== null) return []
+    if (liveTask === null || slot.idleReason !== null) return null
     const latest = tasks.find(task => hasEndedUnexpectedly(task, kind))
-    if (latest === undefined || !hasCrashed(latest, kind)) return []
+    if (latest === undefined || !hasCrashed(latest, kind)) return null
     const counts = (task: Task) =>
       hasCrashed(task, kind) &&
       // A quick reboot looks like an exit with 255, so such ends count only with each other.
       mayHaveEndedWithEngine(task) === mayHaveEndedWithEngine(latest) &&
       isSameVersion(task, liveTask, service) &&
       !(slot.isRunning && hasRecycledItself(task, service))
-    return toFailingSlot(slot, tasks.filter(counts)) ?? []
-  })
-})
+    return toFailingSlot(slot, tasks.filter(counts))
+  }),
+)
 
 function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): FailingSlot | null {
   return latest === undefined ? null : { slot, failures: [latest, ...earlier] }
 }
 
-function findRecentlyFailing(entry: ClusterService, { snapshot }: Cluster): readonly RecentlyFailingSlot[] {
-  const keptTasks = countKeptTasks(entry.service, snapshot.swarm.historyLimit)
-  // Two failures are enough if they fill the history beside the current task.
-  const minFailures = keptTasks > MIN_LOOP_FAILURES ? MIN_LOOP_FAILURES : 2
-  return listFailingSlots(entry)
-    .flatMap(failing => keepRecentFailures(failing, minFailures, snapshot.takenAt) ?? [])
-    .map(({ slot, failures }) => ({ slot, failures, isRepeated: failures.length >= minFailures }))
+function findLooping(all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] {
+  const unproven = all.filter(
+    ({ slot, failures }) => !slot.isRunning || rules.isBefore(failures[0].stateAt + MAX_PROOF_MS),
+  )
+  return findRecentlyFailing(unproven, rules).filter(failing => isLooping(failing, rules))
 }
+
+const findRecentlyFailing = (all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] =>
+  all.map(failing => keepRecentFailures(failing, rules)).filter(failing => failing !== null)
+
+/** Two failures are enough if they fill the history beside the current task. */
+const countLoopFailures = (service: Service, historyLimit: number): number =>
+  countKeptTasks(service, historyLimit) > MIN_LOOP_FAILURES ? MIN_LOOP_FAILURES : 2
 
 /** Source: moby/swarmkit manager/orchestrator/taskreaper/task_reaper.go (tick) */
 function countKeptTasks(service: Service, historyLimit: number): number {
@@ -91,22 +116,23 @@ function countKeptTasks(service: Service, historyLimit: number): number {
   return isJob(service) || limit < 0 ? Number.POSITIVE_INFINITY : limit
 }
 
-function keepRecentFailures(failing: FailingSlot, minFailures: number, now: number): FailingSlot | null {
+function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rules): FailingSlot | null {
   const { slot, failures } = failing
   const { downReason } = slot
   const [latest] = failures
+  const isWithin = (spanMs: number, since: number) => isBefore(since + spanMs + 1)
   if (
     downReason?.kind === 'failing' &&
     downReason.times >= minFailures &&
-    (now - downReason.since) / downReason.times <= MAX_LOOP_INTERVAL_MS
+    isWithin(downReason.times * MAX_LOOP_INTERVAL_MS, downReason.since)
   ) {
     return toFailingSlot(
       slot,
       failures.filter(task => createFailureKey(task) === createFailureKey(latest)),
     )
   }
-  if (now - latest.stateAt > LOOP_LATEST_MS) return null
-  const isRecent = ({ stateAt }: Task) => now - stateAt <= LOOP_WITHIN_MS
+  if (!isWithin(LOOP_LATEST_MS, latest.stateAt)) return null
+  const isRecent = ({ stateAt }: Task) => isWithin(LOOP_WITHIN_MS, stateAt)
   return failures.every(isRecent) ? failing : toFailingSlot(slot, failures.filter(isRecent))
 }
 
@@ -119,24 +145,20 @@ const hasRecycledItself = (task: Task, service: Service): boolean =>
 const MIN_WORK_MS = 60_000
 
 /** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
-function isLooping({ slot, failures, isRepeated }: RecentlyFailingSlot, now: number): boolean {
-  if (!isRepeated) return false
+function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: Rules): boolean {
+  if (failures.length < minFailures) return false
   if (!slot.isRunning) return slot.downReason?.kind === 'failing'
   const last = failures.slice(0, 2)
   if (last.every(task => hasFailedToStart(task))) return false
   const lifetimeMs = Math.max(...last.map(task => task.stateAt - task.createdAt))
-  return now - failures[0].stateAt < Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs))
+  return isBefore(failures[0].stateAt + Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs)))
 }
 
 const MAX_PROOF_MS = 2 * 60_000
 /** Without this, a crash loop would flicker on the screen until its third failure. */
 const JUST_FAILED_MS = 30_000
 
-function reportCrashLoop(
-  entry: ClusterService,
-  looping: readonly FailingSlot[],
-  cluster: Cluster,
-): readonly CheckResult[] {
+function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[]): readonly CheckResult[] {
   const { service } = entry
   const all = listFailures(looping)
   const [latest] = all
@@ -149,7 +171,7 @@ function reportCrashLoop(
     times: all.length,
     withinMs: latest.stateAt - (all.at(-1) ?? latest).stateAt,
     end: describeTaskEnd(latest, service),
-    cause: explainError(latest, cluster).cause,
+    cause: '',
     task: latest,
     spec: service,
   })
@@ -158,12 +180,13 @@ function reportCrashLoop(
 /** Failures that were no loop are worth a mention only for a moment. */
 function reportRecovery(
   entry: ClusterService,
-  failing: readonly RecentlyFailingSlot[],
-  now: number,
+  failing: readonly FailingSlot[],
+  { isBefore, minFailures }: Rules,
 ): readonly CheckResult[] {
   const { service } = entry
   const recovered = failing.filter(
-    ({ slot, failures, isRepeated }) => slot.isRunning && (isRepeated || now - failures[0].stateAt < JUST_FAILED_MS),
+    ({ slot, failures }) =>
+      slot.isRunning && (failures.length >= minFailures || isBefore(failures[0].stateAt + JUST_FAILED_MS)),
   )
   const all = listFailures(recovered)
   const [latest] = all
@@ -172,7 +195,7 @@ function reportRecovery(
     id: `recovered ${service.id}`,
     kind: 'recovered',
     severity: 'advice',
-    ...(now - latest.stateAt < JUST_FAILED_MS && { phase: 'just-ended' as const }),
+    ...(isBefore(latest.stateAt + JUST_FAILED_MS) && { phase: 'just-ended' as const }),
     service: service.name,
     times: all.length,
     end: describeTaskEnd(latest, service),

@@ -7,7 +7,7 @@ import { explainPendingTasks, findUnusedNode } from '../cluster/pending-tasks.ts
 import { evaluatePlacement, explainMissingNodes } from '../cluster/placement.ts'
 import { findBrokenSlots, formatShortage, formatShortageCause } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
-import { findTroubledServices, findTroubledSlots, hasNoNode } from '../cluster/troubled.ts'
+import { findIrregularSlots, findTroubledServices, hasNoNode, isIrregular } from '../cluster/troubled.ts'
 import { explainError } from '../errors/explain-error.ts'
 import { formatNodeName } from '../snapshot/task.ts'
 import { checkFailures } from './check-failures.ts'
@@ -19,6 +19,7 @@ export function checkSlots(cluster: Cluster): readonly CheckResult[] {
   const { services, snapshot } = cluster
   return findTroubledServices(services).flatMap(service => {
     const failures = checkFailures(service, cluster)
+    if (!isIrregular(service)) return failures
     const causes = [
       ...failures.filter(({ kind }) => kind === 'crash-loop'),
       ...findPending(service, cluster),
@@ -39,7 +40,7 @@ const LONG_PENDING_MS = 60_000
 
 function findPending(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const now = cluster.snapshot.takenAt
-  const waiting = findTroubledSlots(service).flatMap(slot => {
+  const waiting = findIrregularSlots(service).flatMap(slot => {
     const { downReason } = slot
     if (downReason?.kind !== 'pending' || (downReason.error === '' && now - downReason.since < LONG_PENDING_MS))
       return []
@@ -79,7 +80,7 @@ function explainPendingSlots({ service }: ClusterService, slots: readonly Slot[]
 
 /** Stuck tasks in the same step share a finding. */
 function findStuckTasks(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
-  const stuck = findStuckSlots({ ...service, slots: findTroubledSlots(service) }, cluster.snapshot.takenAt)
+  const stuck = findStuckSlots({ ...service, slots: findIrregularSlots(service) }, cluster.snapshot.takenAt)
   return [...Map.groupBy(stuck, ({ downReason }) => downReason.state)].flatMap(([state, group]) => {
     const [first] = group
     if (first?.liveTask == null) return []
@@ -152,7 +153,7 @@ function findMissingNodes(entry: ClusterService, { nodes, nodeById }: Cluster): 
 }
 
 function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResult[] {
-  const subjects = findTroubledSlots(entry).flatMap(slot =>
+  const subjects = findIrregularSlots(entry).flatMap(slot =>
     slot.idleReason?.kind === 'next-run' && now - slot.idleReason.at >= OVERDUE_MS
       ? [slotSubject(entry, slot, { since: slot.idleReason.at })]
       : [],

@@ -1,7 +1,7 @@
 import type { Cluster, ClusterService } from '../cluster/cluster.ts'
 import { explainMissingNodes } from '../cluster/placement.ts'
 import { findBlockedSlots } from '../cluster/shortage.ts'
-import { findTroubledServices } from '../cluster/troubled.ts'
+import { findIrregularServices } from '../cluster/troubled.ts'
 import { explainStoppedUpdate, findTaskThatStoppedUpdate } from '../cluster/update-progress.ts'
 import type { StalledUpdate } from '../cluster/updates.ts'
 import { findStalledUpdate, formatStalledUpdate } from '../cluster/updates.ts'
@@ -12,7 +12,7 @@ import { serviceSubject, slotSubject } from './subject.ts'
 
 /** Finds updates that do not finish by themselves, and those that Swarm has taken back. */
 export const checkUpdateStates = (cluster: Cluster): readonly CheckResult[] =>
-  findTroubledServices(cluster.services).flatMap(service => {
+  findIrregularServices(cluster.services).flatMap(service => {
     const stalled = reportStalledUpdate(service, cluster)
     return [
       ...reportPausedUpdate(service, cluster),

@@ -3,7 +3,7 @@ import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { checkAgents } from './check-agents.ts'
 import { checkExtraTasks } from './check-extra-tasks.ts'
-import { checkHistoryLimit } from './check-failures.ts'
+import { addLoopCause, checkHistoryLimit } from './check-failures.ts'
 import { checkHealth } from './check-health.ts'
 import { checkManagers, checkRootCa, checkRootRotation } from './check-managers.ts'
 import { checkNodeSetup, checkNodes } from './check-nodes.ts'
@@ -53,6 +53,7 @@ export function diagnose(cluster: Cluster, context: DiagnosisContext = EMPTY_CON
 /**
  * Like `diagnose`, but without the checks that give only tips and need all services. `cluster` may therefore lack the
  * services that are not troubled. Without a context it finds no full networks and no low disks, so reports have none.
+ * Crash loops lack their cause, which reports do not show.
  */
 export function diagnoseTroubles(cluster: Cluster, outages = EMPTY_CONTEXT.outages): readonly Finding[] {
   return toFindings([
@@ -97,7 +98,10 @@ const TROUBLE_CHECKS: readonly Check[] = [
 
 /** These checks need only the cluster, so their results are memoized. */
 const CLUSTER_CHECKS: readonly Check[] = [
-  ...[...TROUBLE_CHECKS, checkLocalData, checkRootRotation, checkHistoryLimit].map(check => memoize(check)),
+  ...TROUBLE_CHECKS.map(check =>
+    memoize((cluster: Cluster) => check(cluster).map(result => addLoopCause(result, cluster))),
+  ),
+  ...[checkLocalData, checkRootRotation, checkHistoryLimit].map(check => memoize(check)),
   ...[checkRedundancy, checkImages, checkLabels, checkNodeSetup].map(check => memoizeUntilChanged(check)),
 ]
 

@@ -4,7 +4,7 @@ import { findMember } from '../cluster/quorum.ts'
 import { formatShortage, formatShortageCause, formatStuckTask } from '../cluster/shortage.ts'
 import { findStuckSlots } from '../cluster/stuck-slots.ts'
 import { formatFailureReason } from '../cluster/task-end.ts'
-import { findNotableNodes, findTroubledServices } from '../cluster/troubled.ts'
+import { findNotableNodes, isTroubled } from '../cluster/troubled.ts'
 import { formatStalledUpdate } from '../cluster/updates.ts'
 import type { Service } from '../snapshot/service.ts'
 import { formatNodeName } from '../snapshot/task.ts'
@@ -57,10 +57,16 @@ export function listSwarmProblems(cluster: Cluster, findings: readonly Finding[]
       const lines = describeNodeFindings(entry, byOwner.get(entry.node.id) ?? [], cluster)
       return attachObject({ kind: 'node', id: entry.node.id, name: entry.name }, lines)
     }),
-    ...findTroubledServices(cluster.services).flatMap(entry => {
-      const { id, name } = entry.service
-      return attachObject({ kind: 'service', id, name }, describeServiceFindings(entry, byOwner.get(id) ?? [], cluster))
-    }),
+    ...cluster.services
+      .filter(({ service }) => byOwner.has(service.id))
+      .filter(isTroubled)
+      .flatMap(entry => {
+        const { id, name } = entry.service
+        return attachObject(
+          { kind: 'service', id, name },
+          describeServiceFindings(entry, byOwner.get(id) ?? [], cluster),
+        )
+      }),
     ...[...byOwner.values()].flatMap(own => {
       const subject = own[0]?.subjects[0]
       if (subject?.kind === 'network')

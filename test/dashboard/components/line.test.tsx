@@ -7,7 +7,6 @@ import { PaletteContext } from '../../../source/dashboard/components/contexts.ts
 import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
 import { DANGER, QUIET } from '../../../source/dashboard/components/theme/theme.ts'
-import { THEMES } from '../../../source/dashboard/components/theme/themes.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
 import { hostileText } from '../../helpers/hostile-text.ts'
 import { renderLines } from '../../helpers/render-component.tsx'
@@ -43,28 +42,12 @@ for (const isTableRow of [false, true]) {
 
   test(`${kind} has the colours of the theme for the terminal of the frame`, () => {
     const line = <Line isTableRow={isTableRow}>{[span('a', DANGER), span('b', QUIET)]}</Line>
-    const stylesAt = depth => readCells(renderLines(line, { depth })[0] ?? '').map(({ style }) => style)
+    const stylesAt = depth => readCells(renderLines(line, { depth })[0] ?? '').styles
     assert.deepEqual(stylesAt(256), ['1;38;5;202', '38;5;246'])
     assert.deepEqual(stylesAt(16), ['1;91', '2'])
     assert.deepEqual(stylesAt(1), ['', ''])
   })
 }
-
-test('lines and rows of tables look the same in every role of every theme', () => {
-  for (const [theme, roles] of Object.entries(THEMES)) {
-    const row = Object.keys(roles).flatMap(role => [span('a', { role }), span('b', { role, inverse: true })])
-    for (const depth of [16, 256]) {
-      const both = (
-        <PaletteContext value={{ theme, depth }}>
-          <Line>{row}</Line>
-          <Line isTableRow>{[...row, span(' ')]}</Line>
-        </PaletteContext>
-      )
-      const [line, tableRow] = renderLines(both).map(readCells)
-      assert.deepEqual(line, tableRow, `${theme}, ${depth} colours`)
-    }
-  }
-})
 
 test('a faded line of a log loses its own colours', () => {
   const line = (

@@ -38,9 +38,7 @@ test('the focus is visible without colours, also in ASCII', () => {
 })
 
 test('the border has the colour of keys in focus, and is faint otherwise', () => {
-  const stylesOf = (props, depth) => [
-    ...new Set(readCells(renderLines(panel(props), { depth })[1] ?? '').map(({ style }) => style)),
-  ]
+  const stylesOf = (props, depth) => [...new Set(readCells(renderLines(panel(props), { depth })[1] ?? '').styles)]
   assert.deepEqual(stylesOf({ isFocused: true }, 256), ['1;38;5;117'])
   assert.deepEqual(stylesOf({}, 256), ['38;5;240'])
   assert.deepEqual(stylesOf({}, 16), ['2'])

@@ -29,11 +29,11 @@ test('stale data has one style, whatever its severity is', () => {
       depth: 256,
     })
     // The problems keep their colours, because they explain why the data is stale.
-    const cells = lines
+    const styles = lines
       .slice(lines.findIndex(line => line.includes('Nodes')))
-      .flatMap(readCells)
-      .filter(({ character }) => character !== ' ')
-    return [...new Set(cells.map(({ style }) => style))]
+      .map(readCells)
+      .flatMap(({ text, styles }) => styles.filter((_, column) => text[column] !== ' '))
+    return [...new Set(styles)]
   }
   assert.ok(listStyles().length > 3)
   app.pass(1000).fail({ kind: 'unreachable', address: 'm1', detail: '' })

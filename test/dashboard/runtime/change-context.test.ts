@@ -9,6 +9,7 @@ import { type Program, startProgram } from '../../../source/dashboard/runtime/pr
 import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
+import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import { atEnd } from '../../helpers/at-end.ts'
 import { contextFiles, dockerConfig } from '../../helpers/docker-config.ts'
 import { setEnvironment } from '../../helpers/environment.ts'
@@ -34,6 +35,7 @@ async function startWithContexts(context: TestContext) {
   const engines = openEngines(found.source)
   const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings, now: Date.now(), columns: 120, rows: 36 }),
     clock: SYSTEM_CLOCK,
     perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),

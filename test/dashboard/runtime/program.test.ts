@@ -4,6 +4,7 @@ import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { type Event, startProgram } from '../../../source/dashboard/runtime/program.ts'
 import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
+import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import { apiReading, NOW } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
@@ -22,6 +23,7 @@ function startOnHeldClock() {
   const effects: Effect[] = []
   const answers: ((event: Event) => void)[] = []
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings, now: NOW, columns: 80, rows: 24 }),
     clock,
     perform: (effect, dispatch) =>

@@ -5,6 +5,7 @@ import { type Event, startProgram } from '../../../source/dashboard/runtime/prog
 import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
+import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { apiReading, NOW, timeAgo } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
@@ -45,6 +46,7 @@ function runOnQuietSwarm({
       : null
   const swarm = { reading, answersAfterMs: 5 }
   const program = startProgram({
+    logic: DASHBOARD_LOGIC,
     state: createInitialState({ settings: { ...settings, intervalMs }, now: NOW, columns: 120, rows: 36 }),
     clock,
     perform: async (effect, dispatch) => {

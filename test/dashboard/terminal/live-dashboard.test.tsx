@@ -7,6 +7,7 @@ import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-sta
 import { createExternalPrograms } from '../../../source/dashboard/terminal/external-program.ts'
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { ExitOnError, LiveDashboard } from '../../../source/dashboard/terminal/live-dashboard.tsx'
+import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import { NOW } from '../../helpers/api-builders.ts'
 import { appWith } from '../../helpers/app.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
@@ -16,7 +17,7 @@ test('keys from the terminal change the frame', async t => {
   const preferences = { ...DEFAULT_PREFERENCES, hasMouse: false }
   const { state } = appWith(wellReading, {}, { preferences }).happen({ kind: 'resized', columns: 80, rows: 24 })
   const clock = new HeldClock(NOW)
-  const program = startProgram({ state, clock, perform: async () => {} })
+  const program = startProgram({ logic: DASHBOARD_LOGIC, state, clock, perform: async () => {} })
   const output = { bytesWritten: 0, writableNeedDrain: false }
   const frames = drawOnChange({
     program,

@@ -1,25 +1,28 @@
-import { memoize } from '../../../basics/memoize.ts'
-import type { Palette } from '../theme/theme.ts'
+import { memoize, memoizePair } from '../../../basics/memoize.ts'
+import type { Look, Palette } from '../theme/theme.ts'
 import { styleOf } from '../theme/theme.ts'
 import type { Style } from '../theme/themes.ts'
 import type { Row } from './row.ts'
 
 /**
  * A visible row with the escape sequences of its looks. Between two spans it has only the codes that differ, as Ink
- * writes them. Ink then parses the row once instead of twice.
+ * writes them.
  */
 export function paintRow(row: Row, palette: Palette): string {
   let painted = ''
-  let open: readonly Code[] = []
+  let open = NO_STYLE
   for (const { text, look } of row) {
     const hasOwnColours = look.ownColours !== undefined && palette.depth > 1 && !palette.isFaded
-    const wanted = listCodes(styleOf(look, palette))
+    const wanted = findStyle(palette, look)
     painted +=
       changeCodes(open, wanted) + (hasOwnColours ? `${sequenceOf(look.ownColours)}${text}${sequenceOf(0)}` : text)
-    open = hasOwnColours ? [] : wanted
+    open = hasOwnColours ? NO_STYLE : wanted
   }
-  return painted + changeCodes(open, [])
+  return painted + changeCodes(open, NO_STYLE)
 }
+
+const NO_STYLE: Style = {}
+const findStyle = memoizePair((palette: Palette, look: Look): Style => styleOf(look, palette))
 
 /** The parameters that begin and end a part of a style. */
 type Code = readonly [start: string | number, end: number]
@@ -33,12 +36,13 @@ const listCodes = memoize(({ colour, background, bold, dim, inverse }: Style): r
 ])
 
 /** A colour replaces the one before it. Bold and dim do not, and have one end. */
-function changeCodes(from: readonly Code[], to: readonly Code[]): string {
+const changeCodes = memoizePair((before: Style, after: Style): string => {
+  const [from, to] = [listCodes(before), listCodes(after)]
   const has = (codes: readonly Code[], [start]: Code) => codes.some(([other]) => other === start)
   const ended = from.filter(code => (code[1] === 22 ? !has(to, code) : !to.some(([, end]) => end === code[1])))
   const started = to.filter(code => !has(from, code) || ended.some(([, end]) => end === code[1]))
   return [...ended.toReversed().map(([, end]) => end), ...started.map(([start]) => start)].map(sequenceOf).join('')
-}
+})
 
 const sequenceOf = (code: string | number | undefined): string => `\u001b[${code}m`
 

@@ -1,11 +1,9 @@
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
-import { findScreen } from '../../screens/registry.ts'
 import { withSwarm } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { Resource } from '../../state/observations.ts'
 import { findResource, resourceKey } from '../../state/resource.ts'
-import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 
 /** How often the resources on the screen are fetched. */
@@ -25,17 +23,9 @@ const MAX_KEPT = 20
 /** Counted apart, so that a crash loop does not displace the other resources. */
 const MAX_KEPT_LOG_TAILS = 8
 
-/** The resources that the screen needs in addition to the reading. The join form needs the swarm's tokens. */
-export function resourcesOnScreen(state: State): readonly ResourceRef[] {
-  const view = currentView(state)
-  const ofView = findScreen(view.screen).needs?.(view, state) ?? []
-  const lacksTokens = state.ui.navigation.prompt?.form?.kind === 'join' && !ofView.some(({ kind }) => kind === 'swarm')
-  return lacksTokens ? [...ofView, { kind: 'swarm' }] : ofView
-}
-
-/** Fetches needed resources that are missing or old. Each has one request at a time. */
-export function fetchIfDue(state: State): Step {
-  const due = neededResources(state).filter(ref => state.now >= dueAt(state, ref))
+/** Fetches needed resources that are missing or old. Each has one request at a time. `shown`: those on the screen. */
+export function fetchIfDue(state: State, shown: readonly ResourceRef[] = []): Step {
+  const due = neededResources(state, shown).filter(ref => state.now >= dueAt(state, ref, shown))
   return due.reduce<Step>((step, ref) => {
     const { state: next, effects } = sendFetch(step.state, ref)
     return { state: next, effects: [...step.effects, ...effects] }
@@ -43,15 +33,14 @@ export function fetchIfDue(state: State): Step {
 }
 
 /** When the next resource is fetched, milliseconds since 1970. */
-export function fetchDueAt(state: State): number {
-  return Math.min(...neededResources(state).map(ref => dueAt(state, ref)), Number.POSITIVE_INFINITY)
+export function fetchDueAt(state: State, shown: readonly ResourceRef[] = []): number {
+  return Math.min(...neededResources(state, shown).map(ref => dueAt(state, ref, shown)), Number.POSITIVE_INFINITY)
 }
 
 /** The resources for the screen, and those for the doctor and the flight recorder. */
-function neededResources(state: State): readonly ResourceRef[] {
-  const needed = resourcesOnScreen(state)
+function neededResources(state: State, shown: readonly ResourceRef[]): readonly ResourceRef[] {
   const background = isRecording(state) ? RECORDED_RESOURCES : DOCTOR_RESOURCES
-  return [...needed, ...background.filter(ref => !needed.some(({ kind }) => kind === ref.kind))]
+  return [...shown, ...background.filter(ref => !shown.some(({ kind }) => kind === ref.kind))]
 }
 
 const isRecording = ({ settings }: State): boolean =>
@@ -62,16 +51,6 @@ const DOCTOR_RESOURCES: readonly ResourceRef[] = [{ kind: 'networks' }]
 const RECORDED_RESOURCES = (['swarm', 'networks', 'volumes', 'secrets', 'configs'] as const).map(
   (kind): ResourceRef => ({ kind }),
 )
-
-/** Fetches the resources on the screen at once, when the user asks for it. */
-export function fetchNow(state: State): Step {
-  const resources = resourcesOnScreen(state).filter(ref => (findResource(state, ref)?.requestId ?? null) === null)
-  const expired = resources.reduce((rest, ref) => {
-    const resource = findResource(rest, ref)
-    return resource === null ? rest : withResource(rest, { ...resource, requestedAt: Number.NEGATIVE_INFINITY })
-  }, state)
-  return fetchIfDue(expired)
-}
 
 /** Stores the answer. Late answers are dropped. */
 export function onResourceFetched(state: State, key: string, requestId: number, value: unknown): State {
@@ -85,18 +64,19 @@ export function onFetchFailed(state: State, key: string, requestId: number, prob
   return resource?.requestId === requestId ? withResource(state, { ...resource, requestId: null, problem }) : state
 }
 
-function dueAt(state: State, ref: ResourceRef): number {
+function dueAt(state: State, ref: ResourceRef, shown: readonly ResourceRef[]): number {
   const { reading, polling } = state.swarm
   if (reading === null || polling.link.kind === 'failed') return Number.POSITIVE_INFINITY
   // Until its first reading, a host may belong to another swarm.
   if (reading.host !== polling.host) return Number.POSITIVE_INFINITY
+  const isShown = shown.some(other => resourceKey(other) === resourceKey(ref))
   // Without a leader these calls hang. Over ssh, they would block readings.
-  if (polling.link.kind !== 'live' && !isOnScreen(state, ref)) return Number.POSITIVE_INFINITY
+  if (polling.link.kind !== 'live' && !isShown) return Number.POSITIVE_INFINITY
   const resource = findResource(state, ref)
   if (ref.kind === 'log-tail') return isLogTailDue(state, resource) ? state.now : Number.POSITIVE_INFINITY
   if (resource === null) return state.now
   if (resource.requestId !== null) return resource.requestedAt + REQUEST_TIMEOUT_MS
-  if (!isOnScreen(state, ref)) return resource.requestedAt + BACKGROUND_INTERVAL_MS
+  if (!isShown) return resource.requestedAt + BACKGROUND_INTERVAL_MS
   return isValueDropped(resource) ? state.now : resource.requestedAt + REFRESH_INTERVAL_MS
 }
 
@@ -108,9 +88,6 @@ function isLogTailDue({ swarm: { polling, resources } }: State, resource: Resour
 }
 
 const isLogTail = ({ ref }: Resource): boolean => ref.kind === 'log-tail'
-
-const isOnScreen = (state: State, ref: ResourceRef): boolean =>
-  resourcesOnScreen(state).some(needed => resourceKey(needed) === resourceKey(ref))
 
 /** Whether the value was fetched only for the flight recorder, and dropped afterwards. */
 const isValueDropped = ({ receivedAt, problem }: Resource): boolean => receivedAt === null && problem === null
@@ -128,7 +105,7 @@ function sendFetch(state: State, ref: ResourceRef): Step {
   }
 }
 
-function withResource(state: State, resource: Resource): State {
+export function withResource(state: State, resource: Resource): State {
   const key = resourceKey(resource.ref)
   const others = Object.entries(state.swarm.resources).filter(([other]) => other !== key)
   const all = [...others, [key, resource] as const]

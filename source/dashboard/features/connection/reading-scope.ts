@@ -13,7 +13,7 @@ export function chooseScope(state: State): ReadingScope {
 
 const FULL: ReadingScope = { kind: 'full' }
 
-const isOperating = ({ swarm: { operations, maintenance } }: State): boolean =>
+export const isOperating = ({ swarm: { operations, maintenance } }: State): boolean =>
   operations.question !== null ||
   operations.running.length + operations.sequences.length > 0 ||
   maintenance.run?.phase === 'going'

@@ -4,7 +4,8 @@ import type { Resource } from '../../state/observations.ts'
 import { findResource, resourceKey } from '../../state/resource.ts'
 import { currentView, screenKey } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
-import { dropResourceValue, resourcesOnScreen } from '../connection/fetch-resources.ts'
+import { dropResourceValue } from '../connection/fetch-resources.ts'
+import { resourcesOnScreen } from '../connection/screen-resources.ts'
 
 /**
  * Deletes secrets when the user leaves their screen: join tokens, which are part of the swarm's settings, and the

@@ -1,18 +1,14 @@
 import { runToEnd } from '../../../basics/steps.ts'
-import { findCreatedService } from '../../../operations/create-service.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { Cluster, SwarmEvent } from '../../../swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../../swarm/cluster/events.ts'
 import { type ProcessedReading, processReading } from '../../../swarm/process-reading.ts'
-import { findSelectedRow } from '../../screens/panels/rows.ts'
-import { allIds, focusedPanel } from '../../screens/registry.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
-import { notify, withNavigation, withSwarm, withView } from '../../state/change-state.ts'
+import { withSwarm } from '../../state/change-state.ts'
 import { displayNow } from '../../state/clock.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
 import { isOtherSwarm } from '../../state/hosts.ts'
 import type { Reading } from '../../state/observations.ts'
-import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { updateStatusTimes } from '../../state/status-times.ts'
 import { addGap, updateTaskHistory } from '../../state/task-history.ts'
@@ -22,13 +18,6 @@ import { hostName } from '../connection/explain-failure.ts'
 import { findHostsIfManagersChanged } from '../connection/find-hosts.ts'
 import { clusterOptionsOf, failOver, finishReading } from '../connection/polling.ts'
 import { detectSimulation } from '../connection/simulation.ts'
-import { planAgainIfOutdated } from '../deploy/plan-command.ts'
-import { dropRevertedDeploy } from '../deploy/revert-deploy.ts'
-import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
-import { confirmIfDue, refreshQuestion } from '../operations/ask-question.ts'
-import { followOperations } from '../operations/send-operation.ts'
-import { withdrawFailures } from '../operations/withdraw-failures.ts'
-import { updateRecovery } from '../recovery/recovery.ts'
 import { dateEvents } from './date-events.ts'
 
 type ReceivedReading = {
@@ -40,8 +29,12 @@ type ReceivedReading = {
   readonly processed?: ProcessedReading
 }
 
-/** Applies a reading: finds the events since the last one, and updates the progress of our own operations. */
-export function onReadingReceived(before: State, received: ReceivedReading): Step {
+/** Stores a reading, with the events since the last one. `follow` is not called for a late or refused reading. */
+export function onReadingReceived(
+  before: State,
+  received: ReceivedReading,
+  follow: (state: State, before: State, cluster: Cluster) => Step = stay,
+): Step {
   if (before.swarm.polling.inFlight?.requestId !== received.requestId) return stay(before)
   const state = withoutEarlyReading(before)
   const cluster = clusterFrom(received, state)
@@ -78,13 +71,7 @@ export function onReadingReceived(before: State, received: ReceivedReading): Ste
     statusTimes: updateStatusTimes(state.swarm.statusTimes, cluster, displayNow(withSwarm(state, { reading }))),
     simulation: detectSimulation(state, received.host, snapshot.scenario !== ''),
   })
-  const recovered = updateRecovery(finishReading(updated), previous, cluster)
-  const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), state.swarm.operations.running)
-  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
-  return andThen(
-    { state: selectNewService(keepPosition(refreshed.state, state), state), effects: refreshed.effects },
-    findHostsIfManagersChanged,
-  )
+  return andThen(follow(finishReading(updated), state, cluster), findHostsIfManagersChanged)
 }
 
 /** `processed` is outdated if another reading arrived in the meantime. The cluster is then built again. */
@@ -92,50 +79,6 @@ function clusterFrom({ reading, processed }: ReceivedReading, state: State): Clu
   const options = clusterOptionsOf(state)
   const isCurrent = processed !== undefined && processed.previous === options.previous
   return (isCurrent ? processed : runToEnd(processReading(reading, options))).cluster
-}
-
-/**
- * Keeps the selection on its object. If the object is gone, a warning says that keys now apply to another one. If the
- * reading also closed a question, the message about the question stays instead.
- */
-function keepPosition(state: State, before: State): State {
-  const kept = removeStaleMarks(storeSelections(state, before))
-  if (before.swarm.reading === null || !hasLostSelection(state, before)) return kept
-  if (before.swarm.operations.question !== null && state.swarm.operations.question === null) return kept
-  return notify(kept, 'warning', `The selected item is gone${formatSelected(kept)}`)
-}
-
-/** Selects a service that the user has just created, in the first reading that has it. */
-function selectNewService(state: State, previous: State): State {
-  const [before, after] = [previous.swarm.reading?.cluster, state.swarm.reading?.cluster]
-  if (before === undefined || after === undefined) return state
-  const [created] = previous.swarm.operations.running.flatMap(({ operation }) => {
-    if (operation.kind === 'create-service') return findCreatedService(operation, { before, after }) ?? []
-    const isCreation = operation.kind === 'run-command' && operation.name === 'docker service create'
-    return isCreation ? after.services.filter(({ service }) => !before.serviceById.has(service.id)) : []
-  })
-  if (created === undefined) return state
-  const done = withNavigation(state, { serviceDraft: null })
-  return state.ui.navigation.prompt === null ? selectRow(done, 'services', created.service.id) : done
-}
-
-/** `. Now selected: web`, or `''` if nothing is left to select. */
-function formatSelected(state: State): string {
-  const panel = focusedPanel(state)
-  const row = findSelectedRow(state, panel)
-  return row === null ? '' : `. Now selected: ${panel.fieldsOf(row, state).name ?? panel.idOf(row)}`
-}
-
-/** Marks of deleted objects would count in the next operation on all marked ones. */
-function removeStaleMarks(state: State): State {
-  const { marks } = currentView(state)
-  const lists = Object.entries(marks)
-  if (lists.every(([, ids]) => (ids ?? []).length === 0)) return state
-  const remaining = lists.map(([panel, ids]) => {
-    const existingIds = allIds(state, panel)
-    return [panel, ids?.filter(id => existingIds.has(id))]
-  })
-  return withView(state, { marks: Object.fromEntries(remaining) })
 }
 
 function addChangesToJournal(state: State, next: Reading, events: readonly SwarmEvent[]): State {

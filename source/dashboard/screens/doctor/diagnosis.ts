@@ -1,4 +1,4 @@
-import { createReuser, memoizeLast } from '../../../basics/memoize.ts'
+import { createReuser, memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { diagnoseWithMaintenance } from '../../../operations/remedies/judge-cluster.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -10,11 +10,11 @@ import { findAllHealth } from '../../state/node-reports.ts'
 import type { State } from '../../state/state.ts'
 
 /** The doctor's findings in the last reading. Empty before the first one. The same list while nothing changes. */
-export function diagnosisOf(state: State): readonly Finding[] {
+export const diagnosisOf = memoize((state: State): readonly Finding[] => {
   const { reading } = state.swarm
   if (reading === null || lacksTasks(state)) return NO_FINDINGS
   return diagnoseCached(reading.cluster, observedContextOf(state), addressUseOf(state), findAllHealth(state))
-}
+})
 
 const NO_FINDINGS: readonly Finding[] = []
 

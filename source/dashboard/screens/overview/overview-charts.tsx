@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { memoizeLast } from '../../../basics/memoize.ts'
 import { type Area, BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { Chart } from '../../components/chart/chart.tsx'
 import { DOTS_PER_ROW, SHARE } from '../../components/chart/value-axis.ts'
@@ -23,11 +24,13 @@ import type { TimeRange } from '../trends/trend-points.ts'
 /** The charts that fit side by side into this area. A value gets one only if it has visibly changed. */
 export function listCharts(state: State, { width, height }: Area): readonly PanelDefinition[] {
   if (height < MIN_CHART_HEIGHT || width < MIN_CHART_WIDTH) return []
-  return CHARTS.filter(({ find }) => hasChanged(find(state)?.series, height)).slice(
-    0,
-    Math.floor(width / MIN_CHART_WIDTH),
-  )
+  return listChangedCharts(state, height).slice(0, Math.floor(width / MIN_CHART_WIDTH))
 }
+
+/** A frame asks several times. */
+const listChangedCharts = memoizeLast((state: State, height: number) =>
+  CHARTS.filter(({ find }) => hasChanged(find(state)?.series, height)),
+)
 
 export const isOverviewChart = (panel: PanelDefinition): boolean => CHARTS.some(chart => chart === panel)
 

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 import { sum } from '../../../basics/amounts.ts'
 import { memoize } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
+import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { formatBusyTasks, isDraining } from '../../../swarm/cluster/find-activity.ts'
 import { measureUsedShare } from '../../../swarm/nodes/usage.ts'
@@ -118,8 +119,10 @@ function findMeterKind(state: State, shown: readonly ClusterNode[]): MeterKind {
   const up = shown.filter(({ node }) => node.state !== 'down')
   const measuredCount = up.filter(({ node }) => findShownUsage(state, node.id) !== null).length
   if (measuredCount > 0) return measuredCount === up.length ? 'used' : 'mixed'
-  return state.swarm.reading?.cluster.nodes.some(hasReservations) ? 'reserved' : 'none'
+  return hasAnyReservations(state.swarm.reading?.cluster.nodes ?? []) ? 'reserved' : 'none'
 }
+
+const hasAnyReservations = memoize((nodes: readonly ClusterNode[]): boolean => nodes.some(hasReservations))
 
 const hasReservations = ({ node, reserved }: ClusterNode): boolean =>
   node.state === 'ready' &&
@@ -211,7 +214,8 @@ function shareSpareWidth(state: State, shown: readonly ClusterNode[], meters: Me
   const barWidth = meters !== 'none' && take(2 * MIN_BAR_CELLS) ? MIN_BAR_CELLS : 0
   // Otherwise the table would drop a whole meter.
   left = Math.max(0, left - measureLongStatus(state, shown))
-  const moreSigns = [widenForSigns(estimateMostTasks(state)), MIN_CELL_WIDTH].find(take) ?? 0
+  const mostTasks = state.swarm.reading === null ? 0 : estimateMostTasks(state.swarm.reading.cluster)
+  const moreSigns = [widenForSigns(mostTasks), MIN_CELL_WIDTH].find(take) ?? 0
   const longerBar = barWidth === 0 ? 0 : Math.min(MAX_METER_WIDTH - MIN_CELL_WIDTH - barWidth, Math.floor(left / 2))
   take(2 * longerBar)
   const allSigns = widenForSigns(
@@ -241,13 +245,12 @@ function measureLongStatus(state: State, shown: readonly ClusterNode[]): number 
 const widenForSigns = (tasks: number): number => Math.floor((tasks + 1) / MIN_CELL_WIDTH) * MIN_CELL_WIDTH
 
 /** The tasks of a node if another one fails. Room for the real number would shrink the meters at that moment. */
-function estimateMostTasks({ swarm: { reading } }: State): number {
-  const { nodes = [], services = [] } = reading?.cluster ?? {}
+const estimateMostTasks = memoizeUntilChanged(({ nodes, services }): number => {
   const others = Math.max(1, nodes.length - 1)
   return Math.ceil(
     sum(services.map(({ service, desired }) => (service.mode.kind === 'global' ? others : desired))) / others,
   )
-}
+})
 
 const MIN_NAME_WIDTH = 13
 const ROLE_WIDTH = '* manager'.length

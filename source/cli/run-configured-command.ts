@@ -1,0 +1,166 @@
+import { assertNever } from '../basics/assert-never.ts'
+import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { describeSource, findSource } from '../dashboard/runtime/find-source.ts'
+import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
+import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'
+import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
+import { explainUnusableTerminal } from '../dashboard/terminal/capabilities.ts'
+import type { Start } from './bundle.ts'
+import { EXIT_INPUT, EXIT_USAGE, exitOnSignals, failCommand } from './exit-process.ts'
+import { type LoadedConfiguration, loadConfiguration } from './load-configuration.ts'
+import { openSource } from './open-source.ts'
+import type { ParsedCommand } from './parsed-command.ts'
+import { resolveOptions } from './resolve-options.ts'
+
+type ConfiguredCommand = ParsedCommand & {
+  kind: 'report' | 'export' | 'plan' | 'print-config' | 'watch' | 'status' | 'dashboard'
+}
+
+/** Runs a command that reads the configuration file, and sets the exit code. */
+export async function runConfiguredCommand(command: ConfiguredCommand, start: Start): Promise<void> {
+  switch (command.kind) {
+    case 'report':
+      return printReport(command)
+    case 'export':
+      return exportSource(command)
+    case 'plan':
+      return plan(command)
+    case 'print-config':
+      return runPrintConfig(command)
+    case 'watch':
+      return watchForProblems(command, start)
+    case 'status':
+    case 'dashboard':
+      return runStatusOrDashboard(command, start)
+    default:
+      return assertNever(command)
+  }
+}
+
+/** Uses the same time zone as the dashboard. */
+async function printReport({ file, from, to }: ParsedCommand & { kind: 'report' }): Promise<void> {
+  const loaded = await loadConfiguration(process.env)
+  if (!loaded.ok) return failCommand(loaded.text, EXIT_INPUT)
+  printNotice(loaded)
+  const { runReport } = await import('./run-report.ts')
+  const reported = await runReport(file, { from, to }, loaded.configuration.timeZone ?? DEFAULT_PREFERENCES.timeZone)
+  for (const notice of reported.notices) process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
+  if (!reported.ok) return failCommand(reported.text, reported.isUsageError ? EXIT_USAGE : EXIT_INPUT)
+  process.stdout.write(reported.markdown)
+}
+
+async function exportSource(command: ParsedCommand & { kind: 'export' }): Promise<void> {
+  const removeSignalHandlers = exitOnSignals()
+  const { exportRecording, exportSnapshot } = await import('./run-export.ts')
+  if (command.source.kind === 'recording') process.exitCode = await exportRecording(command.source.file, command)
+  else {
+    const options = await loadOptions({ ...DEFAULT_OPTIONS, source: command.source })
+    if (options === null) return
+    const source = await openSource(command.source, findSource)
+    if (source === null) return
+    process.exitCode = await exportSnapshot(command, options, source)
+  }
+  removeSignalHandlers()
+}
+
+async function plan(command: ParsedCommand & { kind: 'plan' }): Promise<void> {
+  const removeSignalHandlers = exitOnSignals()
+  const options = await loadOptions(command.options)
+  if (options === null) return
+  const source = await openSource(options.source, findSource)
+  if (source === null) return
+  const { runPlan } = await import('./run-plan.ts')
+  process.exitCode = await runPlan(command, { options, source, removeSignalHandlers })
+}
+
+/** For a program without a screen. */
+const DEFAULT_OPTIONS: Omit<GivenOptions, 'source'> = {
+  intervalMs: null,
+  isReadOnly: true,
+  isAscii: false,
+  hasColour: false,
+  record: null,
+  castFile: null,
+  bytesPerSecond: null,
+}
+
+async function runPrintConfig(command: ParsedCommand & { kind: 'print-config' }): Promise<void> {
+  const options = await loadOptions(command.options)
+  if (options === null) return
+  const source = await openSource(options.source, describeSource)
+  if (source === null) return
+  const { formatConfig } = await import('./format-config.ts')
+  process.stdout.write(formatConfig(options, source))
+}
+
+async function watchForProblems(
+  { command, forMs, options: given }: ParsedCommand & { kind: 'watch' },
+  start: Start,
+): Promise<void> {
+  exitOnSignals()
+  const options = await loadOptions(given)
+  if (options === null) return
+  const source = await openSource(options.source, findSource)
+  if (source === null) return
+  const { runWatch } = await import('./run-watch.ts')
+  start.saveCompileCache(false)
+  runWatch(options, source, { command, forMs })
+}
+
+async function runStatusOrDashboard(
+  command: ParsedCommand & { kind: 'status' | 'dashboard' },
+  start: Start,
+): Promise<void> {
+  const removeSignalHandlers = exitOnSignals()
+  const options = await loadOptions(command.options)
+  if (options === null) return
+  if (command.kind === 'dashboard' && isDashboardPossible()) {
+    const { startDashboard } = await import('./start-dashboard.ts')
+    return startDashboard(options, start, removeSignalHandlers)
+  }
+  if (options.source.kind === 'recording') return printEndOfRecording(options, options.source.file)
+  if (options.record !== null || options.castFile !== null)
+    process.stderr.write('swarmtop: nothing is recorded, since the dashboard needs a terminal\n')
+  const source = await openSource(options.source, findSource)
+  if (source === null) return
+  const { runStatus } = await import('./run-status.ts')
+  const { asJson, waitMs } = command.kind === 'status' ? command : { asJson: false, waitMs: MAX_ELECTION_MS }
+  process.exitCode = await runStatus(options, source, { asJson, waitMs })
+}
+
+/** Whether the dashboard can run on this terminal. If not, prints the reason. */
+function isDashboardPossible(): boolean {
+  if (!process.stdin.isTTY || !process.stdout.isTTY) return false
+  const reason = explainUnusableTerminal(process.env)
+  if (reason !== null) process.stderr.write(`swarmtop: ${reason}. The status is printed once instead\n`)
+  return reason === null
+}
+
+/** A replay without a terminal. */
+async function printEndOfRecording(options: Options, file: string): Promise<void> {
+  const { stateAtReplayEnd, openReplay } = await import('../dashboard/runtime/open-replay.ts')
+  const opened = await openReplay(file)
+  if (!opened.ok) return failCommand(opened.text, EXIT_INPUT)
+  for (const notice of opened.replay.notices) {
+    if (!opened.replay.printedNotices.has(notice)) process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
+  }
+  const { printVerdict } = await import('./run-status.ts')
+  const last = stateAtReplayEnd(options, opened.replay)
+  const source = { kind: 'recording', name: `${opened.replay.name} at ${new Date(last.now).toISOString()}` } as const
+  process.exitCode = printVerdict(last, source, { asJson: false, isAscii: options.isAscii })
+}
+
+/** Adds the configuration file to the options. On an error, prints it, sets the exit code and returns null. */
+async function loadOptions(given: GivenOptions): Promise<Options | null> {
+  const loaded = await loadConfiguration(process.env)
+  if (loaded.ok) {
+    printNotice(loaded)
+    return resolveOptions(given, loaded, DEFAULT_PREFERENCES, process.env)
+  }
+  failCommand(loaded.text, EXIT_INPUT)
+  return null
+}
+
+function printNotice({ notice }: LoadedConfiguration & { readonly ok: true }): void {
+  if (notice !== undefined) process.stderr.write(`swarmtop: ${visibleText(notice)}\n`)
+}

@@ -1,0 +1,67 @@
+import { findCreatedService } from '../../../operations/create-service.ts'
+import type { Cluster } from '../../../swarm/cluster/cluster.ts'
+import { findSelectedRow } from '../../screens/panels/rows.ts'
+import { allIds, focusedPanel } from '../../screens/registry.ts'
+import { notify, withNavigation, withView } from '../../state/change-state.ts'
+import { andThen, type Step } from '../../state/effect.ts'
+import { currentView } from '../../state/screen.ts'
+import type { State } from '../../state/state.ts'
+import { planAgainIfOutdated } from '../deploy/plan-command.ts'
+import { dropRevertedDeploy } from '../deploy/revert-deploy.ts'
+import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
+import { confirmIfDue, refreshQuestion } from '../operations/ask-question.ts'
+import { followOperations } from '../operations/send-operation.ts'
+import { withdrawFailures } from '../operations/withdraw-failures.ts'
+import { updateRecovery } from '../recovery/recovery.ts'
+
+/** Updates what the user does and sees after a reading: operations, the open question and the selection. */
+export function followReading(state: State, before: State, cluster: Cluster): Step {
+  const recovered = updateRecovery(state, before.swarm.reading?.cluster ?? null, cluster)
+  const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), before.swarm.operations.running)
+  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
+  return { state: selectNewService(keepPosition(refreshed.state, before), before), effects: refreshed.effects }
+}
+
+/**
+ * Keeps the selection on its object. If the object is gone, a warning says that keys now apply to another one. If the
+ * reading also closed a question, the message about the question stays instead.
+ */
+function keepPosition(state: State, before: State): State {
+  const kept = removeStaleMarks(storeSelections(state, before))
+  if (before.swarm.reading === null || !hasLostSelection(state, before)) return kept
+  if (before.swarm.operations.question !== null && state.swarm.operations.question === null) return kept
+  return notify(kept, 'warning', `The selected item is gone${formatSelected(kept)}`)
+}
+
+/** Selects a service that the user has just created, in the first reading that has it. */
+function selectNewService(state: State, previous: State): State {
+  const [before, after] = [previous.swarm.reading?.cluster, state.swarm.reading?.cluster]
+  if (before === undefined || after === undefined) return state
+  const [created] = previous.swarm.operations.running.flatMap(({ operation }) => {
+    if (operation.kind === 'create-service') return findCreatedService(operation, { before, after }) ?? []
+    const isCreation = operation.kind === 'run-command' && operation.name === 'docker service create'
+    return isCreation ? after.services.filter(({ service }) => !before.serviceById.has(service.id)) : []
+  })
+  if (created === undefined) return state
+  const done = withNavigation(state, { serviceDraft: null })
+  return state.ui.navigation.prompt === null ? selectRow(done, 'services', created.service.id) : done
+}
+
+/** `. Now selected: web`, or `''` if nothing is left to select. */
+function formatSelected(state: State): string {
+  const panel = focusedPanel(state)
+  const row = findSelectedRow(state, panel)
+  return row === null ? '' : `. Now selected: ${panel.fieldsOf(row, state).name ?? panel.idOf(row)}`
+}
+
+/** Marks of deleted objects would count in the next operation on all marked ones. */
+function removeStaleMarks(state: State): State {
+  const { marks } = currentView(state)
+  const lists = Object.entries(marks)
+  if (lists.every(([, ids]) => (ids ?? []).length === 0)) return state
+  const remaining = lists.map(([panel, ids]) => {
+    const existingIds = allIds(state, panel)
+    return [panel, ids?.filter(id => existingIds.has(id))]
+  })
+  return withView(state, { marks: Object.fromEntries(remaining) })
+}

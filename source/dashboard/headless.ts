@@ -1,0 +1,30 @@
+import type { ConnectionEvent } from './features/connection/connection-events.ts'
+import { connectionDueAt, onConnectionEvent, runConnectionTimers } from './features/connection/connection-events.ts'
+import { fetchDueAt, fetchIfDue } from './features/connection/fetch-resources.ts'
+import { onReadingReceived } from './features/readings/receive-reading.ts'
+import { onResumed } from './features/time/resume.ts'
+import { setClock } from './features/time/set-clock.ts'
+import type { Logic, Step } from './state/effect.ts'
+import { andThen } from './state/effect.ts'
+import type { AppEvent } from './state/event.ts'
+import type { State } from './state/state.ts'
+
+/** The part of the dashboard that reads a swarm, for `status`, `watch`, `plan` and `export`. It loads no screen. */
+export const HEADLESS_LOGIC: Logic = {
+  update: (state, event) => dispatch(setClock({ ...state, newJournalEntries: [] }, event.now), event),
+  nextDueAt: state => Math.min(connectionDueAt(state), fetchDueAt(state)),
+}
+
+function dispatch(state: State, event: AppEvent): Step {
+  switch (event.kind) {
+    case 'ticked':
+      return andThen(runConnectionTimers(state), fetchIfDue)
+    case 'resumed':
+      return onResumed(state, event.pausedMs)
+    case 'reading-received':
+      return onReadingReceived(state, event)
+    default:
+      // All other events come from a terminal, or answer an effect that a key has started.
+      return onConnectionEvent(state, event as ConnectionEvent)
+  }
+}
