@@ -1,11 +1,15 @@
-import type { ConnectionEvent } from './features/connection/connection-events.ts'
-import { connectionDueAt, onConnectionEvent, runConnectionTimers } from './features/connection/connection-events.ts'
+import {
+  connectionDueAt,
+  isConnectionEvent,
+  onConnectionEvent,
+  runConnectionTimers,
+} from './features/connection/connection-events.ts'
 import { fetchDueAt, fetchIfDue } from './features/connection/fetch-resources.ts'
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
 import type { Logic, Step } from './state/effect.ts'
-import { andThen } from './state/effect.ts'
+import { andThen, stay } from './state/effect.ts'
 import type { AppEvent } from './state/event.ts'
 import type { State } from './state/state.ts'
 
@@ -24,7 +28,6 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'reading-received':
       return onReadingReceived(state, event)
     default:
-      // All other events come from a terminal, or answer an effect that a key has started.
-      return onConnectionEvent(state, event as ConnectionEvent)
+      return isConnectionEvent(event) ? onConnectionEvent(state, event) : stay(state)
   }
 }

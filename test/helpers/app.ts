@@ -10,7 +10,7 @@ import { describeEntry } from '../../source/dashboard/state/journal-text.ts'
 import { liveStateOf } from '../../source/dashboard/state/live-state.ts'
 import { currentView } from '../../source/dashboard/state/screen.ts'
 import type { ConnectionSettings, Preferences, Settings, State } from '../../source/dashboard/state/state.ts'
-import { update } from '../../source/dashboard/update.ts'
+import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import type { Plan } from '../../source/operations/plan/plan.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
@@ -27,6 +27,7 @@ type Begin = { readonly preferences?: Preferences; readonly screen?: string }
 export class App {
   state: State
   now = NOW
+  logic = DASHBOARD_LOGIC
   /** The effects since the last call of `asked`. */
   effects: Effect[] = []
   /** The regular requests to the engines of nodes. They are not in `effects`. */
@@ -56,7 +57,7 @@ export class App {
   happen(event: WithoutNow<AppEvent>): this {
     const happened = { ...event, now: this.now } as AppEvent
     const before = this.state
-    const step = update(before, happened)
+    const step = this.logic.update(before, happened)
     this.state = step.state
     this.observe(happened, before, step.state)
     for (const effect of step.effects) {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.ts'
 import { followProblems } from '../../../source/cli/watch/follow-problems.ts'
+import { HEADLESS_LOGIC } from '../../../source/dashboard/headless.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, NOW, timeAgo } from '../../helpers/api-builders.ts'
 import { App } from '../../helpers/app.ts'
@@ -11,7 +12,8 @@ const REFUSED = { kind: 'refused', address: 'm1' } as const
 
 /** Collects the reported changes with their time in seconds: `31 begin critical engine: …`. */
 function watch(hosts: readonly string[] = ['unix:///m1.sock']) {
-  const app = new App({ hosts })
+  const app = new App({ hosts, bindings: [] })
+  app.logic = HEADLESS_LOGIC
   const changes: string[] = []
   const observe = findOpenProblems('here')
   const follow = followProblems(30_000)
@@ -174,4 +176,11 @@ test('a pause adds no alert to a lost quorum', () => {
     .pause(10 * MINUTE)
     .refuse(200)
   assert.equal(changes.length, 1)
+})
+
+test('an event that only the dashboard handles does not end the watch', () => {
+  const { app, changes, read } = watch()
+  app.happen({ kind: 'recording-started' })
+  read(40, apiWith(2))
+  assert.match(changes.join('\n'), /^31 begin degraded .*api/)
 })

@@ -34,26 +34,27 @@ export const runConnectionTimers = (state: State): Step =>
 export const connectionDueAt = (state: State): number =>
   Math.min(readingDueAt(state), probeDueAt(state), simulationDueAt(state))
 
+const EVENT_KINDS = [
+  'reading-progressed',
+  'reading-failed',
+  'ping-answered',
+  'ping-failed',
+  'probe-answered',
+  'probe-failed',
+  'swarm-event-received',
+  'watch-ended',
+  'hosts-found',
+  'simulation-reported',
+  'simulation-unavailable',
+  'fetched',
+  'fetch-failed',
+] as const
+
 /** The events that a program handles in the same way with and without a screen. */
-export type ConnectionEvent = Extract<
-  AppEvent,
-  {
-    readonly kind:
-      | 'reading-progressed'
-      | 'reading-failed'
-      | 'ping-answered'
-      | 'ping-failed'
-      | 'probe-answered'
-      | 'probe-failed'
-      | 'swarm-event-received'
-      | 'watch-ended'
-      | 'hosts-found'
-      | 'simulation-reported'
-      | 'simulation-unavailable'
-      | 'fetched'
-      | 'fetch-failed'
-  }
->
+type ConnectionEvent = Extract<AppEvent, { readonly kind: (typeof EVENT_KINDS)[number] }>
+
+export const isConnectionEvent = (event: AppEvent): event is ConnectionEvent =>
+  EVENT_KINDS.some(kind => kind === event.kind)
 
 export function onConnectionEvent(state: State, event: ConnectionEvent): Step {
   switch (event.kind) {
