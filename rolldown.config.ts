@@ -2,16 +2,26 @@ import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import { bundleBlessed, packFont, removeDebugOutput, trimDockerode } from './source/build/adapt-libraries.ts'
 import { collectNotices } from './source/build/notices.ts'
-import { addFiles, OUTPUT, rewriteChunks } from './source/build/output.ts'
+import { addFiles, exportConstants, inlineDashboardNames, OUTPUT, rewriteChunks } from './source/build/output.ts'
 
 const FAST_SEGMENTER = join(import.meta.dirname, 'source/dashboard/components/text/fast-segmenter.ts')
 
-/** Each file has these modules with their imports, except for those that an earlier file has. */
-const START_FILES = [
-  { name: 'main', test: /\/source\/cli\/main\.ts$/ },
-  { name: 'connection', test: /\/source\/(cli\/run-configured-command|dashboard\/runtime\/connect)\.ts$/ },
-  { name: 'dashboard', test: /\/source\/cli\/start-dashboard\.ts$/ },
-]
+/**
+ * Each file has these modules with their imports, except for those that an earlier file has. A command loads all screens
+ * if one of its modules is left for the last file.
+ */
+const START_FILES = {
+  main: ['cli/main.ts'],
+  // For the help, which needs no connection.
+  text: ['dashboard/components/text/wrap.ts'],
+  connection: ['cli/run-configured-command.ts', 'cli/run-status.ts', 'cli/run-watch.ts', 'dashboard/state/state.ts'],
+  dashboard: ['cli/start-dashboard.ts'],
+}
+
+const groups = Object.entries(START_FILES).map(([name, modules]) => ({
+  name,
+  test: (id: string) => modules.some(module => id.endsWith(`/source/${module}`)),
+}))
 
 const notices = collectNotices()
 
@@ -23,7 +33,7 @@ export default defineConfig([
     output: {
       ...OUTPUT,
       cleanDir: true,
-      codeSplitting: { groups: START_FILES },
+      codeSplitting: { groups },
     },
     // Ink's index only exports other files. Those that swarmtop does not use are left out.
     treeshake: { moduleSideEffects: [{ test: /\/node_modules\/ink\/build\/index\.js$/, sideEffects: false }] },
@@ -31,7 +41,17 @@ export default defineConfig([
       define: { 'process.env.NODE_ENV': '"production"' },
       inject: { 'Intl.Segmenter': [FAST_SEGMENTER, 'FastSegmenter'] },
     },
-    plugins: [trimDockerode, removeDebugOutput, bundleBlessed, packFont, rewriteChunks, addFiles, notices],
+    plugins: [
+      trimDockerode,
+      removeDebugOutput,
+      bundleBlessed,
+      packFont,
+      inlineDashboardNames,
+      exportConstants,
+      rewriteChunks,
+      addFiles,
+      notices,
+    ],
   },
   // The worker thread is a bundle of its own. Code shared with the dashboard would be a further file for the start.
   {

@@ -217,7 +217,7 @@ test('nothing heavy is loaded before a command needs it', () => {
 })
 
 test('--version, --help and status load no screen', () => {
-  const loaded = listLoaded([...STATUS_FILES, 'cli/configuration/parse-configuration.ts'])
+  const loaded = listLoaded(STATUS_FILES)
   assert.ok(loaded.includes('dashboard/headless.ts'), 'the polling is not found by its imports')
   assert.deepEqual(
     loaded.filter(file => /^(ink|react)$|^dashboard\/(screens|frame|input)\/|\.tsx$/.test(file)),

@@ -4,6 +4,7 @@ import type { OutputOptions, Plugin } from 'rolldown'
 import { minifySync, transformSync } from 'rolldown/utils'
 import packageJson from '../../package.json' with { type: 'json' }
 import { SHELLS } from '../cli/commands.ts'
+import { DASHBOARD_NAMES } from '../cli/configuration/dashboard-names.ts'
 import { readScenarioText } from '../simulator/scenarios/built-in/read-text.ts'
 import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
 import { fillTemplate } from './completion-scripts.ts'
@@ -36,6 +37,32 @@ export const rewriteChunks: Plugin = {
       chunk.code = chunk.code.replace(/[^\0-\x7f]/g, unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
     }
   },
+}
+
+const CONSTANT = /^(?:const|class|(?:async )?function\*?) ([\w$]+)/gm
+const GETTER =
+  /^Object\.defineProperty\(exports, ["']([\w$]+)["'], \{\s*enumerable: true,\s*get: function ?\(\) \{\s*return ([\w$]+);\s*\}\s*\}\);/gm
+
+/**
+ * Rolldown gives each export between two files a getter, in case its value changes. Loading hundreds of them delays the
+ * first frame, so only variables keep theirs.
+ */
+export const exportConstants: Plugin = {
+  name: 'export-constants',
+  renderChunk(code) {
+    const constants = new Set(Array.from(code.matchAll(CONSTANT), ([, name]) => name))
+    return code.replace(GETTER, (getter, name: string, value: string) =>
+      constants.has(value) ? `exports.${name} = ${value};` : getter,
+    )
+  },
+}
+
+export const inlineDashboardNames: Plugin = {
+  name: 'inline-dashboard-names',
+  load: id =>
+    id.endsWith('/source/cli/configuration/dashboard-names.ts')
+      ? `export const DASHBOARD_NAMES = ${JSON.stringify(DASHBOARD_NAMES)}`
+      : null,
 }
 
 export const addFiles: Plugin = {

@@ -2,8 +2,8 @@ import { lstatSync, readlinkSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { isAbsolute, join } from 'node:path'
 import { explainFileError } from '../files/file-error.ts'
+import { readTextFile } from '../files/read-text-file.ts'
 import type { Configuration } from './configuration/configuration.ts'
-import type { ParsedConfiguration } from './configuration/parse-configuration.ts'
 
 export type LoadedConfiguration =
   /** `file`: null if there is none. `notice`: says that a second file is ignored. */
@@ -30,10 +30,10 @@ export async function loadConfiguration(environment: NodeJS.ProcessEnv): Promise
       return { ok: false, text }
     }
     if (!stats.isFile()) return { ok: false, text: `${file} is not a file: remove it, or replace it with a file` }
-    const { readTextFile } = await import('../files/read-text-file.ts')
+    const { parseConfiguration } = await import('./configuration/parse-configuration.ts')
     const read = await readTextFile(file, { maxBytes: MAX_FILE_BYTES })
     if (!read.ok) return { ok: false, text: `Can't read ${file}: ${read.reason}` }
-    const parsed = await parse(read.text, file)
+    const parsed = parseConfiguration(read.text, file)
     if (!parsed.ok) return parsed
     const notice =
       second === undefined ? {} : { notice: `${second} is ignored, because ${file} exists: remove one of them` }
@@ -43,15 +43,6 @@ export async function loadConfiguration(environment: NodeJS.ProcessEnv): Promise
       return { ok: false, text: `Can't read ${file}: ${explainFileError(error)}` }
     throw error
   }
-}
-
-/** Most files name no screen, column or action. They are valid without these names, so `status` loads no screen. */
-async function parse(text: string, file: string): Promise<ParsedConfiguration> {
-  const { parseConfiguration } = await import('./configuration/parse-configuration.ts')
-  const parsed = parseConfiguration(text, file, { screens: [], columnsByTable: new Map(), bindings: [] })
-  if (parsed.ok) return parsed
-  const { DASHBOARD_NAMES } = await import('./configuration/dashboard-names.ts')
-  return parseConfiguration(text, file, DASHBOARD_NAMES)
 }
 
 /** Ignores a relative path. Source: XDG Base Directory Specification */

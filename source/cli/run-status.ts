@@ -25,7 +25,7 @@ import { explainMissingReading, waitForVerdict } from './wait-for-verdict.ts'
 
 /**
  * Prints one reading and resolves with the exit code: 0 healthy, 1 degraded, 2 critical, 3 no reading. Runs the same
- * program as the dashboard, so that both distinguish a failed manager, a slow connection and a missing leader in the
+ * polling as the dashboard, so that both distinguish a failed manager, a slow connection and a missing leader in the
  * same way. `waitMs`: how long to wait for a leader.
  */
 export async function runStatus(

@@ -3,8 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { extname } from 'node:path'
 import { test } from 'node:test'
 import { parse as parseYaml } from 'yaml'
-import { createConfigurationSchema } from '../../source/cli/configuration/configuration-schema.ts'
-import { DASHBOARD_NAMES } from '../../source/cli/configuration/dashboard-names.ts'
+import { configurationSchema } from '../../source/cli/configuration/configuration-schema.ts'
 import { parseConfiguration } from '../../source/cli/configuration/parse-configuration.ts'
 import { FIRST_SCREENS } from '../../source/dashboard/screens/registry.ts'
 import { THEME_NAMES } from '../../source/dashboard/state/state.ts'
@@ -36,7 +35,7 @@ function checkExample({ language, file, text }: Block): void {
       for (const line of text.split('\n')) assert.match(line, /^(?:\[\w+\]|\w+=.+|)$/)
       break
     case 'yaml':
-      assertParsed(file === 'config.yaml' ? parseConfiguration(text, file, DASHBOARD_NAMES) : parseScenario(text, file))
+      assertParsed(file === 'config.yaml' ? parseConfiguration(text, file) : parseScenario(text, file))
       break
     case 'yml':
       assert.ok(parseYaml(text).services, `${file} is no stack file`)
@@ -53,8 +52,7 @@ const assertParsed = (parsed: { readonly ok: boolean }) => assert.ok(parsed.ok, 
 
 test('the examples of the configuration show every setting, theme and first screen', () => {
   const text = EXAMPLES.flatMap(({ file, text }) => (file === 'config.yaml' ? text : [])).join('')
-  for (const key of Object.keys(createConfigurationSchema(DASHBOARD_NAMES.screens).shape))
-    assert.match(text, new RegExp(`^${key}:`, 'm'))
+  for (const key of Object.keys(configurationSchema.shape)) assert.match(text, new RegExp(`^${key}:`, 'm'))
   for (const name of [...THEME_NAMES, ...FIRST_SCREENS]) assert.ok(text.includes(name), name)
 })
 

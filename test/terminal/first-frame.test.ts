@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
-import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import packageJson from '../../package.json' with { type: 'json' }
 import { atEnd } from '../helpers/at-end.ts'
 import { startFakeEngine } from '../helpers/fake-engine.ts'
 import { openTerminal } from '../helpers/terminal.ts'
-import { openProgram, temporaryFolder } from '../helpers/whole-program.ts'
+import { openProgram, runProgramIn, temporaryFolder } from '../helpers/whole-program.ts'
 
 /** Writes the name of each file of the program to `LOG` when it is compiled, and `frame` for each frame. */
 const LOG_START = `
@@ -27,18 +27,43 @@ process.stdout.write = (text, ...rest) => {
 }
 `
 
-test('the first frame needs only the code of the start and of Ink, and no answer from the engine', async context => {
+function logStart(context) {
   const folder = temporaryFolder(context)
   const [hook, log] = [join(folder, 'log-start.cjs'), join(folder, 'log')]
   writeFileSync(hook, LOG_START)
-  const { endpoint } = await startFakeEngine(context, { '/info': () => {} })
-  const env = { NODE_OPTIONS: `--require ${hook}`, LOG: log }
-  await openProgram(context, ['--host', endpoint.name], { env }).waitForScreen('connecting')
-
   // A file that only exports another one has the same name.
-  const steps = [...new Set(readFileSync(log, 'utf8').split('\n'))]
-  assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'connection', 'dashboard'])
+  const readSteps = () => [...new Set(readFileSync(log, 'utf8').trim().split('\n'))]
+  return { env: { NODE_OPTIONS: `--require ${hook}`, LOG: log }, readSteps }
+}
+
+test('the first frame needs only the code of the start and of Ink, and no answer from the engine', async context => {
+  const { env, readSteps } = logStart(context)
+  const { endpoint } = await startFakeEngine(context, { '/info': () => {} })
+  await openProgram(context, ['--host', endpoint.name], { env }).waitForScreen('connecting')
+  const steps = readSteps()
+  assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'connection', 'text', 'dashboard'])
 })
+
+for (const [words, exitCode, files] of [
+  ['--version', 0, 'main'],
+  ['--help', 0, 'main'],
+  ['status --simulate quiet-day', 0, 'main, connection'],
+  ['status --simulate quiet-day --json', 0, 'main, connection'],
+  ['status --host unix:///nowhere.sock', 3, 'main, connection'],
+]) {
+  test(`${words} loads no screen, even if the configuration names one`, async context => {
+    const { env, readSteps } = logStart(context)
+    const folder = temporaryFolder(context)
+    mkdirSync(join(folder, 'swarmtop'))
+    writeFileSync(
+      join(folder, 'swarmtop/config.yaml'),
+      'screen: nodes\ncolumns:\n  nodes: hostname\nkeys:\n  drain: f9',
+    )
+    const { code } = await runProgramIn({ ...env, XDG_CONFIG_HOME: folder }, ...words.split(' '))
+    assert.equal(code, exitCode)
+    assert.equal(['main', 'connection', 'dashboard'].filter(name => readSteps().includes(name)).join(', '), files)
+  })
+}
 
 test('the code that status loads has neither Ink nor yoga', () => {
   const dist = new URL('../../dist/', import.meta.url)

@@ -1,13 +1,16 @@
+import { getField } from '../../basics/objects.ts'
 import { explainInvalidRuleUrl } from '../../engine/nodes/node-rules.ts'
 import { formatSuggestion, formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
-import type { DashboardNames } from './configuration.ts'
 import type { ConfigurationText } from './configuration-schema.ts'
+import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { findClashes, rebindKeys } from './rebind-keys.ts'
 
+const { bindings, columnsByTable } = DASHBOARD_NAMES
+
 /** Checks the names in the file and conflicts between its keys, which the schema can't check. */
-export function checkConfiguration(text: ConfigurationText, names: DashboardNames): readonly ProblemAtPath[] {
-  return [...checkColumns(text, names), ...checkKeys(text, names), ...checkNodeUrls(text)]
+export function checkConfiguration(text: ConfigurationText): readonly ProblemAtPath[] {
+  return [...checkColumns(text), ...checkKeys(text), ...checkNodeUrls(text)]
 }
 
 function checkNodeUrls({ nodes }: ConfigurationText): readonly ProblemAtPath[] {
@@ -17,11 +20,11 @@ function checkNodeUrls({ nodes }: ConfigurationText): readonly ProblemAtPath[] {
   })
 }
 
-function checkColumns({ columns }: ConfigurationText, { columnsByTable }: DashboardNames): readonly ProblemAtPath[] {
+function checkColumns({ columns }: ConfigurationText): readonly ProblemAtPath[] {
   return Object.entries(columns).flatMap(([name, columnNames]): readonly ProblemAtPath[] => {
     const path = ['columns', name]
-    const known = columnsByTable.get(name)
-    if (known === undefined) return [{ path, text: formatUnknownKey(['columns'], name, [...columnsByTable.keys()]) }]
+    const known = getField(columnsByTable, name)
+    if (known === undefined) return [{ path, text: formatUnknownKey(['columns'], name, Object.keys(columnsByTable)) }]
     return columnNames.flatMap((column, index) =>
       checkColumn([...path, index], { name, known }, column, columnNames.slice(0, index)),
     )
@@ -41,7 +44,7 @@ function checkColumn(
   return earlier.includes(column) ? [{ path, text: `The column ${column} is listed twice: remove one` }] : []
 }
 
-function checkKeys({ keys }: ConfigurationText, { bindings }: DashboardNames): readonly ProblemAtPath[] {
+function checkKeys({ keys }: ConfigurationText): readonly ProblemAtPath[] {
   const names = bindings.map(({ name }) => name)
   const unknown = Object.keys(keys).filter(name => !names.includes(name))
   if (unknown.length > 0) {

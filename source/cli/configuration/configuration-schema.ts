@@ -12,6 +12,7 @@ import {
   nonEmptyText,
   textSchema,
 } from '../../files/yaml-values.ts'
+import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { readKey } from './read-key.ts'
 
 const MIN_INTERVAL_MS = 100
@@ -41,25 +42,24 @@ const nodeUrls = z.preprocess(
 )
 
 /** Does not check the names of panels, columns and bindings. */
-export const createConfigurationSchema = (screens: readonly string[]) =>
-  mapWithKeys({
-    interval: interval.optional(),
-    theme: enumOf(THEME_NAMES).optional(),
-    screen: enumOf(screens).optional(),
-    time: enumOf(['local', 'utc']).optional(),
-    'zone-label': nonEmptyText.optional(),
-    bell: booleanText.optional(),
-    mouse: booleanText.optional(),
-    measure: booleanText.optional(),
-    /** By panel. The screens show the names in capitals. */
-    columns: mapByName(columnNames).default({}),
-    /** By `Binding.name`. */
-    keys: mapByName(keys).default({}),
-    /** By hostname, or by a pattern for hostnames. */
-    nodes: nodeUrls.default({}),
-    'read-only': booleanText.optional(),
-    ascii: booleanText.optional(),
-    color: booleanText.optional(),
-  })
+export const configurationSchema = mapWithKeys({
+  interval: interval.optional(),
+  theme: enumOf(THEME_NAMES).optional(),
+  screen: enumOf(DASHBOARD_NAMES.screens).optional(),
+  time: enumOf(['local', 'utc']).optional(),
+  'zone-label': nonEmptyText.optional(),
+  bell: booleanText.optional(),
+  mouse: booleanText.optional(),
+  measure: booleanText.optional(),
+  /** By panel. The screens show the names in capitals. */
+  columns: mapByName(columnNames).default({}),
+  /** By `Binding.name`. */
+  keys: mapByName(keys).default({}),
+  /** By hostname, or by a pattern for hostnames. */
+  nodes: nodeUrls.default({}),
+  'read-only': booleanText.optional(),
+  ascii: booleanText.optional(),
+  color: booleanText.optional(),
+})
 
-export type ConfigurationText = z.output<ReturnType<typeof createConfigurationSchema>>
+export type ConfigurationText = z.output<typeof configurationSchema>

@@ -21,10 +21,3 @@ export type Configuration = {
   readonly isAscii?: boolean
   readonly hasColour?: boolean
 }
-
-/** The names that the settings `screen`, `columns` and `keys` can use. */
-export type DashboardNames = {
-  readonly screens: readonly string[]
-  readonly columnsByTable: ReadonlyMap<string, readonly string[]>
-  readonly bindings: readonly KeyBinding[]
-}

@@ -1,8 +1,9 @@
 import { parseYaml, type YamlProblem } from '../../files/yaml.ts'
 import { explainSchemaIssue, formatProblems, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { checkConfiguration } from './check-configuration.ts'
-import type { Configuration, DashboardNames } from './configuration.ts'
-import { type ConfigurationText, createConfigurationSchema } from './configuration-schema.ts'
+import type { Configuration } from './configuration.ts'
+import { type ConfigurationText, configurationSchema } from './configuration-schema.ts'
+import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { rebindKeys } from './rebind-keys.ts'
 
 export type ParsedConfiguration =
@@ -10,28 +11,23 @@ export type ParsedConfiguration =
   | { readonly ok: false; readonly text: string }
 
 /** `file`: the path for error messages, as in `file:line:column: one sentence`. A file with only comments is valid. */
-export function parseConfiguration(text: string, file: string, names: DashboardNames): ParsedConfiguration {
+export function parseConfiguration(text: string, file: string): ParsedConfiguration {
   const yaml = parseYaml(text)
   if ('problems' in yaml) return fail(yaml.problems, file)
   const addPlace = ({ path, text }: ProblemAtPath): YamlProblem => ({ ...yaml.locate(path), text })
 
-  const parsed = createConfigurationSchema(names.screens).safeParse(yaml.value === '' ? {} : yaml.value, {
-    reportInput: true,
-  })
+  const parsed = configurationSchema.safeParse(yaml.value === '' ? {} : yaml.value, { reportInput: true })
   if (!parsed.success) return fail(parsed.error.issues.flatMap(explainSchemaIssue).map(addPlace), file)
-  const problems = checkConfiguration(parsed.data, names)
+  const problems = checkConfiguration(parsed.data)
   if (problems.length > 0) return fail(problems.map(addPlace), file)
-  return { ok: true, configuration: toConfiguration(parsed.data, names) }
+  return { ok: true, configuration: toConfiguration(parsed.data) }
 }
 
 function fail(problems: readonly YamlProblem[], file: string): ParsedConfiguration {
   return { ok: false, text: formatProblems(problems, file) }
 }
 
-function toConfiguration(
-  { keys, columns, nodes, ...text }: ConfigurationText,
-  { bindings }: DashboardNames,
-): Configuration {
+function toConfiguration({ keys, columns, nodes, ...text }: ConfigurationText): Configuration {
   const nodeRules = Object.entries(nodes).map(([pattern, url]) => ({ pattern, url }))
   return withoutMissing({
     intervalMs: text.interval,
@@ -43,7 +39,7 @@ function toConfiguration(
     hasMouse: text.mouse,
     isMeasuring: text.measure,
     columns: Object.keys(columns).length === 0 ? undefined : columns,
-    bindings: Object.keys(keys).length === 0 ? undefined : rebindKeys(bindings, keys),
+    bindings: Object.keys(keys).length === 0 ? undefined : rebindKeys(DASHBOARD_NAMES.bindings, keys),
     nodeRules: nodeRules.length === 0 ? undefined : nodeRules,
     isReadOnly: text['read-only'],
     isAscii: text.ascii,

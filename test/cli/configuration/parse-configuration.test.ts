@@ -1,18 +1,17 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { DASHBOARD_NAMES } from '../../../source/cli/configuration/dashboard-names.ts'
 import { parseConfiguration } from '../../../source/cli/configuration/parse-configuration.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { formatKey } from '../../../source/dashboard/state/key-groups.ts'
 
 function parse(text: string) {
-  const parsed = parseConfiguration(text, 'config.yaml', DASHBOARD_NAMES)
+  const parsed = parseConfiguration(text, 'config.yaml')
   assert.ok(parsed.ok, parsed.ok ? '' : parsed.text)
   return parsed.configuration
 }
 
 function errorsOf(text: string): readonly string[] {
-  const parsed = parseConfiguration(text, 'config.yaml', DASHBOARD_NAMES)
+  const parsed = parseConfiguration(text, 'config.yaml')
   return parsed.ok ? [] : parsed.text.split('\n')
 }
 
