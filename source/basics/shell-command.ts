@@ -38,7 +38,7 @@ export function quoteForShell(word: string): string {
   return isPrintable(word) ? `'${word.replaceAll("'", String.raw`'\''`)}'` : `$'${escapeForShell(word)}'`
 }
 
-/** Other characters act on a terminal or cannot be seen. The expression takes long to create, so it is no constant. */
+/** Other characters act on a terminal or cannot be seen. As a constant, the expression would delay the start. */
 const isPrintable = (text: string): boolean =>
   /^(?:(?!\p{Default_Ignorable_Code_Point})[ \p{L}\p{M}\p{N}\p{P}\p{S}])*$/u.test(text)
 

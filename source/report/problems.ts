@@ -24,7 +24,7 @@ export function trackProblems() {
   let open = new Set<ProblemHistory>()
   let absences: NodeAbsences = new Map()
 
-  /** Such a finding needs no text: it cannot replace the worst problem of its service. */
+  /** A crash loop needs no text if it can't replace the worst problem of its service. */
   const findKnownHistory = (finding: Finding): ProblemHistory | undefined =>
     finding.kind === 'crash-loop' && finding.severity !== 'critical' ? histories.get(finding.spec.id) : undefined
 

@@ -107,12 +107,30 @@ test('the patched Ink draws random trees of boxes as the original does, whatever
   fc.assert(fc.property(anyTree, anyTree, boxProps, between(8, 30), check), { seed: 1, numRuns: 80 })
 })
 
+const at = (left: number, text: string) => ({
+  type: 'Box',
+  props: { position: 'absolute', left },
+  children: [{ type: 'Text', props: {}, children: [text] }],
+})
+
+test('rows of narrow characters are the same, also if their texts overlap or leave a style open', () => {
+  const style = fc.constantFrom('', '0', '1', '2', '22', '7', '31', '39', '1;44', '49', '38;5;208', '48;2;1;2;3')
+  const word = fc.oneof(
+    fc.constantFrom('a', 'node', ' ', 'é', '─│', '▇●'),
+    style.map(code => `\u001b[${code}m`),
+  )
+  const write = fc.tuple(between(-2, 18), fc.array(word)).map(([left, words]) => at(left, words.join('')))
+  const check = trees => assert.equal(draw(patched, trees, 20), draw(original, trees, 20))
+  fc.assert(fc.property(fc.array(write, { minLength: 1, maxLength: 4 }), check), { seed: 1, numRuns: 300 })
+})
+
+test('a control character is removed from a text that is clean otherwise', () => {
+  for (const control of ['\u0007', '\u001f', '\u007f', '\u0085', '\u009b2J', '\u001b[2J', '\u001b[>4m']) {
+    assert.equal(draw(patched, [at(0, `a${control}b`)], 12).trim(), 'ab')
+  }
+})
+
 test('rows whose texts differ only in their boundaries or columns are not confused', () => {
-  const at = (left: number, text: string) => ({
-    type: 'Box',
-    props: { position: 'absolute', left },
-    children: [{ type: 'Text', props: {}, children: [text] }],
-  })
   const rows = [[at(0, 'a'), at(4, 'b')], [at(0, 'a 4 b')], [at(0, 'a 4 1 b')], [at(0, 'a'), at(5, 'b')], [at(9, 'b')]]
   for (const trees of rows) assert.equal(draw(patched, trees, 12), draw(original, trees, 12))
 })

@@ -32,7 +32,7 @@ export type Connection = {
 
 export type EngineConnection = Connection & { readonly engines: Engines }
 
-/** All that depends on the screens comes from the caller, so that other commands do not load them. */
+/** The caller passes the parts that depend on the screens, so that other commands do not load them. */
 type UserInterface = TerminalSize & {
   readonly logic: Logic
   /** The first view. Null: the overview. */

@@ -178,7 +178,7 @@ export function andThen(step: Step, next: (state: State) => Step): Step {
   return { state, effects: [...step.effects, ...effects] }
 }
 
-/** All that a program decides. */
+/** The decisions of a program, with or without screens. */
 export type Logic = {
   readonly update: (state: State, event: AppEvent) => Step
   /** When the next timer is due, in milliseconds since 1970. */

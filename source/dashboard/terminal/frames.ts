@@ -33,7 +33,7 @@ const DELAY_MS = { answer: 0, news: 40, time: 250 } as const satisfies Partial<R
  */
 const TICKING_MS = 2_500
 const STILL_MS = 9_500
-/** In a calm swarm, nothing depends on the seconds. They are counted for this time after a change or a key. */
+/** A calm swarm is the exception: its seconds get frames only for this time after a change or a key. */
 const ATTENTION_MS = 10_000
 
 /** Draws the program's state at once, and again when the frame may look different, within the limits. */

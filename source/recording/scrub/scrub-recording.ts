@@ -21,7 +21,7 @@ export type RecordingScrubber = (line: RecordedLine) => RecordedLine
  */
 export function createRecordingScrubber(createRoot: (at: number) => string): RecordingScrubber {
   const names = createNameReplacer()
-  const replaceCertificates = memoizeText((pem: string) => replaceRoots(pem, createRoot))
+  const replaceCertificates = memoizeWithoutLimit((pem: string) => replaceRoots(pem, createRoot))
   const replacers = { names, replaceSentences: createTextScrubber(names), replaceCertificates }
   const stateScrubber = createStateScrubber(replacers)
   const entryScrubber = createEntryScrubber(replacers)
@@ -106,7 +106,7 @@ function replaceRoots(pem: string, createRoot: (at: number) => string): string {
 const UNREADABLE = '-----BEGIN CERTIFICATE-----\n-----END CERTIFICATE-----\n'
 
 /** All nodes of a swarm have the same certificate, and creating one takes a while. */
-function memoizeText(compute: (text: string) => string): (text: string) => string {
+function memoizeWithoutLimit(compute: (text: string) => string): (text: string) => string {
   const results = new Map<string, string>()
   return text => {
     const result = results.get(text) ?? compute(text)

@@ -96,6 +96,7 @@ function toFailingSlot(slot: Slot, [latest, ...earlier]: readonly Task[]): Faili
 }
 
 function findLooping(all: readonly FailingSlot[], rules: Rules): readonly FailingSlot[] {
+  // A shortcut for the many slots with old failures, which `isLooping` would reject too.
   const unproven = all.filter(
     ({ slot, failures }) => !slot.isRunning || rules.isBefore(failures[0].stateAt + MAX_PROOF_MS),
   )
@@ -120,6 +121,7 @@ function keepRecentFailures(failing: FailingSlot, { isBefore, minFailures }: Rul
   const { slot, failures } = failing
   const { downReason } = slot
   const [latest] = failures
+  // The last millisecond of the span counts.
   const isWithin = (spanMs: number, since: number) => isBefore(since + spanMs + 1)
   if (
     downReason?.kind === 'failing' &&
@@ -158,6 +160,7 @@ const MAX_PROOF_MS = 2 * 60_000
 /** Without this, a crash loop would flicker on the screen until its third failure. */
 const JUST_FAILED_MS = 30_000
 
+/** `addLoopCause` adds the cause. */
 function reportCrashLoop(entry: ClusterService, looping: readonly FailingSlot[]): readonly CheckResult[] {
   const { service } = entry
   const all = listFailures(looping)

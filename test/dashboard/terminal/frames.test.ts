@@ -7,7 +7,7 @@ import { createInitialState } from '../../../source/dashboard/state/initial-stat
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiReading, NOW, timeAgo } from '../../helpers/api-builders.ts'
+import { apiNode, apiReading, apiService, NOW, timeAgo } from '../../helpers/api-builders.ts'
 import { wellReading } from '../../helpers/cluster-builders.ts'
 import { frameOf } from '../../helpers/frame.tsx'
 import { HeldClock } from '../../helpers/held-clock.ts'
@@ -95,8 +95,9 @@ test('a changing round trip causes no frames', () => {
   assert.deepEqual(shown, [])
 })
 
-test('a change appears with its reading on a still screen, and its age in seconds then counts every second', () => {
-  const { swarm, pass, shown } = runOnQuietSwarm()
+/** Replaces all tasks on a still screen. `agesDuring` lets time pass and returns the ages that were shown, in seconds. */
+function restartTasks(reading = wellReading) {
+  const { program, swarm, pass, shown } = runOnQuietSwarm({ reading: apiReading(reading) })
   pass(20_500)
   const restart = (task: ApiTask) => ({
     ...task,
@@ -106,10 +107,37 @@ test('a change appears with its reading on a still screen, and its age in second
     Status: { ...task.Status, Timestamp: timeAgo(-20_000) },
   })
   swarm.reading = { ...swarm.reading, tasks: swarm.reading.tasks.map(restart) }
-  pass(10_000)
-  const ages = [...new Set(shown.map(frame => /Running (\d+) s/.exec(frame)?.[1]))]
-  assert.deepEqual(ages, ['1', '2', '3', '4', '5', '6', '7', '8', '9', '10'])
+  const agesDuring = (ms: number) => {
+    pass(ms)
+    return [...new Set(shown.map(frame => Number(/Running (\d+) s/.exec(frame)?.[1])))]
+  }
+  return { program, agesDuring }
+}
+
+test('a change appears with its reading, and in a calm swarm its age counts each second only at first', () => {
+  assert.deepEqual(restartTasks().agesDuring(32_000), [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 21, 31])
 })
+
+test('after a key, ages count each second again', () => {
+  const { program, agesDuring } = restartTasks()
+  agesDuring(15_000)
+  program.dispatch({ kind: 'key-pressed', key: 'tab' })
+  assert.deepEqual(agesDuring(3_000), [16, 17, 18])
+})
+
+for (const [when, change] of Object.entries({
+  'a node is down': { nodes: [...wellReading.nodes, apiNode({ name: 'w3', state: 'down' })] },
+  'a task is missing': { services: [apiService({ name: 'api', replicas: 4 })] },
+  'an update runs': {
+    services: [apiService({ name: 'api', replicas: 3, update: { State: 'updating', StartedAt: timeAgo(0) } })],
+  },
+})) {
+  test(`ages keep counting each second while ${when}`, () => {
+    const { agesDuring } = restartTasks({ ...wellReading, ...change })
+    agesDuring(15_000)
+    assert.deepEqual(agesDuring(3_000), [16, 17, 18])
+  })
+}
 
 test('the age of a reading counts every second if the interval is long', () => {
   const { pass, shown } = runOnQuietSwarm({ intervalMs: 8_000 })
