@@ -10,6 +10,7 @@ import { openTerminal, type Terminal } from '../helpers/terminal.ts'
 import { labObstacle } from '../lab/obstacle.ts'
 import { median, quantile, type Report } from './figures.ts'
 import { type Link, type LinkSpeed, startLink } from './link.ts'
+import { besideOtherBuild } from './other-build.ts'
 import { cpuSeconds, pause, timeKeys } from './processes.ts'
 import { OTHER_BUILD, SCREEN } from './settings.ts'
 import { serviceNames } from './simulation.ts'
@@ -73,17 +74,17 @@ async function benchRest(stage: Stage, record: readonly string[]): Promise<void>
   const own = await measureRest(stage)
   const idlePercent = await measureEngine(stage.swarm, 15_000)
   const other = OTHER_BUILD === null ? null : await measureRest(stage, { build: OTHER_BUILD })
-  const compare = (value: number, otherValue = 0) => ({
-    value,
-    ...(other !== null && { ratio: { times: value / otherValue, of: 'the other build' } }),
-  })
   const traffic = { unit: 'kB a second', bar: { atMost: 10 } }
-  stage.report({ what: 'the dashboard on the wire', ...traffic, ...compare(own.kilobytes, other?.kilobytes) })
+  stage.report({
+    what: 'the dashboard on the wire',
+    ...traffic,
+    ...besideOtherBuild([own.kilobytes, other?.kilobytes]),
+  })
   stage.report({
     what: 'processor time that it adds to the engine',
     unit: '% of a core',
     bar: other === null ? undefined : { atMostTimes: 0.5 },
-    ...compare(own.enginePercent - idlePercent, (other?.enginePercent ?? 0) - idlePercent),
+    ...besideOtherBuild([own, other].flatMap(rest => (rest === null ? [] : rest.enginePercent - idlePercent))),
   })
   const [watching, recording] = await Promise.all([
     measureRest(stage, { words: ['watch', '--interval', '1s'] }),
