@@ -9,7 +9,9 @@ import {
   onSimulationReported,
 } from './features/connection/simulation.ts'
 import { cancelUnwantedPlan, onCommandPlanned, onCommandStillRuns } from './features/deploy/plan-command.ts'
+import { onSpecEdited } from './features/forms/edit-commands.ts'
 import { askForAddressAgain } from './features/forms/init-form.ts'
+import { onEditAnswered, onReferencesLookedUp } from './features/forms/propose-edit.ts'
 import { isPastEvent, onPastTicked, setPastClock, updateLiveState } from './features/history/live-events.ts'
 import { returnToNow } from './features/history/present.ts'
 import { onRecordingStarted, onRecordingStopped } from './features/history/recording-status.ts'
@@ -122,7 +124,7 @@ function dispatch(state: State, event: AppEvent): Step {
       return onReadingReceived(state, event, followReading)
     case 'operation-answered':
       return andThen(onOperationAnswered(state, event.requestId, event.outcome), next =>
-        readAfterPrune(next, event.operation),
+        andThen(readAfterPrune(next, event.operation), read => onEditAnswered(read, event.operation, event.outcome)),
       )
     case 'operation-failed':
       return onOperationFailed(state, event.requestId, event.problem)
@@ -176,6 +178,10 @@ function dispatch(state: State, event: AppEvent): Step {
       return stay(onMaintenanceSaved(state, event.requestId, event.error))
     case 'program-closed':
       return stay(onProgramClosed(state, event.program, event.problem))
+    case 'spec-edited':
+      return onSpecEdited(state, event.draft, event.result)
+    case 'references-looked-up':
+      return onReferencesLookedUp(state, event.requestId, event.result)
     case 'moment-found':
       return onMomentFound(state, event.requestId, event.moment, event.outline)
     case 'moment-not-found':

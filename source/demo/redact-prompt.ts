@@ -1,7 +1,10 @@
+import { previewEdit, readEditPrompt } from '../dashboard/features/forms/edit-fields.ts'
+import type { FormPrompt } from '../dashboard/features/forms/form.ts'
 import { findCommands, splitCommandLine } from '../dashboard/input/commands.ts'
 import { isTyping } from '../dashboard/input/key-press.ts'
 import type { Prompt, State } from '../dashboard/state/state.ts'
-import { MASK } from '../swarm/masking/masking.ts'
+import { VARIABLES } from '../operations/service-edit/settings.ts'
+import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 
 /**
  * Hides the arguments of programs while the user types them. Any of them can be a password, and the words that would
@@ -9,11 +12,28 @@ import { MASK } from '../swarm/masking/masking.ts'
  */
 export function redactPrompt(prompt: Prompt): Prompt {
   const { form } = prompt
+  if (form?.kind === 'edit') return redactVariables(fixPreview({ ...prompt, form }))
   if (form?.values.COMMAND === undefined && form?.focus !== 'COMMAND')
     return prompt.kind === 'command' ? withText(prompt, redactCommandLine(prompt.text)) : prompt
   const values = { ...form.values, COMMAND: keepStart(form.values.COMMAND ?? '', PROGRAM) }
   const text = form.focus === 'COMMAND' ? keepStart(prompt.text, PROGRAM) : prompt.text
   return withText({ ...prompt, form: { ...form, values } }, text)
+}
+
+/** The command of an edit is made before its fields are masked, because a mask would count as a changed value. */
+export function fixPreview(prompt: FormPrompt): FormPrompt {
+  const { form } = prompt
+  if (form.kind !== 'edit' || form.maskedPreview !== undefined) return prompt
+  const maskedPreview = previewEdit(form.service, readEditPrompt(form.service, prompt), false)
+  return { ...prompt, form: { ...form, maskedPreview } }
+}
+
+function redactVariables(prompt: FormPrompt): Prompt {
+  const { form } = prompt
+  const values = { ...form.values, [VARIABLES.label]: NOT_RECORDED }
+  const redacted = { ...prompt, form: { ...form, values } }
+  if (form.focus !== VARIABLES.label) return redacted
+  return withText({ ...redacted, ...(prompt.error !== undefined && { error: NOT_RECORDED }) }, NOT_RECORDED)
 }
 
 function redactCommandLine(text: string): string {
@@ -31,6 +51,7 @@ const VISIBLE_STARTS: Readonly<Record<string, RegExp>> = {
   exec: /^\S*\s*(?:--(?:\s+|$))?(?:[\w./+-]+(?:\s+|$))?/,
   plan: /^(?:--(?:\s+|$))?(?:docker(?: +[a-z]+){0,2}(?:\s+|$)|[\w./+-]+(?:\s+|$))?/,
   create: NOTHING,
+  update: /^(?:\w[\w.-]*(?:\s+|$))?/,
 }
 
 function keepStart(text: string, visible: RegExp): string {

@@ -1,4 +1,5 @@
 import { memoize, memoizeLast } from '../basics/memoize.ts'
+import { isFormPrompt } from '../dashboard/features/forms/form.ts'
 import { RecordedSwarm } from '../dashboard/features/history/replay/recorded-swarm.ts'
 import { withNavigation, withSwarm, withUi } from '../dashboard/state/change-state.ts'
 import type { LogChunk } from '../dashboard/state/log.ts'
@@ -17,7 +18,7 @@ import type { LogTail } from '../swarm/logs/tail.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../swarm/masking/mask-text.ts'
 import { MASK, NOT_RECORDED } from '../swarm/masking/masking.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
-import { redactPrompt } from './redact-prompt.ts'
+import { fixPreview, redactPrompt } from './redact-prompt.ts'
 
 /**
  * Replaces data that a recording of the swarm does not contain either: commands and their arguments, environment
@@ -119,7 +120,7 @@ export function maskUserSecrets(state: State): State {
   const masked: Navigation = {
     ...navigation,
     revealedScreen: null,
-    prompt: prompt === null ? null : maskForm(maskPrompt(prompt)),
+    prompt: prompt === null ? null : maskForm(maskPrompt(isFormPrompt(prompt) ? fixPreview(prompt) : prompt)),
     notice: notice === null ? null : keepIfSame(notice, { ...notice, text: maskLabels(notice.text) }),
   }
   const isSame = revealedScreen === null && masked.prompt === prompt && masked.notice === notice

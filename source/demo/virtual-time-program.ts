@@ -59,6 +59,7 @@ export function startVirtualTimeProgram(options: {
     },
     ring: () => {},
     open: async () => "A demo can't open other programs",
+    edit: async () => "A demo can't open other programs",
     openShell: shell.open,
     quit: () => {
       hasQuit = true

@@ -1,7 +1,13 @@
 import { assertNever } from '../basics/assert-never.ts'
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { formatImage, formatImageChange, formatPinnedImage, formatShortImage } from '../swarm/cluster/docker-format.ts'
-import { isImageReference, isSameRepository, normaliseImage, repositoryOf } from '../swarm/rules/images.ts'
+import {
+  isImageReference,
+  isSameRepository,
+  normaliseImage,
+  removeDigest,
+  repositoryOf,
+} from '../swarm/rules/images.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import type { WithImage } from './changes/image-resolution.ts'
@@ -14,22 +20,34 @@ import { findDataOfService } from './data/service-data.ts'
 import type { ValueOperationDefinition } from './definition.ts'
 import { followUpdate, hasBegun } from './progress/follow-update.ts'
 import { failed, type Progress, type WatchedOperation } from './progress/progress.ts'
-import { warning } from './risks/risk.ts'
+import { type Risk, warning } from './risks/risk.ts'
+import { imageOf } from './service-edit/update-flags.ts'
 import { acceptValue, type InitialText, type Parsed, rejectValue } from './values/typed-value.ts'
 
-export type ChangeImage = { readonly kind: 'change-image' } & WithImage & OnService
+/** `replaced`: the image that the user has seen in a form. No other one is overwritten. */
+export type ChangeImage = { readonly kind: 'change-image'; readonly replaced?: WithImage } & WithImage & OnService
 
 export const changeImage: ValueOperationDefinition<ChangeImage> = {
-  fields: { serviceId: 'service-id', name: 'service', image: 'image', resolution: 'image-resolution' },
+  fields: {
+    serviceId: 'service-id',
+    name: 'service',
+    image: 'image',
+    resolution: 'image-resolution',
+    replaced: 'unrecorded',
+  },
   value: {
     label: targets => `Image of ${targets}`,
     initialText: selectTag,
-    parse: parseImage,
+    parse: (text, entry) => parseNewImage(text, entry?.service.image ?? ''),
     probe: { image: '', resolution: UNRESOLVED },
     whyOnlyOne: 'You can change the image of one service at a time. Clear the marks first.',
   },
   title: ({ name }) => `Change the image of ${name}?`,
-  guard: (operation, entry) => (changesNothing(operation, entry) ? explainSameImage(operation, entry) : null),
+  guard: (operation, entry) => {
+    if (changesNothing(operation, entry)) return explainSameImage(operation, entry)
+    const { image } = entry.service
+    return isOvertaken(operation, image) ? `Someone else has changed the image to ${formatShortImage(image)}` : null
+  },
   isDone: changesNothing,
   consequences: explainImage,
   data: (_, entry, { cluster }) => findDataEffectOfUpdate(entry.service, findDataOfService(entry, cluster), cluster),
@@ -38,11 +56,20 @@ export const changeImage: ValueOperationDefinition<ChangeImage> = {
     const { switches, image } = toImageArguments(operation)
     return formatServiceCommand(['update', ...switches, '--image', image], operation.serviceId, cluster)
   },
-  calls: operation => updateService(operation, spec => ({ body: setImage(spec, operation) })),
+  calls: operation =>
+    updateService(operation, spec =>
+      isOvertaken(operation, imageOf(spec))
+        ? { refusal: { kind: 'edit-conflict' } }
+        : { body: setImage(spec, operation) },
+    ),
   replaces: 'service',
   followsUpdate: true,
   follow: (operation, watch) => followService(operation, watch, entry => followImage(operation, entry, watch)),
+  removeSecrets: ({ replaced: _, ...operation }) => operation,
 }
+
+const isOvertaken = ({ replaced }: ChangeImage, image: string): boolean =>
+  replaced !== undefined && replaced.image !== image
 
 /**
  * Only the registry's answer shows whether the same tag has a newer build. The same build can be sent again with a
@@ -60,15 +87,17 @@ function explainSameImage({ resolution }: ChangeImage, { service: { name, image 
 
 /** The present image without its digest. The tag is selected, because it is what usually changes. */
 function selectTag({ service }: ClusterService): InitialText {
-  const text = service.image.replace(/@.*$/, '')
-  return { text, selectionStart: Math.min(text.length, repositoryOf(text).length + 1) }
+  const text = removeDigest(service.image)
+  return { text, selectionStart: findTagStart(text) }
 }
 
+export const findTagStart = (image: string): number => Math.min(image.length, repositoryOf(image).length + 1)
+
 /** `:1.9` alone is another tag of the present image. */
-function parseImage(text: string, entry: ClusterService | undefined): Parsed<WithImage> {
+export function parseNewImage(text: string, present: string): Parsed<WithImage> {
   const typed = text.trim()
   if (typed === '') return rejectValue('Enter an image with its tag, for example nginx:1.27')
-  const image = normaliseImage(typed.startsWith(':') ? repositoryOf(entry?.service.image ?? '') + typed : typed)
+  const image = normaliseImage(typed.startsWith(':') ? repositoryOf(present) + typed : typed)
   return isImageReference(image)
     ? acceptValue({ image, resolution: UNRESOLVED })
     : rejectValue(`"${image}" is not a valid image: write nginx:1.27 or registry:5000/team/api:1.9`)
@@ -84,20 +113,21 @@ function explainImage(operation: ChangeImage, entry: ClusterService, cluster: Cl
           ...info(`Image: ${formatImageChange(service.image, image)}`),
           fullText: `Image: ${formatPinnedImage(service.image)} → ${formatPinnedImage(image)}`,
         },
-    ...(isSameRepository(service.image, image)
-      ? []
-      : [
-          warning(
-            'other-image',
-            entry,
-            `A different image, not just a new tag: ${repositoryOf(service.image)} → ${repositoryOf(image)}`,
-          ),
-        ]),
+    ...explainOtherImage(entry, image),
     ...explainRenewal(entry, cluster, image),
-    ...(entry.kind === 'job' ? [] : [info(`If a new task fails, ${formatFailureAction(service)}`)]),
+    ...explainFailureAction(entry, service),
     ...(image.includes('@') ? [] : [info("The image isn't pinned: nodes may pull different builds of this tag")]),
   ]
 }
+
+export function explainOtherImage(entry: ClusterService, image: string): readonly Risk[] {
+  const present = entry.service.image
+  const text = `A different image, not just a new tag: ${repositoryOf(present)} → ${repositoryOf(image)}`
+  return isSameRepository(present, image) ? [] : [warning('other-image', entry, text)]
+}
+
+export const explainFailureAction = ({ kind }: ClusterService, next: Service): readonly Consequence[] =>
+  kind === 'job' ? [] : [info(`If a new task fails, ${formatFailureAction(next)}`)]
 
 function formatFailureAction({ settings }: Service): string {
   const { failureAction } = settings.updateConfig

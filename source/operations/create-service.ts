@@ -6,6 +6,7 @@ import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
 import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { formatMaskedCommand } from '../swarm/masking/format-masked-command.ts'
 import { isSameRepository } from '../swarm/rules/images.ts'
+import { type Port, readPorts } from '../swarm/snapshot/service.ts'
 import { acceptedOutcome, type Calls, refusedBy } from './changes/calls.ts'
 import type { WithImage } from './changes/image-resolution.ts'
 import { setImage, toImageArguments } from './changes/image-resolution.ts'
@@ -38,7 +39,12 @@ export const createService: OperationDefinition<CreateService> = {
   },
   format: ({ name, image }) => (name === '' ? `create a service from ${image}` : `create ${name}`),
   title: ({ name, image }) => (name === '' ? `Create a service from ${image}?` : `Create the service ${name}?`),
-  guard: (operation, _, cluster) => findConflict(operation, cluster)?.text ?? explainNewOption(operation, cluster),
+  guard: (operation, _, cluster) =>
+    findConflict(operation, cluster)?.text ??
+    explainNewOption(
+      pairOptions(operation.options).map(([name]) => name),
+      cluster,
+    ),
   consequences: explainCreation,
   mayStopTasks: () => false,
   command: operation =>
@@ -73,23 +79,24 @@ export function findConflict(
   if (twin !== undefined) {
     return { option: '--name', text: `The service ${twin.service.name} already exists: choose another name` }
   }
-  for (const { PublishedPort: port, Protocol, PublishMode } of buildServiceSpec(operation).EndpointSpec?.Ports ?? []) {
-    const owner = services.find(({ service }) =>
-      service.ports.some(
-        ({ published, protocol, mode }) =>
-          port !== 0 && published === port && protocol === Protocol && [mode, PublishMode].includes('ingress'),
-      ),
-    )
-    if (owner !== undefined) {
-      return { option: '--publish', text: `${owner.service.name} already publishes port ${port}: choose another one` }
-    }
-  }
-  return null
+  const ports = readPorts(buildServiceSpec(operation).EndpointSpec?.Ports)
+  const [text] = ports.flatMap(port => explainTakenPort(port, services) ?? [])
+  return text === undefined ? null : { option: '--publish', text }
+}
+
+/** Several services can share a port only in host mode. */
+export function explainTakenPort(port: Port, services: readonly ClusterService[]): string | null {
+  const isSame = ({ published, protocol, mode }: Port): boolean =>
+    published === port.published && protocol === port.protocol && [mode, port.mode].includes('ingress')
+  const owner = port.published === 0 ? undefined : services.find(({ service }) => service.ports.some(isSame))
+  return owner === undefined
+    ? null
+    : `${owner.service.name} already publishes port ${port.published}: choose another one`
 }
 
 /** An old engine would create the service without these settings. The docker CLI refuses them too. */
-function explainNewOption({ options }: CreateService, { snapshot }: Cluster): string | null {
-  for (const [option] of pairOptions(options)) {
+export function explainNewOption(names: readonly string[], { snapshot }: Cluster): string | null {
+  for (const option of names) {
     const version = getField(FIRST_API_VERSIONS, option)
     if (version !== undefined && isApiBelow(snapshot, version))
       return `${option} needs API ${version}, and this engine has ${snapshot.apiVersion}: leave it out`

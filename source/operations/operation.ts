@@ -7,6 +7,7 @@ import type { OperationDefinition } from './definition.ts'
 import { type Demote, demote } from './demote.ts'
 import { type Deploy, deploy } from './deploy.ts'
 import { type Drain, drain } from './drain.ts'
+import { type EditService, editService } from './edit-service.ts'
 import { type ForceUpdate, forceUpdate } from './force-update.ts'
 import { type SetHistoryLimit, setHistoryLimit } from './history-limit.ts'
 import { type LabelNode, labelNode } from './label-node.ts'
@@ -37,6 +38,7 @@ export type Operation =
   | ForceUpdate
   | Scale
   | ChangeImage
+  | EditService
   | RollBack
   | ResumeUpdate
   | RemoveService
@@ -64,6 +66,7 @@ export const OPERATIONS = {
   'force-update': forceUpdate,
   scale,
   'change-image': changeImage,
+  'edit-service': editService,
   'roll-back': rollBack,
   'resume-update': resumeUpdate,
   'remove-service': removeService,

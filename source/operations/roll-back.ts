@@ -1,20 +1,19 @@
 import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
-import { formatImageChange } from '../swarm/cluster/docker-format.ts'
 import { isApiBelow } from '../swarm/cluster/engine-versions.ts'
 import { findEligibleNodes } from '../swarm/cluster/placement.ts'
 import { createWantedFilter, haveSameTasks, readPreviousVersion } from '../swarm/cluster/task-version.ts'
 import { explainStoppedUpdate, findUpdateSlots } from '../swarm/cluster/update-progress.ts'
 import { judgePausedUpdate } from '../swarm/cluster/versions.ts'
-import { MASK } from '../swarm/masking/masking.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
-import { diffSpecs, joinReferences, type SettingChange, whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
+import { whyNothingDiffers } from '../swarm/snapshot/diff-specs.ts'
 import type { Service } from '../swarm/snapshot/service.ts'
 import type { Task } from '../swarm/snapshot/task.ts'
 import { formatServiceCommand } from './changes/docker-command.ts'
 import { followService, type OnService, updateService } from './changes/service-operation.ts'
 import { explainRunningUpdate } from './consequences/any-update.ts'
-import { type Consequence, effect, guess, info } from './consequences/consequence.ts'
+import { type Consequence, guess, info } from './consequences/consequence.ts'
 import { explainNewRun, mayReplaceTasks } from './consequences/renewal.ts'
+import { explainSettingChange, listSettingChanges } from './consequences/setting-changes.ts'
 import { findDataEffectOfUpdate } from './data/data-effect.ts'
 import { findDataOfService } from './data/service-data.ts'
 import { explainSharedWrites } from './data/shared-writes.ts'
@@ -59,11 +58,11 @@ export const explainUnsupportedRollback = ({ snapshot }: Cluster): string | null
 function explainRollback(entry: ClusterService, cluster: Cluster): readonly Consequence[] {
   const { service } = entry
   const { present, previous } = service.specs
-  const changes = joinReferences(diffSpecs(present, previous)).filter(({ before, after }) => before !== after)
+  const changes = listSettingChanges(present, previous)
   const old = readPreviousVersion(service)
   const next = { ...old, settings: { ...old.settings, updateConfig: old.settings.rollbackConfig } }
   return [
-    ...changes.map(explainChange),
+    ...changes.map(explainSettingChange),
     ...(changes.length === 0 ? [info(NOTHING_DIFFERS[whyNothingDiffers(present, previous)])] : []),
     ...(haveSameTasks(service, old)
       ? explainResumedFailure(entry, cluster)
@@ -111,18 +110,4 @@ function explainCancelledUpdate(entry: ClusterService): readonly Consequence[] {
     return [warning('cancels-update', entry, 'Cancels the running update and undoes it')]
   if (update?.state === 'rollback_started') return [warning('cancels-update', entry, 'Cancels the running rollback')]
   return update?.state === 'paused' ? [info(`Cancels the paused update (${explainStoppedUpdate(entry)})`)] : []
-}
-
-/** The arguments of a command can contain passwords, so the text for files only says that they change. */
-function explainChange(change: SettingChange): Consequence {
-  const consequence = effect(formatChange(change))
-  return change.isCommand ? { ...consequence, recorded: formatChange({ ...change, isSecret: true }) } : consequence
-}
-
-/** `image: api 1.9 → 1.8`. */
-function formatChange({ title, before, after, isSecret }: SettingChange): string {
-  if (before === null) return `${title}: added${after === '' || isSecret ? '' : ` (${after})`}`
-  if (after === null) return `${title}: removed${before === '' || isSecret ? '' : ` (was ${before})`}`
-  if (title === 'image') return `${title}: ${formatImageChange(before, after)}`
-  return isSecret ? `${title}: changes (${MASK})` : `${title}: ${before} → ${after}`
 }

@@ -91,12 +91,20 @@ function changeReplicas(replicas: number, spec: ApiServiceSpec): SpecChange {
 
 /** The plan shows which tasks stop, and where new ones start. */
 function explainScale({ replicas }: Scale, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
-  const { mode, name } = entry.service
+  const { mode } = entry.service
   if (mode.kind === 'replicated-job') {
     return [info(`Completions: ${mode.totalCompletions} → ${replicas}`)]
   }
   return [
     info(`Replicas: ${mode.kind === 'replicated' ? mode.replicas : entry.desired} → ${replicas}`),
+    ...explainFewReplicas(replicas, entry),
+    ...explainRunningUpdate(entry, cluster),
+  ]
+}
+
+export function explainFewReplicas(replicas: number, entry: ClusterService): readonly Risk[] {
+  const { name } = entry.service
+  return [
     ...(replicas === 0 && entry.idle < entry.desired
       ? [danger('stops-tasks', entry, `Stops all tasks of ${name}`)]
       : []),
@@ -106,11 +114,10 @@ function explainScale({ replicas }: Scale, entry: ClusterService, cluster: Clust
     ...(replicas === 1 && entry.kind === 'server'
       ? [warning('one-replica', entry, 'One replica: if its node fails, the service is down')]
       : []),
-    ...explainRunningUpdate(entry, cluster),
   ]
 }
 
-function explainDataOfScaled(replicas: number, entry: ClusterService, cluster: Cluster): DataEffect {
+export function explainDataOfScaled(replicas: number, entry: ClusterService, cluster: Cluster): DataEffect {
   const { service } = entry
   const data = findDataOfService(entry, cluster)
   if (data === null || !data.isReplicated) return {}

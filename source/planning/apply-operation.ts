@@ -1,11 +1,14 @@
 import { parseJsonOrNull } from '../basics/objects.ts'
 import type { CallReply, OperationCall, Outcome } from '../operations/changes/calls.ts'
 import { resolvedImageOf } from '../operations/changes/image-resolution.ts'
+import type { EditService } from '../operations/edit-service.ts'
 import { createCalls, type Operation } from '../operations/operation.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
 import { isVersionBelow } from '../simulator/state/engine-version.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
+import { addReferencedObjects } from './copy-resources.ts'
+import { normaliseSpec } from './copy-services.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { presumeToStart } from './estimate-behaviours.ts'
 
@@ -18,8 +21,8 @@ export function performOnSimulator(
   { world, swarm }: Pick<SwarmCopy, 'world' | 'swarm'>,
   operation: Operation,
 ): Outcome | null {
-  const calls = createCalls(operation)
-  const untried = findServiceWithUntriedImage(swarm, operation)
+  const calls = createCalls(operation.kind === 'edit-service' ? adaptEdit(operation, swarm) : operation)
+  const untried = findServiceWithUntriedSpec(swarm, operation)
   let isAnswered = true
   let next = calls.next()
   while (!next.done) next = calls.next(next.value.kind === 'wait' ? wait(next.value.ms) : call(next.value))
@@ -81,11 +84,20 @@ export function performOnSimulator(
   }
 }
 
-/** The copy estimates the behaviour of a tag. A new build of that tag may be the fix for its failures. */
-function findServiceWithUntriedImage(
+/** The copy has its specs in the form of the simulated engine. That difference must not count as a change by others. */
+function adaptEdit(operation: EditService, swarm: SwarmCopy['swarm']): EditService {
+  const { edit } = operation
+  if (edit === undefined) return operation
+  addReferencedObjects(swarm, edit)
+  return { ...operation, edit: { before: normaliseSpec(edit.before), after: normaliseSpec(edit.after) } }
+}
+
+/** The copy estimates the behaviour of a tag. A new build or other settings may be the fix for its failures. */
+function findServiceWithUntriedSpec(
   { services, tasks }: SwarmCopy['swarm'],
   operation: Operation,
 ): Service | undefined {
+  if (operation.kind === 'edit-service') return services[operation.serviceId]
   if (operation.kind !== 'change-image') return undefined
   const image = resolvedImageOf(operation)
   const hasImage = ({ serviceId, spec }: Task): boolean =>

@@ -1,4 +1,5 @@
 import { isId, newRecord } from '../basics/objects.ts'
+import type { SpecEdit } from '../operations/service-edit/merge-specs.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../simulator/state/new-swarm.ts'
 import type { Network, Pool, Secret, Service, StoredVolume } from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
@@ -114,6 +115,15 @@ export function copyReferencedObjects(
   return objects
 }
 
+/** Adds the objects that only an edited spec refers to. They are presumed to exist. */
+export function addReferencedObjects(objects: ReferencedObjects, { before, after }: SpecEdit): void {
+  const known = new Set(referencesOf(before).map(({ id }) => id))
+  for (const { kind, id, name } of referencesOf(after).filter(({ id }) => !known.has(id))) {
+    if (kind === 'networks') objects.networks[id] ??= newNetwork(id, '')
+    else objects[kind][id] ??= newSecret(id, name)
+  }
+}
+
 /**
  * Returns the IDs of removed objects. Managers keep the objects that the spec of a service names. So only a previous
  * spec, or the spec of a service that was rolled back, can name a removed object. An object was removed if a task
@@ -154,14 +164,20 @@ export function findMissingObjectId(error: string): string | null {
 
 const isRolledBack = ({ updateStatus }: Service): boolean => updateStatus?.state.startsWith('rollback') === true
 
-type Reference = { readonly kind: keyof ExistingIds; readonly id: string }
+type Reference = { readonly kind: keyof ExistingIds; readonly id: string; readonly name: string }
 
 function referencesOf({ TaskTemplate }: ApiServiceSpec): readonly Reference[] {
   const { Secrets, Configs } = TaskTemplate?.ContainerSpec ?? {}
   return [
-    ...(TaskTemplate?.Networks ?? []).map(({ Target = '' }) => ({ kind: 'networks', id: Target }) as const),
-    ...(Secrets ?? []).map(({ SecretID = '' }) => ({ kind: 'secrets', id: SecretID }) as const),
-    ...(Configs ?? []).map(({ ConfigID = '' }) => ({ kind: 'configs', id: ConfigID }) as const),
+    ...(TaskTemplate?.Networks ?? []).map(
+      ({ Target = '' }) => ({ kind: 'networks', id: Target, name: Target }) as const,
+    ),
+    ...(Secrets ?? []).map(
+      ({ SecretID = '', SecretName = '' }) => ({ kind: 'secrets', id: SecretID, name: SecretName }) as const,
+    ),
+    ...(Configs ?? []).map(
+      ({ ConfigID = '', ConfigName = '' }) => ({ kind: 'configs', id: ConfigID, name: ConfigName }) as const,
+    ),
   ]
 }
 

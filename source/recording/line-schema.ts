@@ -236,6 +236,7 @@ const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[
     }),
   ),
   services: texts,
+  unrecorded: z.never(),
   program: text,
   arguments: texts,
   count,
@@ -275,7 +276,9 @@ function unionFrom<Union>(kinds: Kinds): z.ZodType<Union> {
       ...Object.fromEntries(
         Object.entries(fields).map(([name, word]) => [
           name,
-          word === 'label-change' || word === 'image-resolution' ? z.exactOptional(FIELDS[word]) : FIELDS[word],
+          ['label-change', 'image-resolution', 'unrecorded'].includes(word)
+            ? z.exactOptional(FIELDS[word])
+            : FIELDS[word],
         ]),
       ),
     }),

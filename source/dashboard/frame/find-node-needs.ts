@@ -1,4 +1,5 @@
 import { readNodesIfDue } from '../features/nodes/read-nodes.ts'
+import { listNodesOfEdit } from '../features/operations/review-edit.ts'
 import { listNodesToCheck } from '../screens/maintenance/maintenance-inputs.ts'
 import { placePanels } from '../screens/place-panels.ts'
 import { findScreen } from '../screens/registry.ts'
@@ -13,8 +14,8 @@ import { isTerminalTooSmall } from '../state/terminal-size.ts'
 import { layoutDashboard } from './layout-dashboard.ts'
 
 /**
- * Reads the nodes that the screen and a maintenance need. Runs with each tick, and at once when another screen opens.
- * So a held key does not open a connection for each row that it passes.
+ * Reads the nodes that the screen, a question and a maintenance need. Runs with each tick, and at once when another
+ * screen opens. So a held key does not open a connection for each row that it passes.
  */
 export function readNeededNodes(state: State, before: State, event: AppEvent): Step {
   const [view, earlier] = [currentView(state), currentView(before)]
@@ -22,6 +23,7 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
     view.screen !== earlier.screen ||
     view.focus !== earlier.focus ||
     view.sorts !== earlier.sorts ||
+    state.swarm.operations.question?.request !== before.swarm.operations.question?.request ||
     state.ui.preferences !== before.ui.preferences ||
     state.swarm.maintenance.run?.maintenance !== before.swarm.maintenance.run?.maintenance
   return event.kind === 'ticked' || hasChanged ? readNodesIfDue(state, findNodeNeeds(state)) : stay(state)
@@ -30,7 +32,11 @@ export function readNeededNodes(state: State, before: State, event: AppEvent): S
 function findNodeNeeds(state: State): NodeNeeds {
   const { run } = state.swarm.maintenance
   const isChecking = run?.phase === 'going' && run.maintenance.nodes.some(({ step }) => step === 'checks')
-  const all = [...(isChecking ? [{ health: listNodesToCheck(state) }] : []), ...findNeedsOfPanels(state)]
+  const all = [
+    { usage: listNodesOfEdit(state) },
+    ...(isChecking ? [{ health: listNodesToCheck(state) }] : []),
+    ...findNeedsOfPanels(state),
+  ]
   const merge = (topic: NodeTopic) =>
     [...new Set(all.flatMap((needs: Partial<NodeNeeds>) => needs[topic] ?? []))].slice(0, MAX_READ_NODES)
   return { usage: merge('usage'), health: merge('health') }

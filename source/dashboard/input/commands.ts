@@ -1,5 +1,6 @@
 import { changeContext } from '../features/connection/contexts.ts'
 import { PLAN_COMMANDS } from '../features/deploy/plan-command.ts'
+import { EDIT_COMMANDS } from '../features/forms/edit-commands.ts'
 import { TIME_COMMANDS } from '../features/history/go-to-time.ts'
 import { MAINTENANCE_COMMAND } from '../features/maintenance/maintenance-keys.ts'
 import { SORT_COMMAND } from '../features/navigation/sorting.ts'
@@ -45,6 +46,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
     command === undefined ? [] : { run, ...(whyNot !== undefined && { whyNot }), ...command },
   ),
   ...OPERATION_COMMANDS,
+  ...EDIT_COMMANDS,
   ...PLAN_COMMANDS,
   PRUNE_COMMAND,
   SORT_COMMAND,
@@ -77,12 +79,12 @@ type CommandLine = { readonly word: string; readonly argument: string }
 
 /** `argumentAt`: the index at which the argument begins; `null` while the command name is being typed. */
 export function splitCommandLine(text: string): CommandLine & { readonly argumentAt: number | null } {
-  const [lead = '', word = '', gap = ''] = PASTED_CREATE.exec(text) ?? /^\s*(\S*)(\s*)/.exec(text) ?? []
+  const [lead = '', word = '', gap = ''] = PASTED_COMMAND.exec(text) ?? /^\s*(\S*)(\s*)/.exec(text) ?? []
   return { word, argument: text.slice(lead.length), argumentAt: gap === '' ? null : lead.length }
 }
 
-/** A whole `docker service create …` is the same as `:create …`. */
-const PASTED_CREATE = /^\s*(?:\$ +)?(?:sudo +)?docker +service +(create)(\s+|$)/
+/** A whole `docker service create …` is the same as `:create …`, and likewise for `update`. */
+const PASTED_COMMAND = /^\s*(?:\$ +)?(?:sudo +)?docker +service +(create|update)(\s+|$)/
 
 /** The command with this name or alias. If there is none, all commands with a name that begins with the text. */
 export function findCommands(word: string): readonly PromptCommand[] {

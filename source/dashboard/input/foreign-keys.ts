@@ -10,7 +10,7 @@ import { actionOf, isUseful } from './key-actions.ts'
 /** How a notice describes an action, after its key. */
 const PHRASES = {
   back: 'goes back',
-  'change-image': 'changes the image',
+  'change-image': 'edits the service',
   copy: 'copies',
   drain: 'drains the node',
   editor: 'opens a copy in $EDITOR',

@@ -1,4 +1,5 @@
 import { REVERT_DEPLOY } from '../features/deploy/revert-deploy.ts'
+import { EDIT_SERVICE } from '../features/forms/edit-form.ts'
 import { INIT_SWARM } from '../features/forms/init-form.ts'
 import { JOIN_SWARM } from '../features/forms/join-form.ts'
 import { CREATE_SERVICE } from '../features/forms/service-form.ts'
@@ -36,6 +37,7 @@ export const KEY_ACTIONS: readonly Action[] = [
   ...NODE_EDIT_KEYS,
   JOIN_SWARM,
   LEAVE_SWARM,
+  EDIT_SERVICE,
   ...SERVICE_KEYS,
   ...STACK_KEYS,
   ...SHELL_KEYS,

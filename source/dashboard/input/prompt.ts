@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import { isFormPrompt } from '../features/forms/form.ts'
+import { isFormPrompt, withoutCopyNote } from '../features/forms/form.ts'
 import { fillForm, pressFormKey } from '../features/forms/form-keys.ts'
 import { findEvent } from '../features/history/past-keys.ts'
 import { saveLog } from '../features/logs/log-keys.ts'
@@ -101,7 +101,7 @@ function setLine(
     kind,
     text,
     ...(valueRequest !== undefined && { valueRequest }),
-    ...(form !== undefined && { form: { kind: form.kind, focus: form.focus, values: form.values } }),
+    ...(form !== undefined && { form: withoutCopyNote(form) }),
     ...(caret === text.length ? {} : { caret }),
     ...more,
   }

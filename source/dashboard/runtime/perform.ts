@@ -14,6 +14,7 @@ import type { Effect } from '../state/effect.ts'
 import { resourceKey } from '../state/resource.ts'
 import type { Engines } from './engines.ts'
 import { createLogFollower, writeLogFile } from './follow-logs.ts'
+import { lookUpReferences } from './look-up-references.ts'
 import { performControl } from './perform-control.ts'
 import type { NodePerformer } from './perform-nodes.ts'
 import type { RegistryContext } from './perform-registry.ts'
@@ -179,6 +180,14 @@ export function createPerform(
       case 'open-elsewhere': {
         const problem = await terminal.open(effect.program, effect)
         return dispatch({ kind: 'program-closed', program: effect.program, problem })
+      }
+      case 'edit-spec': {
+        const { editSpec } = await import('./perform-edit.ts')
+        return dispatch({ kind: 'spec-edited', ...(await editSpec(effect, terminal)) })
+      }
+      case 'look-up-references': {
+        const result = await lookUpReferences(engineOf(effect.host), effect.edit, clock)
+        return dispatch({ kind: 'references-looked-up', requestId: effect.requestId, result })
       }
       case 'quit':
         stopWork()

@@ -24,6 +24,9 @@ export function findEndPrompt(isCommand: boolean, exitCode: number | null): EndP
 
 export type OpenedFile = { readonly name: string; readonly text: string }
 
+/** `hasFailed`: the editor has ended with an error, as vi does with `:cq`. */
+export type SavedFile = { readonly text: string; readonly hasFailed: boolean }
+
 /** What effects can do with the terminal of this process. */
 export type TerminalPort = {
   /** Copies the text to the clipboard of the terminal. */
@@ -33,6 +36,8 @@ export type TerminalPort = {
    * Opens the file in the user's pager or editor. Resolves when that is closed, with a sentence if it could not run.
    */
   readonly open: (program: 'pager' | 'editor', file: OpenedFile) => Promise<string | null>
+  /** Opens the file in the user's editor. Resolves with the saved file, or with a sentence if there is none. */
+  readonly edit: (file: OpenedFile) => Promise<SavedFile | string>
   /** Gives the terminal to the shell. Resolves with its exit code; `null` if the connection ended first. */
   readonly openShell: (shell: Shell) => Promise<number | null>
   readonly close: () => void
@@ -43,6 +48,7 @@ export const NO_TERMINAL: TerminalPort = {
   copy: () => {},
   ring: () => {},
   open: async () => 'There is no terminal to open a program in',
+  edit: async () => 'There is no terminal to open a program in',
   openShell: () => Promise.reject(new Error('there is no terminal')),
   close: () => {},
 }

@@ -4,12 +4,15 @@ import type { LeaveSwarm, MembershipChange } from '../../operations/membership/m
 import type { Operation } from '../../operations/operation.ts'
 import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
+import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
+import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
 import type { LogSource, ResourceRef } from '../../swarm/api/references.ts'
 import type { ApiClockChange } from '../../swarm/api/simulation.ts'
 import type { ClusterOptions } from '../../swarm/cluster/build-cluster.ts'
 import type { ReadingScope } from '../../swarm/connection/reading-periods.ts'
 import type { Resources } from '../../swarm/snapshot/node.ts'
 import type { AppEvent } from './event.ts'
+import type { EditDraft } from './form.ts'
 import type { ManagerAddress } from './hosts.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { SeekTarget } from './observations.ts'
@@ -134,6 +137,9 @@ export type Effect =
       readonly name: string
       readonly text: string
     }
+  /** Opens the spec of a service in the user's editor. */
+  | { readonly kind: 'edit-spec'; readonly draft: EditDraft; readonly problem: EditProblem | null }
+  | { readonly kind: 'look-up-references'; readonly requestId: number; readonly host: number; readonly edit: SpecEdit }
   | { readonly kind: 'quit' }
   | NodeEffect
 

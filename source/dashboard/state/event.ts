@@ -5,6 +5,8 @@ import type { Operation } from '../../operations/operation.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Prune } from '../../operations/prune.ts'
 import type { Fault, NewCluster } from '../../operations/questions/question.ts'
+import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
+import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
@@ -15,6 +17,7 @@ import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
 import type { LogLine, LogOrigin } from '../../swarm/logs/line.ts'
 import type { NodeResult } from '../../swarm/nodes/node-problem.ts'
 import type { ProcessedReading } from '../../swarm/process-reading.ts'
+import type { EditDraft, EditorResult } from './form.ts'
 import type { FollowedLogStream } from './log.ts'
 import type { StoredMaintenance } from './maintenance.ts'
 import type { ShellEnd } from './node-requests.ts'
@@ -144,6 +147,8 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'maintenance-saved'; readonly requestId: number; readonly error: string | null }
   /** The pager or editor was closed. `problem`: a sentence that says why it could not be opened. */
   | { readonly kind: 'program-closed'; readonly program: 'pager' | 'editor'; readonly problem: string | null }
+  | { readonly kind: 'spec-edited'; readonly draft: EditDraft; readonly result: EditorResult }
+  | { readonly kind: 'references-looked-up'; readonly requestId: number; readonly result: SpecEdit | EditProblem }
   | {
       readonly kind: 'moment-found'
       readonly requestId: number

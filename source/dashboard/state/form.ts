@@ -1,6 +1,10 @@
+import type { OnService } from '../../operations/changes/service-operation.ts'
+import type { ProposedEdit } from '../../operations/edit-service.ts'
+import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+
 /** A form that the user fills in. The text of the field in focus is that of its prompt. */
-export type OpenForm = {
-  readonly kind: 'service' | 'init' | 'join'
+export type OpenForm = FormSubject & {
   readonly focus: string
   /** By the name of the field. */
   readonly values: FormValues
@@ -8,6 +12,33 @@ export type OpenForm = {
   readonly isCopied?: true
   /** Hides the join token, for a cast. */
   readonly isMasked?: true
+  /** Replaces the preview in a cast. */
+  readonly maskedPreview?: FormPreview
 }
 
+type FormSubject =
+  | { readonly kind: 'service' | 'init' | 'join' }
+  | { readonly kind: 'edit'; readonly service: FormService }
+
 export type FormValues = Readonly<Record<string, string>>
+
+/** The command that does the same, or a sentence that says why there is none yet. */
+export type FormPreview = { readonly command: string } | string
+
+/** The service of a form, with its spec at the time when the form was opened. */
+export type FormService = OnService & { readonly spec: ApiServiceSpec }
+
+/**
+ * An edit of a service in a form or a file, until the engine accepts it. It stays in memory. `text`: the file as the
+ * user has saved it. Its masks stand for the values in `after`, from which it was made.
+ */
+export type EditDraft = OnService & SpecEdit & { readonly kind: 'form' | 'file'; readonly text?: string }
+
+/** `draft`: `null` for a command, which stays in the history of the prompt. */
+export type EditProposal = { readonly operation: ProposedEdit; readonly draft: EditDraft | null }
+
+/** `unfinished`: the user has left the file with an error, or the editor has failed. `failed`: it did not run. */
+export type EditorResult =
+  | { readonly kind: 'edited'; readonly spec: ApiServiceSpec }
+  | { readonly kind: 'unchanged' | 'unfinished' }
+  | { readonly kind: 'failed'; readonly text: string }

@@ -35,6 +35,7 @@ export function createInitialState(options: {
         prompt: null,
         commandHistory: [],
         serviceDraft: null,
+        editDrafts: [],
         notice: null,
         lastSeenEntry: 0,
         noticeShownAt: now,

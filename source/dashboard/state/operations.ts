@@ -12,6 +12,7 @@ import type { Fault, NewCluster, Question } from '../../operations/questions/que
 import type { Sequence } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import type { EditProposal } from './form.ts'
 
 /** The operations of this session, and the question about the next one. */
 export type OperationsState = {
@@ -27,6 +28,8 @@ export type OperationsState = {
   readonly quitWarnedAt: number | null
   /** The ID of the request for which a command runs on a copy of the swarm; `null` if none does. */
   readonly commandPlanId: number | null
+  /** The edit that waits for the IDs of its secrets and configs. */
+  readonly editLookup: (EditProposal & { readonly requestId: number }) | null
   /** The last deploy or command that failed, while it has services to roll back. */
   readonly failedCommand: FailedCommand | null
   /** Failed operations that may still succeed, oldest first. */
@@ -50,6 +53,7 @@ export const NO_OPERATIONS: OperationsState = {
   sequences: [],
   quitWarnedAt: null,
   commandPlanId: null,
+  editLookup: null,
   failedCommand: null,
   reviewed: [],
   pendingMembership: null,

@@ -3,7 +3,7 @@ import type { RecordedEntry } from '../../recording/entry.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
-import type { FormValues, OpenForm } from './form.ts'
+import type { EditDraft, FormValues, OpenForm } from './form.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import type { OpenLog } from './log.ts'
 import type { MaintenanceState } from './maintenance.ts'
@@ -198,6 +198,7 @@ export type Navigation = {
   readonly commandHistory: readonly string[]
   /** The values of the form for a new service, until the service exists. A refused one can then be corrected. */
   readonly serviceDraft: FormValues | null
+  readonly editDrafts: readonly EditDraft[]
   /** A one-line message, often why a key did nothing. Removed by the next key, or after some time. */
   readonly notice: Notice | null
   readonly noticeShownAt: number

@@ -58,6 +58,8 @@ const EXPECTED_EVENTS: ReadonlySet<AppEvent['kind']> = new Set([
   'new-cluster-answered',
   'file-saved',
   'program-closed',
+  'spec-edited',
+  'references-looked-up',
   'images-listed',
   'leave-route-found',
   'shell-ended',

@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { stopProcess } from '../../engine/stop-process.ts'
-import type { OpenedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
+import { decodeText } from '../../files/decode-text.ts'
+import { readWholeFile } from '../../files/read-text-file.ts'
+import type { OpenedFile, SavedFile, Shell, TerminalPort } from '../runtime/terminal-port.ts'
 
 /** Releases the terminal while `run` is pending, and restores the dashboard afterwards, also after an error. */
 export type SuspendTerminal = (run: () => Promise<void>) => Promise<void>
@@ -13,6 +15,7 @@ export type SuspendTerminal = (run: () => Promise<void>) => Promise<void>
 export type ExternalPrograms = {
   /** Resolves when the program is closed: with null, or with a sentence that says why it could not run. */
   readonly open: (program: 'pager' | 'editor', file: OpenedFile) => Promise<string | null>
+  readonly edit: TerminalPort['edit']
   readonly openShell: TerminalPort['openShell']
   /** Stops this process, as Ctrl+Z does, until the shell continues it. */
   readonly suspendProcess: () => Promise<void>
@@ -61,25 +64,36 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     }
   }
 
-  async function open(program: 'pager' | 'editor', file: OpenedFile): Promise<string | null> {
+  /** `read` gets the file before it is removed. A text is the reason why the program could not run. */
+  async function open<T>(
+    program: 'pager' | 'editor',
+    file: OpenedFile,
+    read: (path: string, exitCode: number | null) => Promise<T>,
+  ): Promise<T | string | null> {
     if (suspendTerminal === null || isOpen) return "Can't open another program now"
     const command = chooseCommand(program, environment)
     try {
-      const exitCode = await lendTerminal(() => openWithFile(command, file))
-      return exitCode === NOT_FOUND || exitCode === NOT_EXECUTABLE ? explainMissingProgram(program, command) : null
+      return await lendTerminal(() =>
+        withFile(file, async path => {
+          const exitCode = await runCommand(command, path)
+          return exitCode === NOT_FOUND || exitCode === NOT_EXECUTABLE
+            ? explainMissingProgram(program, command)
+            : read(path, exitCode)
+        }),
+      )
     } catch (error) {
       return `Can't open the ${program}: ${error instanceof Error ? error.message : String(error)}`
     }
   }
 
-  async function openWithFile(command: string, { name, text }: OpenedFile): Promise<number | null> {
+  async function withFile<T>({ name, text }: OpenedFile, use: (path: string) => Promise<T>): Promise<T | null> {
     const directory = await mkdtemp(join(tmpdir(), 'swarmtop-'))
     removeFile = () => rmSync(directory, { recursive: true, force: true })
     process.once('exit', removeFile)
     try {
       const path = join(directory, name)
       await writeFile(path, text, { mode: 0o600 })
-      return closed.signal.aborted ? null : await runCommand(command, path)
+      return closed.signal.aborted ? null : await use(path)
     } finally {
       process.off('exit', removeFile)
       removeFile()
@@ -139,7 +153,8 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
   }
 
   return {
-    open,
+    open: (program, file) => open(program, file, async () => null),
+    edit: async file => (await open('editor', file, readSavedFile)) ?? 'The editor was not opened',
     openShell,
     suspendProcess,
     setSuspendTerminal: suspend => {
@@ -154,6 +169,17 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
     },
   }
 }
+
+/** A file in an unknown encoding is read as far as possible, so that the edit is not lost. */
+async function readSavedFile(path: string, exitCode: number | null): Promise<SavedFile | string> {
+  const read = await readWholeFile(path, { maxBytes: MAX_SAVED_BYTES })
+  if (!read.ok) return `Can't read the edited file: ${read.reason}`
+  const decoded = decodeText(read.bytes)
+  return { text: decoded.ok ? decoded.text : read.bytes.toString().replaceAll('\r\n', '\n'), hasFailed: exitCode !== 0 }
+}
+
+/** Far more than Swarm stores for a service. */
+const MAX_SAVED_BYTES = 16 * 1024 ** 2
 
 /**
  * The terminal also stops the whole group on Ctrl+Z. Otherwise the shell would wait for the other processes, such as

@@ -3,10 +3,11 @@ import type { TerminalPort } from '../runtime/terminal-port.ts'
 import type { ExternalPrograms } from './external-program.ts'
 
 /** The terminal on standard output. */
-export const createTerminalPort = ({ open, openShell, close }: ExternalPrograms): TerminalPort => ({
+export const createTerminalPort = ({ open, edit, openShell, close }: ExternalPrograms): TerminalPort => ({
   copy: text => void process.stdout.write(clipboardSequence(text)),
   ring: () => void process.stdout.write('\u0007'),
   open,
+  edit,
   openShell,
   close,
 })

@@ -51,7 +51,7 @@ function followServices(command: FollowedCommand, { before, after, previous, isR
   const open = entries.filter(entry => !hasConverged(entry, before, after))
   const [first] = open
   const [done, total] = [entries.length - open.length, entries.length]
-  if (first !== undefined) return running(`${first.service.name}: ${formatState(first, before)}`, done, total)
+  if (first !== undefined) return running(`${first.service.name}: ${formatServiceProgress(first, before)}`, done, total)
   if (isReview) return converged(describeServices(entries))
   // The first reading may have begun before the command ended, and a task may fail soon after its start.
   const { takenAt } = after.snapshot
@@ -182,7 +182,7 @@ function runSettingsOf({ specs }: Service): ApiServiceSpec {
   return { TaskTemplate, Mode }
 }
 
-function formatState(entry: ClusterService, before: Cluster): string {
+export function formatServiceProgress(entry: ClusterService, before: Cluster): string {
   const { service, kind, slots, desired } = entry
   if (kind === 'job') return 'the job runs'
   if (kind !== 'server' || service.update === null || service.update.state.endsWith('completed'))

@@ -2,10 +2,13 @@ import { splitShellCommand } from '../../basics/shell-command.ts'
 import { suggestWord } from '../../basics/text.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
+import type { EditedService } from '../service-edit/edit-risks.ts'
 import type { CommandPlan } from './command-plan.ts'
 
-/** A command that the user has typed into the dashboard, to plan it and then to run it. */
-export type UserCommand = DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }
+/** A command that the user has typed into the dashboard, to plan it and then to run it. `edited`: for `:update`. */
+export type UserCommand = (DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }) & {
+  readonly edited?: EditedService
+}
 
 /** `resolveImage`: `''` for the default of the docker CLI. */
 type DeployCommand = {

@@ -64,7 +64,7 @@ const pausedNodes = ({ service, slots }: ClusterService, { nodeById }: Cluster):
     return node?.node.availability === 'pause' ? [node.name] : []
   })
 
-function explainPace(
+export function explainPace(
   { service }: ClusterService,
   tasks: number,
   { keepsSome, where = '' }: { readonly keepsSome: boolean; readonly where?: string },

@@ -3,7 +3,13 @@ import { splitShellCommand } from '../../basics/shell-command.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
 import { UNRESOLVED } from '../changes/image-resolution.ts'
 import type { CreateService } from '../create-service.ts'
-import { buildServiceSpec, pairOptions, SERVICE_OPTIONS, type ServiceArguments } from './service-options.ts'
+import {
+  buildServiceSpec,
+  explainBadValue,
+  pairOptions,
+  SERVICE_OPTIONS,
+  type ServiceArguments,
+} from './service-options.ts'
 
 /**
  * `invalid`: `text` is the rest of a sentence that begins with `argument`, which is an option or `IMAGE`.
@@ -40,8 +46,8 @@ export function parseCreateArguments(text: string): ParsedCreation {
 }
 
 /** swarmtop always works like this: it tracks the progress itself. */
-const IMPLIED_OPTIONS = ['-d', '--detach', '--detach=true', '--detach=false', '-q', '--quiet']
-const NO_LOOKUP = '--no-resolve-image'
+export const IMPLIED_OPTIONS = ['-d', '--detach', '--detach=true', '--detach=false', '-q', '--quiet']
+export const NO_LOOKUP = '--no-resolve-image'
 
 const LONG_NAMES = { '-p': '--publish', '-e': '--env', '-l': '--label', '-u': '--user', '-w': '--workdir' }
 
@@ -54,7 +60,7 @@ export function checkServiceArguments(
     const option = getField(SERVICE_OPTIONS, key)
     if (option === undefined) return invalid(key, 'is not an option')
     if (value === '' || option.toSpec(value) === null) {
-      return invalid(key, `needs ${option.expects}${value === '' || option.isPrivate ? '' : `, not "${value}"`}`)
+      return invalid(key, explainBadValue(option, value))
     }
     checked.push(key, option.normalise?.(value) ?? value)
   }
@@ -82,12 +88,19 @@ const SERVICE_NAME = /^[a-z\d](?:[\w-]{0,61}[a-z\d])?$/i
 export function splitArguments(text: string): string[] | Exclude<ParsedCreation, { readonly kind: 'valid' }> {
   const line = text.trim()
   const unquoted = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\.|[^$`]/gs, '') : '_'))
-  if (/['"]/.test(unquoted)) return invalid('A quote', 'is not closed')
+  const words = splitQuotedWords(line)
+  if (words === null) return invalid('A quote', 'is not closed')
   const expanded = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\./gs, '') : '_'))
   const [action] = /\$\(|`/.exec(expanded) ?? /[;&|<>()]/.exec(unquoted) ?? []
   if (action !== undefined) return invalid(action, "needs a shell: for one in the container, write sh -c '…'")
   const [syntax] = /\$|(?<!\S)[#~]/.exec(unquoted) ?? []
-  if (syntax !== undefined) return needsCli(`the shell's ${syntax}`)
+  return syntax === undefined ? words : needsCli(`the shell's ${syntax}`)
+}
+
+/** Splits a line into words with the quotes of a shell, and no other syntax. `null` if a quote is not closed. */
+export function splitQuotedWords(text: string): string[] | null {
+  const line = text.trim()
+  if (/['"]/.test(line.replace(QUOTED, ''))) return null
   const singleQuoted = line.replace(QUOTED, part =>
     part.startsWith('"')
       ? `'${part

@@ -1,4 +1,4 @@
-import { parseByteSize, parseNumber } from '../../basics/amounts.ts'
+import { parseByteSize, parseChance, parseNumber } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { getField, isJsonObject } from '../../basics/objects.ts'
 import type { ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
@@ -30,15 +30,24 @@ const COUNT: ValueType<number> = {
   normalise: text => String(Number(text)),
 }
 
-const DURATION_NS: ValueType<number> = {
+export const DURATION_NS: ValueType<number> = {
   expects: 'a duration such as 10s or 1m30s',
   parse: text => scale(text.startsWith('-') ? null : parseDuration(text), 1e6),
   needsCli: /\d[nuµ]s/,
   normalise: text => (/^(?:[\d.]+(?:ms|s|m|h))+$/.test(text) ? text : `${(parseDuration(text) ?? 0) / 1000}s`),
 }
 
-const NANO_CPUS: ValueType<number> = { expects: 'a number such as 0.5', parse: text => scale(parseNumber(text), 1e9) }
-const BYTES: ValueType<number> = { expects: 'a size such as 512M', parse: parseByteSize }
+export const CPU_COUNT: ValueType<number> = {
+  expects: 'a number such as 0.5',
+  parse: text => scale(parseNumber(text), 1e9),
+}
+export const BYTE_SIZE: ValueType<number> = { expects: 'a size such as 512M', parse: parseByteSize }
+
+const RATIO: ValueType<number> = {
+  expects: 'a number from 0 to 1',
+  parse: parseChance,
+  normalise: text => String(parseChance(text)),
+}
 
 const LABEL: ValueType<Record<string, string>> = {
   expects: 'NAME=VALUE',
@@ -90,7 +99,7 @@ const container = (ContainerSpec: ContainerSpec): ApiServiceSpec => task({ Conta
 const health = (Healthcheck: NonNullable<ContainerSpec['Healthcheck']>): ApiServiceSpec => container({ Healthcheck })
 
 /** Source: docker/cli cli/command/service/opts.go (addServiceFlags, ToService) */
-export const SERVICE_OPTIONS: Readonly<Record<string, ServiceOption>> = {
+export const SERVICE_OPTIONS = {
   '--replicas': option(COUNT, Replicas => ({ Mode: { Replicated: { Replicas } } })),
   '--mode': option({ ...oneOf('replicated', 'global'), needsCli: /-job$/ }, mode => ({
     Mode: mode === 'global' ? { Global: {} } : { Replicated: {} },
@@ -105,10 +114,10 @@ export const SERVICE_OPTIONS: Readonly<Record<string, ServiceOption>> = {
   '--stop-grace-period': option(DURATION_NS, StopGracePeriod => container({ StopGracePeriod })),
   '--constraint': option(CONSTRAINT, rule => task({ Placement: { Constraints: [rule] } })),
   '--replicas-max-per-node': option(COUNT, MaxReplicas => task({ Placement: { MaxReplicas } })),
-  '--limit-cpu': option(NANO_CPUS, NanoCPUs => task({ Resources: { Limits: { NanoCPUs } } })),
-  '--limit-memory': option(BYTES, MemoryBytes => task({ Resources: { Limits: { MemoryBytes } } })),
-  '--reserve-cpu': option(NANO_CPUS, NanoCPUs => task({ Resources: { Reservations: { NanoCPUs } } })),
-  '--reserve-memory': option(BYTES, MemoryBytes => task({ Resources: { Reservations: { MemoryBytes } } })),
+  '--limit-cpu': option(CPU_COUNT, NanoCPUs => task({ Resources: { Limits: { NanoCPUs } } })),
+  '--limit-memory': option(BYTE_SIZE, MemoryBytes => task({ Resources: { Limits: { MemoryBytes } } })),
+  '--reserve-cpu': option(CPU_COUNT, NanoCPUs => task({ Resources: { Reservations: { NanoCPUs } } })),
+  '--reserve-memory': option(BYTE_SIZE, MemoryBytes => task({ Resources: { Reservations: { MemoryBytes } } })),
   '--restart-condition': option(oneOf('any', 'on-failure', 'none'), Condition =>
     task({ RestartPolicy: { Condition } }),
   ),
@@ -117,6 +126,7 @@ export const SERVICE_OPTIONS: Readonly<Record<string, ServiceOption>> = {
   '--update-delay': option(DURATION_NS, Delay => ({ UpdateConfig: { Delay } })),
   '--update-monitor': option(DURATION_NS, Monitor => ({ UpdateConfig: { Monitor } })),
   '--update-parallelism': option(COUNT, Parallelism => ({ UpdateConfig: { Parallelism } })),
+  '--update-max-failure-ratio': option(RATIO, MaxFailureRatio => ({ UpdateConfig: { MaxFailureRatio } })),
   '--update-order': option(oneOf('stop-first', 'start-first'), Order => ({ UpdateConfig: { Order } })),
   '--update-failure-action': option(oneOf('pause', 'continue', 'rollback'), FailureAction => ({
     UpdateConfig: { FailureAction },
@@ -126,7 +136,13 @@ export const SERVICE_OPTIONS: Readonly<Record<string, ServiceOption>> = {
   '--health-timeout': option(DURATION_NS, Timeout => health({ Timeout })),
   '--health-start-period': option(DURATION_NS, StartPeriod => health({ StartPeriod })),
   '--health-retries': option(COUNT, Retries => health({ Retries })),
-}
+} as const satisfies Record<string, ServiceOption>
+
+/** The rest of a sentence that begins with the option. */
+export const explainBadValue = (
+  { expects, isPrivate }: Pick<ServiceOption, 'expects' | 'isPrivate'>,
+  value: string,
+): string => `needs ${expects}${value === '' || isPrivate ? '' : `, not "${value}"`}`
 
 /** The pairs in a list of options that each have a value. */
 export const pairOptions = (options: readonly string[]): readonly (readonly [name: string, value: string])[] =>

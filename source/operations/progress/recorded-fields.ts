@@ -50,6 +50,8 @@ export type RecordedTypes = {
   'slot-state?': SlotState | null
   'update-stop': UpdateStop
   refusals: readonly RemovalRefusal[]
+  /** `removeSecrets` must leave it out. */
+  unrecorded: object
 }
 
 /** Each field of `Data`, apart from its kind, with the word for its type. */

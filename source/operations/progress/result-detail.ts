@@ -115,6 +115,7 @@ export const RESULT_DETAILS = {
   ),
   /** In the docker CLI's words, since the engine accepts the unchanged spec. */
   'not-scalable': detail({}, () => 'scale can only be used with replicated or replicated-job mode'),
+  'edit-conflict': detail({}, () => 'someone else has just changed the same setting: edit the service again'),
   'stack-not-found': detail({ stack: 'stack' }, ({ stack }) => `nothing found in stack: ${stack}`),
   'stack-in-use': detail({ removed: 'count', total: 'count', refusals: 'refusals' }, ({ removed, total, refusals }) =>
     explainRefusal(

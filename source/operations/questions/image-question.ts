@@ -10,7 +10,7 @@ import { createClauseRisk, danger, warning } from '../risks/risk.ts'
 import { askQuestion } from './ask-question.ts'
 import type { Question } from './question.ts'
 
-export type ImageOperation = OperationOf<'change-image' | 'create-service'>
+export type ImageOperation = OperationOf<'change-image' | 'create-service' | 'edit-service'>
 
 /** An operation with the state of its question to the registry. `lookup`: `null` until the answer arrives. */
 export type ImageChange = {

@@ -12,7 +12,7 @@ export function findEffects(consequences: readonly Consequence[]): readonly Cons
   const marked = consequences.filter(({ isEffect }) => isEffect)
   return marked.length > 0
     ? marked
-    : consequences.filter(({ weight, isRemark }) => weight === 'info' && !isRemark).slice(0, 1)
+    : consequences.filter(({ weight, isRemark, isSetting }) => weight === 'info' && !isRemark && !isSetting).slice(0, 1)
 }
 
 /** The word for the answer yes: `drain`, `roll back`, `kill`. */

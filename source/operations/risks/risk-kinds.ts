@@ -27,6 +27,8 @@ const WORST_KINDS = [
   'cannot-pull',
   /** Working tasks are replaced by tasks that fail. */
   'failing',
+  /** A task uses more than its new memory limit. */
+  'out-of-memory',
   'no-open-node',
   'long-outage',
   'outage',
@@ -54,6 +56,9 @@ type UpdateRisk =
   | 'update-fails'
   | 'update-waits'
   | 'undone-by-swarm'
+  | 'undone-by-deploy'
+  /** A lower memory limit for tasks whose use is unknown. */
+  | 'unmeasured'
   | 'unchangeable'
   | 'other-image'
   | 'replaces-login'

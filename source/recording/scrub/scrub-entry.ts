@@ -35,7 +35,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     stack: names.replaceStack,
     name: replaceName,
     swarm: () => 'the swarm',
-    image: names.replaceImage,
+    image: image => image && names.replaceImage(image),
     images: images =>
       images.map(image => ({
         ...image,
@@ -46,6 +46,7 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
     services: all => all.map(replaceService),
     program: () => 'a command',
     arguments: () => [],
+    unrecorded: () => ({}),
     count: keep,
     integer: keep,
     flag: keep,

@@ -1,6 +1,9 @@
 /** Replaces a secret on the screen and in recordings. */
 export const MASK = '•••'
 
+/** Whether an edited text still has a mask, or the rest of one. */
+export const hasPartOfMask = (text: string): boolean => /(?:^|[=:•])•|•$/.test(text)
+
 /** Masks the passwords in a text: `username=me,password=x` of a CIFS volume, `https://me:x@logs.example.com`. */
 export const maskPasswords = (text: string): string =>
   maskSettings(text).replace(PASSWORD_IN_URL, `$1${MASK}@`).replace(PASSWORD_WITHOUT_URL, `$1:${MASK}@`)

@@ -27,7 +27,9 @@ const DIGEST = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]
 const IDENTIFIER = /^[a-f0-9]{64}$/
 
 /** Returns `registry:5000/team/api` for `registry:5000/team/api:1.9@sha256:…`. */
-export const repositoryOf = (image: string): string => image.replace(/@.*$/, '').replace(/:[^:/]*$/, '')
+export const repositoryOf = (image: string): string => removeDigest(image).replace(/:[^:/]*$/, '')
+
+export const removeDigest = (image: string): string => image.replace(/@.*$/, '')
 
 /**
  * The image as the docker CLI sends it: `docker.io/library/nginx` is `nginx:latest`.

@@ -68,7 +68,7 @@ const createChange = (title: string, before: Setting | undefined, after: Setting
   listItem: (before ?? after)?.listItem ?? null,
   before: before?.text ?? null,
   after: after?.text ?? null,
-  isSecret: (before ?? after)?.isSecret ?? false,
+  isSecret: before?.isSecret === true || after?.isSecret === true,
   isCommand: (before ?? after)?.isCommand ?? false,
 })
 

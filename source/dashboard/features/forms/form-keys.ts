@@ -3,12 +3,13 @@ import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues, OpenForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { State } from '../../state/state.ts'
-import { type FormDefinition, type FormField, type FormPrompt, readValues, showForm } from './form.ts'
+import { createEditForm } from './edit-form.ts'
+import { type FormDefinition, type FormField, type FormPrompt, readValues, selectText, showForm } from './form.ts'
 import { INIT_FORM } from './init-form.ts'
 import { JOIN_FORM } from './join-form.ts'
 import { SERVICE_FORM } from './service-form.ts'
 
-const FORMS: Readonly<Record<OpenForm['kind'], FormDefinition>> = {
+const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit'>, FormDefinition>> = {
   service: SERVICE_FORM,
   init: INIT_FORM,
   join: JOIN_FORM,
@@ -24,7 +25,8 @@ export type FilledForm = {
 }
 
 export function fillForm(state: State, prompt: FormPrompt): FilledForm {
-  const definition = FORMS[prompt.form.kind]
+  const { form } = prompt
+  const definition = form.kind === 'edit' ? createEditForm(form.service) : FORMS[form.kind]
   const fields = definition.listFields(state)
   return {
     definition,
@@ -38,15 +40,16 @@ export function fillForm(state: State, prompt: FormPrompt): FilledForm {
 /** Handles a key in a form. `null` if the key edits the text of the field. */
 export function pressFormKey(state: State, prompt: FormPrompt, key: string): Step | null {
   const filled = fillForm(state, prompt)
-  const { fields, focused, values, isCopyOnly } = filled
+  const { definition, fields, focused, values, isCopyOnly } = filled
   const form = { ...prompt.form, values }
   if (key === 'esc' || (isCopyOnly && key === 'q'))
-    return stay(withNavigation(state, { prompt: null, serviceDraft: null }))
+    return stay(withNavigation(definition.cancel?.(state) ?? state, { prompt: null }))
   if (key === COPY_KEY || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
   if (key === 'enter') return submit(state, form, filled)
   const focusStep = FOCUS_STEPS.get(key)
   if (focusStep !== undefined && fields.length > 1) {
-    return stay(showForm(state, { ...form, focus: findNeighbour(fields, focused, focusStep)?.name ?? form.focus }))
+    const focus = findNeighbour(fields, focused, focusStep)?.name ?? form.focus
+    return stay(selectText(showForm(state, { ...form, focus }), fields))
   }
   if (focused?.choices === undefined) return focusStep === undefined ? null : stay(state)
   const choice = findNeighbour(focused.choices, values[focused.name], focusStep ?? CHOICE_STEPS.get(key) ?? 0)

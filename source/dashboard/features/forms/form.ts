@@ -1,6 +1,6 @@
 import { withNavigation } from '../../state/change-state.ts'
 import type { Step } from '../../state/effect.ts'
-import type { FormValues, OpenForm } from '../../state/form.ts'
+import type { FormPreview, FormValues, OpenForm } from '../../state/form.ts'
 import type { Prompt, State } from '../../state/state.ts'
 
 /** Defines a form: its fields, the docker command for their values, and what Enter does. */
@@ -9,14 +9,15 @@ export type FormDefinition = {
   /** The label of Enter. Omitted if a question follows. */
   readonly submitLabel?: string
   readonly listFields: (state: State) => readonly FormField[]
-  /** The command that does the same, or a sentence that says why there is none yet. */
-  readonly preview: (state: State, values: FormValues) => { readonly command: string } | string
+  readonly preview: (state: State, values: FormValues) => FormPreview
   /** A sentence below the command. */
   readonly explain?: (state: State) => string
   /** A risk of these values, for a form without a question; `''` if there is none. */
   readonly warn?: (state: State, values: FormValues) => string
   /** Whether Enter copies the command instead of calling `submit`. */
   readonly isCopyOnly?: (state: State) => boolean
+  /** Drops the draft of the form, after Esc. */
+  readonly cancel?: (state: State) => State
   /** `state` has the form closed. After an error, the form stays open. */
   readonly submit: (state: State, values: FormValues) => Step | FormError
 }
@@ -27,6 +28,10 @@ export type FormField = {
   readonly label: string
   readonly hint?: string
   readonly choices?: readonly string[]
+  /** The present value of a setting. The field is marked if it has another. */
+  readonly initial?: string
+  /** When the field gets the focus, its text is selected from this index, so that typing replaces it. */
+  readonly findSelection?: (text: string) => number
 }
 
 /** `field`: gets the focus. Omitted if the error is not about one field. */
@@ -37,11 +42,22 @@ export type FormPrompt = Prompt & { readonly form: OpenForm }
 export const isFormPrompt = (prompt: Prompt | null): prompt is FormPrompt => prompt?.form !== undefined
 
 /** Opens a form, or moves its focus. */
-export function showForm(state: State, { kind, focus, values }: OpenForm, error?: string): State {
-  const form = { kind, focus, values }
+export function showForm(state: State, form: OpenForm, error?: string): State {
+  const text = form.values[form.focus] ?? ''
   return withNavigation(state, {
-    prompt: { kind: 'form', text: values[focus] ?? '', form, ...(error !== undefined && { error }) },
+    prompt: { kind: 'form', text, form: withoutCopyNote(form), ...(error !== undefined && { error }) },
   })
+}
+
+export const withoutCopyNote = ({ isCopied: _, ...form }: OpenForm): OpenForm => form
+
+/** Selects the text of the field in focus, if the field asks for that. */
+export function selectText(state: State, fields: readonly FormField[]): State {
+  const { prompt } = state.ui.navigation
+  const findSelection = fields.find(({ name }) => name === prompt?.form?.focus)?.findSelection
+  return prompt === null || findSelection === undefined
+    ? state
+    : withNavigation(state, { prompt: { ...prompt, selectionStart: findSelection(prompt.text) } })
 }
 
 /** The values of all fields. A choice that is no longer offered becomes the first one. */

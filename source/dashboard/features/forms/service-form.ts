@@ -65,6 +65,7 @@ export const SERVICE_FORM: FormDefinition = {
     if (!('error' in read)) return { command: formatShellCommand(listCreateWords(read)) }
     return values.IMAGE === '' ? 'Type an image. For more options, use :create.' : read.error
   },
+  cancel: state => withNavigation(state, { serviceDraft: null }),
   submit: (state, values) => {
     const read = readService(values)
     if ('error' in read) return read

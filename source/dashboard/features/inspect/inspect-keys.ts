@@ -182,5 +182,7 @@ const MAX_FILE_NAME_LENGTH = 100
 /** `problem`: why the program could not start. */
 export function onProgramClosed(state: State, program: 'pager' | 'editor', problem: string | null): State {
   if (problem !== null) return notify(state, 'warning', problem)
-  return program === 'pager' ? state : notify(state, 'info', 'That was a copy: your changes are not sent to the swarm')
+  return program === 'pager'
+    ? state
+    : notify(state, 'info', 'That was a copy: your changes are not sent. :edit changes a service')
 }

@@ -117,15 +117,6 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     effect: 'scales a service',
     command: { name: 'scale', description: 'scale a service: scale api 5' },
   }),
-  valueKey('change-image', {
-    name: 'change-image',
-    menuLabel: 'change image',
-    keys: ['e'],
-    description: 'change the image tag',
-    barLabel: 'image',
-    effect: 'changes the image of a service',
-    command: { name: 'image', aliases: ['img'], description: 'change an image: image api :1.9' },
-  }),
   serviceKey(target => ({ kind: 'roll-back', ...target }), {
     name: 'roll-back',
     keys: ['u'],
@@ -229,7 +220,7 @@ function serviceKey(create: (target: OnService) => Operation, key: OperationKey)
 }
 
 /** On a task, a service key acts on the service of the task. */
-function extendToTasks(action: Action): Action {
+export function extendToTasks(action: Action): Action {
   const run = (state: State): Step => {
     const task = targetServices(state).length === 0 ? findSelectedTask(state) : null
     const reason = task === null ? null : explainNoService(state, task)

@@ -19,7 +19,7 @@ import type { OpenQuestion } from '../../state/operations.ts'
 import { isLookupAwaited, isPlanAwaited } from './plan-question.ts'
 import { Answers, countAnswerRows } from './question-answers.tsx'
 import { questionRemarks } from './question-remarks.ts'
-import { countRiskRows, fitEffects, fitRisks } from './question-summary.ts'
+import { countRiskRows, fitEffects, fitRisks, fitSettings } from './question-summary.ts'
 import { fitCommands, NO_PLAN_PREFIX } from './scroll-question.ts'
 
 type Props = { readonly body: Area; readonly openQuestion: OpenQuestion }
@@ -60,8 +60,10 @@ function Summary({ question, planning, height }: TextProps): ReactNode {
   const { effects, risks } = summariseQuestion(question)
   const effect = fitEffects(effects, count, cut)
   const riskRows = Math.max(2, Math.min(countRiskRows(risks, count), height - count(...effect, ...planning) - 2))
-  const text = [...fitRisks(risks, riskRows, count), ...effect, ...planning]
+  const warnings = fitRisks(risks, riskRows, count)
   const [first = '', ...others] = question.commands
+  const settingRows = height - count(...warnings, ...effect, ...planning, { command: first }) - 1
+  const text = [...warnings, ...fitSettings(question.consequences, settingRows), ...effect, ...planning]
   const maxCommandRows = others.length === 0 ? height : Math.max(MAX_COMMAND_ROWS, count({ command: first }) + 1)
   const commands = listCommands(question.commands, Math.min(maxCommandRows, height - count(...text) - 1), width)
   return (

@@ -35,6 +35,14 @@ export function fitEffects(effects: readonly Consequence[], countRows: CountRows
   return [{ text, sign: INDENT, maxRows: MAX_EFFECT_ROWS }]
 }
 
+/** A row for each changed setting. The last row counts those that do not fit. */
+export function fitSettings(consequences: readonly Consequence[], height: number): readonly Passage[] {
+  const texts = consequences.filter(({ isSetting }) => isSetting).map(({ text }) => text)
+  const shown = texts.length <= Math.max(2, height) ? texts : texts.slice(0, Math.max(1, height - 1))
+  const more = shown.length < texts.length ? [`and ${texts.length - shown.length} more changes: press ?`] : []
+  return [...shown, ...more].map(text => ({ text, sign: INDENT, maxRows: 1 }))
+}
+
 /**
  * The dangers and warnings, the most serious first, in at most `height` rows. Warnings give way to dangers. Many
  * dangers are cut to one row each before any is left out. The last row counts the risks that are left out.

@@ -14,7 +14,7 @@ import type { ImageChange } from '../../../operations/questions/image-question.t
 import { askAboutImage, resolveOperation } from '../../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question, RequestedAction } from '../../../operations/questions/question.ts'
 import { askBeforeFault, askBeforeNewCluster } from '../../../operations/questions/quorum-questions.ts'
-import { warning } from '../../../operations/risks/risk.ts'
+import { type Risk, warning } from '../../../operations/risks/risk.ts'
 import { createSequence, type Sequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findManagerMachines, isQuorumLost } from '../../state/lost-quorum.ts'
@@ -22,6 +22,7 @@ import type { ChangeRequest, CommandRequest, OperationsState, SpecFingerprints }
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { SIMULATION_NOT_RESPONDING, socketFolderOf } from '../connection/simulation.ts'
+import { findEditRisks } from './review-edit.ts'
 import { reviewMembership } from './review-membership.ts'
 import { findObstacle } from './send-operation.ts'
 
@@ -39,20 +40,30 @@ export type Review =
  */
 export function reviewRequest(state: State, request: ChangeRequest): Review {
   const review = reviewByKind(state, request)
-  const { apiVersion: requestedVersion = null } = state.settings
-  if (review.kind !== 'question' || requestedVersion === null || state.swarm.reading === null) return review
+  if (review.kind !== 'question' || state.swarm.reading === null) return review
   const { question } = review
+  const { apiVersion: asked = null } = state.settings
   const engine = state.swarm.reading.cluster.snapshot.apiVersion
-  const versionConsequences = explainOldApiVersion(listOperations(question.action), { asked: requestedVersion, engine })
-  if (versionConsequences.length === 0) return review
-  const consequences = [...versionConsequences, ...question.consequences].toSorted(compareBySeverity)
-  const risks = [...versionConsequences, ...question.risks]
-  const extraConsequences = [...versionConsequences, ...(question.extraConsequences ?? [])]
-  const isDangerous = versionConsequences.some(({ weight }) => weight === 'danger')
-  const confirmation = isDangerous
-    ? stricterConfirmation({ kind: 'default-no' }, question.confirmation)
-    : question.confirmation
-  return { kind: 'question', question: { ...question, risks, consequences, extraConsequences, confirmation } }
+  const added = [
+    ...(asked === null ? [] : explainOldApiVersion(listOperations(question.action), { asked, engine })),
+    ...findEditRisks(state, request),
+  ]
+  return added.length === 0 ? review : { kind: 'question', question: addRisks(question, added) }
+}
+
+function addRisks(question: Question, added: readonly Risk[]): Question {
+  const { summary, confirmation, extraConsequences = [] } = question
+  const isDangerous = added.some(({ weight }) => weight === 'danger')
+  return {
+    ...question,
+    risks: [...added, ...question.risks],
+    consequences: [...added, ...question.consequences].toSorted(compareBySeverity),
+    extraConsequences: [...added, ...extraConsequences],
+    ...(summary !== undefined && {
+      summary: { ...summary, risks: [...summary.risks, ...added].toSorted(compareBySeverity) },
+    }),
+    confirmation: isDangerous ? stricterConfirmation({ kind: 'default-no' }, confirmation) : confirmation,
+  }
 }
 
 function reviewByKind(state: State, request: ChangeRequest): Review {

@@ -1,0 +1,129 @@
+import { parseByteSize } from '../../../basics/amounts.ts'
+import { assertNever } from '../../../basics/assert-never.ts'
+import { quoteForShell } from '../../../basics/shell-command.ts'
+import { parseNewImage } from '../../../operations/change-image.ts'
+import { UNRESOLVED, type WithImage } from '../../../operations/changes/image-resolution.ts'
+import { parseOtherCommand } from '../../../operations/commands/user-command.ts'
+import { createEditOperation } from '../../../operations/edit-service.ts'
+import { specOf } from '../../../operations/service-edit/merge-specs.ts'
+import { MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
+import { applyFlags, findFlags, imageOf, parseUpdateArguments } from '../../../operations/service-edit/update-flags.ts'
+import { acceptValue } from '../../../operations/values/typed-value.ts'
+import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
+import type { Service } from '../../../swarm/snapshot/service.ts'
+import type { PromptCommand } from '../../state/action.ts'
+import { notify } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import type { EditDraft, EditorResult } from '../../state/form.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import type { State } from '../../state/state.ts'
+import { startPlan } from '../deploy/plan-command.ts'
+import { explainAmbiguity, findByName } from '../navigation/find-by-name.ts'
+import { NO_DATA_YET } from '../operations/send-operation.ts'
+import { targetServices } from '../operations/targets.ts'
+import { EDIT_SERVICE, openEditForm, withEditedService } from './edit-form.ts'
+import { createDraft, dropDraft, findDraft, keepDraft, proposeEdit } from './propose-edit.ts'
+
+const UPDATE_USAGE = 'update api --env-add DEBUG=1'
+
+export const EDIT_COMMANDS: readonly PromptCommand[] = [
+  {
+    name: 'update',
+    argument: ['service'],
+    description: `as docker service update: ${UPDATE_USAGE}`,
+    run: EDIT_SERVICE.run,
+    runWith: updateFromArguments,
+    whyNot: explainNoChangeNow,
+  },
+  {
+    name: 'edit',
+    argument: ['service'],
+    description: 'edit the spec of a service in $EDITOR',
+    run: state => openEditor(state, targetServices(state)),
+    runOn: (state, { id }) => openEditor(state, [id]),
+    whyNot: explainNoChangeNow,
+  },
+]
+
+/** The service comes first, or last as in the manual of the docker CLI. */
+function updateFromArguments(state: State, text: string): Step {
+  const line = text.trim()
+  const { name = '', options = '' } = (NAME_FIRST.exec(line) ?? NAME_LAST.exec(line))?.groups ?? {}
+  const isFirst = !line.startsWith('-')
+  // The last word may be the value of a flag, so it must be a whole name, and the message does not repeat it.
+  const found = findByName(state, 'service', name).filter(one => isFirst || one.name === name || one.id === name)
+  if (state.swarm.reading === null) return warn(state, NO_DATA_YET)
+  if (found.length === 0)
+    return warn(
+      state,
+      isFirst && name !== '' ? `There is no service "${name}"` : `Name the service first: ${UPDATE_USAGE}`,
+    )
+  const ambiguity = explainAmbiguity(found, name)
+  if (ambiguity !== null) return warn(state, ambiguity)
+  const ids = found.map(({ id }) => id)
+  return withEditedService(state, ids, service =>
+    options === '' ? openEditForm(state, service) : updateWithOptions(state, service, options),
+  )
+}
+
+const NAME_FIRST = /^(?<name>\w[\w.-]*)(?:\s+(?<options>.*))?$/s
+const NAME_LAST = /^(?<options>-.*)\s(?<name>[\w.-]+)$/s
+
+/** Other flags than those of the form go to the docker CLI, which first runs on a copy of the swarm. */
+function updateWithOptions(state: State, service: Service, options: string): Step {
+  const parsed = parseUpdateArguments(options)
+  if (!parsed.ok) return warn(state, parsed.error)
+  const { flags, image: typedImage, asksRegistry, cliArgument } = parsed.value
+  const target = { serviceId: service.id, name: service.name }
+  if (cliArgument !== null) {
+    const [, limit = ''] = flags.findLast(([name]) => MEMORY_LIMIT.flags.includes(name)) ?? []
+    const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
+    const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)
+    return startPlan(noted, { ...command, edited: { serviceId: service.id, memoryBytes: parseByteSize(limit) ?? 0 } })
+  }
+  const image = typedImage === '' ? acceptValue({ image: '' }) : parseNewImage(typedImage, service.image)
+  if (!image.ok) return warn(state, image.error)
+  const applied = applyFlags(flags, specOf(service))
+  if ('error' in applied) return warn(state, `${applied.flag} ${applied.error}`)
+  const withImage = asksRegistry ? image.value : { image: image.value.image }
+  return proposeEdit(state, {
+    operation: createEditOperation(target, specOf(service), applied, withImage),
+    draft: null,
+  })
+}
+
+const openEditor = (state: State, ids: readonly string[]): Step =>
+  withEditedService(state, ids, service => {
+    const draft = findDraft(state, { kind: 'file', serviceId: service.id }) ?? createDraft('file', service)
+    return { state, effects: [{ kind: 'edit-spec', draft, problem: null }] }
+  })
+
+/** The user has closed the editor. `draft` has the text of the file. */
+export function onSpecEdited(state: State, draft: EditDraft, result: EditorResult): Step {
+  const { serviceId, name, before } = draft
+  switch (result.kind) {
+    case 'failed':
+      return warn(draft.text === undefined ? state : keepDraft(state, draft), result.text)
+    case 'unfinished':
+      return warn(keepDraft(state, draft), `Nothing was sent. Your edit is kept for :edit ${name}`)
+    case 'unchanged':
+      return stay(notify(dropDraft(state, draft), 'info', `Nothing was changed in ${name}`))
+    case 'edited': {
+      const { spec } = result
+      const changes = { spec, flags: findFlags({ before, after: spec }) }
+      const image = findNewImage(imageOf(before), imageOf(spec))
+      return proposeEdit(state, { operation: createEditOperation({ serviceId, name }, before, changes, image), draft })
+    }
+    default:
+      return assertNever(result)
+  }
+}
+
+/** A digest overrides the tag. So the old digest is dropped if the user has changed only the name before it. */
+function findNewImage(old: string, edited: string): WithImage {
+  if (edited === old || edited === '') return { image: '' }
+  const isOldDigest = edited.split('@')[1] === old.split('@')[1]
+  return { image: normaliseImage(isOldDigest ? removeDigest(edited) : edited), resolution: UNRESOLVED }
+}
+
+const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -1,0 +1,176 @@
+import { parseBoolean, parseNumber } from '../../basics/amounts.ts'
+import { assertNever } from '../../basics/assert-never.ts'
+import { isInteger, parseExactJson } from '../../basics/exact-json.ts'
+import { isJsonObject, isSameData, type JsonObject } from '../../basics/objects.ts'
+import { parseYaml } from '../../files/yaml.ts'
+import { formatUnknownKey } from '../../files/yaml-problems.ts'
+import { BYTE_SIZE, CPU_COUNT, DURATION_NS } from '../../operations/new-service/service-options.ts'
+import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
+import { findInnerField, nameItem, readPath, type SpecPath } from '../../operations/service-edit/merge-specs.ts'
+import { type Field, flag, int64, list, struct, text as textField } from '../../swarm/api/field.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { SERVICE_SPEC } from '../../swarm/api/service-spec.ts'
+import { hasPartOfMask, MASK } from '../../swarm/masking/masking.ts'
+import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { textOfLine } from '../screens/inspect/document.ts'
+import { maskDocument } from '../screens/inspect/mask-document.ts'
+import { yamlLines } from '../screens/inspect/yaml-lines.ts'
+
+/** The spec of a service as YAML, with the same masks as on the screen. */
+export function formatSpecFile(spec: ApiServiceSpec): string {
+  const masked = maskDocument(spec, { kind: 'service', format: 'yaml', isRevealed: false })
+  const [, ...lines] = yamlLines(masked, '', new Set()).map(textOfLine)
+  return `${[...HEADER, ...lines].join('\n')}\n`
+}
+
+const HEADER = [
+  '# Save and close to see the plan. An empty file cancels the edit.',
+  `# A value with ${MASK} stays as it is. To change it, type the whole value.`,
+  '# Durations, sizes and CPUs can also be written as 10s, 512M and 0.5.',
+]
+
+/** `line`: `null` if the problem is not in one place. */
+export type FileProblem = { readonly line: number | null; readonly text: string }
+
+/** Reads an edited file. `original`: the spec from which it was made. Unchanged parts are taken from there. */
+export function parseSpecFile(text: string, original: ApiServiceSpec): { readonly spec: ApiServiceSpec } | FileProblem {
+  const [edited, written] = [parseYaml(text), parseYaml(formatSpecFile(original))]
+  if ('problems' in edited) return edited.problems[0] ?? { line: null, text: 'The file is not YAML' }
+  if ('problems' in written) return { line: null, text: "This spec can't be edited as YAML: use :update" }
+  const problems: EditProblem[] = []
+  const spec = readPart(
+    { edited: edited.value, written: written.value, original, field: SERVICE_SPEC, path: [] },
+    problems,
+  )
+  const [problem] = problems
+  return problem === undefined ? { spec: asObject(spec as ApiServiceSpec) } : locateProblem(text, problem)
+}
+
+export function locateProblem(file: string, { path, text }: EditProblem): FileProblem {
+  const parsed = parseYaml(file)
+  return { line: 'problems' in parsed || path.length === 0 ? null : parsed.locate(path).line, text }
+}
+
+/** `edited`, `written`: lists, maps and texts of the file. `field`: undefined if the table of the API lacks it. */
+type Part = {
+  readonly edited: unknown
+  readonly written: unknown
+  readonly original: unknown
+  readonly field: Field | undefined
+  readonly path: SpecPath
+}
+
+/** Returns `undefined` for a part without a value, and after a problem. */
+function readPart(part: Part, problems: EditProblem[]): unknown {
+  const { edited, written, original, path } = part
+  if (isSameData(edited, written)) return original
+  const field = part.field ?? inferField(original)
+  const isText = field.type === 'text' || field.type === 'base64'
+  if (!isText && typeof edited === 'string' && /^(?:|null|~)$/.test(edited)) return undefined
+  const reject = (expected: string): undefined => {
+    problems.push({ path, text: `${path.findLast(key => typeof key === 'string') ?? 'The file'} needs ${expected}` })
+  }
+  switch (field.type) {
+    case 'struct':
+    case 'map':
+      return isJsonObject(edited) ? readFields(edited, part, problems) : reject('lines with name: value')
+    case 'list':
+    case 'command':
+    case 'variables':
+      return Array.isArray(edited) ? readItems(edited, part, problems) : reject('a list, with - before each item')
+    case 'flag':
+      return parseBoolean(asText(edited)) ?? reject('true or false')
+    case 'number':
+      return readNumber(asText(edited), field) ?? reject(describeNumber(field))
+    case 'text':
+    case 'base64':
+      if (typeof edited !== 'string') return reject('a text here: put it in quotes, and write variables as NAME=VALUE')
+      if (edited.includes('\ufffd')) return reject('valid characters: type the value again, and save the file as UTF-8')
+      return hasPartOfMask(edited)
+        ? reject(`the whole value here, because a changed line can't keep its ${MASK}`)
+        : edited
+    default:
+      return assertNever(field)
+  }
+}
+
+/** A field of a later API keeps the type of its value. */
+function inferField(original: unknown): Field {
+  if (Array.isArray(original)) return list(textField)
+  if (isJsonObject(original)) return struct('', {})
+  if (typeof original === 'boolean') return flag
+  return isInteger(original) ? int64 : textField
+}
+
+function readFields(edited: JsonObject, part: Part, problems: EditProblem[]): JsonObject {
+  const { field, original, path } = part
+  const fields = { ...(field?.type === 'struct' && field.fields), ...(isJsonObject(original) && original) }
+  const known = Object.keys(fields).filter(name => name !== 'LeftOut')
+  const entries = Object.entries(edited).flatMap(([name, value]) => {
+    if (field?.type === 'struct' && !known.includes(name)) {
+      problems.push({ path: [...path, name], text: formatUnknownKey(path, name, known) })
+      return []
+    }
+    const inner = {
+      ...selectPart(part, name),
+      edited: value,
+      field: findInnerField(field, name),
+      path: [...path, name],
+    }
+    const read = readPart(inner, problems)
+    return read === undefined ? [] : [[name, read]]
+  })
+  return Object.fromEntries(entries)
+}
+
+/** Items are matched by their names, so that a mask keeps its value when the items before it change. */
+function readItems(edited: readonly unknown[], part: Part, problems: EditProblem[]): readonly unknown[] {
+  const { field, path } = part
+  const written: readonly unknown[] = Array.isArray(part.written) ? part.written : []
+  const unused = new Set(written.keys())
+  const take = (isMatch: (item: unknown) => boolean): number | undefined => {
+    const index = [...unused].findLast(one => isMatch(written[one]))
+    unused.delete(index ?? -1)
+    return index
+  }
+  // From the end, because the last of two variables with one name counts.
+  const same = edited
+    .toReversed()
+    .map(item => take(old => isSameData(old, item)))
+    .toReversed()
+  const items = edited.map((item, index) => {
+    const match = same[index] ?? take(old => nameItem(old, field) === nameItem(item, field)) ?? -1
+    const itemField = field?.type === 'list' ? field.item : undefined
+    return readPart({ ...selectPart(part, match), edited: item, field: itemField, path: [...path, index] }, problems)
+  })
+  return items.filter(item => item !== undefined)
+}
+
+const selectPart = ({ written, original }: Part, key: string | number): Pick<Part, 'written' | 'original'> => ({
+  written: readPath(written, [key]),
+  original: readPath(original, [key]),
+})
+
+type NumberField = Field & { readonly type: 'number' }
+
+function readNumber(text: string, { goType, unit }: NumberField): unknown {
+  if (goType === 'float32') return parseNumber(text)
+  if (/^(?:0|-?[1-9]\d{0,19})$/.test(text))
+    return goType.startsWith('u') && text.startsWith('-') ? null : parseExactJson(text)
+  return unit === null ? null : UNITS[unit].parse(text)
+}
+
+function describeNumber({ goType, unit }: NumberField): string {
+  if (unit !== null) return UNITS[unit].expects
+  return goType === 'float32' ? 'a number such as 0.25' : 'a whole number'
+}
+
+const UNITS = {
+  nanoseconds: DURATION_NS,
+  'nano CPUs': CPU_COUNT,
+  bytes: BYTE_SIZE,
+  'file mode': {
+    expects: 'a mode such as 0440',
+    parse: (text: string) => (/^0o?[0-7]{1,4}$/.test(text) ? Number.parseInt(text.replace('o', ''), 8) : null),
+  },
+}

@@ -1,0 +1,175 @@
+import type { ApiServiceSpec } from '../swarm/api/service.ts'
+import type { Cluster, ClusterService } from '../swarm/cluster/cluster.ts'
+import { findEligibleNodes } from '../swarm/cluster/placement.ts'
+import { haveSameTasks } from '../swarm/cluster/task-version.ts'
+import { isSameSpec } from '../swarm/rules/same-spec.ts'
+import { readService, type Service } from '../swarm/snapshot/service.ts'
+import { explainFailureAction, explainOtherImage } from './change-image.ts'
+import { formatServiceArgument } from './changes/docker-command.ts'
+import { setImage, type WithImage } from './changes/image-resolution.ts'
+import { followService, type OnService, updateService } from './changes/service-operation.ts'
+import { formatServiceProgress, RUNS_COMMAND } from './commands/follow-services.ts'
+import { explainRunningUpdate, resumesUpdate } from './consequences/any-update.ts'
+import { type Consequence, guess, info } from './consequences/consequence.ts'
+import { explainPace, explainReplacement, mayReplaceTasks } from './consequences/renewal.ts'
+import { explainSettingChange, listSettingChanges } from './consequences/setting-changes.ts'
+import { findDataEffectOfUpdate } from './data/data-effect.ts'
+import { findDataOfService } from './data/service-data.ts'
+import type { OperationDefinition } from './definition.ts'
+import { pairOptions } from './new-service/service-options.ts'
+import { converged, describeReplicas, type Progress, type WatchedOperation } from './progress/progress.ts'
+import { explainDataOfScaled, explainFewReplicas } from './scale.ts'
+import { findEditConflict } from './service-edit/check-edit.ts'
+import { listChangedPaths, type MergedSpec, mergeEdit, type SpecEdit, specOf } from './service-edit/merge-specs.ts'
+import type { Flag } from './service-edit/setting.ts'
+import { VARIABLES } from './service-edit/settings.ts'
+import { formatUpdateCommand } from './service-edit/update-flags.ts'
+
+/** Changes any settings of a service. `image`: `''` if it stays. */
+export type EditService = {
+  readonly kind: 'edit-service'
+  /** Left out in the journal and in recordings. */
+  readonly edit?: SpecEdit
+  /** The flags of `docker service update` apart from the image, each followed by its value. */
+  readonly options: readonly string[]
+  /** False if the flags can't describe the edit. */
+  readonly hasCommand: boolean
+  /** Flags that can contain secrets were removed. */
+  readonly isPartial: boolean
+} & WithImage &
+  OnService
+
+export const editService: OperationDefinition<EditService> = {
+  fields: {
+    serviceId: 'service-id',
+    name: 'service',
+    edit: 'unrecorded',
+    options: 'arguments',
+    hasCommand: 'flag',
+    isPartial: 'flag',
+    image: 'image',
+    resolution: 'image-resolution',
+  },
+  format: ({ name }) => `edit ${name}`,
+  title: ({ name }) => `Edit the service ${name}?`,
+  guard: guardEdit,
+  consequences: explainEdit,
+  data: (operation, entry, { cluster }) => {
+    const next = predictService(operation, entry)
+    const scaled = explainDataOfScaled(countReplicas(next, entry), entry, cluster)
+    if (countReplacedTasks(entry, next, cluster) === 0) return scaled
+    const updated = findDataEffectOfUpdate(next, findDataOfService(entry, cluster), cluster)
+    return { ...scaled, ...updated, otherRisks: [...(scaled.otherRisks ?? []), ...(updated.otherRisks ?? [])] }
+  },
+  mayStopTasks: (operation, entry) => {
+    const next = predictService(operation, entry)
+    const kept = haveSameTasks(entry.service, next) ? countReplicas(next, entry) : 0
+    return mayReplaceTasks(entry, kept) || resumesUpdate(entry)
+  },
+  command: formatEditCommand,
+  calls: operation =>
+    updateService(operation, present => {
+      const { spec, conflicts } = applyEdit(operation, present)
+      return conflicts.length === 0 ? { body: spec } : { refusal: { kind: 'edit-conflict' } }
+    }),
+  replaces: 'service',
+  follow: (operation, watch) => followService(operation, watch, entry => followEdit(entry, watch)),
+  removeSecrets: ({ edit: _, ...operation }) => {
+    const options = pairOptions(operation.options)
+      .filter(([name]) => !VARIABLES.flags.includes(name))
+      .flat()
+    return { ...operation, options, isPartial: options.length < operation.options.length }
+  },
+}
+
+export type ProposedEdit = EditService & { readonly edit: SpecEdit }
+
+/** `flags`: those that lead from `before` to `spec`; `null` if there are none that do. */
+export function createEditOperation(
+  target: OnService,
+  before: ApiServiceSpec,
+  { spec, flags }: { readonly spec: ApiServiceSpec; readonly flags: readonly Flag[] | null },
+  image: WithImage,
+): ProposedEdit {
+  const edit = { before, after: image.image === '' ? spec : setImage(spec, image) }
+  const options = flags?.flat() ?? []
+  return { kind: 'edit-service', ...target, ...image, edit, options, hasCommand: flags !== null, isPartial: false }
+}
+
+const NO_EDIT: SpecEdit = { before: {}, after: {} }
+
+function applyEdit(operation: EditService, present: ApiServiceSpec): MergedSpec {
+  const { spec, conflicts } = mergeEdit(operation.edit ?? NO_EDIT, present)
+  return { spec: operation.image === '' ? spec : setImage(spec, operation), conflicts }
+}
+
+function predictService(operation: EditService, { service }: ClusterService): Service {
+  const { spec } = applyEdit(operation, specOf(service))
+  return readService({ ID: service.id, Spec: spec, Endpoint: { Ports: spec.EndpointSpec?.Ports ?? [] } })
+}
+
+function guardEdit(operation: EditService, { service }: ClusterService): string | null {
+  const present = specOf(service)
+  const conflict = findEditConflict(operation.edit ?? NO_EDIT, present)
+  if (conflict !== null) return `${conflict.text}. Edit it again`
+  const isSame = operation.resolution?.image !== '' && isSameSpec(applyEdit(operation, present).spec, present)
+  return isSame ? `${service.name} already has these settings` : null
+}
+
+function formatEditCommand(operation: EditService, cluster: Cluster): string {
+  if (!operation.hasCommand) return '# The edited spec is sent through the API'
+  const { service } = cluster.serviceById.get(operation.serviceId) ?? {}
+  const spec = service === undefined ? {} : specOf(service)
+  return formatUpdateCommand(operation, formatServiceArgument(operation.serviceId, cluster), spec)
+}
+
+function explainEdit(operation: EditService, entry: ClusterService, cluster: Cluster): readonly Consequence[] {
+  const { service } = entry
+  const next = predictService(operation, entry)
+  const changes = listSettingChanges(specOf(service), specOf(next)).filter(
+    ({ listItem }) => operation.image === '' || listItem?.field !== 'Platforms',
+  )
+  const settings =
+    changes.length > 0
+      ? changes.map(explainSettingChange)
+      : [info('Only an order, an empty field or a small amount differs')]
+  const replaced = countReplacedTasks(entry, next, cluster)
+  const replicas = countReplicas(next, entry)
+  return [
+    ...settings.map(setting => ({ ...setting, isEffect: false, isSetting: true })),
+    ...(entry.kind === 'job'
+      ? []
+      : explainPace({ ...entry, service: next }, replaced, { keepsSome: false }).map(guess)),
+    ...explainOtherImage(entry, next.image),
+    ...(replaced === 0 ? [] : [...explainReplacement(entry, next, cluster), ...explainFailureAction(entry, next)]),
+    ...(replicas === entry.desired ? [] : explainFewReplicas(replicas, entry)),
+    ...explainRunningUpdate(entry, cluster, haveSameTasks(service, next) ? 'Resumes' : 'Replaces'),
+  ]
+}
+
+const countReplicas = ({ mode }: Service, { desired }: ClusterService): number =>
+  mode.kind === 'replicated' ? mode.replicas : desired
+
+/**
+ * A new placement alone keeps the tasks whose nodes it allows.
+ * Source: moby/swarmkit manager/orchestrator/task.go (IsTaskDirty)
+ */
+function countReplacedTasks(entry: ClusterService, next: Service, { nodes }: Cluster): number {
+  if (haveSameTasks(entry.service, next)) return 0
+  const remaining = Math.min(entry.desired, countReplicas(next, entry))
+  const paths = listChangedPaths(specOf(entry.service), specOf(next))
+  if (paths.some(([part, inner]) => part === 'EndpointSpec' || (part === 'TaskTemplate' && inner !== 'Placement')))
+    return remaining
+  const allowed = new Set(findEligibleNodes(next, nodes).map(({ node }) => node.id))
+  return Math.min(
+    remaining,
+    entry.slots.filter(({ liveTask }) => liveTask !== null && !allowed.has(liveTask.nodeId)).length,
+  )
+}
+
+function followEdit(entry: ClusterService, watch: WatchedOperation): Progress {
+  const progress = RUNS_COMMAND.follow({ services: [entry.service.name] }, watch)
+  if (progress.kind === 'converged') return converged(describeReplicas(entry))
+  const isUnderWay = progress.kind === 'running' && progress.steadySince === undefined
+  return isUnderWay ? { ...progress, text: formatServiceProgress(entry, watch.before) } : progress
+}
