@@ -15,7 +15,8 @@ import { MACHINE_KEYS } from '../features/operations/machine-keys.ts'
 import {
   NODE_EDIT_KEYS,
   NODE_STATE_KEYS,
-  SERVICE_KEYS,
+  SERVICE_SPEC_KEYS,
+  SERVICE_TASK_KEYS,
   STACK_KEYS,
   SWARM_KEYS,
 } from '../features/operations/operation-keys.ts'
@@ -37,8 +38,9 @@ export const KEY_ACTIONS: readonly Action[] = [
   ...NODE_EDIT_KEYS,
   JOIN_SWARM,
   LEAVE_SWARM,
+  ...SERVICE_TASK_KEYS,
   EDIT_SERVICE,
-  ...SERVICE_KEYS,
+  ...SERVICE_SPEC_KEYS,
   ...STACK_KEYS,
   ...SHELL_KEYS,
   ...TASK_KEYS,

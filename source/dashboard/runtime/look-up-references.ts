@@ -23,7 +23,10 @@ export async function lookUpReferences(engine: Engine, edit: SpecEdit, clock: Cl
       const { name, path } = reference
       const id = ids.get(name)
       if (id === undefined)
-        return { path, text: `There is no ${noun} "${name}": ${suggestWord(name, [...ids.keys()], `see :${noun}s`)}` }
+        return {
+          path: [...path, `${kind}Name`],
+          text: `There is no ${noun} "${name}": ${suggestWord(name, [...ids.keys()], `see :${noun}s`)}`,
+        }
       after = setReferenceId(after, reference, id)
     }
   }

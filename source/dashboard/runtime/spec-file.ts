@@ -85,7 +85,7 @@ function readPart(part: Part, problems: EditProblem[]): unknown {
     case 'text':
     case 'base64':
       if (typeof edited !== 'string') return reject('a text here: put it in quotes, and write variables as NAME=VALUE')
-      if (edited.includes('\ufffd')) return reject('valid characters: type the value again, and save the file as UTF-8')
+      if (DAMAGED.test(edited)) return reject('valid characters: type the value again, and save the file as UTF-8')
       return hasPartOfMask(edited)
         ? reject(`the whole value here, because a changed line can't keep its ${MASK}`)
         : edited
@@ -93,6 +93,9 @@ function readPart(part: Part, problems: EditProblem[]): unknown {
       return assertNever(field)
   }
 }
+
+/** A character or a mask that was saved in another encoding. */
+const DAMAGED = /\ufffd|â.¢|(?:^|[=:])\?{3}/
 
 /** A field of a later API keeps the type of its value. */
 function inferField(original: unknown): Field {

@@ -11,7 +11,7 @@ const bar = (state, columns = 70) => renderLines(<KeyBar />, { state, columns })
 test('the key bar has as many useful keys as fit, and always the fixed ones', () => {
   const { state } = appWith(wellReading).press('3')
   assert.deepEqual(bar(state, 85), [
-    ' l logs  s scale  f force update  e image      Esc back  / filter  : command  ? help',
+    ' l logs  s scale  f force update  e edit       Esc back  / filter  : command  ? help',
   ])
   assert.deepEqual(bar(state, 60), [' l logs  s scale      Esc back  / filter  : command  ? help'])
 })

@@ -69,7 +69,7 @@ test('the prompt for a value shows the current value, and an error in the line a
 })
 
 test('the prompt for an image starts with the current image', () => {
-  const app = appWithService('api').press('e')
+  const app = appWithService('api').type(':image').press('enter')
   assert.equal(
     lastLines(app.state)[1]?.trimEnd(),
     ' Image of api: registry:5000/team/api:1.8▏   Enter next  Esc cancel  Ctrl+U cl…',

@@ -29,7 +29,10 @@ describe('each operation with a value', () => {
       const [probe] = createProbes(request)
       assert.ok(probe !== undefined)
       assert.equal(guardOperation(probe, cluster, { isReadOnly: false }), null)
-      assert.deepEqual(Object.keys(probe).toSorted(), ['kind', ...Object.keys(definitionOf(probe).fields)].toSorted())
+      const recorded = Object.entries(definitionOf(probe).fields).flatMap(([name, type]) =>
+        type === 'unrecorded' ? [] : name,
+      )
+      assert.deepEqual(Object.keys(probe).toSorted(), ['kind', ...recorded].toSorted())
     })
 
     test(`${kind} rejects an empty text`, () => assert.equal(parseValue(request, ' ', cluster).ok, false))

@@ -9,6 +9,7 @@ import { specOf } from '../../../operations/service-edit/merge-specs.ts'
 import { MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
 import { applyFlags, findFlags, imageOf, parseUpdateArguments } from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
+import { MASK } from '../../../swarm/masking/masking.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { PromptCommand } from '../../state/action.ts'
@@ -76,6 +77,7 @@ function updateWithOptions(state: State, service: Service, options: string): Ste
   const { flags, image: typedImage, asksRegistry, cliArgument } = parsed.value
   const target = { serviceId: service.id, name: service.name }
   if (cliArgument !== null) {
+    if (options.includes(MASK)) return warn(state, `Replace ${MASK} with the whole value, or leave its flag out`)
     const [, limit = ''] = flags.findLast(([name]) => MEMORY_LIMIT.flags.includes(name)) ?? []
     const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
     const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)

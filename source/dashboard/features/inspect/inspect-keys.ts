@@ -184,5 +184,5 @@ export function onProgramClosed(state: State, program: 'pager' | 'editor', probl
   if (problem !== null) return notify(state, 'warning', problem)
   return program === 'pager'
     ? state
-    : notify(state, 'info', 'That was a copy: your changes are not sent. :edit changes a service')
+    : notify(state, 'info', 'That was a copy: your changes are not sent to the swarm. See :edit')
 }

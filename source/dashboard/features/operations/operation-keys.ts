@@ -98,7 +98,7 @@ export const NODE_EDIT_KEYS: readonly Action[] = [
   }),
 ]
 
-const SERVICE_CHANGE_KEYS: readonly Action[] = [
+export const SERVICE_TASK_KEYS: readonly Action[] = [
   serviceKey(target => ({ kind: 'force-update', ...target }), {
     name: 'force-update',
     keys: ['f', 'r'],
@@ -117,6 +117,9 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     effect: 'scales a service',
     command: { name: 'scale', description: 'scale a service: scale api 5' },
   }),
+].map(extendToTasks)
+
+const SERVICE_CHANGE_KEYS: readonly Action[] = [
   serviceKey(target => ({ kind: 'roll-back', ...target }), {
     name: 'roll-back',
     keys: ['u'],
@@ -153,7 +156,7 @@ const REMOVE_SERVICE: Action = {
   whyNot: state => explainNoChangeNow(state) ?? explainTaskRemoval(state),
 }
 
-export const SERVICE_KEYS: readonly Action[] = [...SERVICE_CHANGE_KEYS, REMOVE_SERVICE].map(extendToTasks)
+export const SERVICE_SPEC_KEYS: readonly Action[] = [...SERVICE_CHANGE_KEYS, REMOVE_SERVICE].map(extendToTasks)
 
 export const STACK_KEYS: readonly Action[] = [
   operationKey('stack', 'stack', targetStacks, removeStack, {

@@ -51,6 +51,7 @@ function actionOf(app: App): unknown {
 }
 
 describe('the prompt for a value', () => {
+  const replaced = { image: 'registry:5000/team/api:1.8@sha256:0123456789abcdef0123456789abcdef' }
   const CASES: readonly (readonly [title: string, app: () => App, keys: readonly string[], operation: Operation])[] = [
     ['scales a service', () => onService('api'), ['s', '5'], { kind: 'scale', ...api, replicas: 5 }],
     ['scales a service to 0', () => onService('api'), ['s', '0'], { kind: 'scale', ...api, replicas: 0 }],
@@ -58,19 +59,19 @@ describe('the prompt for a value', () => {
       'replaces the tag of an image and keeps the rest',
       () => onService('api'),
       ['e', '1', '.', '9'],
-      { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' },
+      { kind: 'change-image', ...api, replaced, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' },
     ],
     [
       'edits the end of a tag',
       () => onService('api'),
       ['e', 'end', 'backspace', '9'],
-      { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' },
+      { kind: 'change-image', ...api, replaced, resolution: UNRESOLVED, image: 'registry:5000/team/api:1.9' },
     ],
     [
       'replaces the whole image',
       () => onService('api'),
       ['e', 'ctrl+u', ...'redis'],
-      { kind: 'change-image', ...api, resolution: UNRESOLVED, image: 'redis:latest' },
+      { kind: 'change-image', ...api, replaced, resolution: UNRESOLVED, image: 'redis:latest' },
     ],
     [
       'changes the labels of a node',
@@ -129,6 +130,7 @@ describe('the prompt for a value', () => {
     assert.deepEqual(actionOf(app), {
       kind: 'change-image',
       ...api,
+      replaced,
       resolution: UNRESOLVED,
       image: 'registry:5000/team/api:2.0',
     })
@@ -197,7 +199,7 @@ describe('no value is requested', () => {
 
   test('to change the image of several services', () => {
     const app = onService('agent').press('space', 'down', 'space', 'e')
-    assert.match(app.notice, /^You can change the image of one service at a time/)
+    assert.match(app.notice, /^You can edit one service at a time/)
   })
 })
 

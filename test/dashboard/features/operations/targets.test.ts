@@ -11,6 +11,8 @@ import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 /** The names in the question or the prompt that a key opens. */
 function listTargets(before: State, key: string): readonly string[] {
   const { ui, swarm } = pressKey(before, key).state
+  const { form } = ui.navigation.prompt ?? {}
+  if (form?.kind === 'edit') return [form.service.name]
   const request = swarm.operations.question?.request
   const targets = request?.kind === 'operations' ? request.operations : ui.navigation.prompt?.valueRequest?.targets
   return targets?.map(({ name }) => name) ?? []

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { formatSpecFile, parseSpecFile } from '../../../source/dashboard/runtime/spec-file.ts'
+import { writePath } from '../../../source/operations/service-edit/merge-specs.ts'
+
+const share = (Target: string, password: string) => ({
+  Target,
+  VolumeOptions: { DriverConfig: { Options: { o: `addr=nas,password=${password}` } } },
+})
+
+const SPEC = {
+  Name: 'api',
+  Labels: { yes: 'no', empty: '', curly: '“quoted”', lines: ' a\n\tb\n\n', control: '\u001b[2J', dots: '•••' },
+  TaskTemplate: {
+    ContainerSpec: {
+      Env: ['A=1', 'A=2', 'BARE'],
+      Mounts: [share('/a', 'first'), share('/b', 'second')],
+      Init: false,
+      DNSConfig: {},
+    },
+    Resources: { Limits: { NanoCPUs: 1, MemoryBytes: 2 } },
+    RestartPolicy: { Delay: 3 },
+    LogDriver: null,
+    ForceUpdate: 2n ** 63n + 1n,
+    Later: { Count: 4, IsOn: true },
+  },
+}
+
+const parseWith = (old: string | RegExp, text: string) => parseSpecFile(formatSpecFile(SPEC).replace(old, text), SPEC)
+
+for (const [old, text, path, value] of [
+  ['Labels:', 'Labels:\n  port: 080', 'Labels.port', '080'],
+  ['NanoCPUs: 1', 'NanoCPUs: 0.5', 'TaskTemplate.Resources.Limits.NanoCPUs', 5e8],
+  ['MemoryBytes: 2', 'MemoryBytes: 1G', 'TaskTemplate.Resources.Limits.MemoryBytes', 2 ** 30],
+  ['Delay: 3', 'Delay: 1m30s', 'TaskTemplate.RestartPolicy.Delay', 90e9],
+  ['Delay: 3', 'Delay:', 'TaskTemplate.RestartPolicy.Delay', undefined],
+  ['Init: false', 'Init: Yes', 'TaskTemplate.ContainerSpec.Init', true],
+  ['Count: 4', 'Count: 5', 'TaskTemplate.Later.Count', 5],
+  ['- A=•••', '- B=3', 'TaskTemplate.ContainerSpec.Env', ['B=3', 'A=2', 'BARE']],
+  [
+    /- Target: \/a.*- Target/s,
+    '- ReadOnly: true\n        Target',
+    'TaskTemplate.ContainerSpec.Mounts',
+    [{ ReadOnly: true, ...share('/b', 'second') }],
+  ],
+] as const) {
+  test(`${JSON.stringify(text)} changes only ${path}`, () => {
+    assert.deepEqual(parseWith(old, text), { spec: writePath(SPEC, path.split('.'), value) })
+  })
+}
+
+test('the file has no secret and no control character', () => {
+  assert.doesNotMatch(formatSpecFile(SPEC), /first|second|A=\d|\u001b/)
+})
+
+test('a mask in a changed or damaged text is an error', () => {
+  assert.match(parseWith('addr=nas', 'addr=other').text, /^o needs the whole value/)
+  assert.match(parseWith('A=•••', 'A=\ufffd\ufffd\ufffd').text, /save the file as UTF-8/)
+  assert.match(parseWith('A=•••', 'A=â€¢â€¢â€¢').text, /save the file as UTF-8/)
+  assert.match(parseWith('A=•••', 'A=???').text, /save the file as UTF-8/)
+})
