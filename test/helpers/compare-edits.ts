@@ -114,7 +114,7 @@ export async function compareEdits(t: TestContext, socket: string, docker: Docke
   await terminal.waitForScreen(/Run .*\? details/s)
   await confirmAndCompare('--user 9 --env-add LAST=battery-staple')
 
-  terminal.press('ctrl+c')
+  terminal.kill('SIGTERM')
   await terminal.exited
   const stored = readFileSync(cast, 'utf8') + readFileSync(recording, 'utf8')
   assert.match(stored, /"edit-service"/)

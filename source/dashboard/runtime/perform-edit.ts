@@ -6,7 +6,7 @@ import {
   type SpecPath,
   writePath,
 } from '../../operations/service-edit/merge-specs.ts'
-import { listNewReferences, setReferenceId } from '../../operations/service-edit/references.ts'
+import { completeReferences } from '../../operations/service-edit/references.ts'
 import { checkServiceSpec } from '../../simulator/control-api/check-service.ts'
 import { convertServiceSpec } from '../../simulator/control-api/convert-service.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
@@ -59,7 +59,7 @@ const FIRST_LINE = /^# (?:ERROR|NOT SENT)\b.*\n/
 /** Checks the spec as a manager does. Its messages have no place, so the place is the change that causes the message. */
 function findRefusal(edit: SpecEdit): EditProblem | null {
   const { before } = edit
-  const after = listNewReferences(edit).reduce((spec, reference) => setReferenceId(spec, reference, 'new'), edit.after)
+  const after = completeReferences(edit)
   const text = checkAsManager(after)
   // The real manager has accepted the spec before, so it has other rules.
   if (text === null || checkAsManager(before) !== null) return null

@@ -65,8 +65,9 @@ function readPart(part: Part, problems: EditProblem[]): unknown {
   const { edited, written, original, path } = part
   if (isSameData(edited, written)) return original
   const field = part.field ?? inferField(original)
-  const isText = field.type === 'text' || field.type === 'base64'
-  if (!isText && typeof edited === 'string' && /^(?:|null|~)$/.test(edited)) return undefined
+  // A label or an argument can be any text.
+  const isFreeText = part.field === undefined && field.type === 'text'
+  if (!isFreeText && typeof edited === 'string' && /^(?:|null|~)$/.test(edited)) return undefined
   const reject = (expected: string): undefined => {
     problems.push({ path, text: `${path.findLast(key => typeof key === 'string') ?? 'The file'} needs ${expected}` })
   }
@@ -141,9 +142,11 @@ function readItems(edited: readonly unknown[], part: Part, problems: EditProblem
     .toReversed()
     .map(item => take(old => isSameData(old, item)))
     .toReversed()
+  const named = edited.map((item, index) => same[index] ?? take(old => nameItem(old, field) === nameItem(item, field)))
+  const itemField = field?.type === 'list' ? field.item : field?.type === 'variables' ? textField : undefined
   const items = edited.map((item, index) => {
-    const match = same[index] ?? take(old => nameItem(old, field) === nameItem(item, field)) ?? -1
-    const itemField = field?.type === 'list' ? field.item : undefined
+    const isRenamed = edited.length === written.length && unused.size === 1 && unused.has(index)
+    const match = named[index] ?? (isRenamed ? index : -1)
     return readPart({ ...selectPart(part, match), edited: item, field: itemField, path: [...path, index] }, problems)
   })
   return items.filter(item => item !== undefined)
@@ -158,6 +161,7 @@ type NumberField = Field & { readonly type: 'number' }
 
 function readNumber(text: string, { goType, unit }: NumberField): unknown {
   if (goType === 'float32') return parseNumber(text)
+  if (unit !== null && UNITS[unit].notRaw?.test(text)) return UNITS[unit].parse(text)
   if (/^(?:0|-?[1-9]\d{0,19})$/.test(text))
     return goType.startsWith('u') && text.startsWith('-') ? null : parseExactJson(text)
   return unit === null ? null : UNITS[unit].parse(text)
@@ -168,12 +172,14 @@ function describeNumber({ goType, unit }: NumberField): string {
   return goType === 'float32' ? 'a number such as 0.25' : 'a whole number'
 }
 
+/** `notRaw`: whole numbers that nobody means in the unit of the API, such as 10 nanoseconds or the decimal mode 440. */
 const UNITS = {
-  nanoseconds: DURATION_NS,
-  'nano CPUs': CPU_COUNT,
-  bytes: BYTE_SIZE,
+  nanoseconds: { ...DURATION_NS, notRaw: /^\d{1,6}$/ },
+  'nano CPUs': { ...CPU_COUNT, notRaw: /^\d{1,4}$/ },
+  bytes: { ...BYTE_SIZE, notRaw: null },
   'file mode': {
     expects: 'a mode such as 0440',
+    notRaw: /^[4-7][0-7]{2}$/,
     parse: (text: string) => (/^0o?[0-7]{1,4}$/.test(text) ? Number.parseInt(text.replace('o', ''), 8) : null),
   },
 }

@@ -38,13 +38,14 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
   ]
 }
 
-/** There is room for the settings of a single object. `null` for several objects. */
+/** There is room for the settings and the tasks of a single object. `null` for several objects. */
 function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Consequence[] | null {
   if (entry === undefined || others.length > 0) return null
   return entry.lines
     .filter(({ weight }) => weight === 'info')
     .map(({ text, hasCommand }, index) => ({
       ...info(index === 0 ? `${entry.name}: ${text}` : text),
+      isEssential: true,
       ...(hasCommand && { recorded: NOT_RECORDED }),
     }))
 }

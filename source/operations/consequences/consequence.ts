@@ -20,6 +20,8 @@ export type Consequence = {
   readonly isRemark?: boolean
   /** Says what the operation does, for the short question. Not needed if the first harmless consequence does. */
   readonly isEffect?: boolean
+  /** An effect that gets its own row in the short question, if it does not fit beside the one before. */
+  readonly isEssential?: boolean
   /** A changed setting. The short question has a line for each. */
   readonly isSetting?: boolean
   /** Left out if the plan finds that the operation needs a removed object. */

@@ -87,10 +87,10 @@ const SERVICE_NAME = /^[a-z\d](?:[\w-]{0,61}[a-z\d])?$/i
  */
 export function splitArguments(text: string): string[] | Exclude<ParsedCreation, { readonly kind: 'valid' }> {
   const line = text.trim()
-  const unquoted = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\.|[^$`]/gs, '') : '_'))
+  const unquoted = line.replace(QUOTED_PART, part => (part.startsWith('"') ? part.replace(/\\.|[^$`]/gs, '') : '_'))
   const words = splitQuotedWords(line)
   if (words === null) return invalid('A quote', 'is not closed')
-  const expanded = line.replace(QUOTED, part => (part.startsWith('"') ? part.replace(/\\./gs, '') : '_'))
+  const expanded = line.replace(QUOTED_PART, part => (part.startsWith('"') ? part.replace(/\\./gs, '') : '_'))
   const [action] = /\$\(|`/.exec(expanded) ?? /[;&|<>()]/.exec(unquoted) ?? []
   if (action !== undefined) return invalid(action, "needs a shell: for one in the container, write sh -c '…'")
   const [syntax] = /\$|(?<!\S)[#~]/.exec(unquoted) ?? []
@@ -100,8 +100,8 @@ export function splitArguments(text: string): string[] | Exclude<ParsedCreation,
 /** Splits a line into words with the quotes of a shell, and no other syntax. `null` if a quote is not closed. */
 export function splitQuotedWords(text: string): string[] | null {
   const line = text.trim()
-  if (/['"]/.test(line.replace(QUOTED, ''))) return null
-  const singleQuoted = line.replace(QUOTED, part =>
+  if (/['"]/.test(line.replace(QUOTED_PART, ''))) return null
+  const singleQuoted = line.replace(QUOTED_PART, part =>
     part.startsWith('"')
       ? `'${part
           .slice(1, -1)
@@ -112,7 +112,7 @@ export function splitQuotedWords(text: string): string[] | null {
   return line === '' ? [] : splitShellCommand(singleQuoted).map(({ value }) => value)
 }
 
-const QUOTED = /\\.|\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"/gs
+export const QUOTED_PART = /\\.|\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"/gs
 
 const invalid = (argument: string, text: string) => ({ kind: 'invalid', argument, text }) as const
 const needsCli = (argument: string) => ({ kind: 'needs-cli', argument }) as const

@@ -57,7 +57,8 @@ function summariseEffects(plan: Plan, own: readonly Consequence[]): readonly Con
   const known = own.filter(({ isGuess }) => isGuess !== true)
   const isCounted = known.length > 0 && plan.operations.every(({ kind }) => kind === 'force-update')
   const isCreation = plan.operations.some(({ kind }) => kind === 'create-service')
-  const tasks = isCounted ? [] : summarisePlannedMoves(plan)
+  const isEssential = plan.operations.some(({ kind }) => kind === 'change-image')
+  const tasks = isCounted ? [] : summarisePlannedMoves(plan).map(moves => ({ ...moves, isEssential }))
   return [
     ...known,
     ...explainQuorum(plan),

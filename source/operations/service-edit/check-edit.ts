@@ -1,3 +1,4 @@
+import { formatCores } from '../../basics/amounts.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
@@ -16,6 +17,7 @@ import {
   MEMORY_LIMIT,
   MEMORY_RESERVATION,
   PUBLISHED_PORTS,
+  REPLICAS,
 } from './settings.ts'
 import { imageOf } from './update-flags.ts'
 
@@ -27,7 +29,9 @@ export function findEditProblem(edit: SpecEdit, serviceId: string, cluster: Clus
   const { before, after } = edit
   const problems = [
     ...checkIdentity(edit),
+    ...checkReplicas(after),
     ...checkMinimums(after),
+    ...checkCpuLimit(after, cluster),
     ...checkPorts(
       after,
       cluster.services.filter(({ service }) => service.id !== serviceId),
@@ -77,13 +81,13 @@ function checkIdentity({ before, after }: SpecEdit): readonly EditProblem[] {
 }
 
 /**
- * Swarm accepts a memory limit of 4 MiB, but an engine starts no container with less than 6.
+ * Swarm accepts lower limits than these, but an engine starts no container with them.
  * Source: moby/swarmkit manager/controlapi/service.go (validateResources), moby/moby daemon/daemon_unix.go
  */
 const MINIMUMS = [
   { setting: MEMORY_LIMIT, least: 6 * 1024 ** 2, text: '6M: a number without a unit means bytes' },
   { setting: MEMORY_RESERVATION, least: 4 * 1024 ** 2, text: '4M: a number without a unit means bytes' },
-  { setting: CPU_LIMIT, least: 1e6, text: '0.001 CPUs' },
+  { setting: CPU_LIMIT, least: 1e7, text: '0.01 CPUs' },
   { setting: CPU_RESERVATION, least: 1e6, text: '0.001 CPUs' },
 ]
 
@@ -94,6 +98,19 @@ const checkMinimums = (spec: ApiServiceSpec): readonly EditProblem[] =>
       ? { path, text: `${label} needs at least ${text}` }
       : []
   })
+
+/** Swarm would scale the service to 1. */
+const checkReplicas = ({ Mode }: ApiServiceSpec): readonly EditProblem[] =>
+  Mode?.Replicated != null && Mode.Replicated.Replicas === undefined
+    ? [{ path: REPLICAS.path, text: 'Replicas needs a whole number' }]
+    : []
+
+function checkCpuLimit(spec: ApiServiceSpec, { nodes }: Cluster): readonly EditProblem[] {
+  const { path, label } = CPU_LIMIT
+  const most = Math.max(0, ...nodes.map(({ node }) => node.capacity.nanoCpus))
+  const text = `${label} can be at most ${formatCores(most)}, because no node has more CPUs`
+  return most > 0 && Number(readPath(spec, path)) > most ? [{ path, text }] : []
+}
 
 function checkPorts({ EndpointSpec }: ApiServiceSpec, others: readonly ClusterService[]): readonly EditProblem[] {
   const ports = readPorts(EndpointSpec?.Ports).map(port => ({ ...port, protocol: port.protocol || 'tcp' }))

@@ -39,6 +39,10 @@ export function mergeEdit({ before, after }: SpecEdit, present: ApiServiceSpec):
   function mergeItems(versions: readonly unknown[], field: Field, path: SpecPath): readonly unknown[] {
     const groups = versions.map(list => Map.groupBy(Array.isArray(list) ? list : [], item => nameItem(item, field)))
     const names = new Set(groups.toReversed().flatMap(group => [...group.keys()]))
+    const hasItemOnlyIn = (own: (typeof groups)[number]): boolean =>
+      [...own.keys()].some(name => groups.every(other => other === own || !other.has(name)))
+    // Both sides have replaced the same item, each by another one.
+    if (groups.every(hasItemOnlyIn)) conflicts.push(path)
     return [...names].flatMap(name => {
       const items = groups.map(group => group.get(name))
       return merge(items, undefined, path) ?? []

@@ -63,6 +63,10 @@ export const listNewReferences = ({ before, after }: SpecEdit): readonly NewRefe
     ),
   )
 
+/** The edited spec with complete references, for checks that need no real IDs. */
+export const completeReferences = (edit: SpecEdit): ApiServiceSpec =>
+  listNewReferences(edit).reduce((spec, reference) => setReferenceId(spec, reference, 'unknown'), edit.after)
+
 /** Also completes the file, as the docker CLI does: a task can't start with a file that has no owner. */
 export function setReferenceId(spec: ApiServiceSpec, { kind, name, path }: NewReference, id: string): ApiServiceSpec {
   const reference = asObject(readPath(spec, path) as ApiReference)

@@ -79,6 +79,7 @@ export type ListDefinition<Item> = Pick<EditableSetting, 'label' | 'hint' | 'pat
     readonly formatItem: (item: Item) => string | null
     /** The value of the flag that removes the item. That flag removes all items with this name. */
     readonly nameOf: (item: Item) => string
+    readonly removalHint?: string
     /** Puts the items in the order of the docker CLI. */
     readonly arrange?: (items: readonly Item[]) => readonly Item[]
     /** Splits or joins the words of the field where users write lists in other ways. */
@@ -117,15 +118,23 @@ export function defineList<Item>(list: ListDefinition<Item>): EditableSetting {
     ])
   }
 
-  function apply(flags: readonly Flag[], spec: ApiServiceSpec): AppliedFlags | FlagError {
+  /** Docker ignores the rest of a word that removes an item, and it can be a secret. */
+  function nameWord(word: string): string {
+    const item = parse(word)
+    return item === null ? word.replace(/=.*/s, '') : nameOf(item)
+  }
+
+  function apply(typed: readonly Flag[], spec: ApiServiceSpec): AppliedFlags | FlagError {
     const present = itemsOf(spec)
     const removed = new Set<Item>()
     const added: Item[] = []
+    const flags = typed.map(([name, word]): Flag => [name, name === remove ? nameWord(word) : word])
     for (const [name, word] of flags) {
       const item = parse(word)
       if (name === remove) {
-        const matches = present.filter(one => isListed(one) && nameOf(one) === (item === null ? word : nameOf(item)))
-        if (matches.length === 0) return { flag: name, error: `can't remove "${word}": the service doesn't have it` }
+        const matches = present.filter(one => isListed(one) && nameOf(one) === word)
+        if (matches.length === 0)
+          return { flag: name, error: `can't remove "${word}": ${list.removalHint ?? "the service doesn't have it"}` }
         for (const match of matches) removed.add(match)
       } else if (item === null) return { flag: name, error: explainBadValue(list, word) }
       // An item that is added again keeps the fields that have no flag.

@@ -3,7 +3,7 @@ import type { ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import { hasPartOfMask, MASK } from '../../swarm/masking/masking.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
 import { asText, asTexts } from '../../swarm/snapshot/read-field.ts'
-import { splitQuotedWords } from '../new-service/parse-arguments.ts'
+import { QUOTED_PART, splitQuotedWords } from '../new-service/parse-arguments.ts'
 import { SERVICE_OPTIONS } from '../new-service/service-options.ts'
 import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
 import { nameOfVariable, type SpecPath } from './merge-specs.ts'
@@ -95,8 +95,18 @@ const hideValue = (variable: string): string => variable.replace(/=.*/s, `=${MAS
 const mapVariables = (variables: readonly string[]): ReadonlyMap<string, string> =>
   new Map(variables.map(variable => [nameOfVariable(variable), variable]))
 
+/** Only a quote at the start of a word or value is syntax, so that pasted JSON and passwords stay as they are. */
+function splitVariables(text: string): readonly string[] | null {
+  const words = [...text.matchAll(VARIABLE_WORD)].flatMap(([word, quoted]) =>
+    quoted === undefined ? word : splitQuotedWords(word),
+  )
+  return words.every(word => word !== null) ? words : null
+}
+
+const VARIABLE_WORD = new RegExp(String.raw`((?:[^\s='"]+=)?(?=\$?['"])(?:${QUOTED_PART.source}|\S)+)|\S+`, 'gs')
+
 function toVariableFlags(text: string, spec: ApiServiceSpec): Parsed<readonly Flag[]> {
-  const words = splitQuotedWords(text)
+  const words = splitVariables(text)
   if (words === null) return rejectValue(OPEN_QUOTE)
   const present = variablesOf(spec).map(hideValue)
   const typed = words.filter(word => !present.includes(word))
@@ -120,6 +130,7 @@ export const PUBLISHED_PORTS = defineList<ApiPort>({
   expects: SERVICE_OPTIONS['--publish'].expects,
   needsCli: ([, value]) => SERVICE_OPTIONS['--publish'].needsCli?.test(value) === true,
   parse: word => SERVICE_OPTIONS['--publish'].toSpec(word)?.EndpointSpec?.Ports?.[0] ?? null,
+  removalHint: 'name the target port, with its protocol and mode',
   formatItem: formatPortFlag,
   nameOf: port => formatPortFlag({ ...port, PublishedPort: 0 }),
   arrange: ports => ports.toSorted((one, other) => compareTexts(toSortKey(one), toSortKey(other))),

@@ -1,12 +1,14 @@
-import { isSameList } from '../../basics/objects.ts'
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { toImageArguments, type WithImage } from '../changes/image-resolution.ts'
+import { listSettingChanges } from '../consequences/setting-changes.ts'
 import { IMPLIED_OPTIONS, NO_LOOKUP, splitArguments, splitQuotedWords } from '../new-service/parse-arguments.ts'
 import { pairOptions } from '../new-service/service-options.ts'
 import { acceptValue, type Parsed, rejectValue } from '../values/typed-value.ts'
-import { listChangedPaths, nameOfVariable, type SpecEdit, type SpecPath } from './merge-specs.ts'
+import { nameOfVariable, type SpecEdit, writePath } from './merge-specs.ts'
+import { completeReferences } from './references.ts'
 import type { AppliedFlags, EditableSetting, Flag, FlagError } from './setting.ts'
 import { findSettingOfFlag, formatPortFlag, IMAGE_PATH, listSettingsOf } from './settings.ts'
 
@@ -80,13 +82,12 @@ export function applyTexts(
 
 /** The flags that make the same changes, apart from the image. `null` if the form's flags can't make all of them. */
 export function findFlags(edit: SpecEdit): readonly Flag[] | null {
-  const applied = applyTexts(setting => setting.format(edit), edit.before)
+  const { before } = edit
+  const after = writePath(completeReferences(edit), IMAGE_PATH, imageOf(before))
+  const applied = applyTexts(setting => setting.format({ before, after }), before)
   if ('error' in applied) return null
-  const isCovered = (path: SpecPath): boolean =>
-    isSameList(path, IMAGE_PATH) ||
-    listSettingsOf(edit.before).some(setting => setting.path.every((key, index) => path[index] === key))
-  const isComplete = listChangedPaths(applied.spec, edit.after).every(isCovered)
-  return isComplete && (applied.flags.length > 0 || imageOf(edit.before) !== imageOf(edit.after)) ? applied.flags : null
+  const isComplete = listSettingChanges(completeReferences({ before, after: applied.spec }), after).length === 0
+  return isComplete && (applied.flags.length > 0 || isSameSpec(before, after)) ? applied.flags : null
 }
 
 export const imageOf = (spec: ApiServiceSpec): string => asText(spec.TaskTemplate?.ContainerSpec?.Image)

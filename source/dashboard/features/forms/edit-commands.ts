@@ -1,13 +1,21 @@
-import { parseByteSize } from '../../../basics/amounts.ts'
 import { assertNever } from '../../../basics/assert-never.ts'
 import { quoteForShell } from '../../../basics/shell-command.ts'
 import { parseNewImage } from '../../../operations/change-image.ts'
 import { UNRESOLVED, type WithImage } from '../../../operations/changes/image-resolution.ts'
 import { parseOtherCommand } from '../../../operations/commands/user-command.ts'
 import { createEditOperation } from '../../../operations/edit-service.ts'
+import { IMPLIED_OPTIONS } from '../../../operations/new-service/parse-arguments.ts'
+import { findEditProblem } from '../../../operations/service-edit/check-edit.ts'
+import { memoryLimitOf } from '../../../operations/service-edit/edit-risks.ts'
 import { specOf } from '../../../operations/service-edit/merge-specs.ts'
-import { MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
-import { applyFlags, findFlags, imageOf, parseUpdateArguments } from '../../../operations/service-edit/update-flags.ts'
+import { CPU_LIMIT, MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
+import {
+  applyFlags,
+  findFlags,
+  imageOf,
+  parseUpdateArguments,
+  type UpdateArguments,
+} from '../../../operations/service-edit/update-flags.ts'
 import { acceptValue } from '../../../operations/values/typed-value.ts'
 import { MASK } from '../../../swarm/masking/masking.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
@@ -70,19 +78,12 @@ function updateFromArguments(state: State, text: string): Step {
 const NAME_FIRST = /^(?<name>\w[\w.-]*)(?:\s+(?<options>.*))?$/s
 const NAME_LAST = /^(?<options>-.*)\s(?<name>[\w.-]+)$/s
 
-/** Other flags than those of the form go to the docker CLI, which first runs on a copy of the swarm. */
 function updateWithOptions(state: State, service: Service, options: string): Step {
   const parsed = parseUpdateArguments(options)
   if (!parsed.ok) return warn(state, parsed.error)
   const { flags, image: typedImage, asksRegistry, cliArgument } = parsed.value
   const target = { serviceId: service.id, name: service.name }
-  if (cliArgument !== null) {
-    if (options.includes(MASK)) return warn(state, `Replace ${MASK} with the whole value, or leave its flag out`)
-    const [, limit = ''] = flags.findLast(([name]) => MEMORY_LIMIT.flags.includes(name)) ?? []
-    const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
-    const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)
-    return startPlan(noted, { ...command, edited: { serviceId: service.id, memoryBytes: parseByteSize(limit) ?? 0 } })
-  }
+  if (cliArgument !== null) return updateWithCli(state, service, options, parsed.value)
   const image = typedImage === '' ? acceptValue({ image: '' }) : parseNewImage(typedImage, service.image)
   if (!image.ok) return warn(state, image.error)
   const applied = applyFlags(flags, specOf(service))
@@ -92,6 +93,25 @@ function updateWithOptions(state: State, service: Service, options: string): Ste
     operation: createEditOperation(target, specOf(service), applied, withImage),
     draft: null,
   })
+}
+
+/** Other flags than those of the form go to the docker CLI, which first runs on a copy of the swarm. */
+function updateWithCli(state: State, service: Service, options: string, { flags, cliArgument }: UpdateArguments): Step {
+  if (options.includes(MASK)) return warn(state, `Replace ${MASK} with the whole value, or leave its flag out`)
+  const before = specOf(service)
+  // The copy does not show that a limit is too low for a container. The docker CLI reports values that it can't read.
+  const limits = applyFlags(
+    flags.filter(([name]) => [...MEMORY_LIMIT.flags, ...CPU_LIMIT.flags].includes(name)),
+    before,
+  )
+  const after = 'error' in limits ? before : limits.spec
+  const problem = state.swarm.reading && findEditProblem({ before, after }, service.id, state.swarm.reading.cluster)
+  if (problem !== null) return warn(state, problem.text)
+  const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
+  const edited = { serviceId: service.id, memoryBytes: memoryLimitOf(after) }
+  const isEdit = options.split(/\s+/).some(word => !['--force', '--rollback', ...IMPLIED_OPTIONS].includes(word))
+  const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)
+  return startPlan(noted, isEdit ? { ...command, edited } : command)
 }
 
 const openEditor = (state: State, ids: readonly string[]): Step =>

@@ -1,14 +1,14 @@
 import { memoize } from '../../../basics/memoize.ts'
 import { UNRESOLVED } from '../../../operations/changes/image-resolution.ts'
-import { specOf } from '../../../operations/service-edit/merge-specs.ts'
-import { IMAGE_PATH } from '../../../operations/service-edit/settings.ts'
 import { imageOf } from '../../../operations/service-edit/update-flags.ts'
+import type { ApiServiceSpec } from '../../../swarm/api/service.ts'
 import { normaliseImage, removeDigest } from '../../../swarm/rules/images.ts'
 import type { Service } from '../../../swarm/snapshot/service.ts'
 import type { Action } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
-import type { FormService } from '../../state/form.ts'
+import type { EditDraft, FormService, FormValues } from '../../state/form.ts'
+import { formatKey } from '../../state/key-groups.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { extendToTasks } from '../operations/operation-keys.ts'
@@ -50,21 +50,35 @@ function findServiceToEdit(state: State, [id, other]: readonly string[]): Servic
   return obstacle ?? state.swarm.reading?.cluster.serviceById.get(id)?.service ?? NO_DATA_YET
 }
 
-/** Continues an edit that was not sent. */
-export function openEditForm(state: State, service: Service): Step {
-  const kept = findDraft(state, { kind: 'form', serviceId: service.id })
-  const { draft, conflict } = rebaseDraft(kept ?? createDraft('form', service), specOf(service))
-  const text = 'The fields with * have your last edit, which was not sent. Esc drops it'
-  return stay(showEditForm(state, draft, conflict ?? (kept === undefined ? null : { path: IMAGE_PATH, text })))
+/** An edit that was not sent needs a key. Otherwise it would go out with the next tag that the user types by habit. */
+export const openEditForm = (state: State, service: Service): Step =>
+  stay(showEditForm(state, createDraft('form', service), null))
+
+const RESTORE_KEY = 'ctrl+r'
+
+function restoreDraft(state: State, kept: EditDraft, present: ApiServiceSpec): Step {
+  const { draft, conflict } = rebaseDraft(kept, present)
+  return stay(showEditForm(state, draft, conflict))
 }
 
 export const createEditForm = memoize((service: FormService): FormDefinition => {
   const fields = listEditFields(service.spec)
+  const draftKey = { kind: 'form', serviceId: service.serviceId } as const
+  const findOfferedDraft = (state: State, values: FormValues): EditDraft | undefined =>
+    fields.every(({ name, initial }) => values[name] === initial) ? findDraft(state, draftKey) : undefined
   return {
     title: `Edit ${service.name}`,
     listFields: () => fields,
     preview: (_, values) => previewEdit(service, readEditForm(service, values), true),
-    cancel: state => dropDraft(state, { kind: 'form', serviceId: service.serviceId }),
+    warn: (state, values) =>
+      findOfferedDraft(state, values) === undefined
+        ? ''
+        : `Your last edit was not sent: ${formatKey(RESTORE_KEY)} restores it`,
+    pressKey: (state, values, key) => {
+      const kept = key === RESTORE_KEY ? findOfferedDraft(state, values) : undefined
+      return kept === undefined ? null : restoreDraft(state, kept, service.spec)
+    },
+    cancel: state => dropDraft(state, draftKey),
     submit: (state, values) => {
       const read = readEditForm(service, values)
       if ('error' in read) return read

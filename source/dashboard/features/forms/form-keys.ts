@@ -46,6 +46,8 @@ export function pressFormKey(state: State, prompt: FormPrompt, key: string): Ste
     return stay(withNavigation(definition.cancel?.(state) ?? state, { prompt: null }))
   if (key === COPY_KEY || (isCopyOnly && (key === 'enter' || key === 'c'))) return copyCommand(state, form, filled)
   if (key === 'enter') return submit(state, form, filled)
+  const own = definition.pressKey?.(state, values, key) ?? null
+  if (own !== null) return own
   const focusStep = FOCUS_STEPS.get(key)
   if (focusStep !== undefined && fields.length > 1) {
     const focus = findNeighbour(fields, focused, focusStep)?.name ?? form.focus

@@ -12,10 +12,12 @@ export type FormDefinition = {
   readonly preview: (state: State, values: FormValues) => FormPreview
   /** A sentence below the command. */
   readonly explain?: (state: State) => string
-  /** A risk of these values, for a form without a question; `''` if there is none. */
+  /** A warning that no question will show; `''` if there is none. */
   readonly warn?: (state: State, values: FormValues) => string
   /** Whether Enter copies the command instead of calling `submit`. */
   readonly isCopyOnly?: (state: State) => boolean
+  /** Handles a key that only this form has. `null` for other keys. */
+  readonly pressKey?: (state: State, values: FormValues, key: string) => Step | null
   /** Drops the draft of the form, after Esc. */
   readonly cancel?: (state: State) => State
   /** `state` has the form closed. After an error, the form stays open. */

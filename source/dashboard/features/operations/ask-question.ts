@@ -255,7 +255,8 @@ type News = { readonly changes: readonly string[]; readonly isRead: boolean }
 /** Updates the question. New risks withdraw a yes that was given or selected before. */
 function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, { changes, isRead }: News): State {
   const question = addPlanResult(updated, cluster)
-  const lines = summariseRisks(findNewRisks(updated.question.risks, question.risks))
+  const added = findNewRisks(updated.question.risks, question.risks)
+  const lines = summariseRisks(added)
   // Another sentence may follow.
   const newRisks = [...changes, ...lines.map(({ text }) => text.replace(/\.$/, ''))]
   const { confirmation } = question
@@ -266,7 +267,12 @@ function updateQuestion(state: State, updated: OpenQuestion, cluster: Cluster, {
   if (newRisks.length === 0 && !isStricter) return withQuestion(state, next)
   const texts = newRisks.length === 0 ? ['running tasks may be stopped or moved'] : newRisks
   const { isConfirmed, rejectedKey } = updated
-  const isHighlighted = isRead || isConfirmed
+  // The first measurement takes the place of its warning, and needs no second line.
+  const isMeasurement =
+    newRisks.length === 1 &&
+    added[0]?.kind === 'out-of-memory' &&
+    updated.question.risks.some(({ kind }) => kind === 'unmeasured')
+  const isHighlighted = (isRead && !isMeasurement) || isConfirmed
   return withQuestion(state, {
     ...next,
     selectedAnswer: isHighlighted || isStricter ? 'no' : updated.selectedAnswer,

@@ -24,15 +24,17 @@ export function fitEffects(effects: readonly Consequence[], countRows: CountRows
   if (first === undefined) return []
   const countLines = (text: string) => countRows({ text, sign: INDENT })
   let text = first.text
-  for (const effect of others) {
+  let below: readonly Passage[] = []
+  for (const [index, effect] of others.entries()) {
     const longer = `${text} · ${effect.text}`
     if (countLines(longer) > countLines(text)) {
-      if (effect.isEffect) text = `${text} ${cutSign}`
+      if (effect.isEssential) below = fitEffects(others.slice(index), countRows, cutSign)
+      else if (effect.isEffect) text = `${text} ${cutSign}`
       break
     }
     text = longer
   }
-  return [{ text, sign: INDENT, maxRows: MAX_EFFECT_ROWS }]
+  return [{ text, sign: INDENT, maxRows: MAX_EFFECT_ROWS }, ...below]
 }
 
 /** A row for each changed setting. The last row counts those that do not fit. */

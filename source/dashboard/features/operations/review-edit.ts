@@ -12,6 +12,7 @@ import type { State } from '../../state/state.ts'
 
 /** The risks of an edit that the reading alone does not show, whether swarmtop or the docker CLI sends it. */
 export function findEditRisks(state: State, request: ChangeRequest): readonly Risk[] {
+  if (request.kind === 'command' && request.result?.kind !== 'plan') return []
   const edited = findEditedService(request)
   const entry = state.swarm.reading?.cluster.serviceById.get(edited?.serviceId ?? '')
   if (edited === undefined || entry === undefined) return []

@@ -39,6 +39,7 @@ describe(':update', () => {
     ['api --env-add A=two words', 'Each value needs its flag'],
     ['api --env-add DB=•••', '--env-add needs NAME=VALUE with the whole value'],
     ['api --force --env-add DB=•••', 'Replace ••• with the whole value'],
+    ['api --force --limit-memory 5M', 'Memory limit needs at least 6M'],
     ['api --secret-add other', 'There is no secret "other"'],
     ['api --force; reboot', '; needs a shell'],
   ]) {
@@ -78,7 +79,7 @@ describe(':edit', () => {
   for (const [right, wrong, cause] of [
     ['    Image:', '\tImage:', 'Indent lines with spaces'],
     ['Image:', 'Imgae:', 'did you mean Image?'],
-    ['Mode: 256', 'Mode: rw', 'Mode needs a mode such as 0440'],
+    ['Mode: 256', 'Mode: 400', 'Mode needs a mode such as 0440'],
     ['DB=•••', 'DB2=•••', 'Env needs the whole value'],
     ['- MODE=•••', '- MODE: x', 'write variables as NAME=VALUE'],
     ['Name: api', 'Name: api2', "Swarm can't rename a service"],
@@ -141,6 +142,19 @@ describe(':edit', () => {
     await run('edit api')
     assert.match(files[1], /^# ERROR in line \d+: Someone else has changed replicas: 2 → 5.*theirs: kept.*Replicas: 3/s)
     assert.match(screen(), /replicas: 5 → 3.*\$ docker service update --replicas 3 api/s)
+  })
+
+  test('shows a docker command only if it makes all changes', async () => {
+    const { run, press, saves, screen } = startEditSession()
+    saves.push(
+      text => text.replace('Secrets:', 'Secrets:\n      - SecretName: cert2'),
+      text => `${text}EndpointSpec: { Ports: [{ Name: web, TargetPort: 81 }] }`,
+    )
+    await run('edit api')
+    assert.match(screen(), /\$ docker service update --secret-add cert2 api/)
+    await press('n')
+    await run('edit api')
+    assert.match(screen(), /# The edited spec is sent through the API/)
   })
 
   test('a new tag does not keep the digest of the old one', async () => {

@@ -39,6 +39,7 @@ for (const [field, text, error] of [
   ['Variables', 'NONE-', `Variables can't remove "NONE"`],
   ['Memory limit', '512', 'Memory limit needs at least 6M'],
   ['Reserved CPU', '1,5', 'Reserved CPU needs a number such as 0.5'],
+  ['CPU limit', '500', 'CPU limit can be at most'],
   ['Ports', '80:80', 'web already publishes port 80'],
   ['Ports', '81:80 81:90', 'Port 81 is published twice'],
   ['Constraints', 'node.role=worker', 'Constraints needs a rule'],
@@ -57,7 +58,7 @@ for (const [field, text, error] of [
   })
 }
 
-test('after a no, the form has the edit again, with the changes of others; Esc drops it', async () => {
+test('after a no, Ctrl+R restores the edit, with the changes of others; Esc drops it', async () => {
   const { press, fill, screen, interfere, session } = startEditSession()
   await press('e')
   fill('Variables', 'A=1')
@@ -65,9 +66,11 @@ test('after a no, the form has the edit again, with the changes of others; Esc d
   interfere(REPLICAS, 4)
   session.pass(2)
   await press('e')
-  assert.match(screen(), /Replicas +4.*Variables\* +DB=••• MODE=••• A=1.*your last edit/s)
+  assert.match(screen(), /Variables {2}.*Ctrl\+R restores it/s)
+  await press('ctrl+r')
+  assert.match(screen(), /Replicas +4.*Variables\* +DB=••• MODE=••• A=1/s)
   await press('esc', 'e')
-  assert.doesNotMatch(screen(), /A=1/)
+  assert.doesNotMatch(screen(), /A=1|restores/)
 })
 
 test('changes of other settings and other variables stay, even if no reading has shown them', async () => {
@@ -104,13 +107,42 @@ for (const [field, path, theirs] of [
   }
 }
 
+test('a secret that someone else has replaced too is a conflict', async () => {
+  const { press, fill, spec, interfere, session, screen, swarm } = startEditSession()
+  const SecretID = swarm.call('POST', '/secrets/create', { Name: 'cert3', Data: 'eA==' }).value.ID
+  await press('e')
+  fill('Secrets', '')
+  await press('ctrl+u', ...'cert2')
+  interfere('TaskTemplate.ContainerSpec.Secrets', [
+    { ...spec().TaskTemplate.ContainerSpec.Secrets[0], SecretID, SecretName: 'cert3' },
+  ])
+  session.pass(2)
+  await press('enter')
+  assert.match(screen(), /› Secrets\* +source=cert3.* cert2.*Someone else has changed/s)
+})
+
+test('values and constraints arrive as they were typed, also from a restored edit', async () => {
+  const { press, fill, spec } = startEditSession()
+  await press('e')
+  fill('Variables', String.raw`J={"a":"b"} P=it's\x Q="two words" E= DB=new`)
+  fill('Constraints', 'node.role == worker node.hostname!=x')
+  await press('enter', 'n', 'e', 'ctrl+r', 'enter', 'y')
+  const { ContainerSpec, Placement } = spec().TaskTemplate
+  assert.deepEqual(ContainerSpec.Env, ['DB=new', 'MODE=prod', 'J={"a":"b"}', "P=it's\\x", 'Q=two words', 'E='])
+  assert.deepEqual(Placement.Constraints, ['node.hostname!=x', 'node.role == worker'])
+})
+
 test('a cast has no value of a variable, from the form, the prompt or the question', async () => {
-  const { press, fill, app } = startEditSession()
+  const { press, fill, app, run } = startEditSession()
   const draw = () => drawFrame(redactState(app.state))
   await press('e')
   fill('Variables', 'A=staple')
   const frames = [await draw()]
   for (const key of ['tab', 'enter', '?', 'esc']) frames.push(await press(key).then(draw))
+  for (const name of ['MODE', 'NONE']) {
+    frames.push(await run(`update api --env-rm ${name}=staple`).then(draw))
+    await press('esc')
+  }
   app.type(':update api --args staple')
   frames.push(await draw())
   assert.match(frames[0] ?? '', /--env-add A=/)
@@ -137,11 +169,12 @@ test('the question counts the tasks, measures their memory, and names the stack'
   }
   const low = await ask('--limit-memory 100M')
   assert.match(low, /▲ shop_checkout\.\d uses \d+ MiB, above the new limit of 100 MiB/)
+  assert.doesNotMatch(low, /New while/)
   assert.match(low, /▲ The next deploy of shop undoes this edit.*Replaces \d tasks/s)
   assert.doesNotMatch(await ask('--limit-memory 500M'), /above the new limit|not measured/)
   assert.match(await ask('--update-delay 7s'), /update delay: .*7 s.*No tasks are affected/s)
   assert.match(await ask('--constraint-add node.platform.os==linux'), /No tasks are affected/)
-  assert.match(await ask('--image :9'), /The next deploy of shop.*Replaces \d tasks/s)
+  assert.match(await ask(`--image :${'3f9c2ab'.repeat(6)}`), /The next deploy of shop.*Replaces \d tasks/s)
 })
 
 test('the question says so if the nodes cannot be measured', async () => {
