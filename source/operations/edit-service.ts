@@ -117,10 +117,11 @@ function guardEdit(operation: EditService, { service }: ClusterService): string 
 }
 
 function formatEditCommand(operation: EditService, cluster: Cluster): string {
-  if (!operation.hasCommand) return '# The edited spec is sent through the API'
+  const name = formatServiceArgument(operation.serviceId, cluster)
+  if (!operation.hasCommand) return `# edited spec of ${name}, through the API`
   const { service } = cluster.serviceById.get(operation.serviceId) ?? {}
   const spec = service === undefined ? {} : specOf(service)
-  return formatUpdateCommand(operation, formatServiceArgument(operation.serviceId, cluster), spec)
+  return formatUpdateCommand(operation, name, spec)
 }
 
 function explainEdit(operation: EditService, entry: ClusterService, cluster: Cluster): readonly Consequence[] {

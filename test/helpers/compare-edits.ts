@@ -120,7 +120,7 @@ export async function compareEdits(t: TestContext, socket: string, docker: Docke
   assert.match(stored, /"edit-service"/)
   assert.doesNotMatch(stored, /horse|staple/)
   const report = await runProgram('report', recording)
-  assert.match(report.out, /edit ours/)
+  assert.match(report.out, /edited spec of ours/)
   await docker('service', 'rm', 'ours', 'theirs')
 }
 

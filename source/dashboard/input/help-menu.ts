@@ -120,7 +120,13 @@ function listOwnSections(state: State): readonly Section[] {
       ? []
       : { title, cell: keyCell(state, binding, key) }
   })
-  const commands = listNodeCommands(state).map(cell => ({ title: formatNodes(state) ?? selected, cell }))
+  const commands = [
+    ...listCommandCells(state, 'node').map(cell => ({ title: formatNodes(state) ?? selected, cell })),
+    ...(targetServices(state).length === 1 ? listCommandCells(state, 'service') : []).map(cell => ({
+      title: formatServices(state) ?? selected,
+      cell,
+    })),
+  ]
   return [...Map.groupBy([...titled, ...commands], ({ title }) => title)]
     .map(([title, all]) => ({ title, cells: all.map(({ cell }) => cell) }))
     .toSorted((one, other) => rankOf(other) - rankOf(one))
@@ -226,17 +232,20 @@ function keyCell(state: State, binding: KeyBinding, key: string): HelpCell {
   return { entry: keyEntry(state, binding), keys: formatKey(key), ...markImpossible(label, isUseful(state, binding)) }
 }
 
-/** The actions for a node that have no key. They act on the selected one. */
-function listNodeCommands(state: State): readonly HelpCell[] {
-  if (!canChangeSwarm(state) || !activeKeyGroups(state).includes('node')) return []
-  return NODE_COMMANDS.flatMap(([name, label]) => {
+/** The actions for a node or a service that have no key. They act on the selected one. */
+function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): readonly HelpCell[] {
+  if (!canChangeSwarm(state) || !activeKeyGroups(state).includes(group)) return []
+  return OBJECT_COMMANDS[group].flatMap(([name, label]) => {
     const [command] = findCommands(name)
     if (command === undefined || command.whyNot?.(state, '') != null) return []
     return { entry: { ...commandEntry(command), choice: { command: name } }, keys: `:${name}`, label, isPossible: true }
   })
 }
 
-const NODE_COMMANDS = [
-  ['graceful', 'drain gently'],
-  ['prune', 'unused images'],
-] as const
+const OBJECT_COMMANDS = {
+  node: [
+    ['graceful', 'drain gently'],
+    ['prune', 'unused images'],
+  ],
+  service: [['edit', 'edit as YAML']],
+} as const

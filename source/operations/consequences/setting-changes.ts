@@ -1,11 +1,13 @@
 import { formatImageChange } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
-import { diffSpecs, joinReferences, type SettingChange } from '../../swarm/snapshot/diff-specs.ts'
+import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
 import { type Consequence, effect } from './consequence.ts'
 
 /** The settings that differ between two specs of a service. */
 export const listSettingChanges = (older: unknown, newer: unknown): readonly SettingChange[] =>
-  joinReferences(diffSpecs(older, newer)).filter(({ before, after }) => before !== after)
+  joinReferences(diffSpecs(older, newer))
+    .filter(({ before, after }) => before !== after)
+    .map(change => ({ ...change, title: shortenTitle(change.title) }))
 
 /** The arguments of a command can contain passwords, so the text for files only says that they change. */
 export function explainSettingChange(change: SettingChange): Consequence {

@@ -69,7 +69,7 @@ export const CPU_RESERVATION = defineValue({
 export const VARIABLES: EditableSetting = {
   ...defineList<string>({
     label: 'Variables',
-    hint: 'NAME=VALUE sets one, NAME- removes it',
+    hint: 'NAME=VALUE sets, NAME- removes',
     flag: '--env',
     path: [...CONTAINER, 'Env'],
     expects: `NAME=VALUE with the whole value, in quotes if it has blanks`,

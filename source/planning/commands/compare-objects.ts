@@ -10,7 +10,7 @@ import type { Cluster } from '../../simulator/state/swarm.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { diffSpecs, joinReferences, type SettingChange } from '../../swarm/snapshot/diff-specs.ts'
+import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
 import type { SwarmObjects } from './command-trial.ts'
 import { restoreLeftOut } from './translate-api.ts'
 import type { Write } from './writes.ts'
@@ -82,11 +82,7 @@ function toMaskedField({ title, before, after, isSecret, isCommand }: SettingCha
       ? maskSettingStrictly(title.split(' ').at(-1) ?? '', value)
       : maskTextStrictly(value)
   }
-  // `resources limits memory` is `memory limit`.
-  const name = title
-    .replace(/^resources (limit|reservation)s (memory|CPU|pids)$/, '$2 $1')
-    .replace(/^preferences (\d+) spread spread descriptor$/, 'placement preference $1')
-  return { name, from: mask(before), to: mask(after) }
+  return { name: shortenTitle(title), from: mask(before), to: mask(after) }
 }
 
 function listObjects(

@@ -57,6 +57,12 @@ export function joinReferences(changes: readonly SettingChange[]): readonly Sett
   })
 }
 
+/** `resources limits memory` is `memory limit`. */
+export const shortenTitle = (title: string): string =>
+  title
+    .replace(/^resources (limit|reservation)s (memory|CPU|pids)$/, '$2 $1')
+    .replace(/^preferences (\d+) spread spread descriptor$/, 'placement preference $1')
+
 /** `secret cert` for each setting of this secret. Other settings keep their title. */
 function findReferenceTitle({ title, listItem }: SettingChange): string {
   if (listItem?.field === 'Secrets') return `secret ${listItem.name}`

@@ -20,8 +20,13 @@ export function FormCard({ body, prompt }: { readonly body: Area; readonly promp
   const { definition, fields, values, focused } = fillForm(state, prompt)
   const labelWidth = Math.max(...fields.map(({ label }) => label.length))
   const preview = prompt.form.maskedPreview ?? definition.preview(state, values)
+  const room = cardTextWidth(body) - POINTER_COLUMNS - labelWidth - GAP
+  const { hint = '' } = focused ?? {}
+  // A long list leaves no room for the hint that says how to change it.
+  const isHintHidden = useTypesetter().measure(prompt.text + hint) + GAP >= room
   const passages = [
-    describeStatus(prompt, definition.warn?.(state, values) ?? ''),
+    describeStatus(prompt, definition.warn?.(state, values) ?? '') ??
+      (isHintHidden && hint !== '' ? toRemark(hint) : BLANK_LINE),
     typeof preview === 'string' ? toRemark(preview === prompt.error ? '' : preview) : preview,
     ...(definition.explain === undefined ? [] : [toRemark(definition.explain(state))]),
   ]
@@ -56,11 +61,11 @@ const MIN_FIELD_ROWS = 6
 
 const toRemark = (text: string): Passage => ({ text, look: QUIET, sign: '  ' })
 
-/** A blank line if there is nothing to report. */
-function describeStatus({ error, form }: FormPrompt, warning: string): Passage {
+/** `null` if there is nothing to report. */
+function describeStatus({ error, form }: FormPrompt, warning: string): Passage | null {
   const text = error ?? (form.isCopied ? '' : warning)
   if (text !== '') return { text, look: WARNING, sign: '▲ ' }
-  return form.isCopied ? { text: 'Copied', look: GOOD, sign: '  ' } : BLANK_LINE
+  return form.isCopied ? { text: 'Copied', look: GOOD, sign: '  ' } : null
 }
 
 type FieldProps = {

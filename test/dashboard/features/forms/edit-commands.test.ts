@@ -154,7 +154,7 @@ describe(':edit', () => {
     assert.match(screen(), /\$ docker service update --secret-add cert2 api/)
     await press('n')
     await run('edit api')
-    assert.match(screen(), /# The edited spec is sent through the API/)
+    assert.match(screen(), /# edited spec of api, through the API/)
   })
 
   test('a new tag does not keep the digest of the old one', async () => {

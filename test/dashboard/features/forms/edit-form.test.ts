@@ -16,6 +16,7 @@ test('the form shows its command, and sends only the changed fields', async () =
   await press('e')
   assert.match(screen(), /Variables +DB=••• MODE=•••/)
   fill('Variables', 'URL=a?b&c$d MODE-')
+  assert.match(screen(), /┃ +NAME=VALUE sets, NAME- removes/)
   fill('Memory limit', '1G')
   assert.match(screen(), /\$ docker service update --env-rm MODE --env-add 'URL=a\?b&c\$d'.*--limit-memory.*1G api/s)
   await press('enter', 'y')
@@ -175,6 +176,17 @@ test('the question counts the tasks, measures their memory, and names the stack'
   assert.match(await ask('--update-delay 7s'), /update delay: .*7 s.*No tasks are affected/s)
   assert.match(await ask('--constraint-add node.platform.os==linux'), /No tasks are affected/)
   assert.match(await ask(`--image :${'3f9c2ab'.repeat(6)}`), /The next deploy of shop.*Replaces \d tasks/s)
+})
+
+test('a global service has no replicas, and a job no update settings', async t => {
+  const { enter, press, screen } = await startSimulatedProgram(t, 'real-stacks', SMALL)
+  await enter(':update monitoring_promtail --replicas 2')
+  assert.match(screen(), /--replicas can't be used with the mode of this service/)
+  await enter(':update shop_reindex')
+  assert.doesNotMatch(screen(), /Replicas|Update delay/)
+  await press('tab')
+  await enter('A=1')
+  assert.match(screen(), /Runs the job shop_reindex\S* again.*environment A: added/s)
 })
 
 test('the question says so if the nodes cannot be measured', async () => {
