@@ -6,7 +6,7 @@ import { stackOf } from '../../swarm/snapshot/service.ts'
 import type { Task } from '../../swarm/snapshot/task.ts'
 import { danger, type Risk, warning } from '../risks/risk.ts'
 
-/** `memoryBytes`: the new memory limit; 0 if there is none, or if it stays. */
+/** `memoryBytes`: the memory limit to check; 0 if there is none to check. */
 export type EditedService = { readonly serviceId: string; readonly memoryBytes: number }
 
 /** Whether the tasks of the service must be measured to judge the edit. */

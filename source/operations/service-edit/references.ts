@@ -51,7 +51,7 @@ export function formatReference(kind: ReferenceKind, reference: ApiReference): s
   return options.length === 0 ? name : [`source=${name}`, ...options].join(',')
 }
 
-export type NewReference = { readonly kind: ReferenceKind; readonly name: string; readonly path: SpecPath }
+type NewReference = { readonly kind: ReferenceKind; readonly name: string; readonly path: SpecPath }
 
 /** The references that the edit adds or changes. Their names count, and their IDs must be looked up. */
 export const listNewReferences = ({ before, after }: SpecEdit): readonly NewReference[] =>

@@ -69,7 +69,7 @@ export function defineValue({ flag, formatNumber, hint = '', ...texts }: SingleV
   }
 }
 
-export type ListDefinition<Item> = Pick<EditableSetting, 'label' | 'hint' | 'path' | 'needsCli'> &
+type ListDefinition<Item> = Pick<EditableSetting, 'label' | 'hint' | 'path' | 'needsCli'> &
   Pick<ServiceOption, 'expects' | 'isPrivate'> & {
     /** The flags without `-add` and `-rm`. */
     readonly flag: string

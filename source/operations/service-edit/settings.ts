@@ -220,7 +220,7 @@ const UPDATE_SETTINGS: readonly EditableSetting[] = [
 ]
 
 /** In the order of the form. */
-export const EDITABLE_SETTINGS: readonly EditableSetting[] = [
+const EDITABLE_SETTINGS: readonly EditableSetting[] = [
   REPLICAS,
   VARIABLES,
   MEMORY_LIMIT,

@@ -12,7 +12,7 @@ import type { State } from '../../state/state.ts'
 import { type FormError, type FormField, type FormPrompt, selectText, showForm } from './form.ts'
 
 /** The fields of the form for an existing service are named by their labels. */
-export const IMAGE_FIELD = 'Image'
+const IMAGE_FIELD = 'Image'
 
 export function listEditFields(spec: ApiServiceSpec): readonly FormField[] {
   const values = formatValues({ before: spec, after: spec })
