@@ -94,6 +94,7 @@ const PARTS: Readonly<Record<string, readonly string[]>> = {
     'maintenance',
     'rebalance',
     'deploy',
+    'secrets',
     'forms',
     'recovery',
     'readings',

@@ -37,12 +37,14 @@ import { followReading } from './features/readings/follow-reading.ts'
 import { freeMemory } from './features/readings/free-memory.ts'
 import { onReadingReceived } from './features/readings/receive-reading.ts'
 import { onNewClusterAnswered } from './features/recovery/recovery.ts'
+import { onSecretAnswered, onSecretEvent } from './features/secrets/ask-about-secrets.ts'
 import { onResumed } from './features/time/resume.ts'
 import { setClock } from './features/time/set-clock.ts'
 import { nextDueAt, runDueTimers } from './features/time/timers.ts'
 import { readNeededNodes } from './frame/find-node-needs.ts'
 import { onPasted, pressKey, resolveAltKey } from './input/key-press.ts'
 import { onClicked, onWheeled } from './input/mouse.ts'
+import { onFolderListed } from './input/prompt.ts'
 import { addToJournal } from './state/add-to-journal.ts'
 import { withUi } from './state/change-state.ts'
 import type { Logic } from './state/effect.ts'
@@ -123,8 +125,9 @@ function dispatch(state: State, event: AppEvent): Step {
     case 'reading-received':
       return onReadingReceived(state, event, followReading)
     case 'operation-answered':
-      return andThen(onOperationAnswered(state, event.requestId, event.outcome), next =>
-        andThen(readAfterPrune(next, event.operation), read => onEditAnswered(read, event.operation, event.outcome)),
+      return [readAfterPrune, onEditAnswered, onSecretAnswered].reduce(
+        (step, handle) => andThen(step, next => handle(next, event.operation, event.outcome)),
+        onOperationAnswered(state, event.requestId, event.outcome),
       )
     case 'operation-failed':
       return onOperationFailed(state, event.requestId, event.problem)
@@ -182,6 +185,12 @@ function dispatch(state: State, event: AppEvent): Step {
       return onSpecEdited(state, event.draft, event.result)
     case 'references-looked-up':
       return onReferencesLookedUp(state, event.requestId, event.result)
+    case 'content-read':
+    case 'secrets-looked-up':
+    case 'config-edited':
+      return onSecretEvent(state, event)
+    case 'folder-listed':
+      return stay(onFolderListed(state, event))
     case 'moment-found':
       return onMomentFound(state, event.requestId, event.moment, event.outline)
     case 'moment-not-found':

@@ -139,6 +139,8 @@ function maskPrompt(prompt: NonNullable<Navigation['prompt']>): NonNullable<Navi
 function maskForm(prompt: NonNullable<Navigation['prompt']>): NonNullable<Navigation['prompt']> {
   const { form } = prompt
   if (form === undefined) return prompt
+  // The form shows the length of the text.
+  if (form.kind === 'content') return { ...prompt, form: { ...form, hiddenText: '' } }
   const values = Object.fromEntries(Object.entries(form.values).map(([name, text]) => [name, maskTypedText(text)]))
   return { ...prompt, form: { ...form, values, isMasked: true } }
 }

@@ -130,6 +130,8 @@ function withoutLocalFiles(perform: Perform): Perform {
         savedFiles.add(file)
         return dispatch({ kind: 'file-saved', file, error })
       }
+      case 'list-folder':
+        return dispatch({ ...effect, kind: 'folder-listed', names: [] })
       case 'list-contexts':
         return dispatch({ kind: 'contexts-listed', list: [] })
       case 'change-context': {
@@ -183,6 +185,7 @@ const MAY_NEED_TIME: ReadonlySet<Effect['kind']> = new Set([
   'probe',
   'operate',
   'fetch',
+  'look-up-secrets',
   'read-usage',
   'read-health',
   'list-images',

@@ -1,10 +1,12 @@
 import type { Outcome } from '../operations/changes/calls.ts'
 import type { Operation } from '../operations/operation.ts'
+import type { SecretContent } from '../operations/secrets/create-secret.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
-import type { LogSource, ResourceRef } from '../swarm/api/references.ts'
+import type { LogSource, Ref, ResourceRef } from '../swarm/api/references.ts'
 import type { EngineProblem } from '../swarm/connection/engine-problem.ts'
 import type { ReadingScope } from '../swarm/connection/reading-periods.ts'
 import type { LogLine } from '../swarm/logs/line.ts'
+import type { SecretKind } from '../swarm/rules/secret-rules.ts'
 
 /** The result of a call to an engine. Expected failures are values, not exceptions. */
 export type EngineResult<T> =
@@ -70,6 +72,8 @@ export type Engine = {
   readonly fetchResource: (ref: ResourceRef, signal: AbortSignal) => Promise<EngineResult<unknown>>
   /** Reads the IDs of all objects of a kind in one call. `fetchResource` may need a call for each network. */
   readonly listIds: (kind: ListedKind, signal: AbortSignal) => Promise<EngineResult<readonly string[]>>
+  /** Whether a secret or config has this content. Sends the content, and changes nothing. */
+  readonly hasContent: (secret: ComparedSecret, signal: AbortSignal) => Promise<EngineResult<boolean>>
   /**
    * Passes a question about an image to the engine, which asks the registry. `credentials`: the
    * header `X-Registry-Auth`, or `''`. Every HTTP status counts as an answer.
@@ -88,6 +92,8 @@ export type ReadingResult = EngineResult<ApiReading> & {
 }
 
 export type RawAnswer = { readonly status: number; readonly body: string }
+
+export type ComparedSecret = Ref<SecretKind> & { readonly name: string; readonly content: SecretContent }
 
 export type ListedKind = 'networks' | 'secrets' | 'configs'
 

@@ -2,6 +2,7 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
 import { EventInbox } from './changes/event-inbox.ts'
 import { createEngineClient, type EngineClient } from './client.ts'
+import { hasContent } from './compare-content.ts'
 import type { Endpoint } from './endpoint.ts'
 import { type Engine, type EngineResult, failedResult, okResult, type RawAnswer } from './engine.ts'
 import { EngineAgent } from './engine-agent.ts'
@@ -86,6 +87,7 @@ export function openEngine(
       ),
     fetchResource: createResourceFetcher(callClient, tailClient, clock),
     listIds: (kind, signal) => listIds(callClient, kind, signal),
+    hasContent: (secret, signal) => hasContent(callClient, secret, signal),
     askRegistry: (image, credentials, signal) => askRegistry(openRegistryClient(credentials), image, signal),
     // After `close`, `onEnd` must not be called: the caller would open the log again.
     followLogs: (source, start, signal, listener) =>

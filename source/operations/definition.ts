@@ -27,6 +27,8 @@ export type OperationDefinition<Operation, Subject = SubjectOf<Operation>> = {
   readonly consequences: (operation: Operation, subject: Subject, cluster: Cluster) => readonly Consequence[]
   /** The consequences for several subjects of one sequence. Left out if each subject has its own. */
   readonly consequencesTogether?: (subjects: readonly Subject[], cluster: Cluster) => readonly Consequence[]
+  /** Whether an update of a service returns to the previous spec, or leaves that spec alone. Left out: neither. */
+  readonly keepsWayBack?: (operation: Operation, subject: Subject) => boolean
   /** The data that tasks leave behind. Left out: none. `closed`: the IDs of nodes that take no new tasks afterwards. */
   readonly data?: (
     operation: Operation,

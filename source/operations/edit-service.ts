@@ -168,7 +168,7 @@ function countReplacedTasks(entry: ClusterService, next: Service, { nodes }: Clu
   )
 }
 
-function followEdit(entry: ClusterService, watch: WatchedOperation): Progress {
+export function followEdit(entry: ClusterService, watch: WatchedOperation): Progress {
   const progress = RUNS_COMMAND.follow({ services: [entry.service.name] }, watch)
   if (progress.kind === 'converged') return converged(describeReplicas(entry))
   const isUnderWay = progress.kind === 'running' && progress.steadySince === undefined

@@ -1,4 +1,5 @@
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
+import { SECRET_KINDS, type SecretKind } from '../swarm/rules/secret-rules.ts'
 import { type Activate, activate } from './activate.ts'
 import { type ChangeImage, changeImage } from './change-image.ts'
 import type { Calls } from './changes/calls.ts'
@@ -23,6 +24,9 @@ import { type ResumeUpdate, resumeUpdate } from './resume-update.ts'
 import { type RollBack, rollBack } from './roll-back.ts'
 import { type RunCommand, runCommand } from './run-command.ts'
 import { type Scale, scale } from './scale.ts'
+import { type CreateSecret, defineSecretCreation } from './secrets/create-secret.ts'
+import { defineSecretRemoval, type RemoveSecret } from './secrets/remove-secret.ts'
+import { defineSecretReplacement, type ReplaceSecret } from './secrets/replace-secret.ts'
 
 /** A change of the swarm that the user can request, as data. The ID decides what is changed; the name is for texts. */
 export type Operation =
@@ -44,6 +48,12 @@ export type Operation =
   | RemoveService
   | LabelService
   | RemoveStack
+  | CreateSecret<'secret'>
+  | CreateSecret<'config'>
+  | ReplaceSecret<'secret'>
+  | ReplaceSecret<'config'>
+  | RemoveSecret<'secret'>
+  | RemoveSecret<'config'>
   | SetHistoryLimit
   | Deploy
   | RunCommand
@@ -72,6 +82,12 @@ export const OPERATIONS = {
   'remove-service': removeService,
   'label-service': labelService,
   'remove-stack': removeStack,
+  'create-secret': defineSecretCreation('secret'),
+  'create-config': defineSecretCreation('config'),
+  'replace-secret': defineSecretReplacement('secret'),
+  'replace-config': defineSecretReplacement('config'),
+  'remove-secret': defineSecretRemoval('secret'),
+  'remove-config': defineSecretRemoval('config'),
   'set-history-limit': setHistoryLimit,
   deploy,
   'run-command': runCommand,
@@ -106,6 +122,8 @@ export function targetKeyOf(operation: Operation): string {
   if ('nodeId' in operation) return operation.nodeId
   if ('serviceId' in operation) return operation.serviceId
   if (operation.kind === 'create-service') return `new ${operation.name || operation.image}`
+  const secretKind = secretKindOf(operation)
+  if (secretKind !== undefined) return `${secretKind} ${operation.name}`
   if (operation.kind === 'run-command') return `command ${operation.name}`
   return 'stack' in operation ? `stack ${operation.stack}` : 'swarm'
 }
@@ -123,6 +141,14 @@ export const updatesService = (operation: Operation): boolean =>
 
 /** Whether the operation changes a setting of the swarm itself. */
 export const updatesSwarm = (operation: Operation): boolean => definitionOf(operation).fields.name === 'swarm'
+
+/** Defined for an operation that creates or removes a secret or a config. */
+export const secretKindOf = (operation: Operation): SecretKind | undefined =>
+  SECRET_KINDS.find(kind => definitionOf(operation).fields.name === kind)
+
+/** The operation for the journal and for recordings. */
+export const withoutSecrets = (operation: Operation): Operation =>
+  definitionOf(operation).removeSecrets?.(operation) ?? operation
 
 /** Whether a docker CLI carries the operation out, instead of API calls of swarmtop. */
 export const isCommandOperation = (operation: Operation): operation is Deploy | RunCommand =>

@@ -30,6 +30,7 @@ export const rollBack: OperationDefinition<RollBack> = {
     explainUnsupportedRollback(cluster) ??
     (service.hasPreviousSpec ? null : `${service.name} has no previous version to roll back to`),
   consequences: (_, service, cluster) => explainRollback(service, cluster),
+  keepsWayBack: () => true,
   data: (_, entry, { cluster }) =>
     findDataEffectOfUpdate(readPreviousVersion(entry.service), findDataOfService(entry, cluster), cluster),
   mayStopTasks: (_, service) => mayReplaceTasks(service),

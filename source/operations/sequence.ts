@@ -1,5 +1,6 @@
 import { formatList, formatNames } from '../basics/name-lists.ts'
-import { formatOperationKind, OPERATIONS, type Operation, type OperationKind } from './operation.ts'
+import type { SecretKind } from '../swarm/rules/secret-rules.ts'
+import { formatOperationKind, OPERATIONS, type Operation, type OperationKind, type OperationOf } from './operation.ts'
 import { formatResultDetail, type ResultDetail } from './progress/result-detail.ts'
 
 /** Operations that are done one after another, each when the previous one has converged. */
@@ -9,11 +10,25 @@ export type Sequence = {
   readonly operations: readonly [Operation, ...Operation[]]
   /** The operations that restore the previous state if the sequence stops early. Usually empty. */
   readonly undo: readonly Operation[]
+  /** Offered to the user if a rotation stops early. */
+  readonly wayBack?: WayBack
+  /** A sentence that is shown when the sequence is done. */
+  readonly reminder?: string
 }
 
-/** `names`: the nodes or services that are changed. `text`: the title is in `names`, as older recordings stored it. */
+/** `operations`: one for each service of the rotation, even if the rotation has not reached it. */
+export type WayBack = {
+  readonly title: SequenceTitle
+  readonly kind: SecretKind
+  readonly operations: readonly OperationOf<`replace-${SecretKind}`>[]
+}
+
+/**
+ * `names`: the nodes or services that are changed, or the old and the new version of a rotation. `text`: the title is in
+ * `names`, as older recordings stored it.
+ */
 export type SequenceTitle = {
-  readonly action: OperationKind | 'drain-gracefully' | 'rebalance' | 'text'
+  readonly action: OperationKind | 'drain-gracefully' | 'rebalance' | `rotate-${SecretKind}` | 'text'
   readonly names: readonly string[]
   readonly isUndo: boolean
 }
@@ -29,6 +44,9 @@ function formatAction(action: SequenceTitle['action'], names: readonly string[])
       return `drain ${formatList(names)} gracefully`
     case 'rebalance':
       return `rebalance ${formatNames(names)}`
+    case 'rotate-secret':
+    case 'rotate-config':
+      return `rotate ${names[0]}`
     case 'text':
       return names.join(', ')
     default: {

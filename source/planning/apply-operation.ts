@@ -7,7 +7,7 @@ import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
 import { isVersionBelow } from '../simulator/state/engine-version.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
-import { addReferencedObjects } from './copy-resources.ts'
+import { addReferencedObjects, addSecretIfMissing } from './copy-resources.ts'
 import { normaliseSpec } from './copy-services.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
 import { presumeToStart } from './estimate-behaviours.ts'
@@ -21,6 +21,8 @@ export function performOnSimulator(
   { world, swarm }: Pick<SwarmCopy, 'world' | 'swarm'>,
   operation: Operation,
 ): Outcome | null {
+  if (operation.kind === 'replace-secret') addSecretIfMissing(swarm.secrets, operation.to)
+  if (operation.kind === 'replace-config') addSecretIfMissing(swarm.configs, operation.to)
   const calls = createCalls(operation.kind === 'edit-service' ? adaptEdit(operation, swarm) : operation)
   const untried = findServiceWithUntriedSpec(swarm, operation)
   let isAnswered = true
@@ -97,7 +99,8 @@ function findServiceWithUntriedSpec(
   { services, tasks }: SwarmCopy['swarm'],
   operation: Operation,
 ): Service | undefined {
-  if (operation.kind === 'edit-service') return services[operation.serviceId]
+  if (operation.kind === 'edit-service' || operation.kind === 'replace-secret' || operation.kind === 'replace-config')
+    return services[operation.serviceId]
   if (operation.kind !== 'change-image') return undefined
   const image = resolvedImageOf(operation)
   const hasImage = ({ serviceId, spec }: Task): boolean =>

@@ -124,6 +124,11 @@ export function addReferencedObjects(objects: ReferencedObjects, { before, after
   }
 }
 
+/** Adds a secret or config that exists, although no spec refers to it. */
+export function addSecretIfMissing(secrets: Record<string, Secret>, name: string): void {
+  if (!Object.values(secrets).some(secret => secret.name === name)) secrets[name] = newSecret(name, name)
+}
+
 /**
  * Returns the IDs of removed objects. Managers keep the objects that the spec of a service names. So only a previous
  * spec, or the spec of a service that was rolled back, can name a removed object. An object was removed if a task

@@ -1,5 +1,6 @@
 import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
 import type { Operation } from '../operations/operation.ts'
+import { secretKindOf } from '../operations/operation.ts'
 import type { PlannedBlock } from '../operations/plan/plan.ts'
 import type { ResultDetail } from '../operations/progress/result-detail.ts'
 import type { InjectedFault } from '../simulator/machines.ts'
@@ -102,7 +103,7 @@ const FAULT_DETECTION_MS = 60_000
 /** The simulation waits for a service that was already changing only if an operation affects it. */
 function isAffected({ swarm }: SwarmCopy, operation: Operation, serviceId: string): boolean {
   if ('serviceId' in operation) return operation.serviceId === serviceId
-  if (!('nodeId' in operation)) return true
+  if (!('nodeId' in operation)) return secretKindOf(operation) === undefined
   return tasksOfNode(swarm, operation.nodeId).some(task => task.serviceId === serviceId && isLiveTask(task))
 }
 

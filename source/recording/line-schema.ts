@@ -212,6 +212,10 @@ const callRefusal = unionOf<CallRefusal>({ refused: { text }, forbidden: { probl
 const FIELDS: { readonly [Word in keyof RecordedTypes]: z.ZodType<RecordedTypes[Word]> } = {
   'node-id': text,
   'service-id': text,
+  'secret-id': text,
+  'config-id': text,
+  secret: text,
+  config: text,
   node: text,
   nodes: texts,
   service: text,
@@ -290,9 +294,14 @@ function unionFrom<Union>(kinds: Kinds): z.ZodType<Union> {
 const operation = unionFrom<Operation>(OPERATIONS)
 const detail = unionFrom<ResultDetail>(RESULT_DETAILS)
 
-const action = z.enum([...Object.keys(OPERATIONS), 'drain-gracefully', 'rebalance', 'text']) as unknown as z.ZodType<
-  SequenceTitle['action']
->
+const action = z.enum([
+  ...Object.keys(OPERATIONS),
+  'drain-gracefully',
+  'rebalance',
+  'rotate-secret',
+  'rotate-config',
+  'text',
+]) as unknown as z.ZodType<SequenceTitle['action']>
 
 const noLeaderProblem = problem.refine(({ kind }) => kind === 'no-leader') as z.ZodType<
   EngineProblem & { readonly kind: 'no-leader' }

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { memoize } from '../../basics/memoize.ts'
+import { targetKeyOf } from '../../operations/operation.ts'
 import { useDashboardState, useWidth } from '../components/contexts.ts'
 import { Line } from '../components/line.tsx'
 import { joinRows, type Row, SEPARATOR, span } from '../components/text/row.ts'
@@ -87,9 +88,16 @@ const isEventListShown = memoize((state: State): boolean =>
     .some(({ panel }) => panel.name === 'events'),
 )
 
-/** The result of the latest operation, until the next key. */
-const findNewResult = ({ swarm: { journal }, past, ui: { navigation } }: State): JournalEntry | null =>
-  past === null ? (journal.findLast(entry => entry.number > navigation.lastSeenEntry && isResult(entry)) ?? null) : null
+/** The result of the latest operation, until the next key. A finished step must not hide the progress of its sequence. */
+function findNewResult({ swarm: { journal, operations }, past, ui: { navigation } }: State): JournalEntry | null {
+  if (past !== null) return null
+  const steps = operations.sequences.flatMap(({ sequence, operationIndex }) =>
+    sequence.operations.slice(0, operationIndex).map(targetKeyOf),
+  )
+  const isStep = (entry: JournalEntry): boolean =>
+    entry.kind === 'operation' && entry.result.kind === 'converged' && steps.includes(targetKeyOf(entry.operation))
+  return journal.findLast(entry => entry.number > navigation.lastSeenEntry && isResult(entry) && !isStep(entry)) ?? null
+}
 
 const isResult = (entry: JournalEntry): boolean =>
   (entry.kind === 'operation' || entry.kind === 'sequence') && !UNFINISHED.has(entry.result.kind)

@@ -9,7 +9,7 @@ import { KEY, type Look, PLAIN, QUIET, STRONG } from '../components/theme/theme.
 import { isFormPrompt } from '../features/forms/form.ts'
 import { listFormKeys } from '../features/forms/form-keys.ts'
 import { valueHint, valuePromptLabel } from '../features/operations/value-text.ts'
-import { findCommands, splitCommandLine } from '../input/commands.ts'
+import { findCommands, findTypedCommand, splitCommandLine } from '../input/commands.ts'
 import { filterHint } from '../input/complete-prompt.ts'
 import { caretOf, ghostText, listCompletions } from '../input/prompt.ts'
 import type { Prompt, State } from '../state/state.ts'
@@ -115,9 +115,9 @@ const HINTS = {
 /** The description of the typed command, as soon as the text matches only one. */
 function commandHint(text: string): string {
   const { word } = splitCommandLine(text)
-  const [command, other] = word === '' ? [] : findCommands(word)
+  const [command] = word === '' ? [] : findCommands(word)
   if (command === undefined) return word === '' ? HINTS.command : 'no such command'
-  return other === undefined ? command.description : HINTS.command
+  return findTypedCommand(text)?.command.description ?? HINTS.command
 }
 
 /**

@@ -1,6 +1,7 @@
 import { changeContext } from '../features/connection/contexts.ts'
 import { PLAN_COMMANDS } from '../features/deploy/plan-command.ts'
 import { EDIT_COMMANDS } from '../features/forms/edit-commands.ts'
+import { extendToSecrets, ROTATE_COMMAND, SECRET_COMMANDS } from '../features/forms/secret-commands.ts'
 import { TIME_COMMANDS } from '../features/history/go-to-time.ts'
 import { MAINTENANCE_COMMAND } from '../features/maintenance/maintenance-keys.ts'
 import { SORT_COMMAND } from '../features/navigation/sorting.ts'
@@ -24,6 +25,8 @@ const SPECIAL_SCREENS: Readonly<Record<string, Partial<PromptCommand>>> = {
     runOnUnknown: changeContext,
   },
   maintenance: MAINTENANCE_COMMAND,
+  secrets: { subcommands: SECRET_COMMANDS.secret },
+  configs: { subcommands: SECRET_COMMANDS.config },
 }
 
 const SCREEN_COMMANDS: readonly PromptCommand[] = SCREENS.flatMap(({ name, command }) =>
@@ -49,12 +52,13 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   ...EDIT_COMMANDS,
   ...PLAN_COMMANDS,
   PRUNE_COMMAND,
+  ROTATE_COMMAND,
   SORT_COMMAND,
   FILTER_COMMAND,
   ...TIME_COMMANDS,
   ...PREFERENCE_COMMANDS,
   RECOVERY_COMMAND,
-]
+].map(extendToSecrets)
 
 /** Offered before the others. */
 const FREQUENT_COMMANDS = ['logs', 'inspect', 'why']
@@ -95,6 +99,20 @@ export function findCommands(word: string): readonly PromptCommand[] {
   return named === undefined
     ? PROMPT_COMMANDS.filter(command => findNamesWithPrefix(command, wanted).length > 0)
     : [named]
+}
+
+/** The command of a line, or its subcommand as soon as a blank follows that. `null` unless exactly one matches. */
+export function findTypedCommand(
+  text: string,
+): { readonly command: PromptCommand; readonly argumentAt: number | null } | null {
+  const { word, argument, argumentAt } = splitCommandLine(text)
+  const [command, other] = findCommands(word)
+  if (command === undefined || other !== undefined) return null
+  const [lead = '', second = ''] = /^(\S+)\s+/.exec(argument) ?? []
+  const subcommand = command.subcommands?.find(({ name, aliases = [] }) => [name, ...aliases].includes(second))
+  return subcommand === undefined || argumentAt === null
+    ? { command, argumentAt }
+    : { command: subcommand, argumentAt: argumentAt + lead.length }
 }
 
 /** The full name comes before the aliases. */

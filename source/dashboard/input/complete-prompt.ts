@@ -5,23 +5,23 @@ import { fieldNames, focusedPanel, sortableColumns } from '../screens/registry.t
 import type { PromptCommand } from '../state/action.ts'
 import { findUnknownKeys, splitTerms } from '../state/filter.ts'
 import { currentView } from '../state/screen.ts'
-import { type Prompt, type State, THEME_NAMES } from '../state/state.ts'
-import { findCommands, findNamesWithPrefix, PROMPT_COMMANDS, splitCommandLine } from './commands.ts'
-
-/** Candidates for the text from `start` to the caret. `suffix`: inserted behind the candidate if there is only one. */
-export type Completion = { readonly start: number; readonly candidates: readonly string[]; readonly suffix: string }
+import { type Completion, type Prompt, type State, THEME_NAMES } from '../state/state.ts'
+import { findCommands, findNamesWithPrefix, findTypedCommand, PROMPT_COMMANDS, splitCommandLine } from './commands.ts'
+import { completeFile, findTypedFile } from './complete-file.ts'
 
 const NOTHING: Completion = { start: 0, candidates: [], suffix: '' }
 
 /** Completes the text before the caret. Searching 10,000 names takes less than a millisecond. */
 export function findCompletion(
   state: State,
-  { kind, valueRequest }: Pick<Prompt, 'kind' | 'valueRequest'>,
+  { kind, valueRequest, folder }: Pick<Prompt, 'kind' | 'valueRequest' | 'folder'>,
   text: string,
 ): Completion {
   switch (kind) {
-    case 'command':
-      return completeCommand(state, text)
+    case 'command': {
+      const file = findTypedFile(text)
+      return file === null ? completeCommand(state, text) : completeFile(text, file, folder)
+    }
     case 'filter':
       return completeFilter(state, text)
     case 'value':
@@ -37,21 +37,27 @@ export function findCompletion(
 }
 
 function completeCommand(state: State, text: string): Completion {
-  const { word, argument, argumentAt } = splitCommandLine(text)
+  const { word, argumentAt } = splitCommandLine(text)
   if (argumentAt === null) {
     const candidates = completeCommandName(word.toLowerCase())
     const [only] = candidates.length === 1 ? findCommands(candidates[0] ?? '') : []
     return { start: text.length - word.length, candidates, suffix: only?.argument == null ? '' : ' ' }
   }
-  const [command, other] = findCommands(word)
-  if (command === undefined || other !== undefined) return NOTHING
-  const value = completeValueAfterName(state, command, text.slice(argumentAt))
-  if (value !== null) return { ...value, start: argumentAt + value.start }
-  return {
-    start: argumentAt,
-    candidates: listArguments(state, command.argument).filter(name => name.startsWith(argument)),
-    suffix: command.valueRequest === undefined ? '' : ' ',
-  }
+  const typed = findTypedCommand(text)
+  return typed === null ? NOTHING : completeArgument(state, typed.command, text, typed.argumentAt ?? argumentAt)
+}
+
+function completeArgument(state: State, command: PromptCommand, text: string, start: number): Completion {
+  const argument = text.slice(start)
+  const value = completeValueAfterName(state, command, argument)
+  if (value !== null) return { ...value, start: start + value.start }
+  const subcommands = command.subcommands?.map(({ name }) => name) ?? []
+  const candidates = [...subcommands, ...listArguments(state, command.argument)].filter(name =>
+    name.startsWith(argument),
+  )
+  const hasMore =
+    (command.valueRequest ?? command.isFileNext) !== undefined || subcommands.includes(candidates[0] ?? '')
+  return { start, candidates, suffix: hasMore ? ' ' : '' }
 }
 
 /** Completes the value after a name, as in the prompt for a value. Null while the name is incomplete. */

@@ -6,6 +6,7 @@ import { formatRef } from '../features/navigation/crumbs.ts'
 import { nodeTarget, serviceTarget, targetNodes, targetServices } from '../features/operations/targets.ts'
 import { visibleRecoveryCard } from '../features/recovery/recovery.ts'
 import { focusedPanel, selectedId } from '../screens/registry.ts'
+import { listSecretActions } from '../screens/secrets/secret-actions.ts'
 import { findInspectedObject } from '../screens/selection.ts'
 import { findShownNodeId } from '../screens/shown-service.ts'
 import type { KeyBinding } from '../state/key-bindings.ts'
@@ -121,6 +122,10 @@ function listOwnSections(state: State): readonly Section[] {
       : { title, cell: keyCell(state, binding, key) }
   })
   const commands = [
+    ...listSecretCells(state).map(cell => ({
+      title: cell.keys === ':remove' ? (formatMarks(state) ?? selected) : selected,
+      cell,
+    })),
     ...listCommandCells(state, 'node').map(cell => ({ title: formatNodes(state) ?? selected, cell })),
     ...(targetServices(state).length === 1 ? listCommandCells(state, 'service') : []).map(cell => ({
       title: formatServices(state) ?? selected,
@@ -181,7 +186,9 @@ const IGNORE_MARKS: readonly string[] = ['join', 'leave-swarm']
 function formatMarks(state: State): string | null {
   const { focus, marks } = currentView(state)
   const count = marks[focus]?.length ?? 0
-  const noun = ['nodes', 'services', 'tasks', 'stacks'].includes(focus) ? focus.slice(0, -1) : 'row'
+  const noun = ['nodes', 'services', 'tasks', 'stacks', 'secrets', 'configs'].includes(focus)
+    ? focus.slice(0, -1)
+    : 'row'
   return count === 0 ? null : formatCount(count, `marked ${noun}`)
 }
 
@@ -240,6 +247,15 @@ function listCommandCells(state: State, group: keyof typeof OBJECT_COMMANDS): re
     if (command === undefined || command.whyNot?.(state, '') != null) return []
     return { entry: { ...commandEntry(command), choice: { command: name } }, keys: `:${name}`, label, isPossible: true }
   })
+}
+
+function listSecretCells(state: State): readonly HelpCell[] {
+  return listSecretActions(state).map(([command, label]) => ({
+    entry: { id: `command ${command}`, keys: [`:${command}`], text: label, words: [], choice: { command } },
+    keys: `:${command}`,
+    label,
+    isPossible: true,
+  }))
 }
 
 const OBJECT_COMMANDS = {

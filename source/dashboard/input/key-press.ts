@@ -45,7 +45,7 @@ export function pressKey(before: State, key: string, isBatched = false): Step {
   if (operations.question !== null)
     return pressSwitchKey(state, key) ?? pressLoginKey(state, key) ?? answerQuestion(state, key, isBatched)
   if (navigation.isHelpOpen) return pressInHelp(state, key)
-  if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key)
+  if (navigation.prompt !== null) return pressPromptKey(state, navigation.prompt, key, isBatched)
   const card = visibleRecoveryCard(state)
   if (card === null) return pressBoundKey(state, key)
   const pressed = pressRecoveryKey(state, card, key) ?? pressUnderCard(state, key)

@@ -1,4 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { expandHome } from '../../operations/values/typed-words.ts'
+import { pasteHiddenText } from '../features/forms/content-form.ts'
 import { isFormPrompt, withoutCopyNote } from '../features/forms/form.ts'
 import { fillForm, pressFormKey } from '../features/forms/form-keys.ts'
 import { findEvent } from '../features/history/past-keys.ts'
@@ -7,23 +9,26 @@ import { type EditLine, editLine, insertText } from '../features/navigation/line
 import { enterValue } from '../features/operations/ask-value.ts'
 import { withNavigation } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
+import type { AppEvent } from '../state/event.ts'
 import type { Prompt, State } from '../state/state.ts'
+import { findTypedCommand } from './commands.ts'
+import { findTypedFile } from './complete-file.ts'
 import { commonPrefix, findCompletion } from './complete-prompt.ts'
 import { runCommand } from './run-command.ts'
 import { applyTyped } from './search.ts'
 
 /** Handles a key while a prompt is open. Filters and searches apply while the user types, commands on Enter. */
-export function pressPromptKey(state: State, prompt: Prompt, key: string): Step {
-  if (isFormPrompt(prompt)) return pressFormKey(state, prompt, key) ?? stay(editPrompt(state, prompt, key))
+export function pressPromptKey(state: State, prompt: Prompt, key: string, isBatched = false): Step {
+  if (isFormPrompt(prompt)) return pressFormKey(state, prompt, key, isBatched) ?? stay(editPrompt(state, prompt, key))
   switch (key) {
     case 'enter':
       return enterPrompt(state, prompt)
     case 'esc':
       return stay(applyTyped(withNavigation(state, { prompt: null }), prompt.kind, ''))
     case 'tab':
-      return stay(completeAtCaret(state, prompt, 1))
+      return pressTab(state, prompt, 1)
     case 'shift+tab':
-      return stay(completeAtCaret(state, prompt, -1))
+      return pressTab(state, prompt, -1)
     case 'up':
       return stay(recallEntry(state, prompt, 1))
     case 'down':
@@ -35,6 +40,7 @@ export function pressPromptKey(state: State, prompt: Prompt, key: string): Step 
 
 /** Pastes text. Its line breaks become blanks. A line of a command that ends with `\` continues, as in a shell. */
 export function typeIntoPrompt(state: State, prompt: Prompt, text: string): Step {
+  if (prompt.form?.kind === 'content') return stay(pasteHiddenText(state, prompt.form, text))
   if (isFormPrompt(prompt) && fillForm(state, prompt).focused?.choices !== undefined) return stay(state)
   const joined = prompt.kind === 'command' ? text.replace(/\\(?:\r\n?|\n)/g, '') : text
   const pasted = joined.replace(/[\r\n\t]+/g, ' ').trimEnd()
@@ -93,13 +99,16 @@ function editSelection(state: State, prompt: Prompt, key: string): State {
 /** Changes the text. Filters and searches apply at once. */
 function setLine(
   state: State,
-  { kind, text: before, valueRequest, form }: Prompt,
+  { kind, text: before, valueRequest, form, folder }: Prompt,
   { text, caret }: EditLine,
   more: Partial<Prompt> = {},
 ): State {
+  const needs = kind === 'command' ? findTypedCommand(text)?.command.needs : undefined
   const prompt: Prompt = {
     kind,
     text,
+    ...(needs !== undefined && { needs }),
+    ...(folder !== undefined && { folder }),
     ...(valueRequest !== undefined && { valueRequest }),
     ...(form !== undefined && { form: withoutCopyNote(form) }),
     ...(caret === text.length ? {} : { caret }),
@@ -107,6 +116,32 @@ function setLine(
   }
   const written = withNavigation(state, { prompt })
   return text === before ? written : applyTyped(written, kind, text)
+}
+
+/** A folder is read only for Tab, so that a cast does not show the user's files unasked. */
+function pressTab(state: State, prompt: Prompt, direction: 1 | -1): Step {
+  const text = prompt.text.slice(0, caretOf(prompt))
+  const canList = prompt.kind === 'command' && prompt.completion === undefined && state.past === null
+  const file = canList ? findTypedFile(text) : null
+  if (file === null) return stay(completeAtCaret(state, prompt, direction))
+  const path = expandHome(file.folder, state.settings.homeFolder) || '.'
+  return { state, effects: [{ kind: 'list-folder', path, text, direction }] }
+}
+
+/** Completes the file name, unless the user has typed on. */
+export function onFolderListed(
+  state: State,
+  { text, names, direction }: AppEvent & { readonly kind: 'folder-listed' },
+): State {
+  const { prompt } = state.ui.navigation
+  if (prompt?.kind !== 'command' || (prompt.completion?.typedText ?? prompt.text.slice(0, caretOf(prompt))) !== text)
+    return state
+  const listed = { ...prompt, folder: { path: findTypedFile(text)?.folder ?? '', names } }
+  const completed = completeAtCaret(state, listed, direction)
+  // The user must see the names before Tab cycles through them.
+  const isTooEarly =
+    prompt.folder?.path !== listed.folder.path && completed.ui.navigation.prompt?.completion !== undefined
+  return isTooEarly ? withNavigation(state, { prompt: listed }) : completed
 }
 
 /** Completes as shells do: Tab inserts the common prefix of all completions, then cycles through them. */

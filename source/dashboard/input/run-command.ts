@@ -8,7 +8,7 @@ import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { findResource } from '../state/resource.ts'
 import type { State } from '../state/state.ts'
-import { findCommands, PROMPT_COMMAND_NAMES, splitCommandLine } from './commands.ts'
+import { findCommands, findTypedCommand, PROMPT_COMMAND_NAMES, splitCommandLine } from './commands.ts'
 
 /** Runs the text that was entered after `:`, or explains in one sentence why that is not possible. */
 export function runCommand(state: State, text: string): Step {
@@ -23,6 +23,17 @@ export function runCommand(state: State, text: string): Step {
     const names = findCommands(word).map(({ name }) => name)
     return warn(state, `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`)
   }
+  const typed = findTypedCommand(`${text} `)
+  return typed === null || typed.command === command || isKnownName(state, command, argument.trim())
+    ? runFound(state, command, argument)
+    : runFound(state, typed.command, text.slice(typed.argumentAt ?? 0))
+}
+
+/** An object can have the name of a subcommand. */
+const isKnownName = (state: State, { argument }: PromptCommand, text: string): boolean =>
+  Array.isArray(argument) && findByKinds(state, argument, text).some(({ name }) => name === text)
+
+function runFound(state: State, command: PromptCommand, argument: string): Step {
   const reason = command.whyNot?.(state, argument) ?? null
   if (reason !== null) return warn(state, reason)
   if (argument.trim() !== '') return runWithArgument(state, command, argument)
@@ -51,7 +62,8 @@ function runOnNamed(state: State, command: PromptCommand, kinds: readonly Comman
  * asked for the object by its name. Other objects are always known.
  */
 function runOnUnknown(state: State, command: PromptCommand, kinds: readonly CommandObjectKind[], name: string): Step {
-  if (command.runOnUnknown !== undefined) return command.runOnUnknown(state, name)
+  const own = command.runOnUnknown?.(state, name) ?? null
+  if (own !== null) return own
   const [kind] = kinds
   if (kinds.length === 1 && isFetched(kind) && !isListKnown(state, kind)) {
     return stay(push(state, { kind: 'inspect', ref: { kind, id: name } }))

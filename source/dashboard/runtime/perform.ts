@@ -5,6 +5,7 @@ import { runInSteps } from '../../basics/steps.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { NodeRule } from '../../engine/nodes/node-rules.ts'
 import type { ConnectUnixSocket } from '../../engine/open-socket.ts'
+import { listFolder } from '../../files/list-folder.ts'
 import type { Operation } from '../../operations/operation.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildEarlyCluster } from '../../swarm/cluster/early-cluster.ts'
@@ -19,6 +20,7 @@ import { performControl } from './perform-control.ts'
 import type { NodePerformer } from './perform-nodes.ts'
 import type { RegistryContext } from './perform-registry.ts'
 import { performImageLookup, performWithLogin } from './perform-registry.ts'
+import { performSecretEffect } from './perform-secrets.ts'
 import { createSeek, type SeekableTimeline } from './perform-seek.ts'
 import { createPlanner, readExistingIds, type StartPlanWorker, startWorker } from './planner.ts'
 import type { Event, Perform } from './program.ts'
@@ -189,6 +191,12 @@ export function createPerform(
         const result = await lookUpReferences(engineOf(effect.host), effect.edit, clock)
         return dispatch({ kind: 'references-looked-up', requestId: effect.requestId, result })
       }
+      case 'read-content':
+      case 'look-up-secrets':
+      case 'edit-config':
+        return dispatch(await performSecretEffect(effect, { engines, terminal, clock }))
+      case 'list-folder':
+        return dispatch({ ...effect, kind: 'folder-listed', names: await listFolder(effect.path) })
       case 'quit':
         stopWork()
         return terminal.quit()

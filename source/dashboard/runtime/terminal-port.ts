@@ -22,10 +22,10 @@ export function findEndPrompt(isCommand: boolean, exitCode: number | null): EndP
   return isCommand ? { text: `${reason}. Press a key to return to swarmtop.`, isAnswer: () => true } : null
 }
 
-export type OpenedFile = { readonly name: string; readonly text: string }
+export type OpenedFile = { readonly name: string; readonly text: string | Uint8Array }
 
-/** `hasFailed`: the editor has ended with an error, as vi does with `:cq`. */
-export type SavedFile = { readonly text: string; readonly hasFailed: boolean }
+/** `text`: the bytes, decoded. `hasFailed`: the editor has ended with an error, as vi does with `:cq`. */
+export type SavedFile = { readonly text: string; readonly bytes: Uint8Array; readonly hasFailed: boolean }
 
 /** What effects can do with the terminal of this process. */
 export type TerminalPort = {

@@ -1,5 +1,5 @@
 import type { ValueRequest } from '../../operations/values/value-request.ts'
-import type { Ref, RefKind } from '../../swarm/api/references.ts'
+import type { Ref, RefKind, ResourceRef } from '../../swarm/api/references.ts'
 import type { Step } from './effect.ts'
 import type { KeyBinding } from './key-bindings.ts'
 import type { State } from './state.ts'
@@ -47,8 +47,14 @@ export type PromptCommand = {
   readonly runOn?: (state: State, named: NamedRef) => Step
   /** With any other argument. */
   readonly runWith?: (state: State, argument: string) => Step
-  /** With the name of an object that is not known. Omitted: an error. */
-  readonly runOnUnknown?: (state: State, name: string) => Step
+  /** With the name of an object that is not known. Omitted or `null`: an error. */
+  readonly runOnUnknown?: (state: State, name: string) => Step | null
+  /** Commands that the first word of the argument names: `secret create`. */
+  readonly subcommands?: readonly PromptCommand[]
+  /** Whether the word after these words of the argument is a file. For completions. */
+  readonly isFileNext?: (words: readonly string[]) => boolean
+  /** Requested while the argument is typed. For completions. */
+  readonly needs?: readonly ResourceRef[]
   /** The operation whose value follows the name in this argument. For completions. */
   readonly valueRequest?: (state: State, argument: string) => ValueRequest | null
   /** Explains in a sentence why the command is impossible at present. `null` if it is possible. */

@@ -16,6 +16,7 @@ import type { EditDraft } from './form.ts'
 import type { ManagerAddress } from './hosts.ts'
 import type { NodeTarget, ShellRequest } from './node-requests.ts'
 import type { SeekTarget } from './observations.ts'
+import type { SecretEffect } from './secret-request.ts'
 import type { State } from './state.ts'
 import type { TerminalSize } from './terminal-size.ts'
 
@@ -140,8 +141,11 @@ export type Effect =
   /** Opens the spec of a service in the user's editor. */
   | { readonly kind: 'edit-spec'; readonly draft: EditDraft; readonly problem: EditProblem | null }
   | { readonly kind: 'look-up-references'; readonly requestId: number; readonly host: number; readonly edit: SpecEdit }
+  /** For the completion of the command `text`. */
+  | { readonly kind: 'list-folder'; readonly path: string; readonly text: string; readonly direction: 1 | -1 }
   | { readonly kind: 'quit' }
   | NodeEffect
+  | SecretEffect
 
 type NodeRequest = { readonly requestId: number; readonly target: NodeTarget }
 

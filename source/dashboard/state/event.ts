@@ -22,6 +22,7 @@ import type { FollowedLogStream } from './log.ts'
 import type { StoredMaintenance } from './maintenance.ts'
 import type { ShellEnd } from './node-requests.ts'
 import type { PastMoment, PastOutline } from './observations.ts'
+import type { SecretEvent } from './secret-request.ts'
 import type { ConnectionSettings } from './state.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -147,6 +148,13 @@ export type AppEvent = { readonly now: number } & (
   | { readonly kind: 'maintenance-saved'; readonly requestId: number; readonly error: string | null }
   /** The pager or editor was closed. `problem`: a sentence that says why it could not be opened. */
   | { readonly kind: 'program-closed'; readonly program: 'pager' | 'editor'; readonly problem: string | null }
+  | SecretEvent
+  | {
+      readonly kind: 'folder-listed'
+      readonly names: readonly string[]
+      readonly text: string
+      readonly direction: 1 | -1
+    }
   | { readonly kind: 'spec-edited'; readonly draft: EditDraft; readonly result: EditorResult }
   | { readonly kind: 'references-looked-up'; readonly requestId: number; readonly result: SpecEdit | EditProblem }
   | {

@@ -2,6 +2,7 @@ import type { OnService } from '../../operations/changes/service-operation.ts'
 import type { ProposedEdit } from '../../operations/edit-service.ts'
 import type { SpecEdit } from '../../operations/service-edit/merge-specs.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import type { ContentRequest } from './secret-request.ts'
 
 /** A form that the user fills in. The text of the field in focus is that of its prompt. */
 export type OpenForm = FormSubject & {
@@ -19,6 +20,9 @@ export type OpenForm = FormSubject & {
 type FormSubject =
   | { readonly kind: 'service' | 'init' | 'join' }
   | { readonly kind: 'edit'; readonly service: FormService }
+  | { readonly kind: 'content'; readonly request: ContentRequest; readonly hiddenText: string }
+
+export type ContentForm = OpenForm & { readonly kind: 'content' }
 
 export type FormValues = Readonly<Record<string, string>>
 

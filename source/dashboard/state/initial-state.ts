@@ -36,6 +36,7 @@ export function createInitialState(options: {
         commandHistory: [],
         serviceDraft: null,
         editDrafts: [],
+        configDrafts: {},
         notice: null,
         lastSeenEntry: 0,
         noticeShownAt: now,

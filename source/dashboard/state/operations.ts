@@ -9,7 +9,7 @@ import type { Progress } from '../../operations/progress/progress.ts'
 import type { FailureReview } from '../../operations/progress/review-failure.ts'
 import type { ImageChange } from '../../operations/questions/image-question.ts'
 import type { Fault, NewCluster, Question } from '../../operations/questions/question.ts'
-import type { Sequence } from '../../operations/sequence.ts'
+import type { Sequence, WayBack } from '../../operations/sequence.ts'
 import type { OperationResult } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { EditProposal } from './form.ts'
@@ -30,6 +30,10 @@ export type OperationsState = {
   readonly commandPlanId: number | null
   /** The edit that waits for the IDs of its secrets and configs. */
   readonly editLookup: (EditProposal & { readonly requestId: number }) | null
+  /** The request for secrets or configs that waits for its file or its lookup. */
+  readonly secretRequestId: number | null
+  /** The last rotation that stopped early, while services have its new version. */
+  readonly stoppedRotation: { readonly wayBack: WayBack; readonly stoppedAt: number } | null
   /** The last deploy or command that failed, while it has services to roll back. */
   readonly failedCommand: FailedCommand | null
   /** Failed operations that may still succeed, oldest first. */
@@ -54,6 +58,8 @@ export const NO_OPERATIONS: OperationsState = {
   quitWarnedAt: null,
   commandPlanId: null,
   editLookup: null,
+  secretRequestId: null,
+  stoppedRotation: null,
   failedCommand: null,
   reviewed: [],
   pendingMembership: null,

@@ -1,5 +1,7 @@
+import type { SecretContent } from '../../operations/secrets/create-secret.ts'
 import type { ValueRequest } from '../../operations/values/value-request.ts'
 import type { RecordedEntry } from '../../recording/entry.ts'
+import type { ResourceRef } from '../../swarm/api/references.ts'
 import type { ApiSimulation } from '../../swarm/api/simulation.ts'
 import type { ForcedCluster } from '../../swarm/cluster/recovery.ts'
 import type { ListedContext } from '../../swarm/connection/docker-context.ts'
@@ -91,7 +93,7 @@ export type Settings = ConnectionSettings & {
   readonly showsEarlyReading?: boolean
   /** The default folder for saved files. Omitted if nothing can be saved. */
   readonly stateFolder?: string
-  /** Replaces `~` in the names of stack files. */
+  /** Replaces `~` in the names of files. */
   readonly homeFolder?: string
   /** The flight recorder. Omitted if nothing is recorded. */
   readonly recording?: RecordingStatus
@@ -199,6 +201,8 @@ export type Navigation = {
   /** The values of the form for a new service, until the service exists. A refused one can then be corrected. */
   readonly serviceDraft: FormValues | null
   readonly editDrafts: readonly EditDraft[]
+  /** Edited configs that were not sent, by the ID of the config. */
+  readonly configDrafts: Readonly<Record<string, SecretContent>>
   /** A one-line message, often why a key did nothing. Removed by the next key, or after some time. */
   readonly notice: Notice | null
   readonly noticeShownAt: number
@@ -232,6 +236,10 @@ export type Prompt = {
    * candidate.
    */
   readonly completion?: { readonly typedText: string; readonly index: number }
+  /** The lists whose names complete the typed command. */
+  readonly needs?: readonly ResourceRef[]
+  /** The folder that Tab has read last, with its path as the user typed it. */
+  readonly folder?: { readonly path: string; readonly names: readonly string[] }
   /** While the arrow keys step through earlier commands: how many steps back, and the line as the user typed it. */
   readonly recalledCommand?: { readonly stepsBack: number; readonly typedText: string }
 }
@@ -244,6 +252,9 @@ export type Notice = {
   /** Only a key or a click removes the notice. */
   readonly isPinned?: boolean
 }
+
+/** Candidates for the text from `start` to the caret. `suffix`: inserted behind the candidate if there is only one. */
+export type Completion = { readonly start: number; readonly candidates: readonly string[]; readonly suffix: string }
 
 /** The control socket of a simulation, and what the simulation last reported there. */
 export type SimulationState = {

@@ -175,7 +175,11 @@ async function readSavedFile(path: string, exitCode: number | null): Promise<Sav
   const read = await readWholeFile(path, { maxBytes: MAX_SAVED_BYTES })
   if (!read.ok) return `Can't read the edited file: ${read.reason}`
   const decoded = decodeText(read.bytes)
-  return { text: decoded.ok ? decoded.text : read.bytes.toString().replaceAll('\r\n', '\n'), hasFailed: exitCode !== 0 }
+  return {
+    text: decoded.ok ? decoded.text : read.bytes.toString().replaceAll('\r\n', '\n'),
+    bytes: read.bytes,
+    hasFailed: exitCode !== 0,
+  }
 }
 
 /** Far more than Swarm stores for a service. */

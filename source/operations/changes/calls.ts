@@ -27,7 +27,7 @@ export type CallReply =
   | { readonly ok: false; readonly status: number; readonly text: string; readonly problem?: EngineProblem }
 
 /**
- * `version`: the version of the object before the change, or 0 if the object is removed. `forceUpdate`: the new counter
+ * `version`: the version of the object before the change, or 0 if no spec was replaced. `forceUpdate`: the new counter
  * of a forced update, otherwise `null`.
  */
 export type Outcome =
@@ -53,6 +53,7 @@ export type SpecChange =
       readonly forceUpdate?: Integer | null
     }
   | { readonly refusal: ResultDetail }
+  | { readonly isUnchanged: true }
 
 /**
  * Reads an object, changes its spec and sends it with the version that was read. Tries again once if someone else has
@@ -79,6 +80,7 @@ function* trySpecUpdate(path: string, change: (spec: object) => SpecChange): Cal
   }
   const changed = change(spec)
   if ('refusal' in changed) return refusedOutcome(changed.refusal)
+  if ('isUnchanged' in changed) return acceptedOutcome()
   const { body, query = {}, forceUpdate = null } = changed
   const sent = yield { kind: 'call', method: 'POST', path: `${path}/update`, query: { version, ...query }, body }
   return sent.ok ? acceptedOutcome({ version, forceUpdate, warnings: warningsIn(sent.value) }) : refusedBy(sent)

@@ -44,11 +44,15 @@ export function explainLabelChange({ set, unset }: LabelChange, labels: Labels):
 
 const formatValue = (name: string, value: string): string => (value === '' ? '(empty)' : maskSetting(name, value))
 
-/** The options of `docker node update` and `docker service update`. Secret values are masked. */
-export function formatLabelOptions({ set, unset }: LabelChange): readonly ShellWord[] {
-  const added = Object.entries(set).flatMap(([name, value]) => [
-    '--label-add',
+/** The options of `docker node update` and `docker service update`. */
+export const formatLabelOptions = ({ set, unset }: LabelChange): readonly ShellWord[] => [
+  ...formatLabelWords('--label-add', set),
+  ...unset.flatMap(name => ['--label-rm', name]),
+]
+
+/** Secret values are masked. */
+export const formatLabelWords = (option: string, labels: Labels): readonly ShellWord[] =>
+  Object.entries(labels).flatMap(([name, value]) => [
+    option,
     hasSecretPart(name, value) ? { maskedAfter: `${name}=` } : `${name}=${value}`,
   ])
-  return [...added, ...unset.flatMap(name => ['--label-rm', name])]
-}

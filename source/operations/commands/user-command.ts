@@ -1,8 +1,8 @@
-import { splitShellCommand } from '../../basics/shell-command.ts'
 import { suggestWord } from '../../basics/text.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
 import type { EditedService } from '../service-edit/edit-risks.ts'
+import { expandHome, splitTypedWords } from '../values/typed-words.ts'
 import type { CommandPlan } from './command-plan.ts'
 
 /** A command that the user has typed into the dashboard, to plan it and then to run it. `edited`: for `:update`. */
@@ -31,10 +31,7 @@ const OPTIONS = [...DEPLOY_SWITCHES, '--resolve-image', '--compose-file']
  * valid. `home`: replaces `~` in the names of files.
  */
 export function parseDeploy(text: string, home = '~'): DeployCommand | string {
-  const words = splitShellCommand(text.trim()).flatMap(({ value }) => {
-    const word = value.replace(/"([^"]*)"/g, '$1')
-    return /^(--[a-z-]+)=(.*)$/s.exec(word)?.slice(1) ?? word
-  })
+  const words = splitTypedWords(text).flatMap(word => /^(--[a-z-]+)=(.*)$/s.exec(word)?.slice(1) ?? word)
   const [operands, files, switches] = [[] as string[], [] as string[], new Set<string>()]
   let resolveImage = ''
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
@@ -55,10 +52,17 @@ export function parseDeploy(text: string, home = '~'): DeployCommand | string {
   return {
     kind: 'deploy',
     stack,
-    files: files.map(file => file.replace(/^~(?=\/)/, () => home)),
+    files: files.map(file => expandHome(file, home)),
     switches: DEPLOY_SWITCHES.filter(name => switches.has(name)),
     resolveImage,
   }
+}
+
+/** Whether the word after these arguments of `:deploy` is a file. */
+export function isStackFileNext(words: readonly string[]): boolean {
+  const takesValue = (word = ''): boolean => ['-c', '--compose-file', '--resolve-image'].includes(word)
+  if (takesValue(words.at(-1))) return words.at(-1) !== '--resolve-image'
+  return words.some((word, index) => !word.startsWith('-') && !takesValue(words[index - 1]))
 }
 
 /** A shell gets the text only if it has quotes, variables or other syntax. */

@@ -22,7 +22,7 @@ export type Consequence = {
   readonly isEffect?: boolean
   /** An effect that gets its own row in the short question, if it does not fit beside the one before. */
   readonly isEssential?: boolean
-  /** A changed setting. The short question has a line for each. */
+  /** A changed setting, or a step of a sequence. The short question has a line for each. */
   readonly isSetting?: boolean
   /** Left out if the plan finds that the operation needs a removed object. */
   readonly needsObjects?: boolean
@@ -49,6 +49,7 @@ export function describe(wording: Wording): Pick<Consequence, 'text' | 'fullText
 export const info = (wording: Wording): Consequence => ({ weight: 'info', ...describe(wording) })
 export const remark = (wording: Wording): Consequence => ({ ...info(wording), isRemark: true })
 export const effect = (wording: Wording): Consequence => ({ ...info(wording), isEffect: true })
+export const toStepLine = (text: string): Consequence => ({ ...info(text), isSetting: true })
 export const guess = <C extends Consequence>(consequence: C): C => ({ ...consequence, isGuess: true })
 
 /** The most serious first, remarks last. */

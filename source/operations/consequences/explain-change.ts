@@ -48,7 +48,9 @@ function consequencesOf(operation: Operation, cluster: Cluster): readonly Conseq
     ...explainLockOf(subject),
     ...(isUpdated ? explainJobRestart(subject) : []),
     ...definitionOf(operation).consequences(operation, subject, cluster),
-    ...(isUpdated && operation.kind !== 'roll-back' ? explainLostRollback(subject, cluster) : []),
+    ...(isUpdated && !definitionOf(operation).keepsWayBack?.(operation, subject)
+      ? explainLostRollback(subject, cluster)
+      : []),
   ]
 }
 

@@ -13,12 +13,16 @@ import type { ImageResolution } from '../changes/image-resolution.ts'
 export type RecordedTypes = {
   'node-id': string
   'service-id': string
+  'secret-id': string
+  'config-id': string
   /** The names on the screen. */
   node: string
   nodes: readonly string[]
   service: string
   services: readonly string[]
   stack: string
+  secret: string
+  config: string
   /** A name of any kind. */
   name: string
   /** A constant text, because a swarm has no name. */

@@ -22,5 +22,6 @@ export function formatVerb(action: RequestedAction): string {
   if (action.kind !== 'sequence') return formatOperationKind(action.kind)
   const { title, operations } = action
   if (title.action === 'drain-gracefully') return 'drain'
+  if (title.action === 'rotate-secret' || title.action === 'rotate-config') return title.isUndo ? 'undo' : 'rotate'
   return title.action === 'rebalance' ? title.action : formatOperationKind(operations[0].kind)
 }

@@ -29,6 +29,10 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
   const replaceByType: ReplaceByType = {
     'node-id': id => names.ids.replace('node', id),
     'service-id': id => names.ids.replace('serv', id),
+    'secret-id': id => names.ids.replace('secr', id),
+    'config-id': id => names.ids.replace('conf', id),
+    secret: name => name && names.replaceName('secret', name),
+    config: name => name && names.replaceName('config', name),
     node: replaceNode,
     nodes: all => all.map(replaceNode),
     service: replaceService,
@@ -164,6 +168,10 @@ export function createEntryScrubber(replacers: Replacers): EntryScrubber {
       // The services of the node are updated first.
       case 'drain-gracefully':
         return name => (subjects.includes(name) ? replaceNode(name) : replaceService(name))
+      case 'rotate-secret':
+        return name => (subjects.includes(name) ? replaceByType.secret(name) : replaceService(name))
+      case 'rotate-config':
+        return name => (subjects.includes(name) ? replaceByType.config(name) : replaceService(name))
       default:
         return replaceByType[OPERATIONS[action].fields.name]
     }

@@ -1,3 +1,9 @@
+import {
+  CONTENT_LIMIT_BYTES,
+  isSameSecretName,
+  isValidSecretName,
+  type SecretKind,
+} from '../../swarm/rules/secret-rules.ts'
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
 import type { Driver, Secret } from '../state/objects.ts'
 import { transact } from '../state/store.ts'
@@ -5,12 +11,7 @@ import type { Swarm } from '../state/swarm.ts'
 import { takeObjectId, type World } from '../state/world.ts'
 import { findConfig, findSecret } from './find.ts'
 
-/*
- * Secrets and configs follow the same rules. Only their size limits differ.
- * Source: moby/swarmkit manager/controlapi/{secret,config,common}.go
- */
-
-export type SecretKind = 'secret' | 'config'
+/* Source: moby/swarmkit manager/controlapi/{secret,config,common}.go */
 
 /** `data`: base64, or `null` if the request had no data. */
 export type SecretSpec = {
@@ -21,18 +22,12 @@ export type SecretSpec = {
   readonly templating: Driver | null
 }
 
-const NAME = /^[a-zA-Z0-9]([a-zA-Z0-9-_.]*[a-zA-Z0-9])?$/
-const MAX_NAME_LENGTH = 64
-const DATA_LIMIT_BYTES = { secret: 500 * 1024, config: 1000 * 1024 }
-
 /** Returns the ID of the new secret or config. */
 export function createSecret(world: World, swarm: Swarm, kind: SecretKind, spec: SecretSpec): Answer<string> {
   const problem = checkSecretSpec(kind, spec)
   if (problem !== null) return refusedBySwarm('InvalidArgument', problem)
   if (spec.driver !== null) return refusedBySwarm('Unknown', `plugin ${JSON.stringify(spec.driver.name)} not found`)
-  const existing = Object.values(listByKind(swarm, kind)).find(
-    ({ name }) => name.toLowerCase() === spec.name.toLowerCase(),
-  )
+  const existing = Object.values(listByKind(swarm, kind)).find(({ name }) => isSameSecretName(name, spec.name))
   if (existing !== undefined) return refusedBySwarm('AlreadyExists', `${kind} ${spec.name} already exists`)
 
   const id = takeObjectId(world)
@@ -40,7 +35,7 @@ export function createSecret(world: World, swarm: Swarm, kind: SecretKind, spec:
   return granted(id)
 }
 
-/** Only labels can be changed. Unknown data counts as equal to any data. */
+/** Only labels can be changed. Unknown data counts as equal in an update, and as different in a mere comparison. */
 export function updateSecret(
   world: World,
   swarm: Swarm,
@@ -52,7 +47,8 @@ export function updateSecret(
   const found = findByKind(swarm, kind, idOrName)
   if (!found.ok) return found
   const current = found.value
-  if (current.name !== spec.name || (spec.data !== null && current.data !== '' && spec.data !== current.data)) {
+  const isSameData = spec.data === null || (current.data === '' ? version !== 0 : spec.data === current.data)
+  if (current.name !== spec.name || !isSameData) {
     return refusedBySwarm('InvalidArgument', 'only updates to Labels are allowed')
   }
   if (current.version !== version) return refusedBySwarm('Unknown', 'update out of sequence')
@@ -90,14 +86,14 @@ export function listByKind(swarm: Swarm, kind: SecretKind): Readonly<Record<stri
 
 function checkSecretSpec(kind: SecretKind, { name, data, driver }: SecretSpec): string | null {
   if (name === '') return 'name must be provided'
-  if (name.length > MAX_NAME_LENGTH || !NAME.test(name)) {
+  if (!isValidSecretName(name)) {
     const rule = 'only 64 [a-zA-Z0-9-_.] characters allowed, and the start and end character must be [a-zA-Z0-9]'
     return `invalid name, ${rule}`
   }
   if (driver !== null) return driver.name === '' ? 'secret driver must have a name' : null
   const bytes = countDecodedBytes(data ?? '')
-  if (bytes >= 1 && bytes < DATA_LIMIT_BYTES[kind]) return null
-  return `${kind} data must be larger than 0 and less than ${DATA_LIMIT_BYTES[kind]} bytes`
+  if (bytes >= 1 && bytes < CONTENT_LIMIT_BYTES[kind]) return null
+  return `${kind} data must be larger than 0 and less than ${CONTENT_LIMIT_BYTES[kind]} bytes`
 }
 
 function countDecodedBytes(base64: string): number {

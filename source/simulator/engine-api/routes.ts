@@ -1,5 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
-import type { SecretKind } from '../control-api/secrets.ts'
+import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 import type { RouteResult } from '../state/call.ts'
 import {
   deleteContainer,

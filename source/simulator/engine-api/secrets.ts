@@ -1,9 +1,9 @@
+import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
 import {
   createSecret,
   findByKind,
   listByKind,
   removeSecret,
-  type SecretKind,
   type SecretSpec,
   updateSecret,
 } from '../control-api/secrets.ts'

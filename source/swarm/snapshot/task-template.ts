@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import { isJsonObject } from '../../basics/objects.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../rules/service-defaults.ts'
-import { asObject } from './read-field.ts'
+import { asList, asObject, asText } from './read-field.ts'
 import { type HealthCheck, readServiceSettings } from './service-settings.ts'
 
 /** The spec of a task, or the template of a service, as far as the life of a task depends on it. */
@@ -17,6 +17,8 @@ export type TaskTemplate = {
   readonly restartDelayMs: number
   readonly stopGraceMs: number
   readonly healthCheck: HealthCheck | null
+  /** The IDs of its secrets and configs. */
+  readonly secretIds: readonly string[]
 }
 
 /** Tasks with equal specs share the result. */
@@ -49,12 +51,17 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
   // Only the template of a service names its runtime.
   const { Placement, Runtime: _, ...rest } = spec
   const { restart, stopGraceMs, healthCheck } = readServiceSettings({ TaskTemplate: spec })
+  const { Secrets, Configs } = asObject(spec.ContainerSpec)
   return {
     version: hashSettings(rest),
     placement: hashSettings(Placement),
     restartDelayMs: restart.delayMs,
     stopGraceMs: stopGraceMs ?? DEFAULT_STOP_GRACE_NS / 1e6,
     healthCheck: healthCheck?.test[0] === 'NONE' ? null : healthCheck,
+    secretIds: [
+      ...asList(Secrets).map(secret => asText(asObject(secret).SecretID)),
+      ...asList(Configs).map(config => asText(asObject(config).ConfigID)),
+    ],
   }
 }
 

@@ -10,16 +10,19 @@ import { fetchIfDue, withResource } from './fetch-resources.ts'
 export function resourcesOnScreen(state: State): readonly ResourceRef[] {
   const view = currentView(state)
   const ofView = findScreen(view.screen).needs?.(view, state) ?? []
-  const lacksTokens = state.ui.navigation.prompt?.form?.kind === 'join' && !ofView.some(({ kind }) => kind === 'swarm')
-  return lacksTokens ? [...ofView, { kind: 'swarm' }] : ofView
+  const { form, needs = [] } = state.ui.navigation.prompt ?? {}
+  const ofPrompt: readonly ResourceRef[] = form?.kind === 'join' ? [{ kind: 'swarm' }] : needs
+  return [...ofView, ...ofPrompt.filter(ref => !ofView.some(({ kind }) => kind === ref.kind))]
 }
 
 /** Fetches the resources on the screen at once, when the user asks for it. */
-export function fetchNow(state: State): Step {
-  const resources = resourcesOnScreen(state).filter(ref => (findResource(state, ref)?.requestId ?? null) === null)
+export const fetchNow = (state: State): Step => fetchAgain(state, resourcesOnScreen(state))
+
+export function fetchAgain(state: State, refs: readonly ResourceRef[]): Step {
+  const resources = refs.filter(ref => (findResource(state, ref)?.requestId ?? null) === null)
   const expired = resources.reduce((rest, ref) => {
     const resource = findResource(rest, ref)
     return resource === null ? rest : withResource(rest, { ...resource, requestedAt: Number.NEGATIVE_INFINITY })
   }, state)
-  return fetchIfDue(expired, resourcesOnScreen(expired))
+  return fetchIfDue(expired, refs)
 }

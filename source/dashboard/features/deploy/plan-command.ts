@@ -4,6 +4,7 @@ import type { CommandPlan } from '../../../operations/commands/command-plan.ts'
 import {
   DEPLOY_SWITCHES,
   DEPLOY_USAGE,
+  isStackFileNext,
   parseDeploy,
   parseOtherCommand,
   toggleSwitch,
@@ -24,6 +25,7 @@ export const PLAN_COMMANDS: readonly PromptCommand[] = [
   {
     name: 'deploy',
     argument: 'text',
+    isFileNext: isStackFileNext,
     description: `plan and deploy a stack: ${DEPLOY_USAGE}`,
     runWith: (state, text) => {
       const command = parseDeploy(text, state.settings.homeFolder)

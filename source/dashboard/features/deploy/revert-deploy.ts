@@ -4,6 +4,7 @@ import type { Consequence } from '../../../operations/consequences/consequence.t
 import { CATCH_UP_MS } from '../../../operations/progress/review-failure.ts'
 import { SWARM, warning } from '../../../operations/risks/risk.ts'
 import type { RollBack } from '../../../operations/roll-back.ts'
+import { planWayBack } from '../../../operations/secrets/plan-rotation.ts'
 import { createSequence } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { isSameSpec } from '../../../swarm/rules/same-spec.ts'
@@ -19,14 +20,19 @@ export const REVERT_DEPLOY: Action = {
   name: 'revert-deploy',
   keys: ['Z'],
   group: 'everywhere',
-  description: 'after a failed deploy: roll back the services that it changed',
+  description: 'after a failed deploy or rotation: roll back its services',
   barLabel: 'roll back deploy',
+  formatBarLabel: state => (findRotationUndo(state) === null ? 'roll back deploy' : 'undo rotation'),
   isUseful: canChangeSwarm,
   isUrgent: () => true,
   yieldsKeys: true,
-  run: askForRollbacks,
-  whyNot: state => explainNoChangeNow(state) ?? explainNothingToRevert(state),
-  command: { name: 'revert', description: 'roll back the services of a failed deploy' },
+  run: state => {
+    const undo = findRotationUndo(state)
+    return undo === null ? askForRollbacks(state) : askForSequence(state, undo.sequence, undo.consequences)
+  },
+  whyNot: state =>
+    explainNoChangeNow(state) ?? (findRotationUndo(state) === null ? explainNothingToRevert(state) : null),
+  command: { name: 'revert', description: 'roll back the services of a failed deploy or rotation' },
 }
 
 /**
@@ -39,6 +45,24 @@ export function dropRevertedDeploy(state: State): Step {
   if (failedCommand === null || reading === null || state.now - failedCommand.failedAt < CATCH_UP_MS) return stay(state)
   const isReverted = listRollbacks(failedCommand, reading.cluster).length === 0
   return stay(isReverted ? withOperations(state, { failedCommand: null }) : state)
+}
+
+/** The same for a stopped rotation: a later deploy may give its version to the services on purpose. */
+export function dropUndoneRotation(state: State): Step {
+  const { operations, reading } = state.swarm
+  const { stoppedRotation: stopped } = operations
+  if (stopped === null || reading === null || state.now - stopped.stoppedAt < CATCH_UP_MS) return stay(state)
+  return stay(
+    planWayBack(stopped.wayBack, reading.cluster) === null ? withOperations(state, { stoppedRotation: null }) : state,
+  )
+}
+
+/** `null` while the rotation is being undone, and if a deploy has failed after it. */
+function findRotationUndo({ swarm: { operations, reading } }: State): ReturnType<typeof planWayBack> {
+  const { stoppedRotation: stopped, failedCommand, sequences } = operations
+  if (stopped === null || reading === null || stopped.stoppedAt < (failedCommand?.failedAt ?? 0)) return null
+  const isUndoing = sequences.some(({ sequence }) => sequence.title === stopped.wayBack.title)
+  return isUndoing ? null : planWayBack(stopped.wayBack, reading.cluster)
 }
 
 function explainNothingToRevert({ swarm: { operations, reading } }: State): string | null {

@@ -3,13 +3,14 @@ import { type Step, stay } from '../../state/effect.ts'
 import type { FormValues, OpenForm } from '../../state/form.ts'
 import { formatKey } from '../../state/key-groups.ts'
 import type { State } from '../../state/state.ts'
+import { createContentForm, pressHiddenKey } from './content-form.ts'
 import { createEditForm } from './edit-form.ts'
 import { type FormDefinition, type FormField, type FormPrompt, readValues, selectText, showForm } from './form.ts'
 import { INIT_FORM } from './init-form.ts'
 import { JOIN_FORM } from './join-form.ts'
 import { SERVICE_FORM } from './service-form.ts'
 
-const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit'>, FormDefinition>> = {
+const FORMS: Readonly<Record<Exclude<OpenForm['kind'], 'edit' | 'content'>, FormDefinition>> = {
   service: SERVICE_FORM,
   init: INIT_FORM,
   join: JOIN_FORM,
@@ -25,8 +26,7 @@ export type FilledForm = {
 }
 
 export function fillForm(state: State, prompt: FormPrompt): FilledForm {
-  const { form } = prompt
-  const definition = form.kind === 'edit' ? createEditForm(form.service) : FORMS[form.kind]
+  const definition = findDefinition(prompt.form)
   const fields = definition.listFields(state)
   return {
     definition,
@@ -37,8 +37,15 @@ export function fillForm(state: State, prompt: FormPrompt): FilledForm {
   }
 }
 
+function findDefinition(form: OpenForm): FormDefinition {
+  if (form.kind === 'content') return createContentForm(form)
+  return form.kind === 'edit' ? createEditForm(form.service) : FORMS[form.kind]
+}
+
 /** Handles a key in a form. `null` if the key edits the text of the field. */
-export function pressFormKey(state: State, prompt: FormPrompt, key: string): Step | null {
+export function pressFormKey(state: State, prompt: FormPrompt, key: string, isBatched: boolean): Step | null {
+  const hidden = prompt.form.kind === 'content' ? pressHiddenKey(state, prompt.form, key, isBatched) : null
+  if (hidden !== null) return stay(hidden)
   const filled = fillForm(state, prompt)
   const { definition, fields, focused, values, isCopyOnly } = filled
   const form = { ...prompt.form, values }
@@ -88,7 +95,7 @@ export function listFormKeys(state: State, prompt: FormPrompt): readonly (readon
     ['Enter', isCopyOnly ? 'copy' : (definition.submitLabel ?? 'continue')],
     ...((focused?.choices?.length ?? 0) > 1 ? [['← →', 'choose'] as const] : []),
     ...(fields.length > 1 ? [['Tab', 'next field'] as const] : []),
-    ...(isCopyOnly ? [] : [[formatKey(COPY_KEY), 'copy'] as const]),
+    ...(isCopyOnly || definition.hasCommand === false ? [] : [[formatKey(COPY_KEY), 'copy'] as const]),
     ['Esc', isCopyOnly ? 'close' : 'cancel'],
   ]
 }

@@ -8,6 +8,8 @@ export type FormDefinition = {
   readonly title: string
   /** The label of Enter. Omitted if a question follows. */
   readonly submitLabel?: string
+  /** Omitted: the preview is a command that the user can copy. */
+  readonly hasCommand?: false
   readonly listFields: (state: State) => readonly FormField[]
   readonly preview: (state: State, values: FormValues) => FormPreview
   /** A sentence below the command. */

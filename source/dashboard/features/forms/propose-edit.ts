@@ -18,6 +18,7 @@ import { notify, withNavigation } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { EditDraft, EditProposal } from '../../state/form.ts'
 import type { State } from '../../state/state.ts'
+import { isUserBusy } from '../operations/ask-question.ts'
 import { askForTypedOperations } from '../operations/resolve-image.ts'
 import { findObstacle, withOperations } from '../operations/send-operation.ts'
 import { showEditForm } from './edit-fields.ts'
@@ -62,10 +63,6 @@ export function onReferencesLookedUp(state: State, requestId: number, result: Sp
     ? returnEdit(next, draft, result)
     : askAboutEdit(next, { draft, operation: { ...operation, edit: result } })
 }
-
-/** A late answer must not take the keys that are meant for something else. */
-const isUserBusy = ({ ui, swarm }: State): boolean =>
-  ui.navigation.prompt !== null || swarm.operations.question !== null
 
 /** A new image alone is the same operation as with `:image`. The form keeps no draft of it: the next tag is typed over it. */
 function askAboutEdit(state: State, { operation, draft }: EditProposal): Step {

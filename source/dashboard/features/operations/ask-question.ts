@@ -79,6 +79,10 @@ export function requestChange(state: State, request: ChangeRequest): Step {
   }
 }
 
+/** A late answer must not take the keys that are meant for something else. */
+export const isUserBusy = ({ ui, swarm }: State): boolean =>
+  ui.navigation.prompt !== null || swarm.operations.question !== null
+
 /** Replaces the open question. The details stay open if the user was reading them. */
 export function replaceQuestion(state: State, request: ChangeRequest): Step {
   const { hasDetails = false, isNoPreselected = false } = state.swarm.operations.question ?? {}

@@ -127,7 +127,12 @@ const SERVICE_CHANGE_KEYS: readonly Action[] = [
     barLabel: 'roll back',
     effect: 'rolls back a service',
     isUrgent: hasStoppedUpdate,
-    command: { name: 'rollback', aliases: ['roll-back', 'undo'], description: 'roll back a service' },
+    command: {
+      name: 'rollback',
+      aliases: ['roll-back', 'undo'],
+      unlistedNames: ['ro'],
+      description: 'roll back a service',
+    },
   }),
   serviceKey(target => ({ kind: 'resume-update', ...target }), {
     name: 'resume-update',

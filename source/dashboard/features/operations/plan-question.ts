@@ -1,4 +1,5 @@
 import { memoize } from '../../../basics/memoize.ts'
+import { secretKindOf } from '../../../operations/operation.ts'
 import { addPlanToQuestion, listOperations } from '../../../operations/plan/explain-plan.ts'
 import type { Question } from '../../../operations/questions/question.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
@@ -22,7 +23,8 @@ export function requestPlan(state: State): Step {
   if (openQuestion === null || state.swarm.reading === null || isLookupAwaited(openQuestion)) return stay(state)
   const operations = listOperations(openQuestion.baseQuestion.action)
   const { planRequest } = openQuestion
-  if (operations.length === 0 || (planRequest !== null && !isOutdated(planRequest, state))) return stay(state)
+  const mayAffectTasks = operations.some(operation => secretKindOf(operation) === undefined)
+  if (!mayAffectTasks || (planRequest !== null && !isOutdated(planRequest, state))) return stay(state)
   const requestId = state.swarm.operations.lastId + 1
   const next: QuestionPlanRequest = {
     requestId,

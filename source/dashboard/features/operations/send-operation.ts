@@ -2,13 +2,13 @@ import type { Outcome } from '../../../operations/changes/calls.ts'
 import { toOperation } from '../../../operations/commands/user-command.ts'
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import {
-  definitionOf,
   followOperation,
   formatDockerCommand,
   formatOperation,
   isCommandOperation,
   type Operation,
   targetKeyOf,
+  withoutSecrets,
 } from '../../../operations/operation.ts'
 import type { WatchedOperation } from '../../../operations/progress/progress.ts'
 import { startReview } from '../../../operations/progress/review-failure.ts'
@@ -61,7 +61,7 @@ function startTracking(
   // The guards and the question used this host's reading. The next reading may already be asked of another host.
   const { host } = state.swarm.reading
   const id = state.swarm.operations.lastId + 1
-  const stored = definitionOf(operation).removeSecrets?.(operation) ?? operation
+  const stored = withoutSecrets(operation)
   const running: RunningOperation = {
     id,
     operation: stored,

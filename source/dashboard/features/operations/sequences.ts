@@ -1,19 +1,24 @@
 import { guardOperation } from '../../../operations/guard-operation.ts'
-import { isAlreadyDone, type Operation } from '../../../operations/operation.ts'
+import { isAlreadyDone, type Operation, withoutSecrets } from '../../../operations/operation.ts'
 import { explainNewerManager } from '../../../operations/questions/api-version-consequences.ts'
+import { planWayBack } from '../../../operations/secrets/plan-rotation.ts'
 import type { Sequence, SequenceStop } from '../../../operations/sequence.ts'
 import type { OperationResult, SequenceResult } from '../../../recording/entry.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { compareEngineVersions } from '../../../swarm/cluster/engine-versions.ts'
 import { addToJournal } from '../../state/add-to-journal.ts'
+import { notifyNotDone } from '../../state/change-state.ts'
 import { andThen, type Step, stay } from '../../state/effect.ts'
+import { keyHint } from '../../state/key-hints.ts'
 import type { RunningSequence } from '../../state/operations.ts'
 import type { State } from '../../state/state.ts'
 import { findReasonToWait, sendOperation, withOperations } from './send-operation.ts'
 
 /** Starts a sequence. The first operation is sent as soon as nothing blocks it. */
 export function startSequence(state: State, sequence: Sequence): Step {
-  return advanceSequences(addSequence(state, sequence))
+  const stopped = state.swarm.operations.stoppedRotation?.wayBack.title
+  const isContinued = stopped?.names.some(name => sequence.wayBack?.title.names.includes(name)) === true
+  return advanceSequences(addSequence(isContinued ? withOperations(state, { stoppedRotation: null }) : state, sequence))
 }
 
 /** Stops a sequence after the current operation. */
@@ -64,7 +69,7 @@ function startNextOperation(state: State, running: RunningSequence): Step {
     explainOlderManager(running, operation, cluster)
   return reason === null
     ? sendNextOperation(state, running, operation)
-    : abortSequence(state, running, { kind: 'impossible', operation, text: reason })
+    : abortSequence(state, running, { kind: 'impossible', operation: withoutSecrets(operation), text: reason })
 }
 
 /** The user confirmed the sequence on a newer manager, so the question did not warn of lost settings. */
@@ -83,7 +88,9 @@ function sendNextOperation(state: State, running: RunningSequence, operation: Op
 }
 
 function completeSequence(state: State, running: RunningSequence): Step {
-  return stay(endSequence(state, running, { kind: 'converged', afterMs: state.now - running.startedAt }))
+  const ended = endSequence(state, running, { kind: 'converged', afterMs: state.now - running.startedAt })
+  const { reminder } = running.sequence
+  return stay(reminder === undefined ? ended : notifyNotDone(ended, 'warning', reminder))
 }
 
 /** Undoes the finished steps in a new sequence, which may have to wait for the swarm too. */
@@ -96,7 +103,7 @@ function abortSequence(state: State, running: RunningSequence, stop: SequenceSto
     of: sequence.operations.length,
   })
   const [first, ...rest] = sequence.undo
-  if (first === undefined) return stay(ended)
+  if (first === undefined) return stay(offerWayBack(ended, sequence, stop))
   return startSequence(ended, {
     kind: 'sequence',
     title: { ...sequence.title, isUndo: true },
@@ -104,6 +111,19 @@ function abortSequence(state: State, running: RunningSequence, stop: SequenceSto
     undo: [],
   })
 }
+
+function offerWayBack(state: State, { wayBack }: Sequence, stop: SequenceStop): State {
+  const cluster = state.swarm.reading?.cluster
+  if (wayBack === undefined || cluster === undefined) return state
+  const isInterrupted =
+    stop.kind === 'requested' || (stop.kind === 'failed' && ['no-answer', 'not-sent'].includes(stop.detail.kind))
+  const advice = isInterrupted ? 'the same command continues it' : 'the cause is in :operations'
+  const undo = planWayBack(wayBack, cluster) === null ? '' : `${formatUndoKey(state)} undoes it, `
+  const stopped = withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } })
+  return notifyNotDone(stopped, 'warning', `The rotation has stopped: ${undo}${advice}`)
+}
+
+export const formatUndoKey = (state: State): string => keyHint(state, 'revert-deploy', key => key) || ':revert'
 
 function findStopReason({ sequence, operationIndex }: RunningSequence, result: OperationResult): SequenceStop {
   const name = sequence.operations[operationIndex]?.name ?? ''

@@ -7,7 +7,7 @@ import { andThen, type Step } from '../../state/effect.ts'
 import { currentView } from '../../state/screen.ts'
 import type { State } from '../../state/state.ts'
 import { planAgainIfOutdated } from '../deploy/plan-command.ts'
-import { dropRevertedDeploy } from '../deploy/revert-deploy.ts'
+import { dropRevertedDeploy, dropUndoneRotation } from '../deploy/revert-deploy.ts'
 import { hasLostSelection, selectRow, storeSelections } from '../navigation/views.ts'
 import { confirmIfDue, refreshQuestion } from '../operations/ask-question.ts'
 import { followOperations } from '../operations/send-operation.ts'
@@ -18,7 +18,10 @@ import { updateRecovery } from '../recovery/recovery.ts'
 export function followReading(state: State, before: State, cluster: Cluster): Step {
   const recovered = updateRecovery(state, before.swarm.reading?.cluster ?? null, cluster)
   const followed = refreshQuestion(followOperations(withdrawFailures(recovered)), before.swarm.operations.running)
-  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy].reduce(andThen, followed)
+  const refreshed = [confirmIfDue, planAgainIfOutdated, dropRevertedDeploy, dropUndoneRotation].reduce(
+    andThen,
+    followed,
+  )
   return { state: selectNewService(keepPosition(refreshed.state, before), before), effects: refreshed.effects }
 }
 

@@ -2,12 +2,14 @@ import type { ReactNode } from 'react'
 import { compareNaturally } from '../../../basics/text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { AGE_WIDTH, formatAge, formatOwnLabels } from '../../../swarm/cluster/docker-format.ts'
+import { findSecretUse, formatSecretUse, type SecretUse } from '../../../swarm/cluster/secret-use.ts'
 import { readSecretList, type Secret } from '../../../swarm/snapshot/secret.ts'
 import { readStackLabel } from '../../../swarm/snapshot/service.ts'
+import { useDashboardState } from '../../components/contexts.ts'
 import type { Fact } from '../../components/facts/fact.ts'
 import { fact } from '../../components/facts/fact.ts'
 import { span } from '../../components/text/row.ts'
-import { QUIET } from '../../components/theme/theme.ts'
+import { QUIET, WARNING } from '../../components/theme/theme.ts'
 import { swarmNow } from '../../state/clock.ts'
 import type { State } from '../../state/state.ts'
 import type { Column } from '../panels/column.ts'
@@ -19,9 +21,12 @@ import { measureWithStatus } from '../resources/resource-status.ts'
 import { ResourceTable } from '../resources/resource-table.tsx'
 import { usersOfConfig, usersOfSecret } from '../resources/used-by.ts'
 import { usedByColumn } from '../resources/used-by-column.ts'
+import { listSecretActions } from './secret-actions.ts'
 
 /** A secret or a config, and the services that use it. */
-type SecretRow = { readonly secret: Secret; readonly usedBy: readonly string[] }
+type SecretRow = { readonly secret: Secret; readonly usedBy: readonly string[]; readonly use: SecretUse | null }
+
+const USED_BY = usedByColumn(1)
 
 const COLUMNS: readonly Column<SecretRow>[] = [
   {
@@ -60,7 +65,14 @@ const COLUMNS: readonly Column<SecretRow>[] = [
     sortBy: ({ secret }) => secret.driver,
     cell: ({ secret }) => span(secret.driver),
   },
-  usedByColumn(1),
+  {
+    ...USED_BY,
+    sortBy: ({ use, usedBy }) => (use === null ? -1 : usedBy.length),
+    cell: (row, context) =>
+      row.usedBy.length > 0
+        ? (USED_BY.cell?.(row, context) ?? [])
+        : span(formatUse(row), row.use === null ? WARNING : QUIET),
+  },
   {
     name: 'id',
     title: 'ID',
@@ -85,8 +97,12 @@ const COLUMNS: readonly Column<SecretRow>[] = [
 export const SECRETS: PanelDefinition<SecretRow, 'secrets'> = {
   name: 'secrets',
   title: 'Secrets',
-  command: { aliases: ['secret', 'sec'], argument: ['secret'], description: 'secrets, or one by name' },
-  empty: 'No secrets yet: docker secret create makes one',
+  command: {
+    aliases: ['secret', 'sec'],
+    argument: ['secret'],
+    description: 'secrets, one by name, or: create, rotate, rm, prune',
+  },
+  empty: 'No secrets yet. :secret create makes one',
   opens: ({ secret }) => ({ kind: 'inspect', ref: { kind: 'secret', id: secret.id } }),
   inspects: ({ secret }) => ({ kind: 'secret', id: secret.id }),
   measure: ({ state, area }) => measureWithStatus(state, SECRETS, { kind: 'secrets' }, area),
@@ -97,8 +113,12 @@ export const SECRETS: PanelDefinition<SecretRow, 'secrets'> = {
 export const CONFIGS: PanelDefinition<SecretRow, 'configs'> = {
   name: 'configs',
   title: 'Configs',
-  command: { aliases: ['config', 'cfg'], argument: ['config'], description: 'configs, or one by name' },
-  empty: 'No configs yet: docker config create makes one',
+  command: {
+    aliases: ['config', 'cfg'],
+    argument: ['config'],
+    description: 'configs, one by name, or: create, edit, rotate, rm, prune',
+  },
+  empty: 'No configs yet. :config create makes one',
   opens: ({ secret }) => ({ kind: 'inspect', ref: { kind: 'config', id: secret.id } }),
   inspects: ({ secret }) => ({ kind: 'config', id: secret.id }),
   measure: ({ state, area }) => measureWithStatus(state, CONFIGS, { kind: 'configs' }, area),
@@ -107,11 +127,22 @@ export const CONFIGS: PanelDefinition<SecretRow, 'configs'> = {
 }
 
 function Secrets(pane: PaneProps): ReactNode {
-  return <ResourceTable panel={SECRETS} pane={pane} resource={{ kind: 'secrets' }} />
+  return <ResourceTable panel={SECRETS} pane={pane} resource={{ kind: 'secrets' }} note={useCommands()} />
 }
 
 function Configs(pane: PaneProps): ReactNode {
-  return <ResourceTable panel={CONFIGS} pane={pane} resource={{ kind: 'configs' }} />
+  return <ResourceTable panel={CONFIGS} pane={pane} resource={{ kind: 'configs' }} note={useCommands()} />
+}
+
+/** The key bar has only keys. */
+const useCommands = (): string =>
+  listSecretActions(useDashboardState())
+    .map(([command]) => `:${command}`)
+    .join('  ')
+
+function formatUse({ use, usedBy }: Omit<SecretRow, 'secret'>): string {
+  if (use === null) return 'unused'
+  return use.by === 'spec' ? usedBy.join(' ') : formatSecretUse(use)
 }
 
 export const secretFacts = (state: State, secret: Secret): readonly Fact[] => [
@@ -129,16 +160,16 @@ function listLikeSecrets(kind: 'secrets' | 'configs', usersOf: (id: string, clus
     needs: [{ kind }],
     rows: createResourceRows({ kind }, (answer, cluster) =>
       readSecretList(answer)
-        .map(secret => ({ secret, usedBy: usersOf(secret.id, cluster) }))
+        .map(secret => ({ secret, usedBy: usersOf(secret.id, cluster), use: findSecretUse(secret.id, cluster) }))
         .toSorted((one, other) => compareNaturally(one.secret.name, other.secret.name)),
     ),
     idOf: ({ secret }: SecretRow) => secret.id,
-    fieldsOf: ({ secret, usedBy }: SecretRow) => ({
+    fieldsOf: ({ secret, ...row }: SecretRow) => ({
       name: secret.name,
       id: secret.id,
       driver: secret.driver,
       stack: readStackLabel(secret.labels),
-      used: usedBy.join(' '),
+      used: formatUse(row),
       label: labelField(secret.labels),
     }),
     columns: COLUMNS,

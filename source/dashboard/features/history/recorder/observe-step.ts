@@ -120,7 +120,7 @@ const maskedHost = ({ settings }: State, host: number): string => maskText(setti
 
 const maskEntry = (entry: RecordedEntry): RecordedEntry => mask(entry) as RecordedEntry
 
-/** Masks passwords in all texts of the value. Labels in `set` are masked by their names too, as on the screen. */
+/** Masks passwords in all texts of the value. Labels are masked by their names too, as on the screen. */
 function mask(value: unknown): unknown {
   if (typeof value === 'string') return maskText(value)
   if (Array.isArray(value)) return value.map(mask)
@@ -128,7 +128,7 @@ function mask(value: unknown): unknown {
   return Object.fromEntries(
     Object.entries(value).map(([name, inner]) => [
       name,
-      name === 'set' && isJsonObject(inner) ? maskLabels(inner) : mask(inner),
+      (name === 'set' || name === 'labels') && isJsonObject(inner) ? maskLabels(inner) : mask(inner),
     ]),
   )
 }

@@ -1,0 +1,42 @@
+import { formatContent, toSecretContent } from '../../../operations/secrets/create-secret.ts'
+import type { ContentForm } from '../../state/form.ts'
+import type { ContentRequest } from '../../state/secret-request.ts'
+import type { State } from '../../state/state.ts'
+import { editLine } from '../navigation/line-edit.ts'
+import { findSecretObstacle, lookUpSecrets } from '../secrets/look-up-secrets.ts'
+import { type FormDefinition, showForm } from './form.ts'
+
+export const openContentForm = (state: State, request: ContentRequest): State =>
+  showForm(state, { kind: 'content', request, hiddenText: '', focus: 'content', values: {} })
+
+/** Asks for the content of a secret or config. The field stays empty: its text is `hiddenText`, which nothing draws. */
+export function createContentForm({ request, hiddenText }: ContentForm): FormDefinition {
+  const { action, kind, name } = request
+  const content = toSecretContent(hiddenText)
+  const hint = hiddenText === '' ? 'type or paste it; it stays hidden' : formatContent({ content, files: [] })
+  return {
+    title: action === 'create' ? `New ${kind} ${name}` : `Next version of ${name}`,
+    hasCommand: false,
+    listFields: () => [{ name: 'content', label: 'Content', hint }],
+    preview: () => `For a file, use :${kind === null ? '' : `${kind} `}${action} ${name} FILE`,
+    submit: state => {
+      const error = hiddenText === '' ? 'The content is empty: type or paste it' : findSecretObstacle(state)
+      return error === null ? lookUpSecrets(state, { ...request, content }) : { error }
+    },
+  }
+}
+
+/**
+ * Edits the hidden text at its end. `null` for the keys that close the form. `isBatched`: the key may be pasted by a
+ * terminal that does not mark pastes. A line break must then not submit the form, or the next lines would run as keys.
+ */
+export function pressHiddenKey(state: State, form: ContentForm, key: string, isBatched: boolean): State | null {
+  const { hiddenText: text } = form
+  if (isBatched && (key === 'enter' || key === 'tab')) return pasteHiddenText(state, form, key === 'tab' ? '\t' : '\n')
+  if (key === 'enter' || key === 'esc') return null
+  return showForm(state, { ...form, hiddenText: editLine({ text, caret: text.length }, key)?.text ?? text })
+}
+
+/** Terminals send a pasted line feed as a carriage return. */
+export const pasteHiddenText = (state: State, form: ContentForm, text: string): State =>
+  showForm(state, { ...form, hiddenText: form.hiddenText + text.replace(/\r(?!\n)/g, '\n') })

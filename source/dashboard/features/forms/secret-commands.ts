@@ -1,0 +1,142 @@
+import { quoteForShell } from '../../../basics/shell-command.ts'
+import { checkSecretName } from '../../../operations/secrets/create-secret.ts'
+import { splitTypedWords } from '../../../operations/values/typed-words.ts'
+import type { ResourceRef } from '../../../swarm/api/references.ts'
+import { SECRET_KINDS, type SecretKind } from '../../../swarm/rules/secret-rules.ts'
+import { findShownSecretKind } from '../../screens/secrets/secret-actions.ts'
+import { findInspectedObject } from '../../screens/selection.ts'
+import type { PromptCommand } from '../../state/action.ts'
+import { notify, withNavigation } from '../../state/change-state.ts'
+import { type Step, stay } from '../../state/effect.ts'
+import { explainNoChangeNow } from '../../state/read-only-reason.ts'
+import { currentView } from '../../state/screen.ts'
+import type { ContentRequest } from '../../state/secret-request.ts'
+import type { State } from '../../state/state.ts'
+import { formatRef } from '../navigation/crumbs.ts'
+import { listNamed } from '../navigation/find-by-name.ts'
+import { findSecretObstacle, lookUpSecrets, readContentFile } from '../secrets/look-up-secrets.ts'
+import { openContentForm } from './content-form.ts'
+
+export const ROTATE_COMMAND: PromptCommand = {
+  ...createRotateCommand(null),
+  description: 'replace a secret or config in its services: rotate NAME FILE',
+}
+
+/** The words after `:secret` and `:config`, as in the docker CLI. */
+export const SECRET_COMMANDS: Readonly<Record<SecretKind, readonly PromptCommand[]>> = {
+  secret: listCommands('secret'),
+  config: [
+    ...listCommands('config'),
+    defineCommand(
+      'config',
+      { name: 'edit', description: 'edit a config into its next version: config edit NAME' },
+      editConfig,
+    ),
+  ],
+}
+
+/** Lets `:remove`, `:prune` and `:edit` act on the secrets or configs on the screen. A node or a service of the name wins. */
+export function extendToSecrets(command: PromptCommand): PromptCommand {
+  const { name, run } = command
+  if (run === undefined || !['remove', 'prune', 'edit'].includes(name)) return command
+  const runOnShown = (state: State, text = ''): Step | null => {
+    const kind = findShownSecretKind(state)
+    if (kind === undefined) return null
+    const own = SECRET_COMMANDS[kind].find(other => other.name === name || other.aliases?.includes(name))
+    return own?.runWith?.(state, text) ?? warn(state, "A secret can't be read or edited: :rotate replaces it")
+  }
+  return { ...command, run: state => runOnShown(state) ?? run(state), runOnUnknown: runOnShown }
+}
+
+function listCommands(kind: SecretKind): readonly PromptCommand[] {
+  const create = { name: 'create', description: `from a file or hidden input: ${kind} create NAME [FILE]` }
+  const remove = { name: 'rm', aliases: ['remove'], description: `remove the named, marked or selected ${kind}s` }
+  const prune = { name: 'prune', description: `remove the ${kind}s that no service, task or rollback needs` }
+  return [
+    defineCommand(kind, { ...create, argument: 'text', isFileNext: isSecondWord }, (state, words) =>
+      createSecret(state, kind, words),
+    ),
+    createRotateCommand(kind),
+    defineCommand(kind, remove, (state, words) => removeSecrets(state, kind, words)),
+    defineCommand(kind, { ...prune, argument: 'text' }, (state, words) =>
+      words.length === 0
+        ? lookUpSecrets(state, { action: 'prune', kind })
+        : warn(state, `:${kind} prune takes no arguments`),
+    ),
+  ]
+}
+
+function createRotateCommand(kind: SecretKind | null): PromptCommand {
+  const description = `replace a ${kind} in its services: ${kind} rotate NAME [FILE]`
+  return defineCommand(kind, { name: 'rotate', description, isFileNext: isSecondWord }, (state, words) =>
+    rotate(state, kind, words),
+  )
+}
+
+function defineCommand(
+  kind: SecretKind | null,
+  command: PromptCommand,
+  run: (state: State, words: readonly string[]) => Step,
+): PromptCommand {
+  const kinds = kind === null ? SECRET_KINDS : [kind]
+  const runWith = (state: State, text = ''): Step => {
+    const obstacle = findSecretObstacle(state)
+    return obstacle === null ? run(state, splitTypedWords(text)) : warn(state, obstacle)
+  }
+  const needs = kinds.map((one): ResourceRef => ({ kind: `${one}s` }))
+  return { argument: kinds, needs, run: runWith, runWith, whyNot: explainNoChangeNow, ...command }
+}
+
+function isSecondWord(before: readonly string[]): boolean {
+  return before.length === 1
+}
+
+function createSecret(state: State, kind: SecretKind, [name, ...files]: readonly string[]): Step {
+  if (name === undefined) return continueTyping(state, `${kind} create `)
+  if (name.startsWith('-')) return warn(state, `For options, use :plan docker ${kind} create …`)
+  const problem = checkSecretName(kind, name)
+  return problem === null ? askForContent(state, { action: 'create', kind, name, files }) : warn(state, problem)
+}
+
+function rotate(state: State, kind: SecretKind | null, [name, ...files]: readonly string[]): Step {
+  if (name !== undefined) return askForContent(state, { action: 'rotate', kind, name, files })
+  const shown = kind ?? findShownSecretKind(state)
+  const selected = findInspectedObject(state)
+  return selected === null || selected.kind !== shown
+    ? warn(state, `Name the ${kind ?? 'secret or config'}: :rotate NAME FILE`)
+    : continueTyping(state, `${shown} rotate ${quoteForShell(formatRef(state, selected))} `)
+}
+
+/** As for the docker CLI, `-` stands for typed content. */
+function askForContent(state: State, request: ContentRequest): Step {
+  const [file = '-', ...others] = request.files
+  if (others.length > 0) return warn(state, 'Name only one file, in quotes if its name has blanks')
+  return file === '-' ? stay(openContentForm(state, { ...request, files: [] })) : readContentFile(state, request, file)
+}
+
+function removeSecrets(state: State, kind: SecretKind, words: readonly string[]): Step {
+  const typed = words.filter(word => word !== '--force' && word !== '-f')
+  const { marks } = currentView(state)
+  const marked = listNamed(state, kind).flatMap(({ id }) => (marks[`${kind}s`]?.includes(id) ? id : []))
+  const names = [typed, marked, findSelectedIds(state, kind)].find(list => list.length > 0)
+  return names === undefined
+    ? warn(state, `Select a ${kind}, or name one: :${kind} rm NAME`)
+    : lookUpSecrets(state, { action: 'remove', kind, names, isForced: typed.length < words.length })
+}
+
+function editConfig(state: State, words: readonly string[]): Step {
+  const [name, other] = words.length > 0 ? words : findSelectedIds(state, 'config')
+  return name === undefined || other !== undefined
+    ? warn(state, 'Select a config, or name one: :config edit NAME')
+    : lookUpSecrets(state, { action: 'edit', kind: 'config', name })
+}
+
+function findSelectedIds(state: State, kind: SecretKind): readonly string[] {
+  const selected = findInspectedObject(state)
+  return selected?.kind === kind ? [selected.id] : []
+}
+
+const continueTyping = (state: State, text: string): Step =>
+  stay(withNavigation(state, { prompt: { kind: 'command', text } }))
+
+const warn = (state: State, text: string): Step => stay(notify(state, 'warning', text))

@@ -1,0 +1,90 @@
+import { formatMemory } from '../../basics/amounts.ts'
+import { formatShellCommand } from '../../basics/shell-command.ts'
+import { formatCount } from '../../basics/text.ts'
+import {
+  CONTENT_LIMIT_BYTES,
+  isValidSecretName,
+  MAX_SECRET_NAME_LENGTH,
+  type SecretKind,
+} from '../../swarm/rules/secret-rules.ts'
+import { acceptedOutcome, type Calls, refusedBy } from '../changes/calls.ts'
+import { formatLabelWords } from '../changes/labels.ts'
+import { effect, remark } from '../consequences/consequence.ts'
+import type { OperationDefinition } from '../definition.ts'
+import { converged } from '../progress/progress.ts'
+
+/** Creates a secret or a config. */
+export type CreateSecret<Kind extends SecretKind = SecretKind> = {
+  readonly kind: `create-${Kind}`
+  readonly name: string
+  readonly labels: Readonly<Record<string, string>>
+  /** Whether Swarm fills in the content as a Go template. */
+  readonly isTemplate: boolean
+  /** Left out in the journal and in recordings. */
+  readonly content?: SecretContent
+  /** The file of the content, for the docker command. Empty if the user has typed or edited it. */
+  readonly files: readonly string[]
+}
+
+/** An object, so that no text contains it by mistake. */
+export type SecretContent = { readonly base64: string }
+
+export const toSecretContent = (data: Uint8Array | string): SecretContent => ({
+  base64: Buffer.from(data).toString('base64'),
+})
+
+export function defineSecretCreation<Kind extends SecretKind>(
+  kind: Kind,
+): OperationDefinition<CreateSecret<Kind>, null> {
+  return {
+    fields: { name: kind, labels: 'labels', isTemplate: 'flag', content: 'unrecorded', files: 'arguments' },
+    title: ({ name }) => `Create the ${kind} ${name}?`,
+    guard: () => null,
+    consequences: operation => [
+      { ...effect(`Stores ${formatContent(operation)}`), recorded: 'Stores the content' },
+      remark(kind === 'secret' ? "You can't read or change it later" : "You can't change it later"),
+    ],
+    mayStopTasks: () => false,
+    command: ({ name, labels, isTemplate, files: [file = '-'] }) => {
+      const options = [...formatLabelWords('--label', labels), ...(isTemplate ? ['--template-driver', 'golang'] : [])]
+      return formatShellCommand(['docker', kind, 'create', ...options, name, file.replace(/^(?=-.)/, './')])
+    },
+    *calls({ name, labels, isTemplate, content }): Calls {
+      const templating = isTemplate && { Templating: { Name: 'golang' } }
+      const body = { Name: name, Labels: labels, Data: content?.base64, ...templating }
+      const reply = yield { kind: 'call', method: 'POST', path: `/${kind}s/create`, query: {}, body }
+      return reply.ok ? acceptedOutcome() : refusedBy(reply)
+    },
+    follow: () => converged({ kind: 'value-set' }),
+    removeSecrets: ({ content: _, ...operation }) => operation,
+  }
+}
+
+/** `1.2 KiB from tls.crt`. A line break after a single line is often a mistake: it becomes part of a password. */
+export function formatContent({ content, files: [file] }: Pick<CreateSecret, 'content' | 'files'>): string {
+  const bytes = Buffer.from(content?.base64 ?? '', 'base64')
+  const size = bytes.length < 1024 ? formatCount(bytes.length, 'byte') : formatMemory(bytes.length)
+  const lineBreak = bytes.indexOf('\n') === bytes.length - 1 ? ' with a final line break' : ''
+  return `${size}${lineBreak}${file === undefined ? '' : ` from ${file}`}`
+}
+
+/** `null` for a valid name. */
+export function checkSecretName(kind: SecretKind, name: string): string | null {
+  if (isValidSecretName(name)) return null
+  if (name.length > MAX_SECRET_NAME_LENGTH)
+    return `The name of the ${kind} has ${name.length} characters: use at most ${MAX_SECRET_NAME_LENGTH}`
+  return `Bad name "${name}": use letters and digits, with - _ . only between them`
+}
+
+/** `null` for a valid size. */
+export function checkContentSize(
+  kind: SecretKind,
+  { content, files: [source = 'your text'] }: Pick<CreateSecret, 'content' | 'files'>,
+): string | null {
+  const bytes = Buffer.byteLength(content?.base64 ?? '', 'base64')
+  if (bytes === 0) return `A ${kind} needs content, but ${source} is empty`
+  const limit = CONTENT_LIMIT_BYTES[kind]
+  return bytes < limit
+    ? null
+    : `A ${kind} must be under ${formatMemory(limit)}, but ${source} has ${formatMemory(bytes)}`
+}

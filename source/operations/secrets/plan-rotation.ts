@@ -1,0 +1,185 @@
+import { formatList } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { readPreviousVersion } from '../../swarm/cluster/task-version.ts'
+import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
+import type { SecretKind } from '../../swarm/rules/secret-rules.ts'
+import type { Secret } from '../../swarm/snapshot/secret.ts'
+import { readStackLabel, stackOf } from '../../swarm/snapshot/service.ts'
+import { resumesUpdate } from '../consequences/any-update.ts'
+import { type Consequence, effect, remark, toStepLine } from '../consequences/consequence.ts'
+import type { OperationOf } from '../operation.ts'
+import { danger } from '../risks/risk.ts'
+import type { Sequence, WayBack } from '../sequence.ts'
+import { type CreateSecret, formatContent, type SecretContent } from './create-secret.ts'
+import { isUpdateStuck, usesSecret } from './replace-secret.ts'
+import { findVersionIn, type SecretVersions, VERSION_LABEL } from './secret-versions.ts'
+
+/** `isStored`: the newest version has this content already, so an earlier rotation is continued. */
+export type Rotation = {
+  readonly versions: SecretVersions
+  readonly content: SecretContent
+  readonly files: readonly string[]
+  readonly isStored: boolean
+}
+
+/** `sequence`: `null` if nothing is left to do. `failing`: the services that have the new version and fail. */
+type RotationPlan = {
+  readonly sequence: Sequence | null
+  readonly consequences: readonly Consequence[]
+  readonly wayBack: WayBack
+  readonly failing: readonly string[]
+}
+
+/** The steps follow from the swarm alone, so the same request continues a rotation from any machine. */
+export function planRotation(rotation: Rotation, cluster: Cluster): RotationPlan {
+  const { versions, isStored } = rotation
+  const { kind, named, all, nextName } = versions
+  const to = isStored ? all[0].name : nextName
+  const users = cluster.services
+    .flatMap(entry => describeUser(entry, versions, to) ?? [])
+    .toSorted((one, other) => rankUser(one) - rankUser(other))
+  const open = users.filter(({ stage }) => stage === 'old' || stage === 'updating')
+  const failing = users.flatMap(({ stage, entry }) => (stage === 'failing' ? entry : []))
+  const creations = isStored ? [] : [createNextVersion(rotation)]
+  const [first, ...rest] = [...creations, ...open.map(user => createReplacement(kind, user, user.from, to))]
+  const title = { action: `rotate-${kind}`, names: [named.name, to], isUndo: false } as const
+  const operations = users.flatMap(user => (user.before === '' ? [] : createReplacement(kind, user, to, user.before)))
+  const wayBack = { title: { ...title, isUndo: true }, kind, operations }
+  const stacks = [...new Set(users.flatMap(({ entry }) => stackOf(entry.service) || []))]
+  const reminder = stacks.length > 0 && { reminder: `The stack file needs the line "name: ${to}"` }
+  return {
+    sequence:
+      first === undefined
+        ? null
+        : { kind: 'sequence', title, operations: [first, ...rest], undo: [], wayBack, ...reminder },
+    consequences: [
+      ...failing.map(entry =>
+        danger('failing', entry, `${entry.service.name} fails with ${to}: the others may fail too`),
+      ),
+      explainStart(creations[0], to, users),
+      ...open.map(user => toStepLine(formatStep(versions, user))),
+      ...(users.length === 0 ? [effect(`No service uses ${named.name}`)] : explainFiles(versions, to, stacks)),
+      remark(`The old version stays for a rollback; :${kind} prune removes it when nothing needs it`),
+    ],
+    wayBack,
+    failing: failing.map(({ service }) => service.name),
+  }
+}
+
+/**
+ * A service with one of the versions. In each stage but `old`, its spec has the new one. `from`: the version to replace.
+ * `before`: the version to return to. Both are `''` if they are unknown.
+ */
+type User = {
+  readonly entry: ClusterService
+  readonly stage: 'old' | 'updating' | 'failing' | 'done'
+  readonly from: string
+  readonly before: string
+}
+
+function describeUser(entry: ClusterService, versions: SecretVersions, to: string): User | null {
+  const { service } = entry
+  const from = findVersionIn(service, versions)?.name
+  if (from === undefined) return null
+  const hasLost = ({ name }: Secret): boolean =>
+    usesSecret(readPreviousVersion(service), versions.kind, name) && !usesSecret(service, versions.kind, name)
+  const previous = versions.all.find(hasLost)?.name ?? ''
+  if (!usesSecret(service, versions.kind, to))
+    return { entry, stage: 'old', from, before: (service.update?.state === 'paused' && previous) || from }
+  const stage = isUpdateRunning(service) ? 'updating' : 'done'
+  return { entry, stage: isUpdateStuck(entry) ? 'failing' : stage, from: previous, before: previous }
+}
+
+/**
+ * An unfinished update comes first, since it tests the content without harm to another service. A service that fails
+ * anyway would stop the rotation, so it comes late. Jobs run again, and may need the other services.
+ */
+function rankUser({ stage, entry }: User): number {
+  if (stage !== 'old' || resumesUpdate(entry)) return 0
+  if (isUpdateStuck(entry)) return 3
+  return entry.kind === 'server' ? 1 : 2
+}
+
+function createNextVersion({ versions, content, files }: Rotation): OperationOf<`create-${SecretKind}`> {
+  const { kind, firstName, nextName, all } = versions
+  const labels = { ...all[0].labels, [VERSION_LABEL]: firstName }
+  return { kind: `create-${kind}`, name: nextName, labels, isTemplate: isTemplate(all[0]), content, files }
+}
+
+/** Swarm has no other template driver. */
+const isTemplate = ({ driver }: Secret): boolean => driver === 'golang'
+
+const createReplacement = (
+  kind: SecretKind,
+  { entry: { service } }: User,
+  from: string,
+  to: string,
+): OperationOf<`replace-${SecretKind}`> => ({
+  kind: `replace-${kind}`,
+  serviceId: service.id,
+  name: service.name,
+  from,
+  to,
+})
+
+function explainStart(creation: CreateSecret | undefined, to: string, users: readonly User[]): Consequence {
+  if (creation !== undefined)
+    return { ...toStepLine(`Create ${to}: ${formatContent(creation)}`), recorded: `Create ${to}` }
+  const done = users.filter(({ stage }) => stage === 'done').length
+  return toStepLine(`Continue with ${to}: ${done} of ${formatCount(users.length, 'service')} done`)
+}
+
+function formatStep({ kind, named }: SecretVersions, { entry: { service, desired }, stage, from }: User): string {
+  if (stage === 'updating') return `Wait for the update of ${service.name}`
+  const files = service[`${kind}s`].flatMap(({ name, target }) => (name === from && target !== '' ? target : []))
+  const origin = from === named.name ? '' : ` from ${from}`
+  return `Update ${service.name}${origin}: ${formatCount(desired, 'task')}${files.length === 0 ? '' : `, file ${formatList(files)}`}`
+}
+
+/** With `name:`, the key of the entry stays, and with it the default name of the file in the container. */
+function explainFiles({ kind, all }: SecretVersions, to: string, stacks: readonly string[]): readonly Consequence[] {
+  const kept = effect('Files keep their name, owner and mode')
+  if (stacks.length === 0) return [kept]
+  const line = `In the stack file of ${formatList(stacks)}, the ${kind} needs "name: ${to}"`
+  const content = readStackLabel(all[0].labels) === '' ? '' : ' and the new file'
+  return [
+    { ...effect(line + content), fullText: `${line + content}; otherwise the next deploy undoes the rotation` },
+    { ...kept, isEssential: true },
+  ]
+}
+
+/** Why these versions can't be rotated, or `null`. */
+export function guardRotation(versions: SecretVersions, { services }: Cluster): string | null {
+  const { kind, named, lookalikes } = versions
+  if (named.driver !== '' && !isTemplate(named))
+    return `The driver ${named.driver} has the content of ${named.name}: change it there`
+  if (services.some(({ service }) => findVersionIn(service, versions) !== undefined)) return null
+  // A deploy replaces the labels of the secrets that its file defines.
+  const used = lookalikes.find(name => services.some(({ service }) => usesSecret(service, kind, name)))
+  return used === undefined ? null : `No service uses ${named.name}: did you mean ${used}?`
+}
+
+/** The steps back for the services that have the new version. Failing ones come first. `null` if there are none. */
+export function planWayBack(
+  { title, kind, operations }: WayBack,
+  { serviceById }: Cluster,
+): { readonly sequence: Sequence; readonly consequences: readonly Consequence[] } | null {
+  const steps = operations
+    .toReversed()
+    .flatMap(operation => {
+      const entry = serviceById.get(operation.serviceId)
+      return entry !== undefined && usesSecret(entry.service, kind, operation.from) ? { operation, entry } : []
+    })
+    .toSorted((one, other) => Number(isUpdateStuck(other.entry)) - Number(isUpdateStuck(one.entry)))
+    .map(({ operation }) => operation)
+  const [first, ...rest] = steps
+  if (first === undefined) return null
+  return {
+    sequence: { kind: 'sequence', title, operations: [first, ...rest], undo: [] },
+    consequences: [
+      ...steps.map(({ name, to }) => toStepLine(`Return ${name} to ${to}`)),
+      effect(`${first.from} stays in the swarm`),
+    ],
+  }
+}

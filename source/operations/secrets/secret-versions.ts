@@ -1,0 +1,74 @@
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { findSecretUse } from '../../swarm/cluster/secret-use.ts'
+import { isSameSecretName, MAX_SECRET_NAME_LENGTH, type SecretKind } from '../../swarm/rules/secret-rules.ts'
+import type { Secret } from '../../swarm/snapshot/secret.ts'
+import type { Service } from '../../swarm/snapshot/service.ts'
+import { usesSecret } from './replace-secret.ts'
+
+/** The versions of a secret or config. */
+export type SecretVersions = {
+  readonly kind: SecretKind
+  /** The name of the first version, which may be removed. */
+  readonly firstName: string
+  /** The newest first. */
+  readonly all: readonly [Secret, ...Secret[]]
+  /** The version that the user has named. The newest if that one is removed. */
+  readonly named: Secret
+  readonly nextName: string
+  /** The names of other objects that only look like versions. */
+  readonly lookalikes: readonly string[]
+}
+
+/** Has the name of the first version. Names alone can't show what belongs together: `api_v1` and `api_v2` may not. */
+export const VERSION_LABEL = 'swarmtop.version-of'
+
+/** `listed`: all objects of the kind. `null` if the name or ID is unknown. */
+export function findSecretVersions(kind: SecretKind, name: string, listed: readonly Secret[]): SecretVersions | null {
+  const named = findListedSecret(name, listed)
+  const firstName = named === undefined ? name : firstNameOf(named)
+  const [newest, ...older] = listed
+    .filter(secret => firstNameOf(secret) === firstName)
+    .toSorted((one, other) => splitVersionName(other.name).number - splitVersionName(one.name).number)
+  if (newest === undefined) return null
+  const { stem } = splitVersionName(firstName)
+  const alike = listed.filter(secret => splitVersionName(secret.name).stem === stem)
+  const highest = Math.max(...[newest, ...alike].map(secret => splitVersionName(secret.name).number))
+  return {
+    kind,
+    firstName,
+    all: [newest, ...older],
+    named: named ?? newest,
+    nextName: findFreeName(firstName, highest + 1, listed),
+    lookalikes: alike.flatMap(secret => (firstNameOf(secret) === firstName ? [] : secret.name)),
+  }
+}
+
+export const findListedSecret = (nameOrId: string, listed: readonly Secret[]): Secret | undefined =>
+  listed.find(({ id, name }) => id === nameOrId || name === nameOrId)
+
+const firstNameOf = ({ name, labels }: Secret): string => labels[VERSION_LABEL] || name
+
+/** A name without a number is version 1. */
+export function splitVersionName(name: string): {
+  readonly stem: string
+  readonly mark: string
+  readonly number: number
+} {
+  const [, stem = name, mark = '_v', number = '1'] = /^(.+)([._-]v)(\d{1,9})$/i.exec(name) ?? []
+  return { stem, mark, number: Number(number) }
+}
+
+function findFreeName(firstName: string, number: number, listed: readonly Secret[]): string {
+  const { stem, mark } = splitVersionName(firstName)
+  const suffix = mark + number
+  const name = stem.slice(0, MAX_SECRET_NAME_LENGTH - suffix.length) + suffix
+  return listed.some(secret => isSameSecretName(secret.name, name)) ? findFreeName(firstName, number + 1, listed) : name
+}
+
+/** The version that a rotation replaces in the service. Some services have several, such as an old and a new key. */
+export const findVersionIn = (service: Service, { kind, named, all }: SecretVersions): Secret | undefined =>
+  [named, ...all].find(({ name }) => usesSecret(service, kind, name))
+
+/** An edit starts from the named version, unless a newer one is in use: it would undo the changes of that one. */
+export const findVersionToEdit = ({ named, all }: SecretVersions, cluster: Cluster): Secret =>
+  all.find(version => version === named || findSecretUse(version.id, cluster)?.by === 'spec') ?? named
