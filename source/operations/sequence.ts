@@ -16,7 +16,7 @@ export type Sequence = {
   readonly reminder?: string
 }
 
-/** `operations`: one for each service of the rotation, even if the rotation has not reached it. */
+/** `operations`: one for each service of the rotation, even if it was not reached. Their `to` is `''` if it is unknown. */
 export type WayBack = {
   readonly title: SequenceTitle
   readonly kind: SecretKind
@@ -34,11 +34,11 @@ export type SequenceTitle = {
 }
 
 /** `drain w1, w2 and w3`, `undo drain w1 gracefully`. Contains names from the cluster: untrusted text. */
-export function formatSequence({ action, names, isUndo }: SequenceTitle): string {
-  return `${isUndo ? 'undo ' : ''}${formatAction(action, names)}`
+export function formatSequence(title: SequenceTitle): string {
+  return `${title.isUndo ? 'undo ' : ''}${formatAction(title)}`
 }
 
-function formatAction(action: SequenceTitle['action'], names: readonly string[]): string {
+function formatAction({ action, names, isUndo }: SequenceTitle): string {
   switch (action) {
     case 'drain-gracefully':
       return `drain ${formatList(names)} gracefully`
@@ -46,7 +46,7 @@ function formatAction(action: SequenceTitle['action'], names: readonly string[])
       return `rebalance ${formatNames(names)}`
     case 'rotate-secret':
     case 'rotate-config':
-      return `rotate ${names[0]}`
+      return `${isUndo ? 'the rotation of' : 'rotate'} ${names[0]}`
     case 'text':
       return names.join(', ')
     default: {

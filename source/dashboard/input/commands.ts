@@ -1,7 +1,7 @@
 import { changeContext } from '../features/connection/contexts.ts'
 import { PLAN_COMMANDS } from '../features/deploy/plan-command.ts'
 import { EDIT_COMMANDS } from '../features/forms/edit-commands.ts'
-import { extendToSecrets, ROTATE_COMMAND, SECRET_COMMANDS } from '../features/forms/secret-commands.ts'
+import { ROTATE_COMMAND, SECRET_COMMANDS } from '../features/forms/secret-commands.ts'
 import { TIME_COMMANDS } from '../features/history/go-to-time.ts'
 import { MAINTENANCE_COMMAND } from '../features/maintenance/maintenance-keys.ts'
 import { SORT_COMMAND } from '../features/navigation/sorting.ts'
@@ -58,7 +58,7 @@ const ACTION_COMMANDS: readonly PromptCommand[] = [
   ...TIME_COMMANDS,
   ...PREFERENCE_COMMANDS,
   RECOVERY_COMMAND,
-].map(extendToSecrets)
+]
 
 /** Offered before the others. */
 const FREQUENT_COMMANDS = ['logs', 'inspect', 'why']

@@ -33,7 +33,10 @@ export function completeFile(text: string, { folder, start, quote }: TypedFile, 
   const typed = text.slice(start)
   const candidates = (listed?.path === folder ? listed.names : [])
     .filter(name => typed !== '' || !name.startsWith('.'))
-    .map(name => (quote === '' ? name.replace(/[ \\'"]/g, '\\$&') : name))
+    .map(name =>
+      quote === '' ? name.replace(/[ \\'"]/g, '\\$&') : name.replaceAll(quote, `${quote}\\${quote}${quote}`),
+    )
+    .map(name => (folder === '' && name.startsWith('-') ? `./${name}` : name))
     .filter(name => name.startsWith(typed))
   return { start, candidates, suffix: candidates[0]?.endsWith('/') ? '' : `${quote} ` }
 }

@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { listValueCompletions, type ValueRequest } from '../../operations/values/value-request.ts'
+import { findShownSecretCommand } from '../features/forms/secret-commands.ts'
 import { listNamed } from '../features/navigation/find-by-name.ts'
 import { fieldNames, focusedPanel, sortableColumns } from '../screens/registry.ts'
 import type { PromptCommand } from '../state/action.ts'
@@ -52,7 +53,8 @@ function completeArgument(state: State, command: PromptCommand, text: string, st
   const value = completeValueAfterName(state, command, argument)
   if (value !== null) return { ...value, start: start + value.start }
   const subcommands = command.subcommands?.map(({ name }) => name) ?? []
-  const candidates = [...subcommands, ...listArguments(state, command.argument)].filter(name =>
+  const shown = listArguments(state, findShownSecretCommand(state, command)?.argument)
+  const candidates = [...subcommands, ...shown, ...listArguments(state, command.argument)].filter(name =>
     name.startsWith(argument),
   )
   const hasMore =

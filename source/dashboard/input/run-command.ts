@@ -1,9 +1,10 @@
 import { listNames } from '../../basics/name-lists.ts'
 import { findClosestWord } from '../../basics/text.ts'
+import { findShownSecretCommand } from '../features/forms/secret-commands.ts'
 import { explainAmbiguity, findByKinds, listNamed } from '../features/navigation/find-by-name.ts'
 import { push } from '../features/navigation/views.ts'
 import { NO_DATA_YET } from '../features/operations/send-operation.ts'
-import type { CommandObjectKind, PromptCommand } from '../state/action.ts'
+import type { CommandObjectKind, NamedRef, PromptCommand } from '../state/action.ts'
 import { notify } from '../state/change-state.ts'
 import { type Step, stay } from '../state/effect.ts'
 import { findResource } from '../state/resource.ts'
@@ -24,14 +25,25 @@ export function runCommand(state: State, text: string): Step {
     return warn(state, `"${word}" matches ${listNames(names, MAX_NAMES)}: type more`)
   }
   const typed = findTypedCommand(`${text} `)
+  // An object can have the name of a subcommand.
   return typed === null || typed.command === command || isKnownName(state, command, argument.trim())
-    ? runFound(state, command, argument)
+    ? runFound(state, chooseForScreen(state, command, argument.trim()), argument)
     : runFound(state, typed.command, text.slice(typed.argumentAt ?? 0))
 }
 
-/** An object can have the name of a subcommand. */
-const isKnownName = (state: State, { argument }: PromptCommand, text: string): boolean =>
-  Array.isArray(argument) && findByKinds(state, argument, text).some(({ name }) => name === text)
+/** Among secrets, `:remove api` means the secret of that name. It means a service only if there is no such secret. */
+function chooseForScreen(state: State, command: PromptCommand, text: string): PromptCommand {
+  const own = findShownSecretCommand(state, command)
+  return own !== undefined && (isKnownName(state, own, text) || findObjects(state, command, text).length === 0)
+    ? own
+    : command
+}
+
+const isKnownName = (state: State, command: PromptCommand, text: string): boolean =>
+  findObjects(state, command, text).some(({ name }) => name === text)
+
+const findObjects = (state: State, { argument }: PromptCommand, text: string): readonly NamedRef[] =>
+  Array.isArray(argument) ? findByKinds(state, argument, text) : []
 
 function runFound(state: State, command: PromptCommand, argument: string): Step {
   const reason = command.whyNot?.(state, argument) ?? null
@@ -62,8 +74,7 @@ function runOnNamed(state: State, command: PromptCommand, kinds: readonly Comman
  * asked for the object by its name. Other objects are always known.
  */
 function runOnUnknown(state: State, command: PromptCommand, kinds: readonly CommandObjectKind[], name: string): Step {
-  const own = command.runOnUnknown?.(state, name) ?? null
-  if (own !== null) return own
+  if (command.runOnUnknown !== undefined) return command.runOnUnknown(state, name)
   const [kind] = kinds
   if (kinds.length === 1 && isFetched(kind) && !isListKnown(state, kind)) {
     return stay(push(state, { kind: 'inspect', ref: { kind, id: name } }))

@@ -16,7 +16,7 @@ import {
 } from '../../operations/secrets/secret-versions.ts'
 import type { ApiSecret } from '../../swarm/api/secret.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
-import { isSameSecretName, SECRET_KINDS, type SecretKind } from '../../swarm/rules/secret-rules.ts'
+import { CONTENT_LIMIT_BYTES, isSameSecretName, SECRET_KINDS, type SecretKind } from '../../swarm/rules/secret-rules.ts'
 import { asList, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { readSecretList, type Secret } from '../../swarm/snapshot/secret.ts'
 import type {
@@ -59,12 +59,16 @@ async function readContent(request: ContentRequest): Promise<SecretRequest | str
   const status = await stat(file).catch(explainFileError)
   if (typeof status === 'string') return `Can't read ${file}: ${status}`
   if (!status.isFile()) return `Can't read ${file}: ${status.isDirectory() ? IS_A_FOLDER : 'it is not a regular file'}`
-  // The lookup checks the size when the kind is known.
-  const read = await readWholeFile(file, { maxBytes: MAX_READ_BYTES })
+  const problem = checkContentSize(request.kind, status.size, file)
+  if (problem !== null) return problem
+  const read = await readWholeFile(file, { maxBytes: CONTENT_LIMIT_BYTES.config })
   return read.ok ? { ...request, content: toSecretContent(read.bytes) } : `Can't read ${file}: ${read.reason}`
 }
 
-const MAX_READ_BYTES = 16 * 1024 ** 2
+const checkContent = (
+  kind: SecretKind,
+  { content, files: [source = 'your text'] }: Pick<Rotation, 'content' | 'files'>,
+): string | null => checkContentSize(kind, Buffer.byteLength(content.base64, 'base64'), source)
 
 /** The version comes first in the name of the file, so that the editor recognises `nginx.conf`. */
 async function editConfig(
@@ -97,12 +101,12 @@ async function lookUp(engine: Engine, request: SecretRequest, signal: AbortSigna
       const existing = listed.find(secret => isSameSecretName(secret.name, name))
       if (existing !== undefined) return `The ${kind} ${existing.name} already exists: :rotate creates its next version`
       const operation = { kind: `create-${kind}`, name, labels: {}, isTemplate: false, content, files } as const
-      return checkContentSize(kind, request) ?? { action, operation }
+      return checkContent(kind, request) ?? { action, operation }
     }
     case 'rotate': {
       const versions = findVersions(request.name, lists)
       if (typeof versions === 'string') return versions
-      return checkContentSize(versions.kind, request) ?? lookUpRotation(engine, versions, request, signal)
+      return checkContent(versions.kind, request) ?? lookUpRotation(engine, versions, request, signal)
     }
     case 'edit': {
       const versions = findVersions(request.name, lists)

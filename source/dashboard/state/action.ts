@@ -47,8 +47,8 @@ export type PromptCommand = {
   readonly runOn?: (state: State, named: NamedRef) => Step
   /** With any other argument. */
   readonly runWith?: (state: State, argument: string) => Step
-  /** With the name of an object that is not known. Omitted or `null`: an error. */
-  readonly runOnUnknown?: (state: State, name: string) => Step | null
+  /** With the name of an object that is not known. Omitted: an error. */
+  readonly runOnUnknown?: (state: State, name: string) => Step
   /** Commands that the first word of the argument names: `secret create`. */
   readonly subcommands?: readonly PromptCommand[]
   /** Whether the word after these words of the argument is a file. For completions. */

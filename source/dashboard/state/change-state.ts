@@ -26,8 +26,8 @@ export function notify(state: State, weight: Notice['weight'], text: string, com
 }
 
 /**
- * Says why a requested change was not made. The user may have looked away after the yes, so neither time nor another
- * notice removes this one.
+ * Says why a requested change was not made, or what is left to do. The user may have looked away after the yes, so
+ * neither time nor another notice removes this one.
  */
 export function notifyNotDone(state: State, weight: Notice['weight'], text: string, command = ''): State {
   return showNotice(state, { weight, text, ...(command !== '' && { command }), isPinned: true })

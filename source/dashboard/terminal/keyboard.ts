@@ -46,7 +46,7 @@ function nameKeys(input: string, key: Key): readonly string[] {
   if (special !== null) return [special]
   if (input === '') return []
   if (key.ctrl) return [`ctrl+${input === ' ' ? 'space' : input.toLowerCase()}`]
-  const [first = '', ...rest] = Array.from(input, nameCharacter)
+  const [first = '', ...rest] = Array.from(input.replaceAll('\r\n', '\r'), nameCharacter)
   return [key.meta ? `alt+${first}` : first, ...rest]
 }
 

@@ -5,11 +5,12 @@ import {
   CONTENT_LIMIT_BYTES,
   isValidSecretName,
   MAX_SECRET_NAME_LENGTH,
+  SECRET_KINDS,
   type SecretKind,
 } from '../../swarm/rules/secret-rules.ts'
 import { acceptedOutcome, type Calls, refusedBy } from '../changes/calls.ts'
 import { formatLabelWords } from '../changes/labels.ts'
-import { effect, remark } from '../consequences/consequence.ts'
+import { info, remark } from '../consequences/consequence.ts'
 import type { OperationDefinition } from '../definition.ts'
 import { converged } from '../progress/progress.ts'
 
@@ -41,13 +42,14 @@ export function defineSecretCreation<Kind extends SecretKind>(
     title: ({ name }) => `Create the ${kind} ${name}?`,
     guard: () => null,
     consequences: operation => [
-      { ...effect(`Stores ${formatContent(operation)}`), recorded: 'Stores the content' },
+      { ...info(`Stores ${formatContent(operation)}`), recorded: 'Stores the content' },
       remark(kind === 'secret' ? "You can't read or change it later" : "You can't change it later"),
     ],
     mayStopTasks: () => false,
     command: ({ name, labels, isTemplate, files: [file = '-'] }) => {
       const options = [...formatLabelWords('--label', labels), ...(isTemplate ? ['--template-driver', 'golang'] : [])]
-      return formatShellCommand(['docker', kind, 'create', ...options, name, file.replace(/^(?=-.)/, './')])
+      // The options come last: recordings would mask the word after a label that ends with "password".
+      return formatShellCommand(['docker', kind, 'create', name, file.replace(/^(?=-.)/, './'), ...options])
     },
     *calls({ name, labels, isTemplate, content }): Calls {
       const templating = isTemplate && { Templating: { Name: 'golang' } }
@@ -76,15 +78,11 @@ export function checkSecretName(kind: SecretKind, name: string): string | null {
   return `Bad name "${name}": use letters and digits, with - _ . only between them`
 }
 
-/** `null` for a valid size. */
-export function checkContentSize(
-  kind: SecretKind,
-  { content, files: [source = 'your text'] }: Pick<CreateSecret, 'content' | 'files'>,
-): string | null {
-  const bytes = Buffer.byteLength(content?.base64 ?? '', 'base64')
-  if (bytes === 0) return `A ${kind} needs content, but ${source} is empty`
-  const limit = CONTENT_LIMIT_BYTES[kind]
-  return bytes < limit
-    ? null
-    : `A ${kind} must be under ${formatMemory(limit)}, but ${source} has ${formatMemory(bytes)}`
+/** `null` for a valid size. `kind`: `null` while it is unknown. `source`: the file, or other words for the content. */
+export function checkContentSize(kind: SecretKind | null, bytes: number, source: string): string | null {
+  const kinds = kind === null ? SECRET_KINDS : [kind]
+  if (bytes === 0) return `A ${kinds.join(' or ')} needs content, but ${source} is empty`
+  if (kinds.some(one => bytes < CONTENT_LIMIT_BYTES[one])) return null
+  const limits = kinds.map(one => formatMemory(CONTENT_LIMIT_BYTES[one]))
+  return `A ${kinds.join(' or ')} must be under ${limits.join(' or ')}, so ${source} is too large`
 }

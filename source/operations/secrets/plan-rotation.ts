@@ -9,7 +9,7 @@ import { readStackLabel, stackOf } from '../../swarm/snapshot/service.ts'
 import { resumesUpdate } from '../consequences/any-update.ts'
 import { type Consequence, effect, remark, toStepLine } from '../consequences/consequence.ts'
 import type { OperationOf } from '../operation.ts'
-import { danger } from '../risks/risk.ts'
+import { danger, warning } from '../risks/risk.ts'
 import type { Sequence, WayBack } from '../sequence.ts'
 import { type CreateSecret, formatContent, type SecretContent } from './create-secret.ts'
 import { isUpdateStuck, usesSecret } from './replace-secret.ts'
@@ -23,28 +23,32 @@ export type Rotation = {
   readonly isStored: boolean
 }
 
-/** `sequence`: `null` if nothing is left to do. `failing`: the services that have the new version and fail. */
+/** `sequence`: `null` if nothing is left to do. `failing`: the services that fail since they have the new version. */
 type RotationPlan = {
   readonly sequence: Sequence | null
   readonly consequences: readonly Consequence[]
   readonly wayBack: WayBack
   readonly failing: readonly string[]
+  readonly reminder?: string
 }
 
-/** The steps follow from the swarm alone, so the same request continues a rotation from any machine. */
-export function planRotation(rotation: Rotation, cluster: Cluster): RotationPlan {
+/**
+ * The steps follow from the swarm alone, so the same request continues a rotation from any machine. `earlier`: the way
+ * back of a stopped rotation of these versions. Swarm keeps only one previous spec, so it may not show that any more.
+ */
+export function planRotation(rotation: Rotation, cluster: Cluster, earlier: WayBack | null): RotationPlan {
   const { versions, isStored } = rotation
   const { kind, named, all, nextName } = versions
   const to = isStored ? all[0].name : nextName
   const users = cluster.services
-    .flatMap(entry => describeUser(entry, versions, to) ?? [])
+    .flatMap(entry => describeUser(entry, versions, to, earlier) ?? [])
     .toSorted((one, other) => rankUser(one) - rankUser(other))
   const open = users.filter(({ stage }) => stage === 'old' || stage === 'updating')
-  const failing = users.flatMap(({ stage, entry }) => (stage === 'failing' ? entry : []))
+  const failing = users.filter(({ stage }) => stage === 'failing')
   const creations = isStored ? [] : [createNextVersion(rotation)]
   const [first, ...rest] = [...creations, ...open.map(user => createReplacement(kind, user, user.from, to))]
   const title = { action: `rotate-${kind}`, names: [named.name, to], isUndo: false } as const
-  const operations = users.flatMap(user => (user.before === '' ? [] : createReplacement(kind, user, to, user.before)))
+  const operations = orderWayBack(users).map(user => createReplacement(kind, user, to, user.before))
   const wayBack = { title: { ...title, isUndo: true }, kind, operations }
   const stacks = [...new Set(users.flatMap(({ entry }) => stackOf(entry.service) || []))]
   const reminder = stacks.length > 0 && { reminder: `The stack file needs the line "name: ${to}"` }
@@ -54,16 +58,18 @@ export function planRotation(rotation: Rotation, cluster: Cluster): RotationPlan
         ? null
         : { kind: 'sequence', title, operations: [first, ...rest], undo: [], wayBack, ...reminder },
     consequences: [
-      ...failing.map(entry =>
+      ...failing.map(({ entry }) =>
         danger('failing', entry, `${entry.service.name} fails with ${to}: the others may fail too`),
       ),
+      ...explainLookalikes(versions, cluster),
       explainStart(creations[0], to, users),
       ...open.map(user => toStepLine(formatStep(versions, user))),
       ...(users.length === 0 ? [effect(`No service uses ${named.name}`)] : explainFiles(versions, to, stacks)),
       remark(`The old version stays for a rollback; :${kind} prune removes it when nothing needs it`),
     ],
     wayBack,
-    failing: failing.map(({ service }) => service.name),
+    failing: failing.flatMap(({ entry, before }) => (before === '' ? [] : entry.service.name)),
+    ...reminder,
   }
 }
 
@@ -78,17 +84,25 @@ type User = {
   readonly before: string
 }
 
-function describeUser(entry: ClusterService, versions: SecretVersions, to: string): User | null {
+function describeUser(
+  entry: ClusterService,
+  versions: SecretVersions,
+  to: string,
+  earlier: WayBack | null,
+): User | null {
   const { service } = entry
   const from = findVersionIn(service, versions)?.name
   if (from === undefined) return null
   const hasLost = ({ name }: Secret): boolean =>
     usesSecret(readPreviousVersion(service), versions.kind, name) && !usesSecret(service, versions.kind, name)
   const previous = versions.all.find(hasLost)?.name ?? ''
+  const origin = earlier?.operations.find(
+    step => step.serviceId === service.id && usesSecret(service, versions.kind, step.from),
+  )?.to
   if (!usesSecret(service, versions.kind, to))
-    return { entry, stage: 'old', from, before: (service.update?.state === 'paused' && previous) || from }
+    return { entry, stage: 'old', from, before: origin || (service.update?.state === 'paused' && previous) || from }
   const stage = isUpdateRunning(service) ? 'updating' : 'done'
-  return { entry, stage: isUpdateStuck(entry) ? 'failing' : stage, from: previous, before: previous }
+  return { entry, stage: isUpdateStuck(entry) ? 'failing' : stage, from: previous, before: origin || previous }
 }
 
 /**
@@ -99,6 +113,23 @@ function rankUser({ stage, entry }: User): number {
   if (stage !== 'old' || resumesUpdate(entry)) return 0
   if (isUpdateStuck(entry)) return 3
   return entry.kind === 'server' ? 1 : 2
+}
+
+/** The service at which the rotation has stopped comes first, unless it failed before: it would stop the way back too. */
+function orderWayBack(users: readonly User[]): readonly User[] {
+  const rank = ({ stage, entry }: User): number =>
+    stage === 'failing' ? 0 : isUpdateStuck(entry) && !resumesUpdate(entry) ? 2 : 1
+  return users.toReversed().toSorted((one, other) => rank(one) - rank(other))
+}
+
+function explainLookalikes({ kind, named, lookalikes }: SecretVersions, { services }: Cluster): readonly Consequence[] {
+  return lookalikes.flatMap(name => {
+    const users = services.filter(({ service }) => usesSecret(service, kind, name))
+    const names = formatList(users.map(({ service }) => service.name))
+    return users.length === 0
+      ? []
+      : warning('skipped', users, `${name} stays in ${names}: no label links it to ${named.name}`)
+  })
 }
 
 function createNextVersion({ versions, content, files }: Rotation): OperationOf<`create-${SecretKind}`> {
@@ -141,10 +172,10 @@ function formatStep({ kind, named }: SecretVersions, { entry: { service, desired
 function explainFiles({ kind, all }: SecretVersions, to: string, stacks: readonly string[]): readonly Consequence[] {
   const kept = effect('Files keep their name, owner and mode')
   if (stacks.length === 0) return [kept]
-  const line = `In the stack file of ${formatList(stacks)}, the ${kind} needs "name: ${to}"`
   const content = readStackLabel(all[0].labels) === '' ? '' : ' and the new file'
+  const line = `Set "name: ${to}"${content} for the ${kind} in the stack ${stacks.length === 1 ? 'file' : 'files'} of ${formatList(stacks)}`
   return [
-    { ...effect(line + content), fullText: `${line + content}; otherwise the next deploy undoes the rotation` },
+    { ...effect(line), fullText: `${line}; otherwise the next deploy undoes the rotation` },
     { ...kept, isEssential: true },
   ]
 }
@@ -160,24 +191,24 @@ export function guardRotation(versions: SecretVersions, { services }: Cluster): 
   return used === undefined ? null : `No service uses ${named.name}: did you mean ${used}?`
 }
 
-/** The steps back for the services that have the new version. Failing ones come first. `null` if there are none. */
+/** The steps back for the services that have the new version. `null` if there are none. */
 export function planWayBack(
   { title, kind, operations }: WayBack,
   { serviceById }: Cluster,
 ): { readonly sequence: Sequence; readonly consequences: readonly Consequence[] } | null {
-  const steps = operations
-    .toReversed()
-    .flatMap(operation => {
-      const entry = serviceById.get(operation.serviceId)
-      return entry !== undefined && usesSecret(entry.service, kind, operation.from) ? { operation, entry } : []
-    })
-    .toSorted((one, other) => Number(isUpdateStuck(other.entry)) - Number(isUpdateStuck(one.entry)))
-    .map(({ operation }) => operation)
+  const updated = operations.filter(({ serviceId, from }) => {
+    const entry = serviceById.get(serviceId)
+    return entry !== undefined && usesSecret(entry.service, kind, from)
+  })
+  const { steps = [], unknown = [] } = Object.groupBy(updated, ({ to }) => (to === '' ? 'unknown' : 'steps'))
   const [first, ...rest] = steps
   if (first === undefined) return null
   return {
     sequence: { kind: 'sequence', title, operations: [first, ...rest], undo: [] },
     consequences: [
+      ...unknown.map(({ serviceId: id, name, from }) =>
+        warning('not-reverted', { id, name }, `${name} keeps ${from}: its earlier version is unknown`),
+      ),
       ...steps.map(({ name, to }) => toStepLine(`Return ${name} to ${to}`)),
       effect(`${first.from} stays in the swarm`),
     ],

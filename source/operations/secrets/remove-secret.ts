@@ -25,14 +25,14 @@ export function defineSecretRemoval<Kind extends SecretKind>(
       const use = findSecretUse(id, cluster)
       if (use === null) return null
       if (use.by === 'spec') return `${name} is used by ${formatSecretUse(use)}: edit the service first`
-      return isForced ? null : `${name} is kept for ${formatSecretUse(use)}: use :${kind} rm --force`
+      return isForced ? null : `${name} is kept for ${formatSecretUse(use)}: add --force to remove it`
     },
     consequences: ({ id, name }, _, cluster) => {
       const use = findSecretUse(id, cluster)
       return [
         danger('removal', { id, name }, "The content is lost. You can't undo this."),
         use === null
-          ? info('No service, task or rollback needs it')
+          ? info(`No service, task or rollback needs ${name}`)
           : danger('missing-object', { id, name }, `Without ${name}, ${formatSecretUse(use)} can't start`),
       ]
     },

@@ -1,5 +1,9 @@
 import { formatContent, toSecretContent } from '../../../operations/secrets/create-secret.ts'
+import { findSecretVersions } from '../../../operations/secrets/secret-versions.ts'
+import { isSameSecretName, SECRET_KINDS } from '../../../swarm/rules/secret-rules.ts'
+import { readSecretList } from '../../../swarm/snapshot/secret.ts'
 import type { ContentForm } from '../../state/form.ts'
+import { findResource } from '../../state/resource.ts'
 import type { ContentRequest } from '../../state/secret-request.ts'
 import type { State } from '../../state/state.ts'
 import { editLine } from '../navigation/line-edit.ts'
@@ -19,11 +23,27 @@ export function createContentForm({ request, hiddenText }: ContentForm): FormDef
     hasCommand: false,
     listFields: () => [{ name: 'content', label: 'Content', hint }],
     preview: () => `For a file, use :${kind === null ? '' : `${kind} `}${action} ${name} FILE`,
+    warn: state =>
+      explainWrongName(state, request) ??
+      (/^[^\n]*\n$/.test(hiddenText) ? 'The line break is stored too: Backspace removes it' : ''),
     submit: state => {
       const error = hiddenText === '' ? 'The content is empty: type or paste it' : findSecretObstacle(state)
       return error === null ? lookUpSecrets(state, { ...request, content }) : { error }
     },
   }
+}
+
+/** Only a warning: the lists may be old, and without the form a password that is typed ahead would run as keys. */
+function explainWrongName(state: State, { action, kind, name }: ContentRequest): string | null {
+  const kinds = kind === null ? SECRET_KINDS : [kind]
+  const answers = kinds.map(one => findResource(state, { kind: `${one}s` })?.value)
+  if (answers.some(answer => answer == null)) return null
+  const listed = answers.flatMap(readSecretList)
+  if (action === 'create')
+    return listed.some(secret => isSameSecretName(secret.name, name)) ? `The ${kind} ${name} already exists` : null
+  return findSecretVersions(kind ?? 'secret', name, listed) === null
+    ? `There is no ${kinds.join(' or ')} "${name}"`
+    : null
 }
 
 /**

@@ -1,8 +1,9 @@
 import { quoteForShell } from '../../../basics/shell-command.ts'
 import { checkSecretName } from '../../../operations/secrets/create-secret.ts'
 import { splitTypedWords } from '../../../operations/values/typed-words.ts'
-import type { ResourceRef } from '../../../swarm/api/references.ts'
+import type { ObjectKind, Ref, ResourceRef } from '../../../swarm/api/references.ts'
 import { SECRET_KINDS, type SecretKind } from '../../../swarm/rules/secret-rules.ts'
+import { findInspectedDocument } from '../../screens/inspect/inspected-document.ts'
 import { findShownSecretKind } from '../../screens/secrets/secret-actions.ts'
 import { findInspectedObject } from '../../screens/selection.ts'
 import type { PromptCommand } from '../../state/action.ts'
@@ -22,9 +23,14 @@ export const ROTATE_COMMAND: PromptCommand = {
   description: 'replace a secret or config in its services: rotate NAME FILE',
 }
 
+const NO_EDIT = "A secret can't be read or edited: :rotate replaces it"
+
 /** The words after `:secret` and `:config`, as in the docker CLI. */
 export const SECRET_COMMANDS: Readonly<Record<SecretKind, readonly PromptCommand[]>> = {
-  secret: listCommands('secret'),
+  secret: [
+    ...listCommands('secret'),
+    defineCommand('secret', { name: 'edit', description: NO_EDIT }, state => warn(state, NO_EDIT)),
+  ],
   config: [
     ...listCommands('config'),
     defineCommand(
@@ -35,17 +41,10 @@ export const SECRET_COMMANDS: Readonly<Record<SecretKind, readonly PromptCommand
   ],
 }
 
-/** Lets `:remove`, `:prune` and `:edit` act on the secrets or configs on the screen. A node or a service of the name wins. */
-export function extendToSecrets(command: PromptCommand): PromptCommand {
-  const { name, run } = command
-  if (run === undefined || !['remove', 'prune', 'edit'].includes(name)) return command
-  const runOnShown = (state: State, text = ''): Step | null => {
-    const kind = findShownSecretKind(state)
-    if (kind === undefined) return null
-    const own = SECRET_COMMANDS[kind].find(other => other.name === name || other.aliases?.includes(name))
-    return own?.runWith?.(state, text) ?? warn(state, "A secret can't be read or edited: :rotate replaces it")
-  }
-  return { ...command, run: state => runOnShown(state) ?? run(state), runOnUnknown: runOnShown }
+/** The command that `:remove`, `:prune` or `:edit` stands for while secrets or configs are on the screen. */
+export function findShownSecretCommand(state: State, { name }: PromptCommand): PromptCommand | undefined {
+  const kind = ['remove', 'prune', 'edit'].includes(name) ? findShownSecretKind(state) : undefined
+  return kind && SECRET_COMMANDS[kind].find(own => own.name === name || own.aliases?.includes(name))
 }
 
 function listCommands(kind: SecretKind): readonly PromptCommand[] {
@@ -93,7 +92,8 @@ function isSecondWord(before: readonly string[]): boolean {
 
 function createSecret(state: State, kind: SecretKind, [name, ...files]: readonly string[]): Step {
   if (name === undefined) return continueTyping(state, `${kind} create `)
-  if (name.startsWith('-')) return warn(state, `For options, use :plan docker ${kind} create …`)
+  if ([name, ...files].some(word => /^-./.test(word)))
+    return warn(state, `For options, use :plan docker ${kind} create …`)
   const problem = checkSecretName(kind, name)
   return problem === null ? askForContent(state, { action: 'create', kind, name, files }) : warn(state, problem)
 }
@@ -101,7 +101,7 @@ function createSecret(state: State, kind: SecretKind, [name, ...files]: readonly
 function rotate(state: State, kind: SecretKind | null, [name, ...files]: readonly string[]): Step {
   if (name !== undefined) return askForContent(state, { action: 'rotate', kind, name, files })
   const shown = kind ?? findShownSecretKind(state)
-  const selected = findInspectedObject(state)
+  const selected = findShownObject(state)
   return selected === null || selected.kind !== shown
     ? warn(state, `Name the ${kind ?? 'secret or config'}: :rotate NAME FILE`)
     : continueTyping(state, `${shown} rotate ${quoteForShell(formatRef(state, selected))} `)
@@ -132,9 +132,12 @@ function editConfig(state: State, words: readonly string[]): Step {
 }
 
 function findSelectedIds(state: State, kind: SecretKind): readonly string[] {
-  const selected = findInspectedObject(state)
+  const selected = findShownObject(state)
   return selected?.kind === kind ? [selected.id] : []
 }
+
+const findShownObject = (state: State): Ref<ObjectKind> | null =>
+  findInspectedDocument(state)?.ref ?? findInspectedObject(state)
 
 const continueTyping = (state: State, text: string): Step =>
   stay(withNavigation(state, { prompt: { kind: 'command', text } }))

@@ -112,9 +112,17 @@ function abortSequence(state: State, running: RunningSequence, stop: SequenceSto
   })
 }
 
-function offerWayBack(state: State, { wayBack }: Sequence, stop: SequenceStop): State {
+function offerWayBack(state: State, { wayBack, title }: Sequence, stop: SequenceStop): State {
   const cluster = state.swarm.reading?.cluster
-  if (wayBack === undefined || cluster === undefined) return state
+  if (cluster === undefined) return state
+  const undone = state.swarm.operations.stoppedRotation?.wayBack
+  if (undone?.title === title && planWayBack(undone, cluster) !== null)
+    return notifyNotDone(
+      state,
+      'warning',
+      `The undo has stopped: ${formatUndoKey(state)} continues with the other services`,
+    )
+  if (wayBack === undefined) return state
   const isInterrupted =
     stop.kind === 'requested' || (stop.kind === 'failed' && ['no-answer', 'not-sent'].includes(stop.detail.kind))
   const advice = isInterrupted ? 'the same command continues it' : 'the cause is in :operations'

@@ -5,9 +5,10 @@ import { toStepLine } from '../../../operations/consequences/consequence.ts'
 import { type Operation, secretKindOf } from '../../../operations/operation.ts'
 import { guardRotation, planRotation, planWayBack, type Rotation } from '../../../operations/secrets/plan-rotation.ts'
 import type { SecretVersions } from '../../../operations/secrets/secret-versions.ts'
-import { createSequence } from '../../../operations/sequence.ts'
+import { createSequence, type SequenceTitle } from '../../../operations/sequence.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import { findSecretUse, formatSecretUse } from '../../../swarm/cluster/secret-use.ts'
+import type { SecretKind } from '../../../swarm/rules/secret-rules.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import type { SecretEvent, SecretLookup } from '../../state/secret-request.ts'
@@ -65,27 +66,45 @@ function askForRotation(state: State, rotation: Rotation, cluster: Cluster): Ste
   const { versions } = rotation
   const obstacle = explainRunningRotation(state, versions) ?? guardRotation(versions, cluster)
   if (obstacle !== null) return stay(notify(state, 'warning', obstacle))
-  const { sequence, consequences, wayBack, failing } = planRotation(rotation, cluster)
-  // The rotation may have stopped in another process.
-  const isStopped = rotation.isStored && (sequence !== null || failing.length > 0)
-  const next = isStopped ? withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } }) : state
-  const undo = isStopped && planWayBack(wayBack, cluster) !== null ? formatUndoKey(state) : null
+  const stopped = state.swarm.operations.stoppedRotation?.wayBack
+  const earlier = stopped !== undefined && isRotationOf(stopped.title, versions) ? stopped : null
+  const { sequence, consequences, wayBack, failing, reminder } = planRotation(rotation, cluster, earlier)
   const [{ name }] = versions.all
+  if (sequence === null && failing.length === 0) {
+    const ended = earlier === null ? state : withOperations(state, { stoppedRotation: null })
+    const hasRotated = reminder !== undefined && name !== versions.firstName
+    return stay(
+      notify(
+        ended,
+        'info',
+        hasRotated ? `Already done. ${reminder}` : `Nothing to do: ${name} has this content already`,
+      ),
+    )
+  }
+  // The rotation may have stopped in another process.
+  const next = rotation.isStored ? withOperations(state, { stoppedRotation: { wayBack, stoppedAt: state.now } }) : state
+  const undo = rotation.isStored && planWayBack(wayBack, cluster) !== null ? formatUndoKey(state) : null
   if (sequence !== null) {
     const offer = undo === null ? [] : [toStepLine(`To go back instead: Esc, then ${undo}`)]
     return askForSequence(next, sequence, [...consequences, ...offer])
   }
-  if (failing.length === 0) return stay(notify(next, 'info', `Nothing to do: ${name} has this content already`))
   const advice = undo === null ? 'rotate with other content' : `${undo} undoes the rotation`
   return stay(notify(next, 'warning', `Tasks of ${formatList(failing)} fail with ${name}: ${advice}`))
 }
 
-function explainRunningRotation({ swarm: { operations } }: State, { kind, all, named }: SecretVersions): string | null {
-  const isRunning = operations.sequences.some(
-    ({ sequence: { title } }) =>
-      title.action === `rotate-${kind}` && all.some(({ name }) => title.names.includes(name)),
-  )
-  return isRunning ? `The rotation of ${named.name} is still running: see :operations` : null
+function explainRunningRotation({ swarm: { operations } }: State, versions: SecretVersions): string | null {
+  const isRunning = operations.sequences.some(({ sequence }) => isRotationOf(sequence.title, versions))
+  return isRunning ? `The rotation of ${versions.named.name} is still running: see :operations` : null
+}
+
+const isRotationOf = ({ action, names }: SequenceTitle, { kind, all }: SecretVersions): boolean =>
+  action === `rotate-${kind}` && all.some(({ name }) => names.includes(name))
+
+/** The versions that running and stopped rotations need, to continue or to go back. No spec may name them. */
+function listRotatingVersions({ swarm: { operations } }: State, kind: SecretKind): readonly string[] {
+  return [operations.stoppedRotation?.wayBack, ...operations.sequences.map(({ sequence }) => sequence.wayBack)]
+    .flatMap(wayBack => (wayBack?.kind === kind ? wayBack.operations : []))
+    .flatMap(({ from, to }) => [from, to])
 }
 
 function askForRemovals(
@@ -93,13 +112,26 @@ function askForRemovals(
   { action, kind, operations }: SecretLookup & { readonly action: 'remove' | 'prune' },
   cluster: Cluster,
 ): Step {
-  const removable = operations.filter(operation => findObstacle(state, operation) === null)
+  const rotating = listRotatingVersions(state, kind)
+  const { removable = [], held = [] } = Object.groupBy(
+    operations.filter(operation => findObstacle(state, operation) === null),
+    ({ name, isForced }) => (rotating.includes(name) && !isForced ? 'held' : 'removable'),
+  )
   const kept = operations.flatMap(operation => {
+    if (held.includes(operation)) return `Keep ${operation.name} for an unfinished rotation`
     const use = removable.includes(operation) ? null : findSecretUse(operation.id, cluster)
     const isObvious = action === 'prune' && use?.by === 'spec'
     return use === null || isObvious ? [] : `Keep ${operation.name} for ${formatSecretUse(use)}`
   })
   const [first, ...rest] = removable
+  if (first === undefined && held.length > 0)
+    return stay(
+      notify(
+        state,
+        'warning',
+        `An unfinished rotation needs ${formatList(held.map(({ name }) => name))}: finish or undo it first`,
+      ),
+    )
   if (action === 'remove' && (first === undefined || operations.length === 1))
     return askForOperations(state, operations)
   if (first === undefined) {

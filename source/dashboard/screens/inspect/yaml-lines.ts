@@ -27,7 +27,9 @@ export function yamlLines(
   /** `prefix`: the text before the value in its line, `name:` or `-`. `indent`: of that line. */
   function addValue(prefix: Row, value: DocumentValue, path: string, indent: string) {
     const start = prefix.length === 0 ? [] : [...prefix, BLANK]
-    if (typeof value === 'string' && canBeBlock(value)) return addBlock(start, value, path, indent)
+    // A config from Windows would be one long line with escapes.
+    const text = typeof value === 'string' && path === decodedPath ? value.replace(/^\ufeff|\r(?=\n)/g, '') : value
+    if (typeof text === 'string' && canBeBlock(text)) return addBlock(start, text, path, indent, text === value)
     if (!isContainer(value)) return add(path, [...start, scalarSpan(value), ...commentOn(path)])
     if (sizeOf(value) === 0) return add(path, [...start, span(Array.isArray(value) ? '[]' : '{}')])
     if (folds.has(path)) return add(path, [...start, span(formatFoldedValue(value), QUIET)], 'closed')
@@ -64,8 +66,8 @@ export function yamlLines(
     }
   }
 
-  function addBlock(start: Row, text: string, path: string, indent: string) {
-    const comment = commentOn(path)
+  function addBlock(start: Row, text: string, path: string, indent: string, isExact: boolean) {
+    const comment = [...commentOn(path), ...(isExact ? [] : [span(', without CR and BOM', QUIET)])]
     const rows = (text.endsWith('\n') ? text.slice(0, -1) : text).split('\n')
     if (folds.has(path)) {
       return add(path, [...start, span(`| … ${formatCount(rows.length, 'line')}`, QUIET), ...comment], 'closed')

@@ -166,7 +166,7 @@ function testListFrames(
   const view: Partial<View> = { screen: { kind }, focus: kind }
   testFrames(kind, { view, change: resourcesWith({ kind }, { value }) })
   for (const [name, resource, text] of [
-    ['none', { value: emptyValue }, new RegExp(`No ${kind} .*: docker ${kind.slice(0, -1)} create`)],
+    ['none', { value: emptyValue }, new RegExp(`No ${kind} .*(: docker | :)${kind.slice(0, -1)} create`)],
     ['loading', {}, /Loading…/],
     ['failed', { problem: NO_LEADER }, /No data.*Loading failed: The swarm had no leader/s],
     ['old', { value, readAgoMs: 42_000, problem: NO_LEADER }, /data is 42 s old.*Loading failed/s],

@@ -7,15 +7,15 @@ import { resourcesWith } from '../../../helpers/resource-builders.ts'
 const value = [{ ID: 'q4n8', CreatedAt: timeAgo(3 * HOUR), UpdatedAt: timeAgo(2 * HOUR), Spec: { Name: 'shop_tls' } }]
 
 for (const [kind, title, command, other] of [
-  ['secrets', 'Secrets', 'docker secret create', 'configs'],
-  ['configs', 'Configs', 'docker config create', 'secrets'],
+  ['secrets', 'Secrets', ':secret create', 'configs'],
+  ['configs', 'Configs', ':config create', 'secrets'],
 ] as const) {
   const linesWith = (change: ReturnType<typeof resourcesWith>) => renderScreen(stateOn({ kind }, { change }), 4)
 
   test(`the ${kind} are listed with their ages`, () => {
     const lines = linesWith(resourcesWith({ kind }, { value }))
-    assert.equal(lines[0], `┏━ ${title} 1 ━┓`)
-    assert.equal(lines[2], '┃ › shop_tls 3 h ago 2 h ago none q4n8 ┃')
+    assert.match(lines[0], new RegExp(`^┏━ ${title} 1 ━ :rotate .*:prune ${command} ━┓`))
+    assert.equal(lines[2], '┃ › shop_tls 3 h ago 2 h ago unused q4n8 ┃')
   })
 
   test(`the ${kind} are still loading when only the ${other} have arrived`, () => {
@@ -23,6 +23,6 @@ for (const [kind, title, command, other] of [
   })
 
   test(`an empty list of ${kind} names the command that creates one`, () => {
-    assert.equal(linesWith(resourcesWith({ kind }, { value: [] }))[2], `┃ No ${kind} yet: ${command} makes one ┃`)
+    assert.equal(linesWith(resourcesWith({ kind }, { value: [] }))[2], `┃ No ${kind} yet. ${command} makes one ┃`)
   })
 }
