@@ -25,7 +25,7 @@ const SCREENS = [
   ['networks', 'ingress', '/networks'],
   ['volumes', 'docker volume create', '/volumes'],
   ['secrets', 'db-password', '/secrets'],
-  ['configs', 'docker config create', '/configs'],
+  ['configs', 'No configs yet', '/configs'],
   ['swarm', 'docker swarm join --token', '/swarm'],
   ['logs checkout', /Log of checkout · [1-9]/, '/services/'],
   ['logs checkout.1', /Log of checkout\.1 · [1-9]/, '/tasks/'],

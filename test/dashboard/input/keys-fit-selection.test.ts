@@ -48,9 +48,14 @@ describe('on a screen without nodes and services', () => {
   for (const screen of ['secrets', 'configs', 'networks', 'volumes', 'events', 'contexts', 'trends', 'swarm']) {
     test(`${screen}: no key or command acts on the first row of a hidden list`, async t => {
       const state = (await openPlace(t, `:${screen}`)).state()
-      assert.equal(noticeAfter(state, 'ctrl+d'), 'Ctrl+D only removes nodes, services and stacks')
+      const hasOwnRemoval = screen === 'secrets' || screen === 'configs'
+      assert.match(
+        noticeAfter(state, 'ctrl+d'),
+        hasOwnRemoval ? /Use .*:remove/ : /^Ctrl\+D only removes nodes, services and stacks$/,
+      )
+      assert.equal(runCommand(state, 'remove').state.swarm.operations.question, null)
       assert.equal(noticeAfter(state, 't'), 'No service is selected here')
-      for (const command of ['drain', 'demote', 'force', 'rollback', 'remove']) {
+      for (const command of ['drain', 'demote', 'force', 'rollback', ...(hasOwnRemoval ? [] : ['remove'])]) {
         assert.equal(runCommand(state, command).state.ui.navigation.notice?.text, 'Nothing is selected here', command)
       }
     })
