@@ -100,7 +100,7 @@ function explainRunningRotation({ swarm: { operations } }: State, versions: Secr
 const isRotationOf = ({ action, names }: SequenceTitle, { kind, all }: SecretVersions): boolean =>
   action === `rotate-${kind}` && all.some(({ name }) => names.includes(name))
 
-/** The versions that running and stopped rotations need, to continue or to go back. No spec may name them. */
+/** The versions that running and stopped rotations need to continue or to go back, even if no spec names them. */
 function listRotatingVersions({ swarm: { operations } }: State, kind: SecretKind): readonly string[] {
   return [operations.stoppedRotation?.wayBack, ...operations.sequences.map(({ sequence }) => sequence.wayBack)]
     .flatMap(wayBack => (wayBack?.kind === kind ? wayBack.operations : []))
