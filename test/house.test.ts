@@ -12,7 +12,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   operations: ['swarm', 'basics'],
   recording: ['operations', 'files', 'swarm', 'basics'],
   engine: ['operations', 'files', 'swarm', 'basics'],
-  planning: ['engine', 'operations', 'simulator', 'swarm', 'basics'],
+  planning: ['engine', 'operations', 'simulator', 'files', 'swarm', 'basics'],
   dashboard: ['planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],
   report: ['dashboard/state', 'dashboard/features/history/replay', 'recording', 'operations', 'swarm', 'basics'],
   demo: ['dashboard', 'planning', 'engine', 'recording', 'operations', 'simulator', 'files', 'swarm', 'basics'],

@@ -115,3 +115,10 @@ export function decodeUrlPart(text: string): string {
     return text
   }
 }
+
+/** Keeps both ends of a long text. `length` counts UTF-16 units, not cells. */
+export function shortenText(text: string, length: number): string {
+  if (text.length <= length) return text
+  const half = Math.floor((length - 1) / 2)
+  return `${text.slice(0, half)}…${text.slice(-half)}`.replace(/\p{Surrogate}/gu, '')
+}

@@ -1,114 +1,141 @@
 import { styleText } from 'node:util'
+import { formatList } from '../basics/name-lists.ts'
+import { capitaliseFirstLetter, shortenText } from '../basics/text.ts'
+import { textWidth } from '../dashboard/components/text/cells.ts'
+import { span, textOfRow } from '../dashboard/components/text/row.ts'
 import { visibleText } from '../dashboard/components/text/visible-text.ts'
-import { type CommandPlan, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
-import {
-  explainCommandPlan,
-  explainFailure,
-  listOutputLines,
-  type PlanEntry,
-  type PlanLine,
-  UNKNOWNS_TITLE,
-} from '../operations/commands/explain-command-plan.ts'
-import { wrap } from './help.ts'
+import { wrapRow } from '../dashboard/components/text/wrap.ts'
+import { type CommandPlan, hasError, judgePlan, type PlanResult } from '../operations/commands/command-plan.ts'
+import { explainCommandPlan, UNKNOWNS_TITLE } from '../operations/commands/explain-command-plan.ts'
+import { formatObjectName, type PlanEntry } from '../operations/commands/explain-planned-object.ts'
+import { formatTrouble, listUnplannedOutput } from '../operations/commands/list-trouble.ts'
+import { listOutputLines } from '../swarm/masking/docker-output.ts'
 
 /** `columns`: infinite for a file or a pipe. */
 type TextOptions = { readonly isAscii: boolean; readonly hasColour: boolean; readonly columns: number }
 
-type Colour = 'red' | 'green' | 'yellow' | 'cyan' | 'dim'
+type Colour = 'red' | 'green' | 'yellow' | 'cyan' | 'dim' | 'bold'
 
-const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], Colour>> = {
-  '+': 'green',
-  '~': 'cyan',
-  '-': 'yellow',
-  '!': 'yellow',
-  '✗': 'red',
+const SIGN_COLOURS: Readonly<Record<PlanEntry['sign'], Colour>> = { '+': 'green', '~': 'cyan', '-': 'yellow' }
+const RESULT_COLOURS: Readonly<Record<PlanResult, Colour>> = {
+  unchanged: 'green',
+  changes: 'cyan',
+  harmful: 'red',
+  failed: 'red',
 }
-const WEIGHT_COLOURS: Readonly<Record<PlanLine['weight'], Colour | null>> = {
-  info: null,
-  warning: 'yellow',
-  danger: 'red',
-}
+const TROUBLE_SIGNS = { danger: '✗', warning: '!' } as const
 
-/** Longer names do not widen the column. */
+/** A longer name gets a row of its own. */
 const MAX_NAME_COLUMNS = 32
+const MAX_NAMES = 20
 const MIN_TEXT_COLUMNS = 30
-const GAP = '   '
+const INDENT = '    '
+/** The errors of a longer plan have left the screen when its verdict appears. */
+const SCREEN_ROWS = 20
 
 export function formatPlanAsText(plan: CommandPlan, options: TextOptions): string {
-  const { entries, unchanged, notes } = explainCommandPlan(plan)
-  const { isAscii, hasColour, columns } = options
-  const paint = (colour: Colour | null, text: string) =>
-    hasColour && colour !== null ? styleText(colour, text, { validateStream: false }) : text
-  const formatLine = ({ weight, text }: PlanLine, room: number): readonly string[] => {
-    const shown = visibleText(text, isAscii)
-    const rows = shown.length <= room ? [shown] : wrap(shown, Math.max(MIN_TEXT_COLUMNS, room))
-    return rows.map(row => paint(WEIGHT_COLOURS[weight], row))
-  }
-  const nameColumns = Math.min(MAX_NAME_COLUMNS, Math.max(0, ...entries.map(({ name }) => name.length)))
-  const indent = ' '.repeat(nameColumns + 4)
-
-  function formatEntry({ sign, name, lines }: PlanEntry): readonly string[] {
-    const label = visibleText(`${sign} ${name}`, isAscii)
-    const room = columns - indent.length
-    const joined = lines.map(({ text }) => text).join(GAP)
-    const isOneRow =
-      lines.every(({ weight }) => weight === 'info') && joined.length <= Math.min(room, MAX_JOINED_COLUMNS)
-    const rows = (isOneRow ? [{ weight: 'info' as const, text: joined }] : lines).flatMap(line =>
-      formatLine(line, room),
-    )
-    const [first = '', ...others] = label.length < indent.length ? rows : ['', ...rows]
-    const head = paint(SIGN_COLOURS[sign], label) + ' '.repeat(Math.max(0, indent.length - label.length))
-    return [(head + first).trimEnd(), ...others.map(row => indent + row)]
-  }
-
-  const unknowns = plan.unknowns.flatMap(text =>
-    formatLine({ weight: 'info', text }, columns - 4).map((row, index) => `${index === 0 ? '  ' : '    '}${row}`),
-  )
+  const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
+  const printer = createPrinter(options)
+  const { paint, layOut } = printer
+  const body = [
+    trouble.flatMap(one =>
+      layOut(`${TROUBLE_SIGNS[one.weight]} `, formatTrouble(one, MAX_NAMES)).map(row =>
+        paint(one.weight === 'danger' ? 'red' : 'yellow', row),
+      ),
+    ),
+    [...formatEntries(entries, printer), ...(unchanged === '' ? [] : layOut('= ', unchanged))],
+    (plan.unknowns.length === 0
+      ? []
+      : [UNKNOWNS_TITLE, ...plan.unknowns.flatMap(text => layOut('  ', text, INDENT))]
+    ).map(row => paint('dim', row)),
+  ]
+  const failing =
+    body.flat().length + notes.length < SCREEN_ROWS ? [] : plan.objects.filter(hasError).map(formatObjectName)
   return joinParagraphs([
-    listOutputLines(plan).map(line => paint('dim', visibleText(line, isAscii))),
-    [...entries.flatMap(formatEntry), ...(unchanged === '' ? [] : [`= ${unchanged}`])],
-    unknowns.length === 0 ? [] : [UNKNOWNS_TITLE, ...unknowns],
-    notes.flatMap(line => formatLine(line, columns)),
+    listUnplannedOutput(plan).map(line => paint('dim', visibleText(line, options.isAscii))),
+    ...body,
+    [
+      ...notes.flatMap(text => layOut('', text)),
+      ...(failing.length === 0 ? [] : layOut('', `Errors above: ${formatList(failing)}`)),
+      ...layOut('', `${capitaliseFirstLetter(verdict)}${counts && `: ${counts}`}`).map(row =>
+        paint('bold', paint(RESULT_COLOURS[judgePlan(plan)], row)),
+      ),
+    ],
   ])
 }
 
-/** The settings and the tasks of a service share a row up to this length. */
-const MAX_JOINED_COLUMNS = 120
+type Printer = {
+  readonly columns: number
+  readonly show: (text: string) => string
+  readonly paint: (colour: Colour, text: string) => string
+  /** Wraps an untrusted text behind its label. `indent`: for the later rows; as wide as the label if left out. */
+  readonly layOut: (label: string, text: string, indent?: string) => readonly string[]
+}
+
+function createPrinter({ isAscii, hasColour, columns }: TextOptions): Printer {
+  const show = (text: string): string => visibleText(text, isAscii)
+  return {
+    columns,
+    show,
+    paint: (colour, text) => (hasColour ? styleText(colour, text, { validateStream: false }) : text),
+    layOut: (label, text, indent = ' '.repeat(label.length)) => {
+      const whole = show(label + text)
+      if (textWidth(whole) <= columns) return [whole]
+      const rows = wrapRow([span(show(text))], Math.max(MIN_TEXT_COLUMNS, columns - indent.length))
+      return rows.map((row, index) => (index === 0 ? show(label) : indent) + textOfRow(row))
+    },
+  }
+}
+
+/** A table if every change fits beside the names. Otherwise the changes stand below their name, and have the whole width. */
+function formatEntries(entries: readonly PlanEntry[], { columns, show, paint, layOut }: Printer): readonly string[] {
+  const measure = (text: string): number => textWidth(show(text))
+  const nameColumns = Math.max(0, ...entries.map(({ name }) => measure(name)))
+  const fits = (lines: PlanEntry['lines'], start: number): boolean =>
+    lines.every(({ text }) => start + measure(text) <= columns)
+  const isTable = nameColumns <= MAX_NAME_COLUMNS && entries.every(({ lines }) => fits(lines, nameColumns + 4))
+  return entries.flatMap(({ sign, name, lines }) => {
+    const label = paint(SIGN_COLOURS[sign], show(`${sign} ${name}`))
+    const start = (isTable ? nameColumns : measure(name)) + 4
+    if (!isTable && (lines.length > 1 || !fits(lines, start)))
+      return [label, ...lines.flatMap(({ text }) => layOut(INDENT, text, `${INDENT}  `))]
+    return lines.map(
+      ({ text }, index) =>
+        (index === 0 ? label + ' '.repeat(start - 2 - measure(name)) : ' '.repeat(start)) + show(text),
+    )
+  })
+}
 
 const joinParagraphs = (paragraphs: readonly (readonly string[])[]): string =>
   paragraphs.flatMap(lines => (lines.length === 0 ? [] : `${lines.join('\n')}\n`)).join('\n')
 
-const TITLES: Readonly<Record<PlanResult, string>> = {
-  unchanged: 'nothing changes',
-  changes: 'the swarm changes',
-  harmful: 'something would end badly',
-  failed: 'the command failed',
-}
-
 /** For GitHub and GitLab. Texts of the swarm can neither add markup nor mention people. */
 export function formatPlanAsMarkdown(plan: CommandPlan): string {
-  const { entries, unchanged, notes } = explainCommandPlan(plan)
-  const output = listOutputLines(plan)
-  const formatLine = ({ weight, text }: PlanLine) =>
-    weight === 'danger' ? `**${toMarkdown(text)}**` : toMarkdown(text)
+  const { trouble, entries, unchanged, notes, verdict, counts } = explainCommandPlan(plan)
+  const output = shortenText(listOutputLines(plan.output).join('\n'), MAX_OUTPUT_LENGTH)
   const rows = entries.map(
-    ({ sign, name, lines }) => `| \`${sign}\` | ${toMarkdown(name)} | ${lines.map(formatLine).join('<br>')} |`,
+    ({ sign, name, lines }) =>
+      `| \`${sign}\` | ${toMarkdown(name)} | ${lines.map(({ text }) => toMarkdown(text)).join('<br>')} |`,
   )
   return joinParagraphs([
-    [`### Plan: ${TITLES[judgePlan(plan)]}`],
-    toCodeBlock([plan.command]),
+    [`### Plan: ${verdict}${counts && ` (${counts})`}`],
+    trouble.map(one => {
+      const text = toMarkdown(formatTrouble(one, MAX_NAMES))
+      return `- \`${TROUBLE_SIGNS[one.weight]}\` ${one.weight === 'danger' ? `**${text}**` : text}`
+    }),
     rows.length === 0 ? [] : ['| | object | change |', '| --- | --- | --- |', ...rows],
-    [
-      ...(unchanged === '' ? [] : [unchanged]),
-      ...notes.map(formatLine),
-      ...explainFailure(plan).map(text => formatLine({ weight: 'danger', text })),
-    ].map(text => `- ${text}`),
+    unchanged === '' && notes.length === 0 ? [] : [`${[unchanged, ...notes].filter(Boolean).join('. ')}.`],
     plan.unknowns.length === 0 ? [] : [UNKNOWNS_TITLE, '', ...plan.unknowns.map(text => `- ${toMarkdown(text)}`)],
-    output.length === 0
+    toCodeBlock([shortenText(plan.command, MAX_COMMAND_LENGTH)]),
+    output === ''
       ? []
-      : ['<details><summary>Output of the command</summary>', '', ...toCodeBlock(output), '', '</details>'],
+      : ['<details><summary>Output of the command</summary>', '', ...toCodeBlock(output.split('\n')), '', '</details>'],
   ])
 }
+
+/** GitHub refuses a comment of more than 65,536 characters. */
+const MAX_OUTPUT_LENGTH = 20_000
+const MAX_COMMAND_LENGTH = 1_000
 
 /** Words with `@` or `#` become code, because an escaped one still mentions a person or an issue. */
 const toMarkdown = (text: string): string =>

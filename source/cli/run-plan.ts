@@ -6,7 +6,7 @@ import type { Options } from '../dashboard/runtime/options.ts'
 import { openCopyInWorker } from '../dashboard/runtime/perform-commands.ts'
 import { startWorker } from '../dashboard/runtime/planner.ts'
 import { type CommandPlan, judgePlan, type PlanResult, toPlanJson } from '../operations/commands/command-plan.ts'
-import { explainFailure } from '../operations/commands/explain-command-plan.ts'
+import { explainIncompletePlan } from '../operations/commands/list-trouble.ts'
 import { type PlannedCommand, planCommand } from '../planning/sandbox/plan-command.ts'
 import { formatPlanAsMarkdown, formatPlanAsText } from './format-plan.ts'
 import type { ParsedCommand } from './parsed-command.ts'
@@ -53,8 +53,10 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     })
     interrupted.signal.throwIfAborted()
     if (!planned.ok) return fail(planned.text, EXIT_CODES[planned.reason], options)
+    // The text has the failure too, and its verdict has to be the last line of a terminal.
+    const isShown = command.format === 'text' && isatty(1) && isatty(2)
+    for (const text of isShown ? [] : explainIncompletePlan(planned.plan)) fail(text, EXIT_CODES.failed, options)
     process.stdout.write(formatPlan(planned.plan, command.format, options))
-    for (const text of explainFailure(planned.plan)) fail(text, EXIT_CODES.failed, options)
     return EXIT_CODES[judgePlan(planned.plan)]
   } catch (error) {
     if (!interrupted.signal.aborted) throw error

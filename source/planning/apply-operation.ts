@@ -7,6 +7,8 @@ import { nextAdvanceAt, type Simulator } from '../simulator/simulator.ts'
 import { isVersionBelow } from '../simulator/state/engine-version.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
 import { removeRpcPrefix } from '../swarm/connection/engine-problem.ts'
+import { hasEndedByItself } from '../swarm/life/outcome.ts'
+import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { addReferencedObjects, addSecretIfMissing } from './copy-resources.ts'
 import { normaliseSpec } from './copy-services.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
@@ -28,7 +30,7 @@ export function performOnSimulator(
   let isAnswered = true
   let next = calls.next()
   while (!next.done) next = calls.next(next.value.kind === 'wait' ? wait(next.value.ms) : call(next.value))
-  if (untried !== undefined) presumeToStart(world, untried, swarm.services[untried.id] ?? untried)
+  if (untried !== undefined) presumeToStart({ world, swarm }, untried, swarm.services[untried.id] ?? untried)
   return isAnswered ? next.value : null
 
   function wait(ms: number): CallReply {
@@ -101,6 +103,15 @@ function findServiceWithUntriedSpec(
 ): Service | undefined {
   if (operation.kind === 'edit-service' || operation.kind === 'replace-secret' || operation.kind === 'replace-config')
     return services[operation.serviceId]
+  if (operation.kind === 'roll-back') {
+    const service = services[operation.serviceId]
+    const { ContainerSpec, Resources } = service?.previous?.spec.TaskTemplate ?? {}
+    const hasFailed = ({ serviceId, spec, status }: Task): boolean =>
+      serviceId === operation.serviceId &&
+      hasEndedByItself(status) &&
+      isSameSpec([spec.ContainerSpec, spec.Resources], [ContainerSpec, Resources])
+    return Object.values(tasks).some(hasFailed) ? undefined : service
+  }
   if (operation.kind !== 'change-image') return undefined
   const image = resolvedImageOf(operation)
   const hasImage = ({ serviceId, spec }: Task): boolean =>

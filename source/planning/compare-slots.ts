@@ -16,6 +16,7 @@ import type { Swarm } from '../simulator/state/swarm.ts'
 import { endsByItself } from '../swarm/cluster/service-kind.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
+import { avoidsCause } from './failure-causes.ts'
 import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 import type { SimulationRun } from './simulate-operations.ts'
 import { isCrashLooping, type SlotFailures } from './track-services.ts'
@@ -154,8 +155,13 @@ export function findFailure(slot: ComparedSlot, run: SimulationRun, baseline: Si
   const newTask = findNewTask(slot, run)
   const isFailingBefore =
     previousTask !== undefined && (isFailing(previousTask, run.failuresBefore) || hasFailedInBaseline(previousTask))
-  const isSameVersion = isFailingBefore && newTask !== undefined && isSameSpec(previousTask.spec, newTask.spec)
-  const isFailingAfter = newTask !== undefined && (isCrashLooping(run.failures, newTask) || isSameVersion)
+  const failure = run.failuresBefore.get(slotKey(slot.sample))
+  const hasSameCause =
+    isFailingBefore &&
+    newTask !== undefined &&
+    isSameSpec(previousTask.spec, newTask.spec) &&
+    (failure === undefined || !avoidsCause(failure, newTask))
+  const isFailingAfter = newTask !== undefined && (isCrashLooping(run.failures, newTask) || hasSameCause)
   if (isFailingBefore) return isFailingAfter ? 'always' : 'before'
   return isFailingAfter ? 'after' : 'never'
 

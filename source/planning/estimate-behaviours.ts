@@ -1,13 +1,22 @@
 import { newRecord } from '../basics/objects.ts'
 import { behaviourOfCommand } from '../simulator/agent/behaviour.ts'
 import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
-import { behaviourKey, findBehaviour, type ImageBehaviour, type Range } from '../simulator/state/images.ts'
+import {
+  behaviourKey,
+  findBehaviour,
+  type ImageBehaviour,
+  nodeBehaviourKey,
+  type Range,
+} from '../simulator/state/images.ts'
 import type { Service, Task } from '../simulator/state/objects.ts'
+import { tasksOfService } from '../simulator/state/store.ts'
+import type { Swarm } from '../simulator/state/swarm.ts'
 import type { World } from '../simulator/state/world.ts'
 import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/cluster/service-kind.ts'
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
+import { isCausedByNode, removesCause } from './failure-causes.ts'
 import { decideKind } from './service-kinds.ts'
 import { measureTaskTimes, PREPARE_DELAY_MS, type TaskTimes } from './task-times.ts'
 
@@ -27,13 +36,22 @@ export function estimateBehaviours(
   const times = measureTaskTimes(tasks)
   const tasksByService = Map.groupBy(tasks, ({ serviceId }) => serviceId)
   return newRecord(
-    [...groupByBehaviour(tasks)].map(([key, group]) => {
+    [...groupByBehaviour(tasks)].flatMap(([key, group]): readonly (readonly [string, ImageBehaviour])[] => {
       const serviceId = group[0]?.serviceId ?? ''
       const ofService = tasksByService.get(serviceId) ?? []
       // Containers that have never run take as long to start as others of their service.
       const startMs = times.startMs(group) ?? times.startMs(ofService)
       const kind = decideKind(input.services[serviceId], () => ofService)
-      return [key, estimateBehaviour(group, kind, input, times, startMs)]
+      const failed = listRepeatedFailures(group, kind)
+      const estimate = (failures: readonly Task[]) =>
+        estimateBehaviour({ tasks: group, failed: failures, kind }, input, times, startMs)
+      const last = failed.at(-1)
+      const isOnOneNode = failed.every(({ nodeId }) => nodeId === last?.nodeId)
+      if (last === undefined || !isCausedByNode({ last, isOnOneNode })) return [[key, estimate(failed)]]
+      return [
+        [key, estimate([])],
+        [nodeBehaviourKey(last), estimate(failed)],
+      ]
     }),
   )
 }
@@ -50,9 +68,11 @@ function groupByBehaviour(tasks: readonly Task[]): ReadonlyMap<string, readonly 
   return groups
 }
 
+/** `failed`: the tasks whose failure is expected again. */
+type ObservedTasks = { readonly tasks: readonly Task[]; readonly failed: readonly Task[]; readonly kind: ServiceKind }
+
 function estimateBehaviour(
-  tasks: readonly Task[],
-  kind: ServiceKind,
+  { tasks, failed, kind }: ObservedTasks,
   { services, images }: EstimateInput,
   times: TaskTimes,
   startMs: number | null,
@@ -65,7 +85,7 @@ function estimateBehaviour(
     ...image,
     ...estimateStart(startMs, times.healthyMs(tasks)),
     ...estimateStop(times.stopMs(tasks, isStartFirst)),
-    ...(estimateCompletion(tasks, kind, startMs ?? 0) ?? estimateFailure(tasks, kind, startMs ?? 0)),
+    ...(estimateCompletion(tasks, kind, startMs ?? 0) ?? estimateFailure(failed, startMs ?? 0)),
   }
   return hasOutlivedCommand(tasks, behaviour) ? { ...behaviour, exit: null, exitPattern: [] } : behaviour
 }
@@ -97,14 +117,20 @@ function estimateCompletion(
  * If several tasks failed recently and none has stayed up, the next ones fail like the last one. A task that has run
  * for longer than the failed ones shows that they did not fail by themselves: their machine was switched off.
  */
-function estimateFailure(tasks: readonly Task[], kind: ServiceKind, startMs: number): Partial<ImageBehaviour> {
-  if (kind === 'job') return {}
+function listRepeatedFailures(tasks: readonly Task[], kind: ServiceKind): readonly Task[] {
+  if (kind === 'job') return []
   const failed = tasks.filter(
     ({ status }) => hasEndedUnexpectedly(status, kind) && status.at > -RECENT_MS && !isOneOff(status),
   )
   const longestMs = Math.max(...failed.map(lifetimeMs)) + LIFETIME_TOLERANCE_MS
-  if (failed.length < 2 || tasks.some(task => hasRunFor(task, Math.min(longestMs, STABLE_AFTER_MS)))) return {}
-  const last = failed.reduce((latest, task) => (task.status.at > latest.status.at ? task : latest))
+  if (failed.length < 2 || tasks.some(task => hasRunFor(task, Math.min(longestMs, STABLE_AFTER_MS)))) return []
+  return failed.toSorted((one, other) => one.status.at - other.status.at)
+}
+
+/** `failed`: oldest first. */
+function estimateFailure(failed: readonly Task[], startMs: number): Partial<ImageBehaviour> {
+  const last = failed.at(-1)
+  if (last === undefined) return {}
   const { state, error, container } = last.status
   if (state === 'rejected') {
     const pullMs = exactRange(Math.max(0, last.status.at - last.createdAt))
@@ -152,18 +178,33 @@ function hasOutlivedCommand(tasks: readonly Task[], { exit }: ImageBehaviour): b
 
 /**
  * The copy lets containers fail as they do now. Other container settings may be the fix for that, so with them the
- * image is presumed to start. The measured times stay.
+ * image is presumed to start. So it is if the change removes the cause of the last error. The measured times stay.
  */
-export function presumeToStart(world: World, old: Service, { id, spec }: Service): void {
+export function presumeToStart(
+  { world, swarm }: { readonly world: World; readonly swarm: Swarm },
+  old: Service,
+  service: Service,
+): void {
+  const { id, spec } = service
   const template = spec.TaskTemplate ?? {}
   const [before = {}, after = {}] = [old.spec.TaskTemplate?.ContainerSpec, template.ContainerSpec]
   const key = behaviourKey({ serviceId: id, spec: template })
   const { estimatedBehaviours = {} } = world
   const estimated = estimatedBehaviours[key]
-  if (estimated === undefined || isSameSpec(old.spec.TaskTemplate, template)) return
+  if (estimated === undefined || !mayBeFix(swarm, old, service)) return
+  for (const nodeId of Object.keys(swarm.nodes))
+    delete estimatedBehaviours[nodeBehaviourKey({ serviceId: id, spec: template, nodeId })]
   const { createMs, startMs, healthyAfterMs, stopMs } = estimated
   const { behaviour } = behaviourOfCommand(findBehaviour(world.images, after.Image ?? ''), after)
   const isSameCommand = isSameSpec([before.Command, before.Args], [after.Command, after.Args])
   const exit = isSameCommand && estimated.exit === null ? null : behaviour.exit
   estimatedBehaviours[key] = { ...behaviour, createMs, startMs, healthyAfterMs, stopMs, exit }
+}
+
+/** Whether new tasks get other container settings, or lack the cause of the last error. */
+export function mayBeFix(swarm: Swarm, old: Service, service: Service): boolean {
+  if (!isSameSpec(old.spec.TaskTemplate, service.spec.TaskTemplate)) return true
+  const error = tasksOfService(swarm, old.id).findLast(({ status }) => hasEndedByItself(status))?.status.error ?? ''
+  const readConditions = (one: Service) => ({ ...one, endpointSpec: one.spec.EndpointSpec ?? null })
+  return removesCause(error, readConditions(old), readConditions(service))
 }

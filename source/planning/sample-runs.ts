@@ -16,7 +16,8 @@ export function sampleRuns<Run extends SimulationRun>(
   runWithSeed: (seed: number) => Run | null,
   { maxRuns, maxRepeats }: RunLimits,
 ): readonly [Run, ...Run[]] {
-  if (first.copy.world.chanceLog?.hasDrawn !== true) return [first]
+  // The order of several services can decide even if Swarm has no choice in the first run.
+  if (first.copy.world.chanceLog?.hasDrawn !== true && first.changedServiceIds.size < 2) return [first]
   const knownOutcomes = new Set(listOutcomes(first))
   const runs = [first]
   for (let count = 1, repeats = 0; count <= maxRuns && repeats < maxRepeats; count++) {

@@ -10,23 +10,34 @@ import {
 } from '../simulator/state/objects.ts'
 import { tasksOfNode, tasksOfService, tasksOfSlot } from '../simulator/state/store.ts'
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
-import { hasEndedByItself } from '../swarm/life/outcome.ts'
+import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { decideActivity } from '../swarm/rules/task-activity.ts'
+import { avoidsCause, type FailureSeries } from './failure-causes.ts'
 import { findKindInCopy, hasFailedInCopy } from './service-kinds.ts'
 
 /** The number of failures of tasks with the same spec version, by `slotKey`. */
-export type SlotFailures = Map<string, { readonly specVersion: number; readonly count: number }>
+export type SlotFailures = Map<string, FailureSeries & { readonly specVersion: number; readonly count: number }>
 
 export function countFailure(failures: SlotFailures, task: Task): void {
   const key = slotKey(task)
   const previous = failures.get(key)
   const { specVersion } = task
-  failures.set(key, { specVersion, count: previous?.specVersion === specVersion ? previous.count + 1 : 1 })
+  if (previous?.specVersion !== specVersion) failures.set(key, { specVersion, count: 1, last: task, isOnOneNode: true })
+  else {
+    const last = isEvicted(task.status) ? previous.last : task
+    const isOnOneNode = previous.isOnOneNode && previous.last.nodeId === last.nodeId
+    failures.set(key, { specVersion, count: previous.count + 1, last, isOnOneNode })
+  }
 }
 
 export function isCrashLooping(failures: SlotFailures, task: Task): boolean {
   const entry = failures.get(slotKey(task))
-  return entry !== undefined && entry.specVersion === task.specVersion && entry.count >= MIN_LOOP_FAILURES
+  return (
+    entry !== undefined &&
+    entry.specVersion === task.specVersion &&
+    entry.count >= MIN_LOOP_FAILURES &&
+    !avoidsCause(entry, task)
+  )
 }
 
 /** After this many failures in a slot, the next task is expected to fail too. */

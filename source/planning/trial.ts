@@ -152,7 +152,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
 
   function observeNodes(changes: readonly Change[]): void {
     for (const { kind, before, after } of changes) {
-      if (kind !== 'node') continue
+      if (kind !== 'node' || hasOnlyOtherAddresses(before, after)) continue
       lastChangeAt = world.now
       if (after === null || isNodeSettled(after)) unsettledNodes.delete((after ?? before)?.id ?? '')
       else unsettledNodes.add(after.id)
@@ -181,6 +181,15 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
     if (tolerance.canLose < during.canLose) during = tolerance
   }
 }
+
+/** A node gets and returns its address in a network with each task, so a crash loop changes it for ever. */
+const hasOnlyOtherAddresses = (before: Node | null, after: Node | null): boolean =>
+  before !== null &&
+  after !== null &&
+  before.attachments !== after.attachments &&
+  before.spec === after.spec &&
+  before.status === after.status &&
+  before.role === after.role
 
 /** The node has registered with the leader, and has its desired role. */
 function isNodeSettled({ role, spec, status }: Node): boolean {

@@ -13,6 +13,8 @@ import type { SimulatedSwarm } from './simulated-swarm.ts'
 /** Stands for the docker CLI. `call` returns the status 0 if the copy stops the command. */
 export type CopyClient = {
   readonly call: (method: string, path: string, body?: unknown, pausedMs?: number) => CopyReply
+  /** Sends a login for registries with all later calls. */
+  readonly logIn: () => void
   readonly changeService: (name: string, change: (spec: ApiServiceSpec) => ApiServiceSpec) => CopyReply
   readonly changeNode: (name: string, change: Partial<ApiNodeSpec>) => CopyReply
 }
@@ -33,14 +35,15 @@ export function planRequests(
   end: Partial<CommandEnd> = {},
 ): CommandPlan {
   const copy = openCommandCopy('reading' in swarm ? swarm : readWholeSwarm(swarm))
+  const headers: Record<string, string> = { 'content-type': 'application/json' }
   const call: CopyClient['call'] = (method, path, body, pausedMs = 0) => {
-    const headers = { 'content-type': 'application/json' }
     const answer = copy.answer({ method, path, headers, body: JSON.stringify(body) ?? '' }, pausedMs)
     if (answer === null) return { status: 0, value: null, headers: {} }
     return { ...answer, value: /^[[{]/.test(answer.body) ? parseExactJson(answer.body) : answer.body }
   }
   command({
     call,
+    logIn: () => Object.assign(headers, { 'x-registry-auth': btoa('{"username":"ops","password":"x"}') }),
     changeService: (name, change) => {
       const services = call('GET', `/services?filters={"name":["${name}"]}`).value as readonly ApiService[]
       const { Version, Spec = {} } = services.find(one => one.Spec?.Name === name) ?? assert.fail(name)
@@ -59,6 +62,7 @@ export function planRequests(
     hasLeftProcess: false,
     output: '',
     requestCount: 1,
+    stackServices: [],
     ...lists,
     ...end,
   })
@@ -72,6 +76,10 @@ export const withContainer =
     ...spec,
     TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: { ...spec.TaskTemplate?.ContainerSpec, ...change } },
   })
+
+export const withTaskSettings =
+  (change: ApiServiceSpec['TaskTemplate']) =>
+  (spec: ApiServiceSpec): ApiServiceSpec => ({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ...change } })
 
 /** The plan as `swarmtop plan` writes it to a pipe. */
 export const printPlan = (plan: CommandPlan): string =>

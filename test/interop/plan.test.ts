@@ -59,11 +59,11 @@ secrets: { key: { file: key.txt } }`,
 
     const same = await plan('--', cli.path, ...deploy)
     assert.deepEqual([same.code, same.error], [0, ''])
-    assert.match(same.out, /^Updating service shop_api .*^= 2 services and 1 secret unchanged$/ms)
+    assert.match(same.out, /^= 2 services and 1 secret unchanged$/ms)
     write('api:2')
     const changed = await plan('--', cli.path, ...deploy)
     assert.equal(changed.code, 2)
-    assert.match(changed.out, /^~ shop_api +image api:1 → api:2\s+2 tasks replaced/m)
+    assert.match(changed.out, /^~ shop_api +image api:1 → api:2\s+all 2 tasks replaced/m)
     assert.deepEqual([...new Set(proxy.asked.slice(from).map(({ method }) => method))], ['GET'])
   })
 
@@ -186,7 +186,7 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     assert.match(String(await once(child.stderr, 'data')), STILL_RUNS)
     writeFileSync(join(folder, 'go'), '')
     assert.deepEqual(await once(child, 'exit'), [0, null])
-    assert.match(readFileSync(join(folder, 'out'), 'utf8'), /^A process that the command started still runs/m)
+    assert.match(readFileSync(join(folder, 'out'), 'utf8'), /^! A process that the command started still runs/m)
   })
 
   test('ends the command and removes the copy at Ctrl+C', async t => {

@@ -55,9 +55,9 @@ describe('a service with the options of Engine 29', () => {
   })
 
   test('shows their changes in a plan', () => {
-    assert.match(planChange({ SwapBytes: 2 ** 28 }), /swap.* 128 MiB → 256 MiB\s+2 tasks /)
-    assert.match(planChange({ SwapBytes: -1 }), /swap.* 128 MiB → unlimited\s+2 tasks /)
-    assert.match(planChange({ MemorySwappiness: undefined }), /swappiness.* 0.*\s+2 tasks /)
+    assert.match(planChange({ SwapBytes: 2 ** 28 }), /swap.* 128 MiB → 256 MiB\s+all 2 tasks /)
+    assert.match(planChange({ SwapBytes: -1 }), /swap.* 128 MiB → unlimited\s+all 2 tasks /)
+    assert.match(planChange({ MemorySwappiness: undefined }), /swappiness.* 0.*\s+all 2 tasks /)
   })
 
   test('is refused without its memory limit', () => {

@@ -93,7 +93,7 @@ test('a docker CLI that waits for a migration can go on, and the plan advises --
     assert.equal((call('GET', '/services/migrate').value as ApiService).UpdateStatus?.State, 'completed')
   })
   assert.equal(judgePlan(plan), 'changes')
-  assert.match(printPlan(plan), /1 task started on .*add --detach.*Presumed to complete: migrate/s)
+  assert.match(printPlan(plan), /add --detach.*1 task started on .*Presumed to complete: migrate/s)
 })
 
 describe('the failure action rollback', () => {
@@ -135,6 +135,6 @@ describe('a server that exits with 0', () => {
       serviceSpec('web', { image: 'work:1', ports: [8080], restart: { Condition: 'none' } }),
     ])
     const plan = planRequests(swarm, ({ changeService }) => changeService('web', spec => spec))
-    assert.match(printPlan(plan), /only 0 of 1 task running now/)
+    assert.match(printPlan(plan), /web: already failing: the command ends/)
   })
 })

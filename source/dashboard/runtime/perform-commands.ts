@@ -4,11 +4,10 @@ import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { type ProgramEnd, runProgram } from '../../engine/run-program.ts'
-import { digestStackFiles } from '../../files/digest-stack-files.ts'
+import { digestStackFiles } from '../../files/stack-files.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../operations/changes/calls.ts'
 import type { CommandPlanResult } from '../../operations/commands/ask-command.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
-import { listOutputLines } from '../../operations/commands/explain-command-plan.ts'
 import { type UserCommand, wordsOf } from '../../operations/commands/user-command.ts'
 import type { CopyAnswer } from '../../planning/commands/command-trial.ts'
 import type { InitialSwarm } from '../../planning/initial-swarm.ts'
@@ -20,6 +19,7 @@ import {
 } from '../../planning/sandbox/plan-command.ts'
 import type { PlanWorkerMessage } from '../../planning/worker-messages.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
+import { DAEMON_ERROR, findLastError, listMessages } from '../../swarm/masking/docker-output.ts'
 import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import { createOutputMasker } from '../../swarm/masking/mask-output.ts'
 import type { Effect } from '../state/effect.ts'
@@ -131,12 +131,10 @@ const STOP_REASONS = {
  */
 function findError(command: UserCommand, ended: ProgramEnd, environment: NodeJS.ProcessEnv): string {
   const isDocker = basename(wordsOf(command)[0] ?? '') === 'docker'
-  const isError = (line: string) => (isDocker ? !/^exit status \d+$/.test(line) : line.includes(DAEMON_ERROR))
   const mask = createOutputMasker(wordsOf(command), { variables: [], secrets: listSecretValues(environment) })
-  return listOutputLines({ output: mask(ended.output) }).findLast(isError) ?? ''
+  const output = mask(ended.output)
+  return isDocker ? findLastError(output) : (listMessages(output).findLast(line => line.includes(DAEMON_ERROR)) ?? '')
 }
-
-const DAEMON_ERROR = 'Error response from daemon: '
 
 const digestFiles = (command: UserCommand): Promise<string> =>
   digestStackFiles(command.kind === 'deploy' ? command.files : [])

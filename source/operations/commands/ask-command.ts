@@ -1,20 +1,16 @@
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { LOGIN_SWITCH, LOGIN_SWITCH_KEY } from '../changes/image-resolution.ts'
-import { type Consequence, info } from '../consequences/consequence.ts'
+import { type Consequence, describe, info } from '../consequences/consequence.ts'
 import { definitionOf } from '../operation.ts'
 import { listConsequences } from '../questions/ask-question.ts'
 import type { Confirmation, Question } from '../questions/question.ts'
-import { danger, isRisk, SWARM } from '../risks/risk.ts'
+import { danger, SWARM } from '../risks/risk.ts'
 import { countWorstRisks, summariseRisks } from '../risks/summarise-risks.ts'
 import { type CommandPlan, judgePlan } from './command-plan.ts'
-import {
-  explainCommandPlan,
-  explainFailure,
-  listOutputLines,
-  type PlanEntry,
-  UNKNOWNS_TITLE,
-} from './explain-command-plan.ts'
+import { explainCommandPlan, UNKNOWNS_TITLE } from './explain-command-plan.ts'
+import type { PlanEntry } from './explain-planned-object.ts'
+import { formatTrouble, listUnplannedOutput, type PlanTrouble } from './list-trouble.ts'
 import { listCommandRisks, summariseCommandEffects } from './summarise-command-plan.ts'
 import { DEPLOY_SWITCHES, type DeploySwitch, toOperation, type UserCommand, wordsOf } from './user-command.ts'
 
@@ -50,42 +46,46 @@ export function askAboutCommand(command: UserCommand, result: CommandPlanResult 
   }
   if (result.kind === 'failed')
     return { ...question, ...listConsequences([danger('command', SWARM, result.text)]), obstacle: NO_PLAN }
-  const output = listOutputLines(result.plan).map(text => ({ ...info(text), label: '  > ', recorded: NOT_RECORDED }))
-  const lines = explainPlan(result.plan)
-  if (judgePlan(result.plan) === 'failed') {
-    const errors = [
-      ...explainFailure(result.plan).map(text => danger('command', SWARM, text)),
-      ...output.slice(-ERROR_LINES),
-    ]
-    const risks = errors.map(error => (isRisk(error) ? error : { ...error, weight: 'warning' as const }))
-    return { ...question, consequences: [...errors, ...lines], summary: { effects: [], risks }, obstacle: NO_PLAN }
-  }
-  const risks = listCommandRisks(result.plan)
-  const details = [...countWorstRisks(risks), ...lines]
+  // The dashboard measures the memory instead.
+  const shown = { ...result.plan, advice: result.plan.advice.filter(({ kind }) => kind !== 'memory-limit') }
+  const lines = [
+    ...explainPlan(shown),
+    ...listUnplannedOutput(shown).map(text => ({ ...info(text), label: '  > ', recorded: NOT_RECORDED })),
+  ]
+  if (judgePlan(shown) === 'failed')
+    return {
+      ...question,
+      consequences: lines,
+      summary: { effects: [], risks: lines.filter(({ weight }) => weight === 'danger') },
+      obstacle: NO_PLAN,
+    }
+  const risks = listCommandRisks(shown)
   return {
     ...question,
     risks,
-    // The output of a deploy repeats the plan, in a random order.
-    consequences: command.kind === 'deploy' ? details : [...details, ...output],
-    summary: { effects: summariseCommandEffects(result.plan), risks: summariseRisks(risks) },
-    confirmation: chooseConfirmation(command, result.plan),
+    consequences: [...countWorstRisks(risks), ...lines],
+    summary: { effects: summariseCommandEffects(shown), risks: summariseRisks(risks) },
+    confirmation: chooseConfirmation(command, shown),
   }
 }
 
 const NO_PLAN = 'Nothing runs without a complete plan'
-/** The end of the output has the error. */
-const ERROR_LINES = 4
 
-/** Errors come first, because a small terminal shows only the start. */
+const explainTrouble = (trouble: PlanTrouble): Consequence => ({
+  weight: trouble.weight,
+  ...describe(max => formatTrouble(trouble, max)),
+  ...(trouble.isOutput && { recorded: NOT_RECORDED }),
+})
+
 function explainPlan(plan: CommandPlan): readonly Consequence[] {
-  const { entries, unchanged, notes } = explainCommandPlan(plan)
-  const nameColumns = Math.min(MAX_NAME_COLUMNS, Math.max(0, ...entries.map(({ name }) => name.length)))
-  const ordered = entries.toSorted((one, other) => Number(other.sign === '✗') - Number(one.sign === '✗'))
+  const { trouble, entries, unchanged, notes } = explainCommandPlan(plan)
+  const isTable = entries.every(({ name }) => name.length <= MAX_NAME_COLUMNS && /^[ -~]*$/.test(name))
+  const nameColumns = isTable ? Math.max(0, ...entries.map(({ name }) => name.length)) : 0
   return [
-    ...notes.filter(({ weight }) => weight !== 'info'),
-    ...ordered.flatMap(entry => explainEntry(entry, nameColumns)),
+    ...trouble.map(explainTrouble),
+    ...entries.flatMap(entry => explainEntry(entry, nameColumns)),
     ...(unchanged === '' ? [] : [{ ...info(unchanged), label: '= ' }]),
-    ...notes.filter(({ weight }) => weight === 'info'),
+    ...(judgePlan(plan) === 'unchanged' ? ['Nothing changes'] : notes).map(info),
     ...(plan.unknowns.length === 0 ? [] : [info(UNKNOWNS_TITLE)]),
     ...plan.unknowns.map(text => ({ ...info(text), label: '    ' })),
   ]
@@ -93,16 +93,15 @@ function explainPlan(plan: CommandPlan): readonly Consequence[] {
 
 const MAX_NAME_COLUMNS = 22
 
+/** `nameColumns`: 0 if each name has a row of its own. */
 function explainEntry({ sign, name, lines }: PlanEntry, nameColumns: number): readonly Consequence[] {
   const indent = ' '.repeat(nameColumns + 4)
-  const fits = name.length <= nameColumns && /^[ -~]*$/.test(name)
-  const rows = lines.map(({ weight, text, hasCommand }, index) => ({
-    weight,
-    text,
-    label: index === 0 && fits ? `${sign} ${name}`.padEnd(indent.length) : indent,
+  const rows = lines.map(({ text, hasCommand }, index) => ({
+    ...info(text),
+    label: index === 0 && nameColumns > 0 ? `${sign} ${name}`.padEnd(indent.length) : indent,
     ...(hasCommand && { recorded: NOT_RECORDED }),
   }))
-  return fits ? rows : [{ ...info(name), label: `${sign} ` }, ...rows]
+  return nameColumns > 0 ? rows : [{ ...info(name), label: `${sign} ` }, ...rows]
 }
 
 /** A name is typed if an object is removed or the quorum is lost. */

@@ -1,5 +1,6 @@
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Risk } from '../risks/risk.ts'
+import type { EditedService } from '../service-edit/edit-risks.ts'
 
 /**
  * The effects of a command, found by running it on a simulated copy of the swarm. Values of variables and secrets are
@@ -34,6 +35,26 @@ export type CommandPlan = {
   readonly durationMs: number
   /** Everything that the plan cannot predict, each in one phrase. */
   readonly unknowns: readonly string[]
+  readonly advice: readonly PlanAdvice[]
+  /** The dashboard measures the tasks of these services. `toPlanJson` leaves them out. */
+  readonly loweredLimits?: readonly EditedService[]
+}
+
+/** A warning that never changes the result of a plan. Each kind has one entry, and `existing-problem` one per service. */
+export type PlanAdvice = {
+  readonly kind:
+    | 'empty-variable'
+    | 'no-node'
+    | 'memory-limit'
+    | 'unpinned-volume'
+    | 'relative-path'
+    | 'ignored-key'
+    | 'existing-problem'
+  readonly services: readonly string[]
+  /** The variables, constraints, limits, volumes, paths, keys, or the error. */
+  readonly details: readonly string[]
+  /** Follows the names of the services. */
+  readonly text: string
 }
 
 /** A swarm that has not settled after this time is stopped. */
@@ -45,6 +66,10 @@ export type PlannedObject = {
   /** `temporary`: created and removed again. `refused`: the swarm refuses to create the object. */
   readonly change: 'created' | 'changed' | 'removed' | 'unchanged' | 'temporary' | 'refused'
   readonly fields: readonly PlannedField[]
+  /** For a service: the fields as people read them. `toPlanJson` leaves them out. */
+  readonly outline?: readonly PlannedField[]
+  /** Whether none of the running tasks of a service stays. `toPlanJson` leaves it out. */
+  readonly keepsNoTask?: boolean
   /** `null` if no task starts or stops. */
   readonly tasks: PlannedTasks | null
   readonly problems: readonly PlannedProblem[]
@@ -98,18 +123,20 @@ export type PlannedProblem = {
   readonly text: string
   /** The data of the risk behind the problem, for the question. `toPlanJson` leaves it out. */
   readonly risk?: Pick<Risk, 'kind' | 'durationMs' | 'isCertain'>
+  /** The service had this problem before, so the advice has it too. `toPlanJson` leaves it out. */
+  readonly isExisting?: true
 }
 
 /** `failed`: the plan does not show all that the command would do. `harmful`: something would end badly. */
 export type PlanResult = 'unchanged' | 'changes' | 'harmful' | 'failed'
 
 /** The plan as `swarmtop plan --json` prints it. */
-export const toPlanJson = (plan: CommandPlan): CommandPlan & { readonly result: PlanResult } => ({
+export const toPlanJson = ({ loweredLimits, ...plan }: CommandPlan): CommandPlan & { readonly result: PlanResult } => ({
   result: judgePlan(plan),
   ...plan,
-  objects: plan.objects.map(object => ({
+  objects: plan.objects.map(({ outline, keepsNoTask, ...object }) => ({
     ...object,
-    problems: object.problems.map(({ risk: _, ...problem }) => problem),
+    problems: object.problems.map(({ risk, isExisting, ...problem }) => problem),
   })),
 })
 

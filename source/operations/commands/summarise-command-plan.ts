@@ -1,24 +1,29 @@
 import { formatList, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
+import { formatCount } from '../../basics/text.ts'
 import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
 import { createClauseRisk, danger, type Risk, SWARM, warning } from '../risks/risk.ts'
-import { type CommandPlan, isAffected, type PlannedObject, type PlannedProblem } from './command-plan.ts'
-import { explainCommandPlan, formatObjectName, type PlanEntry } from './explain-command-plan.ts'
+import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
+import { explainCommandDuration } from './explain-command-plan.ts'
+import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
+import { listDoubts } from './list-trouble.ts'
 
 /** The objects that a complete plan changes, and its duration. Texts are untrusted. */
 export function summariseCommandEffects(plan: CommandPlan): readonly Consequence[] {
   const { objects } = plan
-  const { entries, notes } = explainCommandPlan(plan)
+  const entries = objects.filter(isAffected).map(explainPlannedObject)
+  if (entries.length === 0) return judgePlan(plan) === 'unchanged' ? [info('Nothing changes')] : []
   const effects = [
     ...explainChange('Changes', objects, ({ change }) => change === 'changed'),
     ...explainChange('Creates', objects, ({ change }) => change === 'created'),
     ...explainChange('Affects tasks of', objects, object => object.change === 'unchanged' && isAffected(object)),
+    ...explainRestarts(objects),
   ]
-  return [...(explainOnlyEntry(entries) ?? effects), ...notes.slice(0, 1).filter(({ weight }) => weight === 'info')]
+  return [...(explainOnlyEntry(entries) ?? effects), ...explainCommandDuration(plan).map(info)]
 }
 
-/** The risks of a complete plan: its removals, its problems, and the reasons to doubt it. */
+/** The risks of a complete plan: its removals, its problems, the reasons to doubt it, and its advice. */
 export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
   const toSubject = (object: PlannedObject) => ({ id: `${object.kind} ${object.name}`, name: formatObjectName(object) })
   const removed = plan.objects.filter(({ change }) => change === 'removed')
@@ -32,8 +37,12 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
         ...problem.risk,
       })),
     ),
-    ...explainCommandPlan(plan).notes.flatMap(({ weight, text }) =>
-      weight === 'info' ? [] : (weight === 'danger' ? danger : warning)('unsettled', SWARM, text),
+    ...listDoubts(plan).map(({ weight, text }) => (weight === 'danger' ? danger : warning)('unsettled', SWARM, text)),
+    // The dashboard itself shows the problems of other services. The details of the question have them too.
+    ...plan.advice.flatMap(({ services, text }) =>
+      plan.objects
+        .filter(({ kind, name }) => kind === 'service' && services.includes(name))
+        .map(object => createClauseRisk('warning', 'advice', toSubject(object), text)),
     ),
   ]
 }
@@ -41,13 +50,18 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
 /** There is room for the settings and the tasks of a single object. `null` for several objects. */
 function explainOnlyEntry([entry, ...others]: readonly PlanEntry[]): readonly Consequence[] | null {
   if (entry === undefined || others.length > 0) return null
-  return entry.lines
-    .filter(({ weight }) => weight === 'info')
-    .map(({ text, hasCommand }, index) => ({
-      ...info(index === 0 ? `${entry.name}: ${text}` : text),
-      isEssential: true,
-      ...(hasCommand && { recorded: NOT_RECORDED }),
-    }))
+  return [...Map.groupBy(entry.lines, ({ isSetting }) => isSetting).values()].map((lines, index) => ({
+    ...info(`${index === 0 ? `${entry.name}: ` : ''}${lines.map(({ text }) => text).join(', ')}`),
+    isEssential: true,
+    ...(lines.some(({ hasCommand }) => hasCommand) && { recorded: NOT_RECORDED }),
+  }))
+}
+
+function explainRestarts(objects: readonly PlannedObject[]): readonly Consequence[] {
+  const { length } = objects
+    .flatMap(({ tasks }) => tasks?.slots ?? [])
+    .filter(({ change }) => change === 'replaced' || change === 'moved')
+  return length === 0 ? [] : [{ ...info(`Replaces ${formatCount(length, 'task')}`), isEssential: true }]
 }
 
 /** Lost data or settings, downtime, a job that runs again and a refused image are dangers, even if the command succeeds. */
@@ -62,7 +76,7 @@ function explainChange(
   isMeant: (object: PlannedObject) => boolean,
 ): readonly Consequence[] {
   const names = listNames(objects.filter(isMeant))
-  return names === '' ? [] : [info(`${verb} ${names}`)]
+  return names === '' ? [] : [{ ...info(`${verb} ${names}`), isEssential: true }]
 }
 
 const listNames = (objects: readonly PlannedObject[]): string => formatList(objects.map(formatObjectName))

@@ -1,13 +1,12 @@
 import { suggestWord } from '../../basics/text.ts'
 import type { Deploy } from '../deploy.ts'
 import type { RunCommand } from '../run-command.ts'
-import type { EditedService } from '../service-edit/edit-risks.ts'
 import { expandHome, splitTypedWords } from '../values/typed-words.ts'
 import type { CommandPlan } from './command-plan.ts'
 
-/** A command that the user has typed into the dashboard, to plan it and then to run it. `edited`: for `:update`. */
+/** A command that the user has typed into the dashboard, to plan it and then to run it. `editedId`: the service of `:update`. */
 export type UserCommand = (DeployCommand | { readonly kind: 'other'; readonly words: readonly string[] }) & {
-  readonly edited?: EditedService
+  readonly editedId?: string
 }
 
 /** `resolveImage`: `''` for the default of the docker CLI. */

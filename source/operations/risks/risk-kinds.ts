@@ -91,7 +91,7 @@ type NodeRisk =
   | 'wrong-machine'
 
 /** Reasons why a change does not go as requested, or why its plan may be wrong. */
-type PlanRisk = 'skipped' | 'blocked' | 'needless' | 'old-api' | 'estimate' | 'unsettled' | 'command'
+type PlanRisk = 'skipped' | 'blocked' | 'needless' | 'old-api' | 'estimate' | 'unsettled' | 'command' | 'advice'
 
 /** The position of a kind among risks of the same weight. The worst is 0. */
 export function rankKind(kind: RiskKind | undefined): number {

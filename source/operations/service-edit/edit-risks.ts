@@ -32,7 +32,7 @@ export function findMemoryRisks(
     return [danger('out-of-memory', entry, text)]
   }
   const unknown = tasks.filter(({ bytes }) => bytes === null).length
-  const text = `The memory of ${formatCount(unknown, 'task')} is not measured, so ${limit} may be too little`
+  const text = `The memory of ${formatCount(unknown, 'task')} of ${entry.service.name} is not measured, so ${limit} may be too little`
   return unknown === 0 ? [] : [warning('unmeasured', entry, text)]
 }
 

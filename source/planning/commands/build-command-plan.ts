@@ -1,25 +1,14 @@
 import { formatList, formatOneOf } from '../../basics/name-lists.ts'
-import { compareNaturally } from '../../basics/text.ts'
-import {
-  type CommandPlan,
-  MAX_LISTED_NODES,
-  type PlannedObject,
-  type PlannedProblem,
-  type PlannedSlot,
-  type PlannedTasks,
-} from '../../operations/commands/command-plan.ts'
+import type { CommandPlan, PlannedObject, PlannedProblem } from '../../operations/commands/command-plan.ts'
 import type { ServiceUpdate } from '../../operations/consequences/service-update.ts'
 import { explainNextLoss } from '../../operations/consequences/tolerance.ts'
-import type { Plan, PlannedMove } from '../../operations/plan/plan.ts'
+import type { Plan } from '../../operations/plan/plan.ts'
 import { findRisks } from '../../operations/risks/find-risks.ts'
 import { findImageRisk } from '../../operations/risks/image-risks.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
-import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
-import { withTag } from '../../simulator/state/images.ts'
 import type { ApiReading } from '../../swarm/api/info.ts'
 import { buildCluster } from '../../swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
-import { endsByItself } from '../../swarm/cluster/service-kind.ts'
 import { judgeVotes } from '../../swarm/cluster/votes.ts'
 import type { ImageLookup } from '../../swarm/connection/image-lookup.ts'
 import { formatMaskedCommand } from '../../swarm/masking/format-masked-command.ts'
@@ -29,12 +18,15 @@ import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { type Node, readNode } from '../../swarm/snapshot/node.ts'
 import { readSnapshot } from '../../swarm/snapshot/snapshot.ts'
 import { buildPlan } from '../build-plan.ts'
-import { findKindInCopy, readSpec } from '../service-kinds.ts'
-import { latestReplicaCount, measureShortage } from '../track-services.ts'
+import { readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
 import { type ComparedObject, compareObjects } from './compare-objects.ts'
+import { describeTasks, endsAllTasks } from './describe-tasks.ts'
+import { findExistingProblems } from './existing-problems.ts'
 import { createUnplacedExplainer } from './explain-unplaced.ts'
+import { findAdvice, listLoweredLimits, type StackService } from './find-advice.ts'
 import { listKnownValues } from './known-values.ts'
+import { listUnknowns } from './list-unknowns.ts'
 import { findServiceProblems, type ServiceEffects } from './service-problems.ts'
 import type { Write } from './writes.ts'
 
@@ -55,6 +47,7 @@ export type CommandEnd = Pick<
   readonly secrets: readonly string[]
   /** The command's questions to registries, by image. */
   readonly imageLookups: ReadonlyMap<string, ImageLookup>
+  readonly stackServices: readonly StackService[]
 }
 
 type Runs = readonly [CommandRun, ...CommandRun[]]
@@ -104,17 +97,25 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     const { id, ...object } = compared
     const refusals = findRefusals(compared, writes, end).map(problem => ({ ...problem, text: mask(problem.text) }))
     if (object.kind !== 'service' || id === '')
-      return { ...object, tasks: null, problems: [...refusals, ...(object.kind === 'swarm' ? quorumProblems : [])] }
+      return {
+        ...object,
+        tasks: null,
+        problems: [...refusals, ...(object.kind === 'swarm' ? quorumProblems : findBrokenRollbacks(compared, run))],
+      }
     const own = risksById.get(id)?.map(({ risk }) => risk) ?? []
     const effects = { ...selectEffects(plan, compared, movesById.get(id) ?? [], run), risks: own }
     services.push(effects)
     return {
       ...object,
       tasks: describeTasks(effects, runs),
+      keepsNoTask: endsAllTasks(effects, run),
       problems: [...refusals, ...findImageProblems(effects, end, cluster), ...findServiceProblems(effects, context)],
     }
   })
-  const { exitCode, exceededLimit, hasLeftProcess, requestCount } = end
+  const { exitCode, exceededLimit, hasLeftProcess, requestCount, stackServices } = end
+  const { swarm } = copy
+  const { advice: existingProblems, presumedFixed } = findExistingProblems(cluster, run, plan)
+  const sentIds = new Set(writes.map(({ id }) => id))
   return {
     command: formatMaskedCommand(end.words, known),
     exitCode,
@@ -129,7 +130,9 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
     quorum: { before: plan.quorum.before, after: plan.quorum.after },
     isSettled,
     durationMs: isSettled ? plan.end.afterMs : copy.world.now,
-    unknowns: listUnknowns(services, input).map(maskTextStrictly),
+    unknowns: listUnknowns(services, { ...input, swarm, presumedFixed }).map(maskTextStrictly),
+    advice: [...findAdvice({ services, sentIds, stackServices, swarm, cluster }), ...existingProblems],
+    loweredLimits: listLoweredLimits(services, cluster),
   }
 }
 
@@ -165,6 +168,20 @@ function findRefusals({ kind, name }: ComparedObject, writes: readonly Write[], 
   const texts = writes.flatMap(write => (write.kind === kind && write.name === name ? (write.refusal ?? []) : []))
   const severity = end.exitCode === 0 ? 'warning' : 'error'
   return [...new Set(texts)].map(text => ({ severity, kind: 'refused', text: `refused: ${text}` }))
+}
+
+/** Swarm removes a secret, config or network that only the previous spec of a service has. */
+function findBrokenRollbacks({ id, change }: ComparedObject, { copy }: CommandRun): readonly PlannedProblem[] {
+  if (change !== 'removed') return []
+  const names = Object.values(copy.swarm.services).flatMap(({ spec, previous }) => {
+    if (previous === null) return []
+    const isNeeded =
+      readSpec(previous.spec).template.secretIds.includes(id) ||
+      previous.spec.TaskTemplate?.Networks?.some(({ Target }) => Target === id)
+    return isNeeded ? (spec.Name ?? '') : []
+  })
+  const text = `a rollback of ${formatList(names)} needs it, and fails after its removal`
+  return names.length === 0 ? [] : [{ severity: 'warning', kind: 'update', text }]
 }
 
 /** Never an error: the nodes may have an image that is in no registry. */
@@ -231,100 +248,4 @@ function findWrongDemotions(nodes: readonly Node[], { copy }: CommandRun): reado
       kind: 'quorum',
       text: `loses a working manager and keeps its old entry: demote ${id} instead`,
     }))
-}
-
-function describeTasks({ id, after, moves, pendingTasks, updates }: ServiceEffects, runs: Runs): PlannedTasks | null {
-  const newlyPending = pendingTasks.filter(({ wasPending }) => !wasPending)
-  const pendingSlots = new Set(newlyPending.map(({ slot }) => slot))
-  const movedSlots = new Set(moves.map(({ slot }) => slot))
-  const slots = [
-    ...moves.map(move => describeMove(move, pendingSlots.has(move.slot))),
-    ...newlyPending
-      .filter(({ slot }) => !movedSlots.has(slot))
-      .map(({ task, possibleTasks }): PlannedSlot => {
-        return { task, change: 'unplaced', isCertain: possibleTasks.length === 1, from: [], to: [] }
-      }),
-  ].toSorted((one, other) => compareNaturally(one.task, other.task))
-  if (slots.length === 0) return null
-  const [run] = runs
-  const histories = runs.flatMap(({ replicaHistories }) => replicaHistories.get(id) ?? [])
-  const isRollback = after?.updateStatus?.state.startsWith('rollback') === true
-  return {
-    slots,
-    lowestRunning: Math.min(
-      ...histories.map(one => measureShortage(one, latestReplicaCount(one).running).lowestRunning),
-    ),
-    parallelism:
-      after === undefined || updates.length === 0 ? null : readUpdateConfig(after.spec, isRollback).parallelism,
-    durationMs: run.lastChanges.get(id) ?? 0,
-  }
-}
-
-function describeMove({ task, change, from, to, possibleTasks, count }: PlannedMove, isPending: boolean): PlannedSlot {
-  const isMoved = from?.every(node => to?.every(({ nodeId }) => nodeId !== node.nodeId)) === true
-  const changes = {
-    starts: 'started',
-    moves: isMoved ? 'moved' : 'replaced',
-    ends: 'stopped',
-    lost: 'stopped',
-  } as const
-  const listNames = (nodes: PlannedMove['to']) => nodes?.slice(0, MAX_LISTED_NODES).map(({ name }) => name) ?? []
-  return {
-    task,
-    change: isPending && to === null ? 'unplaced' : changes[change],
-    isCertain: possibleTasks.length === 1 && count === null,
-    from: listNames(from),
-    to: listNames(to),
-  }
-}
-
-function listUnknowns(services: readonly ServiceEffects[], { runs, writes, isSampled }: PlanInput): readonly string[] {
-  const { swarm } = runs[0].copy
-  // A new service without moves has tasks that end by themselves.
-  const started = services.filter(
-    ({ before, moves, pendingTasks }) =>
-      moves.some(({ to }) => to !== null) || (before === undefined && pendingTasks.length === 0),
-  )
-  const renewed = started.flatMap(({ before, after }) =>
-    after === undefined || isSameSpec(before?.spec.TaskTemplate, after.spec.TaskTemplate) ? [] : [after],
-  )
-  const containers = started.flatMap(({ after }) => after?.spec.TaskTemplate?.ContainerSpec ?? [])
-  const images = renewed.map(({ spec }) => withTag(spec.TaskTemplate?.ContainerSpec?.Image ?? ''))
-  const paths = containers.flatMap(({ Mounts }) => Mounts ?? []).filter(({ Type }) => Type === 'bind')
-  const newPorts = started.flatMap(({ before, after }) =>
-    (after?.spec.EndpointSpec?.Ports ?? []).filter(
-      port => !before?.spec.EndpointSpec?.Ports?.some(old => isSameSpec(old, port)),
-    ),
-  )
-  const secrets = writes.filter(({ kind, verb, refusal }) => kind === 'secret' && verb === 'update' && refusal === null)
-  const lists: readonly (readonly [names: readonly string[], format: (list: string) => string])[] = [
-    [images, list => `Whether an image exists and starts. Presumed to start: ${list}`],
-    [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
-    [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Presumed to exist: ${list}`],
-    [
-      newPorts.flatMap(({ PublishedPort }) => (PublishedPort === undefined ? [] : String(PublishedPort))),
-      list => `Whether other programs on the nodes use a port. Presumed free: ${list}`,
-    ],
-    [
-      started.flatMap(({ after }) => (after?.job == null ? [] : (after.spec.Name ?? ''))),
-      list => `How long a job runs and how it ends. Presumed to complete: ${list}`,
-    ],
-    [
-      started.flatMap(({ id, after }) => (endsByItself(findKindInCopy(swarm, id)) ? (after?.spec.Name ?? '') : [])),
-      list => `How long a run takes and how it ends. Presumed to complete: ${list}`,
-    ],
-    [
-      isSampled ? [] : started.flatMap(({ after }) => (after?.spec.Mode?.Global ? [] : (after?.spec.Name ?? []))),
-      list => `Which nodes get the tasks. The plan shows one possible run for ${list}`,
-    ],
-    [
-      writes.flatMap(({ kind, stack, refusal }) =>
-        kind === 'service' && refusal !== null && stack !== '' ? stack : [],
-      ),
-      list => `Which services of ${list} change before the refusal: docker sends them in a random order`,
-    ],
-  ]
-  return lists.flatMap(([names, format]) =>
-    names.length === 0 ? [] : format(formatList([...new Set(names)].toSorted(compareNaturally))),
-  )
 }

@@ -8,6 +8,7 @@ import { readUpdateState } from '../read-copy.ts'
 import { FIRST_SEED, limitRuns, sampleRuns } from '../sample-runs.ts'
 import { buildCommandPlan, type CommandEnd } from './build-command-plan.ts'
 import { type CommandRun, type CopyAnswer, type CopyRequest, startCommandTrial } from './command-trial.ts'
+import { addRacedNodes } from './race-for-nodes.ts'
 import { toRealAnswer, toSimulatedRequest, withJson } from './translate-api.ts'
 import { recordWrite, replayWrites, routeOf, type Write } from './writes.ts'
 
@@ -116,7 +117,8 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     const first = replayed ?? trial.result()
     const affordable = isSettled ? Math.floor(STEPS_FOR_REPLAYS / Math.max(1, first.stepCount)) : 0
     const replays = Math.min(maxRuns, MAX_REPLAYS, affordable)
-    const runs = sampleRuns(first, replay, { maxRuns: replays, maxRepeats })
+    const [shown, ...others] = sampleRuns(first, replay, { maxRuns: replays, maxRepeats })
+    const runs = [addRacedNodes(shown), ...others.map(addRacedNodes)] as const
     const [{ copy }] = runs
     const baseline = copy.isIdle ? null : runWithoutCommand(copy.world.now)
     return buildCommandPlan({

@@ -2,6 +2,7 @@ import { parseJsonOrNull } from '../../basics/objects.ts'
 import { MAX_SIMULATED_MS } from '../../operations/commands/command-plan.ts'
 import { nextAdvanceAt, type Simulator } from '../../simulator/simulator.ts'
 import type { Headers, Request } from '../../simulator/state/call.ts'
+import type { Service } from '../../simulator/state/objects.ts'
 import { isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
@@ -11,7 +12,7 @@ import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { nameAsHost } from '../copy-nodes.ts'
 import { resumeCopy, type SwarmCopy } from '../copy-swarm.ts'
 import { copyWholeSwarm } from '../copy-whole-swarm.ts'
-import { presumeToStart } from '../estimate-behaviours.ts'
+import { mayBeFix, presumeToStart } from '../estimate-behaviours.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
 import type { SimulationRun } from '../simulate-operations.ts'
 import { countReplicas } from '../track-services.ts'
@@ -84,10 +85,10 @@ export function startCommandTrial(initial: InitialSwarm, seed: number): CommandT
       const [old, service] = [servicesBefore[id], swarm.services[id]]
       if (old?.spec === service?.spec) continue
       sentServiceIds.add(id)
-      if (isSameSpec(old?.spec, service?.spec) && service?.job === null) continue
+      if (old !== undefined && service !== undefined && !mayChangeTasks(swarm, old, service)) continue
       changedServiceIds.add(id)
       trial.awaitService(id)
-      if (old !== undefined && service !== undefined) presumeToStart(world, old, service)
+      if (old !== undefined && service !== undefined) presumeToStart(copy, old, service)
     }
     return answer
   }
@@ -117,6 +118,13 @@ export function startCommandTrial(initial: InitialSwarm, seed: number): CommandT
     const isWaiting = tasksOfService(swarm, id).some(task => isLiveTask(task) && WAITING.has(task.status.state))
     return running < desired || isWaiting || swarm.leaderMemory.updates[id] !== undefined
   }
+}
+
+/** The command is not responsible for the tasks of a service if it only changes a label or the pace of later updates. */
+function mayChangeTasks(swarm: Swarm, old: Service, service: Service): boolean {
+  const isUpdateOpen = old.updateStatus !== null && !old.updateStatus.state.endsWith('completed')
+  const select = ({ spec }: Service) => (isUpdateOpen ? spec : [spec.Mode, spec.EndpointSpec])
+  return service.job !== null || mayBeFix(swarm, old, service) || !isSameSpec(select(old), select(service))
 }
 
 const WAITING: ReadonlySet<string> = new Set(['new', 'pending'])

@@ -12,11 +12,14 @@ import { MASK } from '../../swarm/masking/masking.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
 import type { SwarmObjects } from './command-trial.ts'
+import { outlineService } from './outline-service.ts'
 import { restoreLeftOut } from './translate-api.ts'
 import type { Write } from './writes.ts'
 
 /** `id`: `''` if the object exists neither before nor after. */
-export type ComparedObject = Pick<PlannedObject, 'kind' | 'name' | 'change' | 'fields'> & { readonly id: string }
+export type ComparedObject = Pick<PlannedObject, 'kind' | 'name' | 'change' | 'fields' | 'outline'> & {
+  readonly id: string
+}
 
 /**
  * Compares the objects that differ, that the command has sent, or whose IDs are in `alsoIds`. They are ordered by kind
@@ -55,9 +58,15 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
   const object = { kind, id, name: (now ?? old)?.name ?? id }
   if (now === undefined) return { ...object, change: 'removed', fields: [] }
   if (old !== undefined && isSameSpec(old.stored, now.stored)) return { ...object, change: 'unchanged', fields: [] }
-  const fields = listChangedFields(old?.settings(), now.settings())
-  if (old === undefined) return { ...object, change: 'created', fields }
-  return { ...object, change: 'changed', fields: fields.length > 0 ? fields : [OTHER_FORM] }
+  const [before, after] = [old?.settings(), now.settings()]
+  const changes = listChanges(before, after)
+  const fields = changes.map(toMaskedField)
+  const outlined =
+    kind === 'service' ? { ...object, outline: outlineService(before, after, changes).map(toMaskedField) } : object
+  if (old === undefined) return { ...outlined, change: 'created', fields }
+  return fields.length > 0
+    ? { ...outlined, change: 'changed', fields }
+    : { ...object, change: 'changed', fields: [OTHER_FORM] }
 }
 
 /**
@@ -65,9 +74,12 @@ function compareObject(kind: PlannedKind, id: string, old?: ListedObject, now?: 
  * send switches that older engines do not store.
  */
 export const listChangedFields = (old: object | undefined, now: object): readonly PlannedField[] =>
-  joinReferences(diffSpecs(old ?? {}, now))
-    .filter(({ before, after }) => before !== after && (old !== undefined || after !== 'no'))
-    .map(toMaskedField)
+  listChanges(old, now).map(toMaskedField)
+
+const listChanges = (old: object | undefined, now: object): readonly SettingChange[] =>
+  joinReferences(diffSpecs(old ?? {}, now)).filter(
+    ({ before, after }) => before !== after && (old !== undefined || after !== 'no'),
+  )
 
 /** Swarm replaces tasks for such a difference too. */
 const OTHER_FORM: PlannedField = { name: 'order or form of the settings', from: '', to: '' }

@@ -17,7 +17,7 @@ export function createUnplacedExplainer(copy: SwarmCopy): (serviceId: string) =>
   }
 }
 
-function explainUnplaced(serviceId: string, cluster: Cluster): string | null {
+export function explainUnplaced(serviceId: string, cluster: Cluster): string | null {
   const entry = cluster.serviceById.get(serviceId)
   if (entry === undefined) return null
   const pending = entry.slots

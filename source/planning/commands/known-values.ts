@@ -28,7 +28,14 @@ export function listKnownValues(
   ]
   return {
     variables: specs.flatMap(spec => asTexts(containerOf(spec).Env)),
-    names: new Set([...writes.flatMap(({ name, stack }) => [name, stack]), ...specs.flatMap(listNames)]),
+    names: new Set([
+      ...writes.flatMap(({ name, stack }) => [name, stack]),
+      ...specs.flatMap(listNames),
+      ...[before.networks, before.secrets, before.configs].flatMap(table =>
+        Object.values<{ readonly name: string }>(table).map(({ name }) => name),
+      ),
+      ...Object.values(before.nodes).map(({ description }) => description.hostname),
+    ]),
     secrets: [
       ...ownSecrets,
       ...specs.flatMap(findSpecSecrets),

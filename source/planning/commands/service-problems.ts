@@ -14,12 +14,13 @@ import { isLiveTask, type Service } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { endsByItself, hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
-import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
-import { hasEndedByItself } from '../../swarm/life/outcome.ts'
+import { hasEndedByItself, isEvicted } from '../../swarm/life/outcome.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { mayBeFix } from '../estimate-behaviours.ts'
 import { readCluster } from '../read-copy.ts'
 import { decideKind, findKindInCopy, readSpec } from '../service-kinds.ts'
 import type { CommandRun } from './command-trial.ts'
+import { explainCleanExit } from './existing-problems.ts'
 
 /** The part of a plan that concerns one service. `before`, `after`: undefined if it does not exist then. */
 export type ServiceEffects = Pick<Plan, 'moves' | 'pendingTasks' | 'shortages' | 'updates' | 'missingObjects'> & {
@@ -53,7 +54,9 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
   return [
     ...causes,
     ...describe('stays-down', 'stays-short').map(problem =>
-      causes.length > 0 ? { ...problem, severity: 'warning' as const } : problem,
+      causes.some(({ kind, isExisting }) => kind !== 'unplaced' || !isExisting)
+        ? { ...problem, severity: 'warning' as const }
+        : problem,
     ),
     ...describe('may-stay-down', 'rejected', 'long-outage', 'outage'),
     ...findRepeatedFailure(effects, context.run),
@@ -68,6 +71,10 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
 
 const error = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({ severity: 'error', kind, text })
 const warning = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({ severity: 'warning', kind, text })
+const existing = (kind: PlannedProblem['kind'], text: string): PlannedProblem => ({
+  ...warning(kind, text),
+  isExisting: true,
+})
 
 function describeRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext): PlannedProblem | null {
   const { kind, durationMs = 0, isCertain = false } = risk
@@ -82,7 +89,8 @@ function formatRisk(risk: Risk, effects: ServiceEffects, context: ProblemContext
   switch (risk.kind) {
     case 'pending': {
       const reason = context.explainUnplaced(id) ?? pendingTasks[0]?.reason
-      return error('unplaced', `${formatCount(pendingTasks.length, 'task')} without a place: ${reason}`)
+      const text = `${formatCount(pendingTasks.length, 'task')} without a place: ${reason}`
+      return waitsAsBefore(effects, context.cluster) ? existing('unplaced', text) : error('unplaced', text)
     }
     case 'missing-object':
       return error(
@@ -138,27 +146,45 @@ function findTasksWithoutAddress(
   return count === 0 ? [] : [error('unplaced', `${formatCount(count, 'task')} without an address: a network is full`)]
 }
 
+/** The same tasks wait for the same reason, and no update of running tasks gets stuck at them. */
+function waitsAsBefore({ id, before, after, pendingTasks, updates }: ServiceEffects, cluster: Cluster): boolean {
+  const [old, now] = [before, after].map(service => {
+    const { Placement, Resources } = service?.spec.TaskTemplate ?? {}
+    return [Placement?.Constraints, Placement?.MaxReplicas, Resources?.Reservations]
+  })
+  const isStuck = updates.some(({ state }) => state === 'unfinished') && cluster.serviceById.get(id)?.running !== 0
+  return pendingTasks.every(({ wasPending }) => wasPending) && isSameSpec(old, now) && !isStuck
+}
+
 function findOngoingFailure({ id, moves }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
   const reason = moves.some(({ fails }) => fails === 'always') ? explainLastFailure(id, run) : null
-  return reason === null ? [] : [warning('failing', `tasks keep failing as now: ${reason}`)]
+  return reason === null ? [] : [existing('failing', `tasks keep failing as now: ${reason}`)]
 }
 
 function explainLastFailure(id: string, run: CommandRun): string | null {
-  const last = [...run.failedTasks.values()].findLast(({ serviceId }) => serviceId === id)?.status
+  const last = [...run.failedTasks.values()].findLast(
+    ({ serviceId, status }) => serviceId === id && !isEvicted(status),
+  )?.status
   return last === undefined ? null : last.error || explainExit(id, run)
 }
 
-/** A task without an error has exited with 0: by itself, or because its health check has stopped it. */
 function explainExit(id: string, { copy }: CommandRun): string {
   const entry = readCluster(copy, id).serviceById.get(id)
-  const last = entry?.slots.flatMap(({ tasks }) => tasks).find(({ state }) => state === 'complete')
-  const isUnhealthy = last !== undefined && describeTaskEnd(last, entry?.service ?? null).isProbablyUnhealthy
-  return isUnhealthy ? 'probably stopped by their health check' : 'the command ends'
+  return explainCleanExit(
+    entry?.slots.flatMap(({ tasks }) => tasks).find(({ state }) => state === 'complete'),
+    entry?.service ?? null,
+  )
 }
 
 /** A deploy of the same file repairs nothing, and overwrites the previous spec like every update. */
 function findRepeatedFailure({ id, before, after }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
-  if (before === undefined || after === undefined || !isSameSpec(before.spec, after.spec)) return []
+  if (
+    before === undefined ||
+    after === undefined ||
+    !isSameSpec(before.spec, after.spec) ||
+    mayBeFix(run.copy.swarm, before, after)
+  )
+    return []
   const tasks = listInitialTasks(run.copy).get(id) ?? []
   const kind = decideKind(before, () => tasks)
   // For a service that is not meant to keep running, only the last run counts.
@@ -171,7 +197,7 @@ function findRepeatedFailure({ id, before, after }: ServiceEffects, run: Command
   const running = tasks.filter(task => isLiveTask(task) && task.status.state === 'running')
   const replicas = Number(after.spec.Mode?.Replicated?.Replicas ?? 0)
   if (!isFailing || running.length >= replicas || after.previous === before.previous) return []
-  return [warning('downtime', `only ${running.length} of ${formatCount(replicas, 'task')} running now`)]
+  return [existing('downtime', `only ${running.length} of ${formatCount(replicas, 'task')} running now`)]
 }
 
 /** The tasks of the reading, by service ID. */

@@ -10,6 +10,7 @@ import { listSecretValues } from '../../swarm/masking/find-passwords.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import type { CopyAnswer, CopyRequest } from '../commands/command-trial.ts'
 import type { InitialSwarm } from '../initial-swarm.ts'
+import { readDeployedServices } from './read-deploys.ts'
 import { createSandbox, type Sandbox, SandboxError } from './sandbox.ts'
 import { serveCopy } from './serve-copy.ts'
 
@@ -112,5 +113,6 @@ async function runOnCopy(copy: RemoteCopy, sandbox: Sandbox, options: PlanOption
     secrets: listSecretValues(environment),
     refusedCalls: sandbox.listRefusedCalls(),
     registryCalls: sandbox.listRegistryCalls(),
+    stackServices: await readDeployedServices(sandbox.listDeployCalls()),
   })
 }

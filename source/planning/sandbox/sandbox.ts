@@ -4,7 +4,15 @@ import { basename, delimiter, dirname, join, resolve } from 'node:path'
 import { chooseSocketFolderPrefix } from '../../basics/socket-paths.ts'
 import { withDockerHost } from '../../engine/docker-environment.ts'
 import { findProgram } from '../../engine/run-program.ts'
-import { formatDockerGuard, formatPluginGuard, formatRefusal, formatWrapper, readRefusals } from './wrappers.ts'
+import {
+  type DeployCall,
+  formatDockerGuard,
+  formatPluginGuard,
+  formatRefusal,
+  formatWrapper,
+  readDeployCalls,
+  readRefusals,
+} from './wrappers.ts'
 
 /** A private folder with the copy's socket, and wrappers that keep a command from the real swarm and registries. */
 export type Sandbox = {
@@ -16,6 +24,7 @@ export type Sandbox = {
   readonly listRefusedCalls: () => readonly string[]
   /** The refused calls that could change a registry. */
   readonly listRegistryCalls: () => readonly string[]
+  readonly listDeployCalls: () => readonly DeployCall[]
   readonly remove: () => void
 }
 
@@ -50,14 +59,15 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
   // A signal ends the program without closing the copy.
   process.once('exit', remove)
   const [bin, log, socketPath] = [join(directory, 'bin'), join(directory, 'refused'), join(directory, SOCKET_NAME)]
+  const deployLog = join(directory, 'deploys')
   const host = `unix://${socketPath}`
   const PATH = [bin, environment.PATH].filter(Boolean).join(delimiter)
   try {
     mkdirSync(bin, { mode: 0o700 })
-    writeFileSync(log, '', { mode: 0o600 })
+    for (const file of [log, deployLog]) writeFileSync(file, '', { mode: 0o600 })
     const write = (wrapped: string, script: string) =>
       writeFileSync(join(bin, wrapped), formatWrapper(log, script), { mode: 0o700 })
-    write('docker', formatDockerGuard(docker, host))
+    write('docker', formatDockerGuard(docker, host, deployLog))
     for (const { plugin, path } of plugins) write(`docker-${plugin}`, formatPluginGuard(plugin, path))
     for (const refused of REFUSED_PROGRAMS) write(refused, formatRefusal(refused))
     // A shell skips wrappers that it cannot run, and would find the real programs.
@@ -76,6 +86,7 @@ export function createSandbox(words: readonly string[], environment: NodeJS.Proc
     listRefusedCalls: () => readRefusals(readFileSync(log, 'utf8')).map(({ call }) => call),
     listRegistryCalls: () =>
       readRefusals(readFileSync(log, 'utf8')).flatMap(({ call, isRegistry }) => (isRegistry ? call : [])),
+    listDeployCalls: () => readDeployCalls(readFileSync(deployLog, 'utf8')),
     remove,
   }
 }

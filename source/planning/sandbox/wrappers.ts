@@ -29,7 +29,8 @@ export const formatRefusal = (program: string): string => `refuse ${program}`
  * word or the next word.
  * Source: docker/cli cli/flags/options.go (InstallFlags)
  */
-export const formatDockerGuard = (docker: string, host: string): string => `${CHECK_COMMAND}
+export const formatDockerGuard = (docker: string, host: string, deployLog: string): string => `${CHECK_COMMAND}
+${formatDeployLogger(deployLog)}
 check_options() {
   while [ $# -gt 0 ]; do
     case $1 in
@@ -44,7 +45,7 @@ check_options() {
         esac
         [ "\${1%%[l=]*}l" = "$1" ] && [ $# -gt 1 ] && shift
         ;;
-      *) check_command "$@"; return ;;
+      *) log_deploy "$@"; check_command "$@"; return ;;
     esac
     shift
   done
@@ -56,6 +57,27 @@ copy=${quote(host)}
 unset DOCKER_TLS DOCKER_TLS_VERIFY DOCKER_CERT_PATH
 export DOCKER_HOST="$copy"
 exec ${quote(docker)} "$@"`
+
+/** `variables`: the names of those with a value; `null` if they are unknown. `words`: those after `stack deploy`. */
+export type DeployCall = {
+  readonly folder: string
+  readonly variables: ReadonlySet<string> | null
+  readonly words: readonly string[]
+}
+
+/** Logs only the names of the variables, never their values. An empty field ends a call. */
+const formatDeployLogger = (log: string): string => `log_deploy() {
+  case "$1 \${2:-}" in 'stack deploy' | 'stack up') shift 2 ;; *) return 0 ;; esac
+  printf '%s\\0' "$PWD" "$(awk 'BEGIN { for (name in ENVIRON) if (length(ENVIRON[name])) print name }' 2>/dev/null || echo -)" \\
+    "$@" '' >>${quote(log)}
+}`
+
+/** Returns each call once. */
+export const readDeployCalls = (log: string): readonly DeployCall[] =>
+  [...new Set(log.split('\0\0').slice(0, -1))].map(call => {
+    const [folder = '', names = '-', ...words] = call.split('\0')
+    return { folder, variables: names === '-' ? null : new Set(names.split('\n')), words }
+  })
 
 export const formatPluginGuard = (plugin: string, path: string): string => `${CHECK_COMMAND}
 (check_command ${plugin} "$@") || exit

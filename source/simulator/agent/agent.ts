@@ -4,7 +4,7 @@ import { isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
 import { updateAllLoads } from '../load.ts'
 import { applyBehaviourLabels } from '../state/behaviour-fields.ts'
-import { behaviourKey, findBehaviour } from '../state/images.ts'
+import { behaviourKey, findBehaviour, nodeBehaviourKey } from '../state/images.ts'
 import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
 import { type Node, type Task, usesIngress } from '../state/objects.ts'
 import { tasksOfNode } from '../state/store.ts'
@@ -191,7 +191,8 @@ function createAgentTask(world: World, machine: Machine, task: Task): AgentTask 
   const swarm = swarmOf(world, machine)
   const missingObject = swarm === undefined ? null : findMissingObject(swarm, task)
   const { Image = '', StopGracePeriod, Labels } = task.spec.ContainerSpec ?? {}
-  const estimated = world.estimatedBehaviours?.[behaviourKey(task)]
+  const estimated =
+    world.estimatedBehaviours?.[nodeBehaviourKey(task)] ?? world.estimatedBehaviours?.[behaviourKey(task)]
   const { behaviour, output } =
     estimated === undefined
       ? behaviourOfCommand(findBehaviour(world.images, Image), task.spec.ContainerSpec ?? {})

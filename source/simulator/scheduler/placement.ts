@@ -11,10 +11,13 @@ type TaskGroup = {
   readonly pipeline: Pipeline<CandidateNode>
   /** Negative if the first node is better for these tasks. */
   readonly compare: (one: CandidateNode, other: CandidateNode) => number
+  /** Like `compare`, without the tasks of other services. */
+  readonly compareSpread: (one: CandidateNode, other: CandidateNode) => number
   /** Assigns the next task and counts it at once, because the next choice depends on the usage. */
   readonly assignNext: (nodeId: string) => void
   /** IDs of all nodes that Swarm could have chosen; null unless the world logs random choices. */
   readonly possibleNodeIds: Set<string> | null
+  readonly runnerUpIds: string[]
   readonly shuffle: <T>(items: readonly T[]) => readonly T[]
 }
 
@@ -41,19 +44,30 @@ export function placeTaskGroup(
   const ringStart = drawBelow(world.random, Math.max(1, candidates.length))
   const ring = [...candidates.slice(ringStart), ...candidates.slice(0, ringStart)]
   let placed = 0
+  const compareSpread = createSpreadComparison(
+    sample,
+    countRecentFailuresByNode(world, swarm.leaderMemory.scheduler, sample),
+  )
   const group: TaskGroup = {
     pipeline,
-    compare: createNodeComparison(sample, countRecentFailuresByNode(world, swarm.leaderMemory.scheduler, sample)),
+    compare: (one, other) => compareSpread(one, other) || one.usage.activeTasks - other.usage.activeTasks,
+    compareSpread,
     assignNext: nodeId => {
       const task = tasks[placed++]
       if (task !== undefined) assign(task, nodeId)
     },
     possibleNodeIds: world.chanceLog === undefined ? null : new Set(),
+    runnerUpIds: [],
     shuffle: items => pickRandomOrder(world, items),
   }
   placeInBranch(group, buildPreferenceTree(sample, ring), tasks.length)
   if (group.possibleNodeIds !== null) {
-    logChoice(world, { taskIds: tasks.slice(0, placed).map(({ id }) => id), nodeIds: [...group.possibleNodeIds] })
+    logChoice(world, {
+      serviceId: sample.serviceId,
+      taskIds: tasks.slice(0, placed).map(({ id }) => id),
+      nodeIds: [...group.possibleNodeIds],
+      runnerUpIds: group.runnerUpIds,
+    })
   }
   return tasks.slice(placed)
 }
@@ -95,6 +109,8 @@ function placeInLeaf(group: TaskGroup, candidates: readonly CandidateNode[], cou
   // An update places one task at a time. Sorting all nodes for each would take most of the time of a plan.
   const [best] = count === 1 ? selectBestNodes(passing, compare, 1) : []
   const contenders = best === undefined ? passing : passing.filter(candidate => compare(candidate, best) === 0)
+  if (best === undefined || contenders.length < MAX_RUNNERS_UP)
+    group.runnerUpIds.push(...findRunnersUp(group, passing, count))
   const ranks = rankNodes(contenders, compare)
   const taken = new Set<number>()
   const assignNext = (nodeId: string) => {
@@ -105,6 +121,19 @@ function placeInLeaf(group: TaskGroup, candidates: readonly CandidateNode[], cou
   for (const [nodeId, rank] of ranks) if (taken.has(rank)) possibleNodeIds.add(nodeId)
   return placed
 }
+
+/** Only the best `count` nodes get tasks. */
+function findRunnersUp(
+  { compare, compareSpread }: TaskGroup,
+  passing: readonly CandidateNode[],
+  count: number,
+): readonly string[] {
+  const [last, ...others] = selectBestNodes(passing, compare, count + MAX_RUNNERS_UP).slice(count - 1)
+  if (last === undefined) return []
+  return others.filter(other => compareSpread(last, other) === 0 && compare(last, other) < 0).map(({ node }) => node.id)
+}
+
+const MAX_RUNNERS_UP = 20
 
 /** Returns ranks by node ID. Equally good nodes have the same rank. */
 function rankNodes(candidates: readonly CandidateNode[], compare: TaskGroup['compare']): ReadonlyMap<string, number> {
@@ -171,14 +200,13 @@ function selectBestNodes(
 
 const MAX_SELECTED_NODES = 32
 
-function createNodeComparison(
+function createSpreadComparison(
   task: Task,
   failuresOn: (nodeId: string) => number,
 ): (one: CandidateNode, other: CandidateNode) => number {
   return (one, other) =>
     failuresOn(one.node.id) - failuresOn(other.node.id) ||
-    (one.usage.activeByService[task.serviceId] ?? 0) - (other.usage.activeByService[task.serviceId] ?? 0) ||
-    one.usage.activeTasks - other.usage.activeTasks
+    (one.usage.activeByService[task.serviceId] ?? 0) - (other.usage.activeByService[task.serviceId] ?? 0)
 }
 
 /**

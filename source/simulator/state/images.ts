@@ -96,6 +96,10 @@ export function behaviourKey({ serviceId, spec }: Pick<Task, 'serviceId' | 'spec
   return `${serviceId} ${withTag(spec.ContainerSpec?.Image ?? '')}`
 }
 
+/** The key for a behaviour that a service and image show on one node only. */
+export const nodeBehaviourKey = (task: Pick<Task, 'serviceId' | 'spec' | 'nodeId'>): string =>
+  `${behaviourKey(task)} ${task.nodeId}`
+
 export function withoutDigest(image: string): string {
   const digestAt = image.indexOf('@')
   return digestAt < 0 ? image : image.slice(0, digestAt)

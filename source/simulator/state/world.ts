@@ -33,7 +33,7 @@ export type World = {
   readonly images: Readonly<Record<string, ImageBehaviour>>
   /** The number of started containers by `behaviourKey`, for images with an `exitPattern`. */
   containerStarts: Record<string, number>
-  /** In copied swarms: behaviour estimated per service and image, by `behaviourKey`. It overrides `images`. */
+  /** In copied swarms: estimated behaviour, by `nodeBehaviourKey` or `behaviourKey`. It overrides `images`. */
   readonly estimatedBehaviours?: Record<string, ImageBehaviour>
   /** In copied swarms: the ID of the next service, network, secret or config, so that all copies give it the same one. */
   nextObjectId?: string
@@ -154,13 +154,19 @@ export type ServiceLoad = {
 
 /** The random decisions in a copied swarm. They show whether another run might have had another result. */
 type ChanceLog = {
-  readonly choices: Choice[]
+  readonly choices: NodeChoice[]
   /** At least one decision was random. */
   hasDrawn: boolean
 }
 
 /** Tasks that were placed together, and all nodes that any of them might have been assigned to at random. */
-type Choice = { readonly taskIds: readonly string[]; readonly nodeIds: readonly string[] }
+export type NodeChoice = {
+  readonly serviceId: string
+  readonly taskIds: readonly string[]
+  readonly nodeIds: readonly string[]
+  /** The nodes that were passed over only because they have more tasks of other services. */
+  readonly runnerUpIds: readonly string[]
+}
 
 /** Shuffles items whose order is random in Swarm too. */
 export function pickRandomOrder<T>(world: World, items: readonly T[]): readonly T[] {
@@ -173,7 +179,7 @@ export function logDraw({ chanceLog }: World): void {
   if (chanceLog !== undefined) chanceLog.hasDrawn = true
 }
 
-export function logChoice({ chanceLog }: World, choice: Choice): void {
+export function logChoice({ chanceLog }: World, choice: NodeChoice): void {
   if (chanceLog === undefined) return
   chanceLog.choices.push(choice)
   chanceLog.hasDrawn ||= choice.nodeIds.length > 1

@@ -10,6 +10,7 @@ export function formatMaskedCommand(words: readonly string[], known: KnownValues
   const mask = createValueMasker({ ...known, secrets: [...known.secrets, ...passwords] })
   return formatShellCommand(
     words.map((word, index): ShellWord => {
+      if (isPublicWord(words, index)) return word
       const hidden = findHiddenEnd(words, index)
       if (hidden !== null) return { maskedAfter: word.slice(0, hidden.start) }
       const masked = passwords.includes(word) ? MASK : maskCommandPasswords(mask(word))
@@ -18,6 +19,11 @@ export function formatMaskedCommand(words: readonly string[], known: KnownValues
     }),
   )
 }
+
+/** The name of a docker command, and `auth=3` in `docker service scale`. */
+const isPublicWord = (words: readonly string[], index: number): boolean =>
+  /^docker (?:service|stack|node|network|secret|config|swarm) [a-z]+$/.test(words.slice(0, 3).join(' ')) &&
+  (index < 3 || (words[2] === 'scale' && /^[\w.-]+=\d+$/.test(words[index] ?? '')))
 
 /** The end of a word that its option makes secret. `command`: the arguments of a container, with a password in them. */
 type HiddenEnd = { readonly start: number; readonly kind: 'password' | 'command' | 'variable' }

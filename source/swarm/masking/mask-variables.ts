@@ -1,3 +1,4 @@
+import { DOCKER_WORDS } from './docker-output.ts'
 import { isSecretName, MASK, maskPasswords } from './masking.ts'
 import type { TextRange } from './quoted-text.ts'
 
@@ -23,12 +24,20 @@ export function createValueMasker({ variables, secrets, names }: KnownValues): (
   const bareValues = longestFirst([
     ...secrets.flatMap(secret => secret.split('\n').flatMap(line => spell(line.trim()))),
     ...pairs.flatMap(({ name, value }) =>
-      value.length >= LONG_VALUE || name === '' || isSecretName(name) ? spell(value) : [],
+      value.length >= LONG_VALUE || name === '' || (isSecretName(name) && !SWITCH_VALUE.test(value))
+        ? spell(value)
+        : [],
     ),
   ]).filter(value => value.length >= SHORTEST_SECRET && !names?.has(value))
   // All values are found before any is masked, because a mask in one value would hide the rest of it from the search.
-  return text =>
-    maskPasswords(maskRanges(text, [...findAfterNames(text), ...bareValues.flatMap(value => findAll(text, value))]))
+  return text => maskPasswords(maskRanges(text, [...findAfterNames(text), ...findBareValues(text)]))
+
+  function findBareValues(text: string): readonly TextRange[] {
+    const ranges = bareValues.flatMap(value => findAll(text, value))
+    if (ranges.length === 0) return []
+    const publicEnds = mapPublicWords(text, names)
+    return ranges.filter(({ start, end }) => end > (publicEnds[start] ?? 0))
+  }
 
   function findAfterNames(text: string): readonly TextRange[] {
     const ranges: TextRange[] = []
@@ -46,6 +55,20 @@ export function createValueMasker({ variables, secrets, names }: KnownValues): (
     return ranges
   }
 }
+
+/** For each position in a name, a flag or a fixed phrase of the docker CLI, the position at which that ends. Otherwise 0. */
+function mapPublicWords(text: string, names: KnownValues['names']): Uint32Array {
+  const ends = new Uint32Array(text.length)
+  const known = [...text.matchAll(/\w[\w.-]*\w/g)].filter(
+    ([word]) => names?.has(word) || names?.has(word.replace(/\.\d+$/, '')),
+  )
+  for (const { 0: word, index } of [...known, ...text.matchAll(FLAG_NAME), ...text.matchAll(DOCKER_WORDS)])
+    ends.fill(index + word.length, index, index + word.length)
+  return ends
+}
+
+const FLAG_NAME = /(?<=(?:^|\s)--)[a-z][a-z-]*(?=[=\s]|$)/g
+const SWITCH_VALUE = /^(?:true|false|none|null|enabled|disabled)$/i
 
 function findAll(text: string, value: string): readonly TextRange[] {
   const ranges: TextRange[] = []

@@ -100,7 +100,7 @@ test('the plan of a command warns for a service that it sends, even unchanged', 
         client => client.changeService('api', spec => spec),
       ),
     )
-  assert.match(plan('27.5.1'), /api +may lose newer settings and restart: \S+ has a newer engine/)
+  assert.match(plan('27.5.1'), /api: may lose newer settings and restart: \S+ has a newer engine/)
   assert.doesNotMatch(plan('27.5.1'), /Nothing changes/)
   assert.match(plan('28.2.1'), /has a newer engine.*Nothing changes/s)
   assert.doesNotMatch(plan('28.2.2'), /newer/)

@@ -39,7 +39,7 @@ describe('the plan of a command', () => {
       'another image',
       ({ changeService }) => changeService('api', withContainer({ Image: 'api:2.0' })),
       'changes',
-      /~ api +image api:1\.9 → api:2\.0\s+4 tasks replaced, .*2 at a time, about \d+ s, at least 2 running/,
+      /~ api +image api:1\.9 → api:2\.0\s+all 4 tasks replaced, .*2 at a time, about \d+ s, at least 2 running/,
       /Presumed to start: api:2\.0$/m,
       /^Quorum: unchanged, 3 of 3 managers/m,
     ],
@@ -60,20 +60,20 @@ describe('the plan of a command', () => {
       'a removed service',
       ({ call }) => call('DELETE', '/services/db'),
       'changes',
-      /^- db +removed, 1 task stops\s+its volume data stays on node4$/m,
+      /^! db: its volume data stays on node4\s+- db +removed, 1 task stops$/m,
     ],
     [
       'a reservation without room',
       ({ changeService }) => changeService('db', reserve(9 * GIB)),
       'harmful',
-      /^✗ db +1 task without a place: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
+      /^✗ db: 1 task without a place: no node has room, 9 GiB asked, 8 GiB free on node4$/m,
       /its volume data stays on node4/,
     ],
     [
       'a task that moves away from its volume',
       ({ changeNode }) => [changeNode('node5', { Labels: { disk: 'ssd' } }), changeNode('node4', { Labels: {} })],
       'harmful',
-      /^✗ db +starts without its data: its volume data stays on node4$/m,
+      /^✗ db: starts without its data: its volume data stays on node4$/m,
       /1 task moved from node4 to node5/,
     ],
     [
@@ -96,7 +96,7 @@ describe('the plan of a command', () => {
         call('POST', `/services/api/update?version=${Version?.Index}&rollback=previous`, Spec)
       },
       'changes',
-      /^~ api +4 tasks replaced/m,
+      /^~ api +all 4 tasks replaced/m,
     ],
     [
       'a demotion',
@@ -113,7 +113,7 @@ describe('the plan of a command', () => {
           UpdateConfig: { Parallelism: 1, Delay: 40 * 60e9 },
         })),
       'harmful',
-      /^Stopped after one simulated hour: the swarm has not settled$/m,
+      /^✗ Stopped after one simulated hour: the swarm has not settled$/m,
     ],
   ]
   for (const [name, command, result, ...patterns] of table) {
@@ -224,7 +224,7 @@ describe('the copy', () => {
       { exitCode: null },
     )
     assert.equal(judgePlan(plan), 'harmful')
-    assert.match(printPlan(plan), /^Stopped: the command waits for something that does not happen on the copy/m)
+    assert.match(printPlan(plan), /^✗ Stopped: the command waits for something that does not happen on the copy/m)
   })
 
   test('settles at once for a CLI that shows progress, and stops one that would wait for ever', () => {
@@ -285,4 +285,25 @@ test('a plan has no password in the calls that it refused, or in the error of a 
   )
   assert.match(JSON.stringify(plan.objects), /app:•••@nas/)
   assert.doesNotMatch(JSON.stringify(plan), /hunter2|swordfish/)
+})
+
+test('a plan masks values, and neither names, flags nor the words of the docker CLI', () => {
+  const Env = ['HOST=airflow-postgresql', 'INSECURE_COOKIE=false', 'DB_PASSWORD=secret', 'KEY=default', 'TOKEN=detach']
+  const readable = `In a future release, --detach=false will become the default.
+Creating secret s_db_password
+Creating service s_airflow-postgresql
+failed to update secret s_db_password: Error response from daemon: no
++ docker service update --detach=false s_airflow-postgresql
+`
+  const words = ['docker', 'service', 'scale', '--detach=false', 's_airflow-postgresql=2', 's_auth=3']
+  const plan = planRequests(
+    simulatedSwarm(),
+    ({ call }) => [
+      call('POST', '/secrets/create', { Name: 's_db_password', Data: base64('password') }),
+      call('POST', '/services/create', withContainer({ Env })(serviceSpec('s_airflow-postgresql'))),
+    ],
+    { words, output: `${readable}airflow-postgresql, my_secret, INSECURE_COOKIE=false` },
+  )
+  assert.equal(plan.output, `${readable}•••, my_•••, INSECURE_COOKIE=•••`)
+  assert.equal(plan.command, words.join(' '))
 })

@@ -6,7 +6,6 @@ import { parseOtherCommand } from '../../../operations/commands/user-command.ts'
 import { createEditOperation } from '../../../operations/edit-service.ts'
 import { IMPLIED_OPTIONS } from '../../../operations/new-service/parse-arguments.ts'
 import { findEditProblem } from '../../../operations/service-edit/check-edit.ts'
-import { memoryLimitOf } from '../../../operations/service-edit/edit-risks.ts'
 import { specOf } from '../../../operations/service-edit/merge-specs.ts'
 import { CPU_LIMIT, MEMORY_LIMIT } from '../../../operations/service-edit/settings.ts'
 import {
@@ -108,10 +107,9 @@ function updateWithCli(state: State, service: Service, options: string, { flags,
   const problem = state.swarm.reading && findEditProblem({ before, after }, service.id, state.swarm.reading.cluster)
   if (problem !== null) return warn(state, problem.text)
   const command = parseOtherCommand(`docker service update --detach ${quoteForShell(service.name)} ${options}`)
-  const edited = { serviceId: service.id, memoryBytes: memoryLimitOf(after) }
   const isEdit = options.split(/\s+/).some(word => !['--force', '--rollback', ...IMPLIED_OPTIONS].includes(word))
   const noted = notify(state, 'info', `The docker CLI runs this command, because of ${cliArgument}`)
-  return startPlan(noted, isEdit ? { ...command, edited } : command)
+  return startPlan(noted, isEdit ? { ...command, editedId: service.id } : command)
 }
 
 const openEditor = (state: State, ids: readonly string[]): Step =>

@@ -1,4 +1,5 @@
 import type { Outcome } from '../../../operations/changes/calls.ts'
+import { formatJournalCommand } from '../../../operations/commands/journal-command.ts'
 import { toOperation } from '../../../operations/commands/user-command.ts'
 import { guardOperation } from '../../../operations/guard-operation.ts'
 import {
@@ -48,7 +49,13 @@ export function sendCommand(state: State, { command, result }: CommandRequest): 
   if (result?.kind !== 'plan') return stay(state)
   const { plan, filesDigest } = result
   const operation = toOperation(command, plan)
-  return startTracking(state, operation, null, sent => ({ kind: 'run-command', ...sent, command, filesDigest }))
+  return startTracking(
+    state,
+    operation,
+    null,
+    sent => ({ kind: 'run-command', ...sent, command, filesDigest }),
+    command.kind === 'other' ? formatJournalCommand(command.words) : null,
+  )
 }
 
 function startTracking(
@@ -56,6 +63,7 @@ function startTracking(
   operation: Operation,
   sequenceId: number | null,
   createEffect: (sent: Omit<Effect & { readonly kind: 'operate' }, 'kind'>) => Effect,
+  typedCommand: string | null = null,
 ): Step {
   if (state.swarm.reading === null) return stay(state)
   // The guards and the question used this host's reading. The next reading may already be asked of another host.
@@ -65,7 +73,7 @@ function startTracking(
   const running: RunningOperation = {
     id,
     operation: stored,
-    command: formatDockerCommand(stored, state.swarm.reading.cluster),
+    command: typedCommand ?? formatDockerCommand(stored, state.swarm.reading.cluster),
     startedAt: state.now,
     clusterBefore: state.swarm.reading.cluster,
     phase: 'sent',

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
+import { listNodesOfEdit } from '../../../../source/dashboard/features/operations/review-edit.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import { acceptedOutcome, type Outcome, refusedOutcome } from '../../../../source/operations/changes/calls.ts'
@@ -7,7 +8,7 @@ import { wordsOf } from '../../../../source/operations/commands/user-command.ts'
 import type { CommandEnd } from '../../../../source/planning/commands/build-command-plan.ts'
 import type { ApiServiceSpec } from '../../../../source/swarm/api/service.ts'
 import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
-import { type CopyClient, planRequests, withContainer } from '../../../helpers/command-plans.ts'
+import { type CopyClient, planRequests, withContainer, withTaskSettings } from '../../../helpers/command-plans.ts'
 import { setImageBehaviour } from '../../../helpers/ending-services.ts'
 import { frameOf } from '../../../helpers/frame.tsx'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
@@ -91,7 +92,7 @@ describe(':deploy', () => {
     const session = new Session().enter('deploy shop stack.yml')
     session.on.press('y')
     assert.match(session.screen, /Planning on a copy of the swarm/)
-    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web · Takes about/)
+    assert.match(session.plan(GOOD).screen, /Changes shop_api and shop_web · Replaces 4 tasks · Takes about/)
     assert.doesNotMatch(session.screen, /not ready/)
     session.on.press('?')
     assert.match(session.screen, /~ shop_api +image api:1 → api:2/)
@@ -168,6 +169,28 @@ describe(':deploy', () => {
     session.plan(() => {}, { exitCode: 1, output: 'open stack.yml: no such file or directory' }).on.press('y')
     assert.match(session.screen, /open stack\.yml: no such file or directory/)
     assert.deepEqual(session.commands('run-command'), [])
+  })
+
+  test('names the cause of a refusal first, and no line of progress', () => {
+    const session = new Session()
+    session.swarm.create(serviceSpec('proxy', { ports: [80] }))
+    const output = `Since --detach=false was not specified, tasks will be created in the background.
+In a future release, --detach=false will become the default.
+Creating network shop_default
+Creating service shop_site
+failed to create service shop_site: Error response from daemon: port '80' is already in use`
+    const create = ({ call }) => call('POST', '/services/create', inShop(serviceSpec('shop_site', { ports: [80] })))
+    session.on.pass(5)
+    session.enter('deploy shop stack.yml').plan(create, { exitCode: 1, output })
+    for (const view of ['summary', 'details']) {
+      assert.match(
+        session.screen,
+        /Deploy the stack shop\?[^▲]*▲ shop_site: refused: port '80' is already in use by service 'proxy'/,
+        view,
+      )
+      assert.doesNotMatch(session.screen, /Creating|--detach|exit code/, view)
+      session.on.press('?')
+    }
   })
 
   test('needs the name of the stack if a service is removed', () => {
@@ -357,7 +380,7 @@ test('Z explains itself if no deploy has failed', () => {
   assert.match(new Session().on.press('Z').app.notice, /There is no failed deploy/)
 })
 
-test(':plan runs any command after a confirmation, and keeps its arguments out of the journal', () => {
+test(':plan runs any command after a confirmation, and keeps the values of variables out of the journal', () => {
   const line = 'docker service update --env-add KEY=hunter2 other'
   const requests: Requests = client => client.changeService('other', withContainer({ Env: ['KEY=hunter2'] }))
   const session = new Session().enter(`plan ${line}`).plan(requests, { words: line.split(' ') })
@@ -366,4 +389,21 @@ test(':plan runs any command after a confirmation, and keeps its arguments out o
   assert.deepEqual(session.commands('run-command'), [line])
   session.run(requests).waitForJournal(/^docker service update: .*1 service runs/m)
   assert.doesNotMatch(session.on.app.journal().join('\n'), /hunter2/)
+  assert.match(session.enter('operations').screen, /docker service update --env-add KEY="\S+MASKED\S+" other/)
+})
+
+test(':plan says that all tasks are replaced, and checks a lower memory limit', () => {
+  const limit = withTaskSettings({ Resources: { Limits: { MemoryBytes: 32 * 2 ** 20 } } })
+  const session = new Session().enter('plan ./limit.sh').plan(client => client.changeService('shop_api', limit))
+  assert.match(
+    session.screen,
+    /▲ The memory of 2 tasks of shop_api is not measured, so 32 MiB[^$]*all 2 tasks replaced/,
+  )
+  assert.deepEqual(
+    listNodesOfEdit(session.on.app.state).toSorted(),
+    session.swarm
+      .tasks('shop_api')
+      .map(({ NodeID }) => NodeID)
+      .toSorted(),
+  )
 })

@@ -192,6 +192,6 @@ test('a global service has no replicas, and a job no update settings', async t =
 test('the question says so if the nodes cannot be measured', async () => {
   const { run, screen } = startEditSession()
   await run('update api --limit-memory 64M')
-  assert.match(screen(), /▲ The memory of 2 tasks is not measured.*Replaces 2 tasks/s)
+  assert.match(screen(), /▲ The memory of 2 tasks of api is not measured.*Replaces 2 tasks/s)
   assert.doesNotMatch(screen(), /next deploy/)
 })

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto'
 import { readFile, stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { parse } from 'yaml'
-import { isJsonObject } from '../basics/objects.ts'
+import { isJsonObject, type JsonObject } from '../basics/objects.ts'
 
 /**
  * A hash of stack files and of the files that they name: those of variables, configs and secrets. The docker CLI
@@ -18,6 +18,14 @@ export async function digestStackFiles(paths: readonly string[]): Promise<string
     .digest('hex')
 }
 
+/** The settings of the services in a stack file, by name. Variables are not replaced. Empty if the file can't be read. */
+export async function readStackServices(path: string): Promise<readonly (readonly [string, JsonObject])[]> {
+  const services = Object.entries(fieldOf(parseOrNull(await readRegularFile(path)), 'services') ?? {})
+  return services.flatMap(([name, settings]) => (isJsonObject(settings) ? [[name, settings] as const] : []))
+}
+
+const fieldOf = (value: unknown, name: string): unknown => (isJsonObject(value) ? value[name] : undefined)
+
 /** A pipe or a device is left for the docker CLI to read. */
 const readRegularFile = (path: string): Promise<Buffer> =>
   stat(path)
@@ -26,7 +34,6 @@ const readRegularFile = (path: string): Promise<Buffer> =>
 
 function listNamedFiles(content: Buffer): readonly string[] {
   const stack = parseOrNull(content)
-  const fieldOf = (value: unknown, name: string): unknown => (isJsonObject(value) ? value[name] : undefined)
   const collect = (section: string, field: string): readonly unknown[] =>
     Object.values(fieldOf(stack, section) ?? {}).flatMap(entry => fieldOf(entry, field))
   return [...collect('services', 'env_file'), ...collect('configs', 'file'), ...collect('secrets', 'file')].filter(

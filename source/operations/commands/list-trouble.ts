@@ -1,0 +1,168 @@
+import { formatMemory } from '../../basics/amounts.ts'
+import { formatRoughDuration, formatShortDuration } from '../../basics/durations.ts'
+import { LIMITS } from '../../basics/limits.ts'
+import { formatList, formatNames } from '../../basics/name-lists.ts'
+import { shortenText } from '../../basics/text.ts'
+import { DAEMON_ERROR, findLastError, isIgnoredKeyNotice, listMessages } from '../../swarm/masking/docker-output.ts'
+import {
+  type CommandPlan,
+  judgePlan,
+  MAX_SIMULATED_MS,
+  type PlanAdvice,
+  type PlannedObject,
+  type PlannedProblem,
+} from './command-plan.ts'
+import { formatObjectName } from './explain-planned-object.ts'
+
+/** An error or a warning of a plan. `names`: the objects that have it; empty if it concerns the whole command. */
+export type PlanTrouble = {
+  readonly weight: 'danger' | 'warning'
+  readonly names: readonly string[]
+  readonly text: string
+  /** The text is from the command's output, which files must not contain. */
+  readonly isOutput?: true
+}
+
+/** The cause of a failure, then the errors, the warnings and the advice. Objects with the same text share an entry. Texts are untrusted. */
+export function listTrouble(plan: CommandPlan): readonly PlanTrouble[] {
+  const problems = plan.objects.flatMap(object =>
+    object.problems
+      .filter(({ isExisting }) => !isExisting || !plan.advice.some(advice => isExistingProblemOf(advice, object)))
+      .map(problem => ({ ...problem, names: [formatObjectName(object)] })),
+  )
+  const select = (isMeant: (problem: PlannedProblem) => boolean): readonly PlanTrouble[] =>
+    problems
+      .filter(isMeant)
+      .map(({ severity, names, text }) => ({ weight: severity === 'error' ? 'danger' : 'warning', names, text }))
+  const all = [
+    ...select(isFatalRefusal),
+    ...(judgePlan(plan) === 'failed' ? explainCause(plan) : []),
+    ...select(problem => problem.severity === 'error' && !isFatalRefusal(problem)),
+    ...listDoubts(plan),
+    ...select(({ severity, kind }) => severity === 'warning' && kind === 'data'),
+    ...select(({ severity, kind }) => severity === 'warning' && kind !== 'data'),
+    ...explainAdvice(plan),
+  ]
+  return [...Map.groupBy(all, ({ weight, text }) => `${weight} ${text}`).values()].flatMap(([first, ...others]) =>
+    first === undefined
+      ? []
+      : {
+          ...first,
+          names: [first, ...others].flatMap(({ names }) => names),
+          text: shortenText(first.text, MAX_TEXT_LENGTH),
+        },
+  )
+}
+
+const MAX_TEXT_LENGTH = 500
+
+const isExistingProblemOf = ({ kind, services }: PlanAdvice, { name }: PlannedObject): boolean =>
+  kind === 'existing-problem' && services.includes(name)
+
+/** `api: no task runs for 4 s`. Several names follow the text, so that a reader can skip them. */
+export const formatTrouble = ({ names, text }: PlanTrouble, maxNames: number): string =>
+  names.length < 2 ? [...names, text].join(': ') : `${text} · ${formatNames(names, maxNames)}`
+
+/** The problems of a large swarm must not bury those of the command. */
+function explainAdvice(plan: CommandPlan): readonly PlanTrouble[] {
+  if (plan.objects.length === 0 && judgePlan(plan) === 'failed') return []
+  const elsewhere = plan.advice.filter(
+    advice => advice.kind === 'existing-problem' && !plan.objects.some(object => isExistingProblemOf(advice, object)),
+  )
+  const folded = new Set(elsewhere.slice(MAX_PROBLEMS_ELSEWHERE))
+  return plan.advice.map(advice => ({
+    weight: 'warning',
+    names: advice.services,
+    text: folded.has(advice) ? 'already failing or waiting' : advice.text,
+  }))
+}
+
+const MAX_PROBLEMS_ELSEWHERE = 5
+
+/** The reasons to doubt a plan whose command has not failed, and a process that has outlived it. */
+export const listDoubts = (plan: CommandPlan): readonly PlanTrouble[] => [
+  ...(judgePlan(plan) === 'failed' ? [] : explainStop(plan)).map(toError),
+  ...(plan.hasLeftProcess ? [LEFT_PROCESS] : []),
+]
+
+/** The lines of the output that the plan does not replace. */
+export function listUnplannedOutput({ output, advice, objects, command, exitCode }: CommandPlan): readonly string[] {
+  const hasKeys = advice.some(({ kind }) => kind === 'ignored-key')
+  // The docker CLI prints the names of the objects that it changes. The trouble has its error.
+  const repeated = new Set(
+    command.startsWith('docker ') ? [...objects.map(({ name }) => name), exitCode ? findLastError(output) : ''] : [],
+  )
+  return listMessages(output)
+    .filter(line => !repeated.has(line) && !(hasKeys && isIgnoredKeyNotice(line)))
+    .map(line => shortenText(line, MAX_TEXT_LENGTH))
+}
+
+const toError = (text: string): PlanTrouble => ({ weight: 'danger', names: [], text })
+
+const isFatalRefusal = ({ kind, severity }: PlannedProblem): boolean => kind === 'refused' && severity === 'error'
+
+/** Empty if the command has ended with a refusal of the swarm. A script may also ignore one, and fail later. */
+function explainCause(plan: CommandPlan): readonly PlanTrouble[] {
+  const error = findLastError(plan.output)
+  if (explainGuards(plan).length > 0 || (plan.exitCode ?? 0) === 0) return explainIncompletePlan(plan).map(toError)
+  const isRefused = plan.objects.some(({ problems }) => problems.some(isFatalRefusal))
+  if (isRefused && (error === '' || error.includes(DAEMON_ERROR))) return []
+  if (error === '') return [toError(`The command failed with exit code ${plan.exitCode}, without a message`)]
+  return [{ ...toError(`${error} (exit code ${plan.exitCode})`), isOutput: true }]
+}
+
+function explainStop({ isSettled, durationMs, exitCode }: CommandPlan): readonly string[] {
+  if (isSettled) return exitCode === null ? [WAITS_IN_VAIN] : []
+  const waits = exitCode === null ? ', and the command still waits for it' : ''
+  const time =
+    durationMs === MAX_SIMULATED_MS ? 'one simulated hour' : `${formatRoughDuration(durationMs)} of simulated time`
+  return [`Stopped after ${time}: the swarm has not settled${waits}`]
+}
+
+const WAITS_IN_VAIN =
+  'Stopped: the command waits for something that does not happen on the copy. Its later steps are not planned'
+
+const LEFT_PROCESS: PlanTrouble = {
+  weight: 'warning',
+  names: [],
+  text: 'A process that the command started still runs, without the guards of the plan: end it yourself',
+}
+
+/** The reasons why a plan does not show all that the command would do. Each is a sentence. Empty if it does. */
+export function explainIncompletePlan(plan: CommandPlan): readonly string[] {
+  const reasons = explainGuards(plan)
+  if (reasons.length > 0) return reasons
+  if ((plan.exitCode ?? 0) !== 0) return [`The command failed with exit code ${plan.exitCode}: see its output`]
+  return plan.requestCount > 0
+    ? []
+    : ['The copy received no request, so nothing was planned: the command must reach Docker through DOCKER_HOST']
+}
+
+function explainGuards({
+  exceededLimit,
+  unansweredRequests,
+  refusedCalls,
+  registryCalls,
+}: CommandPlan): readonly string[] {
+  const swarmCalls = refusedCalls.filter(call => !registryCalls.includes(call))
+  return [
+    ...(exceededLimit === null ? [] : [LIMIT_TEXTS[exceededLimit]]),
+    ...(registryCalls.length === 0
+      ? []
+      : [
+          `Refused to run ${formatList(registryCalls)}, which could change a registry: leave such commands out of the plan`,
+        ]),
+    ...(swarmCalls.length === 0
+      ? []
+      : [`Refused to run ${formatList(swarmCalls)}, which could reach the real swarm: call plain docker instead`]),
+    ...(unansweredRequests.length === 0
+      ? []
+      : [`The copy can't answer ${unansweredRequests.join(', ')}: leave such commands out of the plan`]),
+  ]
+}
+
+const LIMIT_TEXTS: Readonly<Record<NonNullable<CommandPlan['exceededLimit']>, string>> = {
+  output: `The command printed more than ${formatMemory(LIMITS.programs.planned.bytes)} and was stopped: make it print less`,
+  time: `The command ran for ${formatShortDuration(LIMITS.programs.planned.ms)} and was stopped: leave its slow steps out of the plan`,
+  requests: `The command sent more than ${formatMemory(LIMITS.plannedRequestBytes)} to the copy and was stopped: check it for an endless loop`,
+}

@@ -1,0 +1,63 @@
+import { compareNaturally } from '../../basics/text.ts'
+import { MAX_LISTED_NODES, type PlannedSlot, type PlannedTasks } from '../../operations/commands/command-plan.ts'
+import type { PlannedMove } from '../../operations/plan/plan.ts'
+import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
+import { isLiveTask } from '../../simulator/state/objects.ts'
+import { tasksOfService } from '../../simulator/state/store.ts'
+import type { SimulationRuns } from '../find-moves.ts'
+import { latestReplicaCount, measureShortage } from '../track-services.ts'
+import type { CommandRun } from './command-trial.ts'
+import type { ServiceEffects } from './service-problems.ts'
+
+/** The tasks of a service that start or stop; `null` if there are none. */
+export function describeTasks(
+  { id, after, moves, pendingTasks, updates }: ServiceEffects,
+  runs: SimulationRuns,
+): PlannedTasks | null {
+  const newlyPending = pendingTasks.filter(({ wasPending }) => !wasPending)
+  const pendingSlots = new Set(newlyPending.map(({ slot }) => slot))
+  const movedSlots = new Set(moves.map(({ slot }) => slot))
+  const slots = [
+    ...moves.map(move => describeMove(move, pendingSlots.has(move.slot))),
+    ...newlyPending
+      .filter(({ slot }) => !movedSlots.has(slot))
+      .map(({ task, possibleTasks }): PlannedSlot => {
+        return { task, change: 'unplaced', isCertain: possibleTasks.length === 1, from: [], to: [] }
+      }),
+  ].toSorted((one, other) => compareNaturally(one.task, other.task))
+  if (slots.length === 0) return null
+  const [run] = runs
+  const histories = runs.flatMap(({ replicaHistories }) => replicaHistories.get(id) ?? [])
+  const isRollback = after?.updateStatus?.state.startsWith('rollback') === true
+  return {
+    slots,
+    lowestRunning: Math.min(
+      ...histories.map(one => measureShortage(one, latestReplicaCount(one).running).lowestRunning),
+    ),
+    parallelism:
+      after === undefined || updates.length === 0 ? null : readUpdateConfig(after.spec, isRollback).parallelism,
+    durationMs: run.lastChanges.get(id) ?? 0,
+  }
+}
+
+function describeMove({ task, change, from, to, possibleTasks, count }: PlannedMove, isPending: boolean): PlannedSlot {
+  const isMoved = from?.every(node => to?.every(({ nodeId }) => nodeId !== node.nodeId)) === true
+  const changes = {
+    starts: 'started',
+    moves: isMoved ? 'moved' : 'replaced',
+    ends: 'stopped',
+    lost: 'stopped',
+  } as const
+  const listNames = (nodes: PlannedMove['to']) => nodes?.slice(0, MAX_LISTED_NODES).map(({ name }) => name) ?? []
+  return {
+    task,
+    change: isPending && to === null ? 'unplaced' : changes[change],
+    isCertain: possibleTasks.length === 1 && count === null,
+    from: listNames(from),
+    to: listNames(to),
+  }
+}
+
+/** Whether the command ends every task of the service that ran before. */
+export const endsAllTasks = ({ id }: ServiceEffects, { copy: { swarm, initial } }: CommandRun): boolean =>
+  !tasksOfService(swarm, id).some(task => isLiveTask(task) && Object.hasOwn(initial.tasks, task.id))

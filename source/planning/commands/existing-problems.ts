@@ -1,0 +1,79 @@
+import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
+import type { Plan } from '../../operations/plan/plan.ts'
+import type { Task } from '../../simulator/state/objects.ts'
+import { isLiveTask } from '../../simulator/state/objects.ts'
+import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
+import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
+import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
+import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { isTerminal } from '../../swarm/rules/task-states.ts'
+import type { Task as ReadTask } from '../../swarm/snapshot/task.ts'
+import { countReplicas, keepsFailing } from '../track-services.ts'
+import type { CommandRun } from './command-trial.ts'
+import { explainUnplaced } from './explain-unplaced.ts'
+
+/** `presumedFixed`: the services that fail now, and whose new tasks run in the copy. */
+type ExistingProblems = { readonly advice: readonly PlanAdvice[]; readonly presumedFixed: readonly string[] }
+
+/** Finds the services whose tasks failed or waited before the command. `cluster`: the swarm at that time. */
+export function findExistingProblems(cluster: Cluster, run: CommandRun, { moves }: Plan): ExistingProblems {
+  const { swarm, initial } = run.copy
+  const loopingIds = listLoopingServices(Object.values(initial.tasks), { ...run, failures: new Map() })
+  const stillLoopingIds = listLoopingServices(Object.values(swarm.tasks), run)
+  const movedIds = new Set(moves.map(({ serviceId }) => serviceId))
+  const troubled = cluster.services.flatMap(entry => {
+    const { id, name } = entry.service
+    if (swarm.services[id] === undefined || !(entry.isBelowTarget || loopingIds.has(id))) return []
+    const trouble = describeFailure(entry, loopingIds.has(id)) ?? describeWait(entry, cluster)
+    const { running, desired } = countReplicas(swarm, id, 0)
+    const isOver = (movedIds.has(id) || desired < entry.desired) && running >= desired && !stillLoopingIds.has(id)
+    return trouble === null ? [] : { ...trouble, name, isOver, isPresumed: trouble.isFailure && desired > 0 }
+  })
+  return {
+    advice: troubled
+      .filter(({ isOver }) => !isOver)
+      .map(({ name, isFailure, reason }) => ({
+        kind: 'existing-problem',
+        services: [name],
+        details: [reason],
+        text: `already ${isFailure ? 'failing' : 'waiting'}: ${reason}`,
+      })),
+    presumedFixed: troubled
+      .filter(({ isOver, isPresumed }) => isOver && isPresumed)
+      .map(({ name, reason }) => `${name} (${reason})`),
+  }
+}
+
+const listLoopingServices = (tasks: readonly Task[], run: Parameters<typeof keepsFailing>[0]): ReadonlySet<string> =>
+  new Set(tasks.filter(task => isLiveTask(task) && keepsFailing(run, task)).map(({ serviceId }) => serviceId))
+
+/** `reason` is masked. */
+type Trouble = { readonly isFailure: boolean; readonly reason: string }
+
+/** A slot of a crash loop runs from time to time. */
+function describeFailure({ slots, kind, service }: ClusterService, isLooping: boolean): Trouble | null {
+  const failed = slots
+    .filter(
+      ({ downReason, liveTask }) =>
+        (isLooping || downReason !== null) && !(liveTask?.state === 'pending' && liveTask.error !== ''),
+    )
+    .flatMap(({ tasks }) => tasks.find(({ state }) => isTerminal(state)) ?? [])
+    .filter(task => hasEndedUnexpectedly(task, kind))
+  const [last] = failed.toSorted((one, other) => other.createdAt - one.createdAt)
+  return last === undefined
+    ? null
+    : { isFailure: true, reason: maskTextStrictly(last.error) || explainCleanExit(last, service) }
+}
+
+function describeWait({ slots, service }: ClusterService, cluster: Cluster): Trouble | null {
+  const tasks = slots.flatMap(({ liveTask }) => liveTask ?? [])
+  const pending = tasks.find(({ state, error }) => state === 'pending' && error !== '')
+  if (pending !== undefined) return { isFailure: false, reason: explainUnplaced(service.id, cluster) ?? pending.error }
+  return tasks.some(({ state }) => state === 'new') ? { isFailure: false, reason: 'a task has no address' } : null
+}
+
+/** A task without an error has exited with 0: by itself, or because its health check has stopped it. */
+export const explainCleanExit = (task: ReadTask | undefined, service: ClusterService['service'] | null): string =>
+  task !== undefined && describeTaskEnd(task, service).isProbablyUnhealthy
+    ? 'probably stopped by their health check'
+    : 'the command ends'

@@ -1,0 +1,134 @@
+import { formatMemory } from '../../basics/amounts.ts'
+import { formatList } from '../../basics/name-lists.ts'
+import { compareNaturally } from '../../basics/text.ts'
+import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
+import { type EditedService, lowersMemoryLimit, memoryLimitOf } from '../../operations/service-edit/edit-risks.ts'
+import { matchesConstraints } from '../../simulator/scheduler/filters.ts'
+import type { Service } from '../../simulator/state/objects.ts'
+import { isInvalidNode, isLiveTask } from '../../simulator/state/objects.ts'
+import { tasksOfService } from '../../simulator/state/store.ts'
+import type { Swarm } from '../../simulator/state/swarm.ts'
+import type { Cluster } from '../../swarm/cluster/cluster.ts'
+import { isSecretName } from '../../swarm/masking/masking.ts'
+import { readSpec } from '../service-kinds.ts'
+import type { ServiceEffects } from './service-problems.ts'
+
+/** The facts of a service in a stack file that its spec does not show. Several files can have the same service. */
+export type StackService = {
+  /** With the name of the stack. */
+  readonly name: string
+  readonly ignoredKeys: readonly string[]
+  readonly relativePaths: readonly string[]
+  readonly emptyVariables: readonly string[]
+}
+
+/** `cluster`: the swarm before the command. */
+type AdviceInput = {
+  readonly services: readonly ServiceEffects[]
+  readonly sentIds: ReadonlySet<string>
+  readonly stackServices: readonly StackService[]
+  readonly swarm: Swarm
+  readonly cluster: Cluster
+}
+
+/** Finds settings that Swarm accepts, but that seldom do what their author expects. One entry for each kind. */
+export function findAdvice(input: AdviceInput): readonly PlanAdvice[] {
+  const filesByName = Map.groupBy(input.stackServices, ({ name }) => name)
+  const subjects = input.services.flatMap(({ id, after: service }) => {
+    if (service === undefined) return []
+    const name = service.spec.Name ?? ''
+    return { ...input, service, name, isSent: input.sentIds.has(id), inFiles: filesByName.get(name) ?? [] }
+  })
+  return RULES.flatMap(({ kind, find, explain }) => {
+    const found = subjects
+      .filter(({ isSent }) => isSent || kind === 'no-node')
+      .map(subject => ({ name: subject.name, details: find(subject) }))
+      .filter(({ details }) => details.length > 0)
+    const details = [...new Set(found.flatMap(one => one.details))].toSorted(compareNaturally)
+    const text = explain(formatList(details, MAX_SHOWN_DETAILS))
+    return found.length === 0 ? [] : { kind, services: found.map(({ name }) => name), details, text }
+  })
+}
+
+const MAX_SHOWN_DETAILS = 8
+
+/** The services whose running tasks get a lower memory limit. The copy does not show how much they use. */
+export const listLoweredLimits = (services: readonly ServiceEffects[], cluster: Cluster): readonly EditedService[] =>
+  services.flatMap(({ after: service }) => (service === undefined ? [] : findLoweredLimit({ service, cluster })))
+
+type Subject = Pick<AdviceInput, 'swarm' | 'cluster'> & {
+  readonly service: Service
+  readonly inFiles: readonly StackService[]
+}
+
+/** `find` returns the details; none if the rule does not apply. `explain` gets them as a list in words. */
+type Rule = {
+  readonly kind: PlanAdvice['kind']
+  readonly find: (subject: Subject) => readonly string[]
+  readonly explain: (details: string) => string
+}
+
+const RULES: readonly Rule[] = [
+  { kind: 'empty-variable', find: findEmptyVariables, explain: names => `no value for ${names}` },
+  {
+    kind: 'no-node',
+    find: findUnmetConstraints,
+    explain: unmet => `runs nowhere: no active node meets ${unmet}`,
+  },
+  {
+    kind: 'memory-limit',
+    find: subject => findLoweredLimit(subject).map(({ memoryBytes }) => formatMemory(memoryBytes)),
+    explain: limits => `tasks are killed above the new memory limit of ${limits}`,
+  },
+  {
+    kind: 'unpinned-volume',
+    find: findUnpinnedVolumes,
+    explain: names => `not pinned to the node with the local volume ${names}`,
+  },
+  {
+    kind: 'relative-path',
+    find: ({ inFiles }) => inFiles.flatMap(({ relativePaths }) => relativePaths),
+    explain: paths => `Swarm does not copy ${paths} to the nodes`,
+  },
+  {
+    kind: 'ignored-key',
+    find: ({ inFiles }) => inFiles.flatMap(({ ignoredKeys }) => ignoredKeys),
+    explain: keys => `Swarm ignores ${keys}`,
+  },
+]
+
+/** Without the stack file, only an empty password is suspicious. */
+function findEmptyVariables({ service, inFiles }: Subject): readonly string[] {
+  const unset = inFiles.flatMap(({ emptyVariables }) => emptyVariables)
+  if (unset.length > 0) return unset.map(name => `$${name}`)
+  const variables = service.spec.TaskTemplate?.ContainerSpec?.Env ?? []
+  return variables
+    .flatMap(variable => /^(\w+)=$|^([A-Z_]+)$/.exec(variable)?.findLast(Boolean) ?? [])
+    .filter(isSecretName)
+}
+
+/** A global service without a node has no task that could be pending. */
+function findUnmetConstraints({ service: { spec, id }, swarm }: Subject): readonly string[] {
+  if ((spec.Mode?.Global ?? spec.Mode?.GlobalJob) === undefined || tasksOfService(swarm, id).some(isLiveTask)) return []
+  const nodes = Object.values(swarm.nodes).filter(node => !isInvalidNode(node) && node.spec.availability === 'active')
+  const isMet = (...Constraints: string[]) =>
+    nodes.some(node => matchesConstraints({ Placement: { Constraints } }, node))
+  const constraints = spec.TaskTemplate?.Placement?.Constraints ?? []
+  const unmet = constraints.filter(constraint => !isMet(constraint))
+  return unmet.length > 0 || isMet(...constraints) ? unmet : constraints
+}
+
+function findLoweredLimit({ service, cluster }: Pick<Subject, 'service' | 'cluster'>): readonly EditedService[] {
+  const edited = { serviceId: service.id, memoryBytes: memoryLimitOf(service.spec) }
+  const entry = cluster.serviceById.get(service.id)
+  return entry !== undefined && entry.running > 0 && lowersMemoryLimit(edited, entry) ? [edited] : []
+}
+
+/** Constraints that leave one node for each replica count as a pin. */
+function findUnpinnedVolumes({ service: { spec }, swarm }: Subject): readonly string[] {
+  const { mounts, constraints, mode } = readSpec(spec)
+  const volumes = mounts.filter(({ dataAfterMove }) => dataAfterMove === 'volume')
+  if (mode.kind !== 'replicated' || mode.replicas === 0 || volumes.length === 0) return []
+  const nodes = Object.values(swarm.nodes).filter(node => matchesConstraints(spec.TaskTemplate, node))
+  return nodes.length > (constraints.length === 0 ? 1 : mode.replicas) ? volumes.map(({ source }) => source) : []
+}

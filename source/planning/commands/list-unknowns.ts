@@ -1,0 +1,72 @@
+import { formatList } from '../../basics/name-lists.ts'
+import { compareNaturally } from '../../basics/text.ts'
+import { withTag } from '../../simulator/state/images.ts'
+import type { Swarm } from '../../simulator/state/swarm.ts'
+import { endsByItself } from '../../swarm/cluster/service-kind.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { findKindInCopy } from '../service-kinds.ts'
+import type { ServiceEffects } from './service-problems.ts'
+import type { Write } from './writes.ts'
+
+/** `isSampled`: false if there was no time for other runs. */
+type UnknownsInput = {
+  readonly swarm: Swarm
+  readonly writes: readonly Write[]
+  readonly isSampled: boolean
+  readonly presumedFixed: readonly string[]
+}
+
+/** Everything that the plan of these services can't predict, with what it presumes. */
+export function listUnknowns(
+  services: readonly ServiceEffects[],
+  { swarm, writes, isSampled, presumedFixed }: UnknownsInput,
+): readonly string[] {
+  // A new service without moves has tasks that end by themselves.
+  const started = services.filter(
+    ({ before, moves, pendingTasks }) =>
+      moves.some(({ to }) => to !== null) || (before === undefined && pendingTasks.length === 0),
+  )
+  const renewed = started.flatMap(({ before, after }) =>
+    after === undefined || isSameSpec(before?.spec.TaskTemplate, after.spec.TaskTemplate) ? [] : [after],
+  )
+  const containers = started.flatMap(({ after }) => after?.spec.TaskTemplate?.ContainerSpec ?? [])
+  const images = renewed.map(({ spec }) => withTag(spec.TaskTemplate?.ContainerSpec?.Image ?? ''))
+  const paths = containers.flatMap(({ Mounts }) => Mounts ?? []).filter(({ Type }) => Type === 'bind')
+  const newPorts = started.flatMap(({ before, after }) =>
+    (after?.spec.EndpointSpec?.Ports ?? []).filter(
+      port => !before?.spec.EndpointSpec?.Ports?.some(old => isSameSpec(old, port)),
+    ),
+  )
+  const secrets = writes.filter(({ kind, verb, refusal }) => kind === 'secret' && verb === 'update' && refusal === null)
+  const lists: readonly (readonly [names: readonly string[], format: (list: string) => string])[] = [
+    [images, list => `Whether an image exists and starts. Presumed to start: ${list}`],
+    [presumedFixed, list => `Whether the change ends a failure. Presumed fixed: ${list}`],
+    [secrets.map(({ name }) => name), list => `A secret's content. Swarm refuses the command if it differs: ${list}`],
+    [paths.map(({ Source = '' }) => Source), list => `Whether the nodes have a path. Presumed to exist: ${list}`],
+    [
+      newPorts.flatMap(({ PublishedPort }) => (PublishedPort === undefined ? [] : String(PublishedPort))),
+      list => `Whether other programs on the nodes use a port. Presumed free: ${list}`,
+    ],
+    [
+      started.flatMap(({ after }) => (after?.job == null ? [] : (after.spec.Name ?? ''))),
+      list => `How long a job runs and how it ends. Presumed to complete: ${list}`,
+    ],
+    [
+      started.flatMap(({ id, after }) => (endsByItself(findKindInCopy(swarm, id)) ? (after?.spec.Name ?? '') : [])),
+      list => `How long a run takes and how it ends. Presumed to complete: ${list}`,
+    ],
+    [
+      isSampled ? [] : started.flatMap(({ after }) => (after?.spec.Mode?.Global ? [] : (after?.spec.Name ?? []))),
+      list => `Which nodes get the tasks. The plan shows one possible run for ${list}`,
+    ],
+    [
+      writes.flatMap(({ kind, stack, refusal }) =>
+        kind === 'service' && refusal !== null && stack !== '' ? stack : [],
+      ),
+      list => `Which services of ${list} change before the refusal: docker sends them in a random order`,
+    ],
+  ]
+  return lists.flatMap(([names, format]) =>
+    names.length === 0 ? [] : format(formatList([...new Set(names)].toSorted(compareNaturally))),
+  )
+}

@@ -1,0 +1,56 @@
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
+import type { SettingChange } from '../../swarm/snapshot/diff-specs.ts'
+
+/**
+ * The changes of a service for people. A port or mount that is added or removed is one change instead of one for each of
+ * its settings. A new service has only its ports and mounts.
+ */
+export function outlineService(
+  old: ApiServiceSpec | undefined,
+  now: ApiServiceSpec,
+  changes: readonly SettingChange[],
+): readonly SettingChange[] {
+  const [before, after] = [listItems(old), listItems(now)]
+  const [removed, added] = [subtract(before, after), subtract(after, before)]
+  const joinedKeys = new Set([...removed, ...added].map(({ key }) => key))
+  const plain = { listItem: null, isSecret: false, isCommand: false }
+  return [
+    ...(old === undefined ? [] : changes).filter(
+      ({ listItem }) => !joinedKeys.has(`${listItem?.field} ${listItem?.name}`),
+    ),
+    ...removed.map(({ title, text }) => ({ ...plain, title, before: text, after: null })),
+    ...added.map(({ title, text }) => ({ ...plain, title, before: null, after: text })),
+  ]
+}
+
+/** `key`: the list and the name of the item, as in `SettingChange.listItem`. `text`: as in a stack file. */
+type Item = { readonly key: string; readonly title: 'port' | 'mount'; readonly text: string }
+
+const subtract = (items: readonly Item[], others: readonly Item[]): readonly Item[] => {
+  const keys = new Set(others.map(({ key }) => key))
+  return items.filter(({ key }) => !keys.has(key))
+}
+
+function listItems({ EndpointSpec, TaskTemplate }: ApiServiceSpec = {}): readonly Item[] {
+  const ports = (EndpointSpec?.Ports ?? []).map(({ PublishedPort, TargetPort, Protocol, PublishMode }): Item => {
+    const text = `${PublishedPort || 'any'}:${TargetPort}${Protocol === 'tcp' ? '' : `/${Protocol}`}`
+    return {
+      key: `Ports ${TargetPort}/${Protocol}`,
+      title: 'port',
+      text: PublishMode === 'host' ? `${text} (host)` : text,
+    }
+  })
+  const mounts = (TaskTemplate?.ContainerSpec?.Mounts ?? []).map(
+    ({ Type, Source, Target, ReadOnly, VolumeOptions }): Item => {
+      const { Name: driver = '', Options } = VolumeOptions?.DriverConfig ?? {}
+      const facts = [ReadOnly ? 'read-only' : '', driver === 'local' ? '' : driver, Options?.device].filter(Boolean)
+      const text = `${Source || Type} at ${Target}`
+      return {
+        key: `Mounts ${Target}`,
+        title: 'mount',
+        text: facts.length === 0 ? text : `${text} (${facts.join(', ')})`,
+      }
+    },
+  )
+  return [...ports, ...mounts]
+}

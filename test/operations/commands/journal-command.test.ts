@@ -1,0 +1,36 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { MASKED_VALUE } from '../../../source/basics/shell-command.ts'
+import { formatJournalCommand } from '../../../source/operations/commands/journal-command.ts'
+import { parseOtherCommand, wordsOf } from '../../../source/operations/commands/user-command.ts'
+
+for (const [typed, expected = typed] of [
+  ['docker service update --limit-memory 32M --detach=false shop_api'],
+  ['docker service scale shop_auth=3 shop_api=2'],
+  ['docker secret rm db_password'],
+  ["docker service update --constraint-add 'node.role == worker' api"],
+  [
+    'docker node update --label-add zone=a --label-add token=abc w1',
+    'docker node update --label-add zone=a --label-add token=• w1',
+  ],
+  ['docker service update -d --env-add=LEVEL=debug api', 'docker service update --detach --env-add LEVEL=• api'],
+  [
+    'docker service update --args hunter2 --health-cmd hunter2 api',
+    'docker service update --args • --health-cmd • api',
+  ],
+  ['docker service update --mount-add dst=/a,volume-opt=o=hunter2 api', 'docker service update --mount-add • api'],
+  ['docker service create -p 80:80 redis --name hunter2', 'docker service create --publish 80:80 redis •'],
+  ['docker service create -deA=hunter2 redis', 'docker service create •'],
+  ['docker swarm join --token hunter2 m1', 'docker swarm join --token • m1'],
+  ['docker login -p hunter2', null],
+  ['echo hunter2 | docker secret create key -', null],
+  ['docker service ls; login hunter2', null],
+  ['./deploy.sh hunter2', null],
+]) {
+  test(`the journal has ${expected ?? 'no arguments'} for ${typed}`, () => {
+    assert.equal(
+      formatJournalCommand(wordsOf(parseOtherCommand(typed))),
+      expected?.replaceAll('•', MASKED_VALUE) ?? null,
+    )
+  })
+}
