@@ -1,7 +1,7 @@
 import { isId, newRecord } from '../basics/objects.ts'
 import type { SpecEdit } from '../operations/service-edit/merge-specs.ts'
 import { DEFAULT_NETWORK_SETTINGS } from '../simulator/state/new-swarm.ts'
-import type { Network, Pool, Secret, Service, StoredVolume } from '../simulator/state/objects.ts'
+import type { LocalNetwork, Network, Pool, Secret, Service, StoredVolume } from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import type { ApiReading } from '../swarm/api/info.ts'
 import type { ApiNetwork } from '../swarm/api/network.ts'
@@ -19,6 +19,22 @@ export function copyNetworks(apiNetworks: readonly ApiNetwork[], clock: ReadingC
   for (const entry of apiNetworks) {
     const network = asObject(entry)
     if (isId(network.Id) && network.Scope === 'swarm') networks[network.Id] = readNetwork(network.Id, network, clock)
+  }
+  return networks
+}
+
+/** Returns the networks of the engine that was read, by ID. */
+export function copyLocalNetworks(
+  apiNetworks: readonly ApiNetwork[],
+  clock: ReadingClock,
+): Record<string, LocalNetwork> {
+  const networks = newRecord<LocalNetwork>()
+  for (const entry of apiNetworks) {
+    const { Id: id, Scope } = asObject(entry)
+    if (!isId(id) || Scope !== 'local') continue
+    const { createdAt, name, driver, labels, isInternal, isAttachable, isIpv6, ...rest } = readNetwork(id, entry, clock)
+    const [options, pools] = [rest.driverOptions, rest.allocation?.pools ?? []]
+    networks[id] = { id, createdAt, name, driver, labels, options, pools, isInternal, isAttachable, isIpv6 }
   }
   return networks
 }
@@ -43,12 +59,14 @@ function readNetwork(id: string, apiNetwork: Partial<ApiNetwork>, clock: Reading
     isPredefined: false,
     // Without a subnet, the allocator chooses one.
     allocation: pools.length === 0 ? null : { options, pools },
+    // The API shows the driver only after the allocation.
+    ...(pools.length === 0 && apiNetwork.Driver === '' && { hasAllocationFailed: true }),
   }
 }
 
 function readPool(apiPool: object): Pool {
-  const { Subnet, Gateway } = asObject(apiPool as { readonly Subnet?: string; readonly Gateway?: string })
-  return { subnet: asText(Subnet), range: '', gateway: asText(Gateway) }
+  const { Subnet, IPRange, Gateway } = asObject(apiPool as Readonly<Record<string, unknown>>)
+  return { subnet: asText(Subnet), range: asText(IPRange), gateway: asText(Gateway) }
 }
 
 /** Returns secrets or configs by ID. The API returns no data of secrets, and a recording has none of configs either. */

@@ -23,6 +23,7 @@ import { copyClusterVolumes, copyReferencedObjects } from './copy-resources.ts'
 import { copyServices } from './copy-services.ts'
 import { copyTasks } from './copy-tasks.ts'
 import { estimateBehaviours } from './estimate-behaviours.ts'
+import { findFalseErrors } from './find-false-errors.ts'
 import { type BehaviourDefaults, createReadingClock, type ExistingIds, type ReadingClock } from './initial-swarm.ts'
 
 /** A simulated copy of a swarm. Its clock is 0 at the time of the reading. */
@@ -98,6 +99,7 @@ export function copyWorld(
     estimatedBehaviours: estimateBehaviours(Object.values(tasks), { services, images }),
     machineNameByNodeId: copiedNodes.machineNameByNodeId,
   })
+  world.ignoredErrors = findFalseErrors(world, swarm)
   return { world, swarm, clock }
 }
 

@@ -7,13 +7,13 @@ import { isTerminalTask, type Network } from '../simulator/state/objects.ts'
 import type { RandomState } from '../simulator/state/random.ts'
 import { newTrustRootExpiringAt } from '../simulator/state/root-certificate.ts'
 import type { Cluster, Swarm } from '../simulator/state/swarm.ts'
-import type { World } from '../simulator/state/world.ts'
+import { machineOfNode, type World } from '../simulator/state/world.ts'
 import type { ApiCluster } from '../swarm/api/info.ts'
 import type { ApiService } from '../swarm/api/service.ts'
 import { asCount, asLabels, asList, asObject, asText, asUint64, readIds } from '../swarm/snapshot/read-field.ts'
 import { readRootCertificates } from '../swarm/snapshot/swarm-settings.ts'
 import type { NameMachine } from './copy-nodes.ts'
-import { copyNetworks, copySecrets } from './copy-resources.ts'
+import { copyLocalNetworks, copyNetworks, copySecrets } from './copy-resources.ts'
 import { type CopiedWorld, copyWorld } from './copy-swarm.ts'
 import type { InitialSwarm, ReadingClock } from './initial-swarm.ts'
 
@@ -44,6 +44,8 @@ function copyObjects(world: World, swarm: Swarm, initial: InitialSwarm, clock: R
     networks[id] = { ...network, id }
   }
   swarm.networks = { ...swarm.networks, ...networks }
+  const machine = machineOfNode(world, swarm, asText(asObject(reading.info.Swarm).NodeID))
+  if (machine !== undefined) machine.networks = copyLocalNetworks(apiNetworks ?? [], clock)
   swarm.secrets = { ...swarm.secrets, ...copySecrets(secrets ?? [], clock) }
   swarm.configs = { ...swarm.configs, ...copySecrets(configs ?? [], clock) }
   swarm.cluster = { ...copyCluster(swarm.cluster, cluster, world.random, clock), ingressNetworkId }
@@ -121,7 +123,13 @@ function allocateAddresses(swarm: Swarm, apiServices: readonly ApiService[]): vo
   const memory = rebuildAllocatorMemory(swarm)
   for (const network of Object.values(swarm.networks)) {
     if (network.allocation !== null) continue
-    const state = allocateNetwork(swarm, network, memory.lastVxlanId + 1)
+    // A recording can have listed the network in the moment before its allocation.
+    const isInUse = Object.hasOwn(memory.allocatedAddresses, network.id)
+    const state = allocateNetwork(
+      swarm,
+      isInUse ? { ...network, hasAllocationFailed: false } : network,
+      memory.lastVxlanId + 1,
+    )
     if (state === null) continue
     memory.lastVxlanId++
     swarm.networks[network.id] = { ...network, allocation: state }

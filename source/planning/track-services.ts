@@ -1,3 +1,4 @@
+import { explainMissingSubnet } from '../simulator/allocator/endpoints.ts'
 import {
   isLiveTask,
   isReplicated,
@@ -86,10 +87,12 @@ function isTaskSettled(swarm: Swarm, task: Task, failures: SlotFailures): boolea
 
 const isNodeUnavailable = (swarm: Swarm, task: Task): boolean => swarm.nodes[task.nodeId]?.status.state !== 'ready'
 
-const isStuck = (swarm: Swarm, { status, spec }: Task): boolean =>
-  status.state === 'new'
-    ? (spec.Networks ?? []).some(({ Target = '' }) => !Object.hasOwn(swarm.networks, Target))
-    : status.state === 'pending' && status.error !== ''
+function isStuck(swarm: Swarm, task: Task): boolean {
+  const { status, spec } = task
+  if (status.state !== 'new') return status.state === 'pending' && status.error !== ''
+  const hasRemovedNetwork = (spec.Networks ?? []).some(({ Target = '' }) => !Object.hasOwn(swarm.networks, Target))
+  return hasRemovedNetwork || explainMissingSubnet(swarm, task) !== null
+}
 
 /** The slots that have to wait for a node or a network, by `slotKey`, with the names of their services. */
 export const findStuckSlots = (swarm: Swarm): ReadonlyMap<string, string> =>

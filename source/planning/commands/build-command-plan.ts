@@ -93,7 +93,7 @@ export function buildCommandPlan(input: PlanInput): CommandPlan {
   const known = listKnownValues(before, writes, end.secrets)
   const mask = createOutputMasker(end.words, known)
   const services: ServiceEffects[] = []
-  const objects = compareObjects(before, copy.swarm, writes, affectedIds).map((compared): PlannedObject => {
+  const objects = compareObjects(before, copy, writes, affectedIds).map((compared): PlannedObject => {
     const { id, ...object } = compared
     const refusals = findRefusals(compared, writes, end).map(problem => ({ ...problem, text: mask(problem.text) }))
     if (object.kind !== 'service' || id === '')

@@ -2,11 +2,10 @@ import { parseJsonOrNull } from '../../basics/objects.ts'
 import { MAX_SIMULATED_MS } from '../../operations/commands/command-plan.ts'
 import { nextAdvanceAt, type Simulator } from '../../simulator/simulator.ts'
 import type { Headers, Request } from '../../simulator/state/call.ts'
-import type { Service } from '../../simulator/state/objects.ts'
-import { isLiveTask } from '../../simulator/state/objects.ts'
+import { isLiveTask, type LocalNetwork, type Service } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
-import { machineOfNode } from '../../simulator/state/world.ts'
+import { collectLocalNetworks, machineOfNode } from '../../simulator/state/world.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { nameAsHost } from '../copy-nodes.ts'
@@ -38,7 +37,9 @@ type CommandTrial = {
 
 /** `before`: the objects when the swarm was read. */
 export type CommandRun = SimulationRun & { readonly before: SwarmObjects; readonly stepCount: number }
-export type SwarmObjects = Pick<Swarm, 'cluster' | 'nodes' | 'services' | 'networks' | 'secrets' | 'configs'>
+export type SwarmObjects = Pick<Swarm, 'cluster' | 'nodes' | 'services' | 'networks' | 'secrets' | 'configs'> & {
+  readonly localNetworks: Readonly<Record<string, LocalNetwork>>
+}
 
 /** Enough to replace ten thousand tasks. It limits the real time for a large swarm that never settles. */
 const MAX_STEPS = 200_000
@@ -50,6 +51,7 @@ export function startCommandTrial(initial: InitialSwarm, seed: number): CommandT
     ...copy.initial,
     cluster: swarm.cluster,
     networks: { ...swarm.networks },
+    localNetworks: collectLocalNetworks(world),
     secrets: { ...swarm.secrets },
     configs: { ...swarm.configs },
   }

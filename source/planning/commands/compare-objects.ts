@@ -5,12 +5,14 @@ import {
   type PlannedKind,
   type PlannedObject,
 } from '../../operations/commands/command-plan.ts'
-import type { Network, Node, Secret, Service } from '../../simulator/state/objects.ts'
+import type { LocalNetwork, Network, Node, Secret, Service } from '../../simulator/state/objects.ts'
 import type { Cluster } from '../../simulator/state/swarm.ts'
+import { collectLocalNetworks } from '../../simulator/state/world.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { diffSpecs, joinReferences, type SettingChange, shortenTitle } from '../../swarm/snapshot/diff-specs.ts'
+import type { SwarmCopy } from '../copy-swarm.ts'
 import type { SwarmObjects } from './command-trial.ts'
 import { outlineService } from './outline-service.ts'
 import { restoreLeftOut } from './translate-api.ts'
@@ -27,10 +29,11 @@ export type ComparedObject = Pick<PlannedObject, 'kind' | 'name' | 'change' | 'f
  */
 export function compareObjects(
   before: SwarmObjects,
-  after: SwarmObjects,
+  { world, swarm }: SwarmCopy,
   writes: readonly Write[],
   alsoIds: ReadonlySet<string>,
 ): readonly ComparedObject[] {
+  const after = { ...swarm, localNetworks: collectLocalNetworks(world) }
   const networkNames = new Map(
     [...Object.values(before.networks), ...Object.values(after.networks)].map(({ id, name }) => [id, name]),
   )
@@ -114,7 +117,7 @@ function listObjects(
     case 'service':
       return list(objects.services, service => readService(service, networkNames))
     case 'network':
-      return list(objects.networks, readNetwork)
+      return new Map([...list(objects.networks, readNetwork), ...list(objects.localNetworks, readLocalNetwork)])
     case 'secret':
       return list(objects.secrets, readSecret)
     case 'config':
@@ -144,6 +147,9 @@ const readNetwork = ({ name, driver, labels, driverOptions, isAttachable, isInte
     ...(isAttachable && { Attachable: true }),
     ...(isInternal && { Internal: true }),
   })
+
+const readLocalNetwork = ({ name, driver, labels, options }: LocalNetwork): ListedObject =>
+  withSettings(name, { Driver: driver, Scope: 'local', Labels: labels, Options: options })
 
 /** Settings name networks, secrets and configs by their names alone, because the copy invents the IDs of new ones. */
 function readService({ spec }: Service, networkNames: ReadonlyMap<string, string>): ListedObject {

@@ -10,6 +10,7 @@ import { findDataOfService, type ServiceData } from '../../operations/data/servi
 import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
+import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
 import { isLiveTask, type Service } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
@@ -142,8 +143,10 @@ function findTasksWithoutAddress(
   { copy, changedServiceIds }: CommandRun,
 ): readonly PlannedProblem[] {
   const tasks = changedServiceIds.has(id) ? tasksOfService(copy.swarm, id) : []
-  const count = tasks.filter(task => isLiveTask(task) && task.status.state === 'new').length
-  return count === 0 ? [] : [error('unplaced', `${formatCount(count, 'task')} without an address: a network is full`)]
+  const waiting = tasks.filter(task => isLiveTask(task) && task.status.state === 'new')
+  if (waiting[0] === undefined) return []
+  const reason = explainMissingSubnet(copy.swarm, waiting[0]) ?? 'a network is full'
+  return [error('unplaced', `${formatCount(waiting.length, 'task')} without an address: ${reason}`)]
 }
 
 /** The same tasks wait for the same reason, and no update of running tasks gets stuck at them. */

@@ -3,7 +3,7 @@ import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/obj
 import type { ApiReading } from '../../swarm/api/info.ts'
 import type { ApiService, ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { LeftOut } from '../../swarm/rules/left-out.ts'
-import { asObject, asText } from '../../swarm/snapshot/read-field.ts'
+import { asText } from '../../swarm/snapshot/read-field.ts'
 import { normaliseSpec } from '../copy-services.ts'
 import type { CopyAnswer, CopyRequest } from './command-trial.ts'
 import { routeOf } from './writes.ts'
@@ -30,13 +30,6 @@ const SWARM_ROUTES = new RegExp(
   ].join('|')})$`,
 )
 
-/** Whether the request creates a network on one engine only, which is no change of the swarm. */
-export function createsLocalNetwork(request: CopyRequest): boolean {
-  if (request.method !== 'POST' || routeOf(request) !== '/networks/create') return false
-  const { Driver, Scope, ConfigOnly } = asObject(parseJsonOrNull(request.body) as JsonObject)
-  return ConfigOnly === true || (Driver !== 'overlay' && Scope !== 'swarm')
-}
-
 /** Passes on the settings that the simulator does not support. `kept`: those that the service has now. */
 export function toSimulatedRequest(request: CopyRequest, kept: LeftOut = {}): CopyRequest {
   if (request.method !== 'POST' || !routeOf(request).startsWith('/services/')) return request
@@ -44,7 +37,8 @@ export function toSimulatedRequest(request: CopyRequest, kept: LeftOut = {}): Co
   // A list is left out as a whole, in the engine's form. The CLI's form of the same list would look like a change.
   const entries = [
     ...Object.entries(kept).filter(([, value]) => Array.isArray(value)),
-    ...Object.entries(sent).filter(([, value]) => !Array.isArray(value)),
+    // The isolation differs from the sent one only because the engine normalises it.
+    ...Object.entries(sent).filter(([path, value]) => !Array.isArray(value) && path !== 'ContainerSpec.Isolation'),
   ]
   return { ...request, leftOut: Object.fromEntries(entries) }
 }

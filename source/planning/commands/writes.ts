@@ -4,7 +4,7 @@ import type { PlannedKind } from '../../operations/commands/command-plan.ts'
 import { findConfig, findNetwork, findNode, findSecret, findService } from '../../simulator/control-api/find.ts'
 import { deriveHexId, drawBelow, type RandomState, shuffle } from '../../simulator/state/random.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
-import type { World } from '../../simulator/state/world.ts'
+import { collectLocalNetworks, type World } from '../../simulator/state/world.ts'
 import { removeRpcPrefix } from '../../swarm/connection/engine-problem.ts'
 import { asLabels, asObject, asText } from '../../swarm/snapshot/read-field.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
@@ -47,14 +47,16 @@ export function recordWrite(
   const kind = collection.replace(/s$/, '') as PlannedKind
   const verb = request.method === 'DELETE' ? 'remove' : route === `/${collection}/create` ? 'create' : 'update'
   const { Name, Labels } = asObject(parseJsonOrNull(request.body) as SentSpec)
-  const existing = verb === 'create' ? null : findObject(swarm, kind, term)
+  const find = (key: string) =>
+    findObject(swarm, kind, key) ?? (kind === 'network' ? findLocalNetwork(world, key) : null)
+  const existing = verb === 'create' ? null : find(term)
   // The ID does not depend on the order of the requests, which is random within a stack.
   const namesakes = earlier.filter(({ name }) => name === Name || !Name).length
   const newId = deriveHexId(`${kind} ${asText(Name)} ${namesakes} ${world.epochMs}`).slice(0, ID_LENGTH)
   const atMs = world.now
   world.nextObjectId = newId
   const answer = send(request)
-  const object = existing ?? findObject(swarm, kind, newId)
+  const object = existing ?? find(newId)
   const write: Write = {
     request,
     atMs,
@@ -87,6 +89,9 @@ function findObject(swarm: Swarm, kind: PlannedKind, idOrName: string): FoundObj
   if ('description' in object) return { ...object, name: object.description.hostname }
   return 'spec' in object ? { ...object, name: object.spec.Name ?? '' } : object
 }
+
+const findLocalNetwork = (world: World, idOrName: string) =>
+  Object.values(collectLocalNetworks(world)).find(({ id, name }) => name === idOrName || id.startsWith(idOrName))
 
 const FINDERS = {
   node: findNode,

@@ -12,7 +12,7 @@ import { explainMissingLogin } from '../../swarm/connection/image-lookup.ts'
 import { containsLogin, isImageReference } from '../../swarm/rules/images.ts'
 import type { CommandEnd } from '../commands/build-command-plan.ts'
 import { type CopyAnswer, type CopyRequest, createErrorAnswer } from '../commands/command-trial.ts'
-import { canCopyAnswer, createsLocalNetwork } from '../commands/translate-api.ts'
+import { canCopyAnswer } from '../commands/translate-api.ts'
 import { routeOf } from '../commands/writes.ts'
 
 type ServedRequests = Pick<CommandEnd, 'requestCount' | 'unansweredRequests' | 'imageLookups'>
@@ -70,7 +70,6 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
     if (requestBytes > LIMITS.plannedRequestBytes) return onRequestLimit()
     const headers = { 'content-type': incoming.headers['content-type'], 'x-registry-auth': credentials }
     const request = { method, path, headers, body }
-    if (createsLocalNetwork(request)) return send(response, refuse('POST /networks/create for a local network'))
     const answered = await answer(request, clock.monotonicNow() - answeredAt)
     if (answered !== null) send(response, answered)
   }

@@ -9,6 +9,7 @@ import type { AgentTask, Machine, MissingObject } from '../state/machine.ts'
 import { formatTaskName } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
 import { swarmOf, type World } from '../state/world.ts'
+import { checkContainer } from './check-container.ts'
 import { containerOf, createContainer, endContainer, startContainer } from './containers.ts'
 import {
   beginContainerStop,
@@ -40,7 +41,7 @@ export function continueTask(world: World, machine: Machine, task: AgentTask): v
     }
     switch (task.status.state) {
       case 'assigned':
-        reportTaskStatus(world, machine, task, 'accepted', 'accepted')
+        acceptTask(world, machine, task)
         break
       case 'accepted':
         reportTaskStatus(world, machine, task, 'preparing', 'preparing')
@@ -187,6 +188,12 @@ export function waitForMissingContainer(world: World, machine: Machine, task: Ag
   beginStep(world, machine, task, { kind: 'container-missing' }, hasSession ? MISSING_CONTAINER_MS : null)
 }
 
+function acceptTask(world: World, machine: Machine, task: AgentTask): void {
+  const error = checkContainer(world, machine, task.assigned, 'accept')
+  if (error === null) reportTaskStatus(world, machine, task, 'accepted', 'accepted')
+  else reportTaskStatus(world, machine, task, 'rejected', 'resolving controller failed', { error })
+}
+
 function prepareMs(world: World, machine: Machine, task: AgentTask): number {
   return drawWithin(world.random, task.behaviour.createMs) + pullMs(world, machine, task)
 }
@@ -200,6 +207,7 @@ function finishPrepare(world: World, machine: Machine, task: AgentTask): void {
   const image = task.assigned.spec.ContainerSpec?.Image ?? ''
   const error =
     task.behaviour.prepareError ??
+    checkContainer(world, machine, task.assigned, 'create') ??
     (hasImage(world, machine, withTag(image)) ? '' : formatPullError(machine, image, lacksLogin(task)))
   if (error !== '') {
     reportTaskStatus(world, machine, task, 'rejected', 'preparing', { error })
@@ -213,7 +221,8 @@ function finishStart(world: World, machine: Machine, task: AgentTask): void {
   const container = containerOf(machine, task)
   if (container?.state !== 'created') return
   const { missingObject, behaviour } = task
-  const problem = missingObject === undefined ? behaviour.startError : explainMissingObject(missingObject)
+  const startError = behaviour.startError || (checkContainer(world, machine, task.assigned, 'start') ?? '')
+  const problem = missingObject === undefined ? startError : explainMissingObject(missingObject)
   if (problem === '') {
     startContainer(world, machine, task, container)
     return

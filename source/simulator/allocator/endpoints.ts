@@ -2,9 +2,16 @@ import type { ApiPort } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { distinct } from '../state/key-set.ts'
-import { isIngressPort, type Network, publishedPortKey, type Service, usesIngress } from '../state/objects.ts'
+import {
+  isIngressPort,
+  type Network,
+  publishedPortKey,
+  type Service,
+  type Task,
+  usesIngress,
+} from '../state/objects.ts'
 import type { AllocatorMemory, Swarm } from '../state/swarm.ts'
-import { allocateAddress, getAllocatedAddresses, releaseAddress } from './ipam.ts'
+import { allocateAddress, checkRequestedPools, getAllocatedAddresses, releaseAddress } from './ipam.ts'
 
 type Endpoint = Pick<Service, 'ports' | 'virtualIps'>
 
@@ -77,6 +84,14 @@ export function findTaskNetworks(
     if (network !== undefined) networks.push(network)
   }
   return networks
+}
+
+/** Explains why a network of the task has no subnet, so that the task stays `new`. Returns null if all have one. */
+export function explainMissingSubnet(swarm: Swarm, { serviceId, spec }: Task): string | null {
+  const networks = findTaskNetworks(swarm, swarm.services[serviceId], spec)
+  const network = networks.find(({ allocation, isPredefined }) => allocation === null && !isPredefined)
+  if (network === undefined) return null
+  return checkRequestedPools(swarm, network) ?? `the swarm has no free subnet for the network ${network.name}`
 }
 
 export function findIngressNetwork(swarm: Swarm): Network | undefined {

@@ -9,7 +9,7 @@ import {
   subnetsOverlap,
 } from '../../swarm/rules/subnets.ts'
 import { addKey, newKeySet } from '../state/key-set.ts'
-import { isTerminalTask, type Network, type NetworkAllocation, type Pool } from '../state/objects.ts'
+import { isPoolTaken, isTerminalTask, type Network, type NetworkAllocation, type Pool } from '../state/objects.ts'
 import type { AllocatedAddresses, AllocatorMemory, Swarm } from '../state/swarm.ts'
 
 /**
@@ -121,11 +121,13 @@ export const DEFAULT_ADDRESS_POOLS: readonly string[] = ['10.0.0.0/8']
 
 /**
  * Allocates the subnet, the gateway and the VXLAN ID of a new network. A network without a requested subnet gets the
- * lowest free one from the address pools of the swarm. Returns null if no subnet is free.
+ * lowest free one from the address pools of the swarm. Returns null if no subnet is free, or if the requested
+ * one can't be used.
  *
  * Source: moby/moby libnetwork/cnmallocator/networkallocator.go (Allocate, allocateDriverState, allocatePools)
  */
 export function allocateNetwork(swarm: Swarm, network: Network, vxlanId: number): NetworkAllocation | null {
+  if (checkRequestedPools(swarm, network) !== null) return null
   const wanted = network.ipam?.pools ?? []
   const pools: Pool[] = []
   for (const { subnet, range, gateway } of wanted.length > 0 ? wanted : [{ subnet: '', range: '', gateway: '' }]) {
@@ -135,6 +137,27 @@ export function allocateNetwork(swarm: Swarm, network: Network, vxlanId: number)
   }
   return { options: { ...network.driverOptions, [VXLAN_OPTION]: String(vxlanId) }, pools }
 }
+
+/** Explains why a network can't get its requested subnets. Swarm accepts such a network, and only logs the failure. */
+export function checkRequestedPools(swarm: Swarm, network: Network): string | null {
+  const { name, ipam } = network
+  if (network.hasAllocationFailed) return `the network ${name} has no subnet, probably because it overlaps another one`
+  if (!usesSwarmPools(network)) return null
+  for (const pool of ipam?.pools ?? []) {
+    for (const other of Object.values(swarm.networks).filter(usesSwarmPools)) {
+      const taken = other.allocation?.pools.find(existing => isPoolTaken(pool, existing))
+      if (taken !== undefined) return `the subnet ${pool.subnet} of ${name} overlaps ${taken.subnet} of ${other.name}`
+    }
+    if (parseSubnet(pool.subnet)?.base === parseIpv4Address(pool.gateway)) {
+      return `the gateway ${pool.gateway} of ${name} is the address of the network itself`
+    }
+  }
+  return null
+}
+
+/** Drivers such as bridge and macvlan allocate their addresses on each node. */
+const usesSwarmPools = ({ driver, ipam, isPredefined }: Network): boolean =>
+  !isPredefined && (driver || 'overlay') === 'overlay' && (ipam?.driver ?? 'default') === 'default'
 
 function findFreeSubnet(swarm: Swarm): string | null {
   const { defaultAddressPool, subnetSize } = swarm.cluster

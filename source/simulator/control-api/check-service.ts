@@ -4,6 +4,7 @@ import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
 import { isImageReference } from '../../swarm/rules/images.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
+import { checkTemplate } from '../../swarm/rules/templates.ts'
 import { type Answer, granted, refused, refusedBySwarm } from '../state/answer.ts'
 import { type ContainerSpec, isIngressPort, publishedPortKey, type Service, usesIngress } from '../state/objects.ts'
 import type { Swarm } from '../state/swarm.ts'
@@ -22,12 +23,12 @@ const INT64_LIMIT = 2 ** 63
 const MAX_TASKS = 100_000
 
 /**
- * An empty name is valid, since the swarm then draws one.
+ * An empty name is valid, since the swarm then draws one. `stored`: the spec before an update. Its templates are valid,
+ * even if a recording has masked parts of them.
  *
- * Leaves out: templates in the container's spec that do not expand.
  * Source: moby/swarmkit manager/controlapi/service.go (validateServiceSpec), in the order of its checks
  */
-export function checkServiceSpec(spec: ApiServiceSpec): Answer<null> {
+export function checkServiceSpec(spec: ApiServiceSpec, stored: ApiServiceSpec = {}): Answer<null> {
   const template = spec.TaskTemplate ?? {}
   const constraints = parseConstraints(template.Placement?.Constraints ?? [])
   const problem = checkDnsName(spec.Name ?? '') ?? checkResources(template) ?? checkRestartPolicy(template)
@@ -35,6 +36,7 @@ export function checkServiceSpec(spec: ApiServiceSpec): Answer<null> {
   if (!constraints.ok) return refusedBySwarm('Unknown', constraints.error)
   const laterProblem =
     checkFileReferences(template.ContainerSpec) ??
+    checkTemplates(spec, stored) ??
     checkContainerSpec(template) ??
     checkMode(spec) ??
     checkUpdateConfig(spec) ??
@@ -190,6 +192,33 @@ function checkFileTargets(kind: 'secret' | 'config', references: readonly Refere
     targets.set(file, name)
   }
   return null
+}
+
+function checkTemplates(spec: ApiServiceSpec, stored: ApiServiceSpec): string | null {
+  const accepted = new Set(Array.from(listTemplates(stored), ([text]) => text))
+  for (const [text, place] of listTemplates(spec)) {
+    const error = accepted.has(text) ? null : checkTemplate(text)
+    if (error !== null) return `expanding ${place}: ${error}`
+  }
+  return null
+}
+
+/** Source: moby/swarmkit template/expand.go (ExpandContainerSpec) */
+function* listTemplates({ TaskTemplate }: ApiServiceSpec): Iterable<readonly [text: string, place: string]> {
+  const { Env, Mounts, Hostname = '' } = TaskTemplate?.ContainerSpec ?? {}
+  const quote = JSON.stringify
+  for (const entry of Env ?? []) yield [entry.replace(/^[^=]*=?/, ''), `env failed: expanding env ${quote(entry)}`]
+  for (const { Source = '', Target = '', VolumeOptions } of Mounts ?? []) {
+    yield [Source, `mounts failed: expanding mount source ${quote(Source)}`]
+    yield [Target, `mounts failed: expanding mount target ${quote(Target)}`]
+    const maps = { labels: VolumeOptions?.Labels, 'driver config': VolumeOptions?.DriverConfig?.Options }
+    for (const [name, map] of Object.entries(maps)) {
+      for (const [key, value] of Object.entries(map ?? {})) {
+        yield [value, `mounts failed: expanding volume ${name}: expanding map entry ${quote(key)}=${quote(value)}`]
+      }
+    }
+  }
+  yield [Hostname, 'hostname failed']
 }
 
 function checkContainerSpec({ ContainerSpec }: ApiTaskSpec): string | null {

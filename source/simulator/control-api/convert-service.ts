@@ -143,14 +143,28 @@ function convertContainer(spec: ContainerSpec): Answer<ContainerSpec> {
   return granted({
     ...rest,
     ...(Privileges && { Privileges: convertPrivileges(Privileges) }),
-    ...(Mounts && { Mounts: Mounts.map(mount => ({ ...mount, Type: (mount.Type ?? 'bind').toLowerCase() })) }),
+    ...(Mounts && { Mounts: Mounts.map(convertMount) }),
     ...(Secrets && { Secrets: Secrets.map(({ File, ...secret }) => ({ ...completeFileTarget(File), ...secret })) }),
     ...(Configs && { Configs: Configs.map(({ File, ...config }) => ({ ...completeFileTarget(File), ...config })) }),
-    Isolation: Isolation === 'hyperv' || Isolation === 'process' ? Isolation : 'default',
+    Isolation: ['hyperv', 'process'].find(word => word === Isolation?.toLowerCase()) ?? 'default',
   })
 }
 
-const MOUNT_TYPES = ['bind', 'volume', 'tmpfs', 'npipe', 'cluster', 'image']
+type Mount = NonNullable<ContainerSpec['Mounts']>[number]
+
+/** The engine stores only two options of a bind mount, and no `BindOptions` without them. */
+function convertMount({ BindOptions, ...mount }: Mount): Mount {
+  const { Propagation, NonRecursive } = BindOptions ?? {}
+  const options = { Propagation: Propagation?.toLowerCase() || 'rprivate', ...(NonRecursive && { NonRecursive }) }
+  return {
+    ...mount,
+    Type: (mount.Type ?? 'bind').toLowerCase(),
+    ...((Propagation || NonRecursive) && { BindOptions: options }),
+  }
+}
+
+/** The type `image` is only for single containers. */
+const MOUNT_TYPES = ['bind', 'volume', 'tmpfs', 'npipe', 'cluster']
 const PROPAGATIONS = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave']
 
 function checkContainer(spec: ContainerSpec): string | null {

@@ -26,7 +26,7 @@ export function findService(swarm: Swarm, idOrName: string): Answer<Service> {
 }
 
 export function findTask(swarm: Swarm, idOrName: string): Answer<Task> {
-  return findByIdOrName('task', swarm.tasks, idOrName, formatTaskName)
+  return findByIdOrName<Task>('task', swarm.tasks, idOrName, formatTaskName)
 }
 
 export function findSecret(swarm: Swarm, idOrName: string): Answer<Secret> {

@@ -1,6 +1,6 @@
 import { findIngressNetwork } from '../allocator/endpoints.ts'
 import { type Answer, granted, refusedBySwarm } from '../state/answer.ts'
-import { isLiveTask, isTerminalTask, type Network, usesIngress } from '../state/objects.ts'
+import { ENGINE_PLUGINS_BY_KIND, isLiveTask, isTerminalTask, type Network, usesIngress } from '../state/objects.ts'
 import { transact } from '../state/store.ts'
 import type { Swarm } from '../state/swarm.ts'
 import { takeObjectId, type World } from '../state/world.ts'
@@ -82,5 +82,10 @@ function checkNetworkUnused(swarm: Swarm, { id }: Network): string | null {
 function checkNetworkSpec(spec: NetworkSpec): string | null {
   if (spec.isAttachable && spec.isIngress) return 'ingress network cannot be attachable'
   if (spec.name === '') return 'meta: name must be provided'
-  return checkDnsName(spec.name)
+  return checkDnsName(spec.name) ?? checkIpamDriver(spec.ipam?.driver ?? '')
+}
+
+/** Refuses the names of network drivers. Any other name may be that of a plugin. */
+function checkIpamDriver(driver: string): string | null {
+  return ENGINE_PLUGINS_BY_KIND.Network.includes(driver) ? `error during lookup of plugin ${driver}` : null
 }

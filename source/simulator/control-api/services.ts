@@ -91,7 +91,7 @@ export function updateService(
   const isRollback = options.rollback === 'previous'
   const refusal = findFirstRefusal(
     () => checkOptions(service, options),
-    () => checkServiceSpec(spec),
+    () => checkServiceSpec(spec, service.spec),
     () => checkNetworksAndPorts(swarm, spec, service.id),
     () => checkSecretsAndConfigs(swarm, spec),
     () => checkModeAndName(service, spec),

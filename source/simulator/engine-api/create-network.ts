@@ -2,9 +2,12 @@ import { formatSubnet, parseIpv4Address, parseSubnet, subnetContains } from '../
 import { createNetwork } from '../control-api/networks.ts'
 import { emitNetworkEvent } from '../events/local-events.ts'
 import type { RouteResult } from '../state/call.ts'
+import { isVersionBelow } from '../state/engine-version.ts'
+import { checkLocalPools, describeMachine, type Machine } from '../state/machine.ts'
 import { ENGINE_PLUGINS_BY_KIND, type LocalNetwork, type Pool } from '../state/objects.ts'
 import { drawContainerId } from '../state/random.ts'
 import type { Swarm } from '../state/swarm.ts'
+import { takeObjectId } from '../state/world.ts'
 import { isPredefinedNetwork, localNetworksOf } from './engine-networks.ts'
 import { checkManager, NOT_IN_SWARM } from './leader.ts'
 import { askSwarm } from './networks.ts'
@@ -24,13 +27,20 @@ export function postNetworkCreate(call: Call): RouteResult {
   if (answer.kind === 'wait') return answer
   const refusal = findRefusal(call, body.value, answer.swarm)
   if (refusal !== null) return refusal
-  return isSwarmScoped(body.value) ? createInSwarm(call, body.value) : createLocally(call, body.value)
+  return isSwarmScoped(call.machine, body.value) ? createInSwarm(call, body.value) : createLocally(call, body.value)
 }
 
 type CreateRequest = NonNullable<ReturnType<typeof networkCreateShape>>
 
-function isSwarmScoped({ Driver: driver, Scope: scope, ConfigOnly }: CreateRequest): boolean {
-  return !ConfigOnly && (driver === 'overlay' || scope === 'swarm')
+/** The API does not show the scope of a plugin. It is presumed to be the swarm. */
+function isSwarmScoped(machine: Machine, { Driver: driver = '', Scope: scope, ConfigOnly }: CreateRequest): boolean {
+  return !ConfigOnly && (driver === 'overlay' || scope === 'swarm' || isNetworkPlugin(machine, driver))
+}
+
+function isNetworkPlugin(machine: Machine, driver: string): boolean {
+  if (ENGINE_PLUGINS_BY_KIND.Network.includes(driver)) return false
+  const { plugins = [] } = describeMachine(machine)
+  return plugins.some(({ Type, Name }) => Type === 'Network' && (Name === driver || Name === `${driver}:latest`))
 }
 
 /** Checks in the same order as an engine, which reports only the first error. */
@@ -40,11 +50,11 @@ function findRefusal({ world, machine }: Call, request: CreateRequest, swarm: Sw
   if (Object.values(swarm?.networks ?? {}).some(network => network.name === name)) return errorResult(409, nameTaken)
   if (isPredefinedNetwork(name)) return errorResult(403, `operation is not permitted on predefined ${name} network `)
   if (driver === 'overlay' && !checkManager(world, machine).ok) return errorResult(403, NOT_IN_SWARM)
-  const problems = readPools(request).flatMap(checkPool)
+  const problems = readPools(request).flatMap(pool => checkPool(pool, machine))
   if (problems.length > 0) return errorResult(400, `invalid network config:\n${problems.join('\n')}`)
   if (name.trim() === '') return errorResult(400, 'invalid name: name is empty')
   if (localNetworksOf(machine).some(network => network.name === name)) return errorResult(409, nameTaken)
-  if (!ENGINE_PLUGINS_BY_KIND.Network.includes(driver)) {
+  if (!ENGINE_PLUGINS_BY_KIND.Network.includes(driver) && !isNetworkPlugin(machine, driver)) {
     return errorResult(404, `could not find plugin ${driver} in v1 plugin registry: plugin not found`)
   }
   if (driver === 'host' || driver === 'null')
@@ -74,12 +84,15 @@ const NOT_ACTIVE = 'cannot create a swarm scoped network when swarm is not activ
 
 function createLocally({ world, machine }: Call, request: CreateRequest): RouteResult {
   const pools = readPools(request)
+  const overlap = request.ConfigOnly ? null : checkLocalPools(machine, pools)
+  if (overlap !== null) return errorResult(403, overlap)
   const network: LocalNetwork = {
     ...readCommonFields(request),
-    id: drawContainerId(world.random),
+    ...(request.ConfigOnly && { driver: 'null' }),
+    id: takeObjectId(world, drawContainerId),
     createdAt: world.now,
     options: request.Options ?? {},
-    pools: pools.length > 0 ? pools : [chooseFreePool(localNetworksOf(machine))],
+    pools: pools.length > 0 || request.ConfigOnly ? pools : [chooseFreePool(localNetworksOf(machine))],
   }
   machine.networks = { ...machine.networks, [network.id]: network }
   emitNetworkEvent(world, machine, network, 'create')
@@ -110,7 +123,7 @@ function createdResult(id: string): RouteResult {
 }
 
 /** Does not check IPv6 subnets. Source: moby/moby api/types/network/ipam.go (ValidateIPAM) */
-function checkPool({ subnet, range, gateway }: Pool): readonly string[] {
+function checkPool({ subnet, range, gateway }: Pool, { engine }: Machine): readonly string[] {
   const parsed = parseSubnet(subnet)
   if (parsed === null) {
     const looksLikeIpv6 = /^[0-9a-fA-F:]+:[0-9a-fA-F:]*\/\d{1,3}$/.test(subnet)
@@ -118,15 +131,16 @@ function checkPool({ subnet, range, gateway }: Pool): readonly string[] {
   }
   const problems: string[] = []
   const canonical = formatSubnet(parsed)
-  if (canonical !== subnet) problems.push(`invalid subnet ${subnet}: it should be ${canonical}`)
+  const isStrict = !isVersionBelow(engine.version, '25.0')
+  if (isStrict && canonical !== subnet) problems.push(`invalid subnet ${subnet}: it should be ${canonical}`)
   const parsedRange = parseSubnet(range)
   if (range !== '' && parsedRange === null) problems.push(`invalid ip-range ${range}: invalid CIDR block notation`)
   if (parsedRange !== null) {
     const canonicalRange = formatSubnet(parsedRange)
-    if (parsedRange.bits < parsed.bits) {
+    if (isStrict && parsedRange.bits < parsed.bits) {
       problems.push(`invalid ip-range ${range}: CIDR block is bigger than its parent subnet ${subnet}`)
     }
-    if (canonicalRange !== range) problems.push(`invalid ip-range ${range}: it should be ${canonicalRange}`)
+    if (isStrict && canonicalRange !== range) problems.push(`invalid ip-range ${range}: it should be ${canonicalRange}`)
     if (!subnetContains(parsed, parsedRange.base)) {
       problems.push(`invalid ip-range ${range}: parent subnet ${subnet} doesn't contain ip-range`)
     }

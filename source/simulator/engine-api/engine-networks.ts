@@ -26,7 +26,13 @@ export function isPredefinedNetwork(name: string): boolean {
 /** The engine's built-in networks, and the local networks that users have created. */
 export function localNetworksOf(machine: Machine): readonly LocalNetwork[] {
   const { always, inSwarm } = builtInNetworksOf(machine)
-  return [...always, ...(machine.membership === null ? [] : inSwarm), ...Object.values(machine.networks ?? {})]
+  const networks = [
+    ...always,
+    ...(machine.membership === null ? [] : inSwarm),
+    ...Object.values(machine.networks ?? {}),
+  ]
+  // The networks of a copied engine replace the built-in ones of the same name.
+  return [...new Map(networks.map(network => [network.name, network])).values()]
 }
 
 const builtInNetworksOf = memoize((machine: Pick<Machine, 'engineId'>) => ({

@@ -73,7 +73,7 @@ export function deleteNetwork(call: Call): RouteResult {
   }
   if (isPredefinedNetwork(name)) return errorResult(403, `${name} is a pre-defined network and cannot be removed`)
   const localNetwork = machine.networks?.[id]
-  if (localNetwork === undefined) {
+  if (localNetwork === undefined || name === 'docker_gwbridge') {
     const endpoints = 'network docker_gwbridge has active endpoints (name:"gateway_ingress-sbox" id:"ingress-sbox")'
     return errorResult(403, `error while removing network: ${endpoints}`)
   }

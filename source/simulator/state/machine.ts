@@ -2,14 +2,16 @@ import type { Container, LogLoop, TimedLine } from './container.ts'
 import type { EngineVersion } from './engine-version.ts'
 import type { EngineEvent } from './event.ts'
 import type { ImageBehaviour } from './images.ts'
-import type {
-  DesiredState,
-  LocalNetwork,
-  LocalVolume,
-  NodeAvailability,
-  NodeDescription,
-  Task,
-  TaskStatus,
+import {
+  type DesiredState,
+  isPoolTaken,
+  type LocalNetwork,
+  type LocalVolume,
+  type NodeAvailability,
+  type NodeDescription,
+  type Pool,
+  type Task,
+  type TaskStatus,
 } from './objects.ts'
 import type { Swarm } from './swarm.ts'
 
@@ -52,7 +54,7 @@ export type Machine = MachineHealth & {
   tasks: Record<string, AgentTask>
   /** In copied swarms only: running tasks that the agent does not simulate until their desired state changes. */
   idleTasks?: Record<string, true>
-  /** Local networks that users created, by ID. */
+  /** Local networks that users created, by ID. The copy of a real engine has its built-in networks here too. */
   networks?: Record<string, LocalNetwork>
   /** Local volumes, by name. */
   volumes?: Record<string, LocalVolume>
@@ -235,4 +237,11 @@ export const EMPTY_DESCRIPTION: NodeDescription = {
   memoryBytes: 0,
   engineVersion: '',
   engineLabels: {},
+}
+
+/** An engine creates no network that overlaps one of its bridges. Leaves out: built-in ones with presumed subnets. */
+export function checkLocalPools({ networks = {} }: Machine, wanted: readonly Pool[]): string | null {
+  const existing = Object.values(networks).flatMap(({ driver, pools }) => (driver === 'bridge' ? pools : []))
+  const isTaken = wanted.some(pool => existing.some(other => isPoolTaken(pool, other)))
+  return isTaken ? 'invalid pool request: Pool overlaps with other one on this address space' : null
 }

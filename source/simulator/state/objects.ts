@@ -3,6 +3,7 @@ import type { ApiEndpointSpec, ApiPort, ApiServiceSpec } from '../../swarm/api/s
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import type { ClusterVolume, NodeTopology } from '../../swarm/rules/cluster-volumes.ts'
 import { acceptsNewTasks } from '../../swarm/rules/scheduler-filters.ts'
+import { parseSubnet, subnetsOverlap } from '../../swarm/rules/subnets.ts'
 import { holdsResources, isLive, isTerminal, stateRank, type TaskState } from '../../swarm/rules/task-states.ts'
 import type { TrustRoot } from './root-certificate.ts'
 
@@ -134,7 +135,7 @@ export type TaskStatus = {
 export type ContainerStatus = { readonly id: string; readonly pid: number; readonly exitCode: number }
 
 /** `web.1.ID`, also the name of the task's container. Source: moby/swarmkit api/naming/naming.go (Task) */
-export function formatTaskName(task: Task): string {
+export function formatTaskName(task: Pick<Task, 'id' | 'serviceName' | 'slot' | 'nodeId'>): string {
   return `${task.serviceName}.${task.slot || task.nodeId}.${task.id}`
 }
 
@@ -269,6 +270,8 @@ export type Network = StoredObject & {
   readonly isPredefined: boolean
   /** `null` until the allocator has processed the network. */
   readonly allocation: NetworkAllocation | null
+  /** In copied swarms only: the real allocator has failed. The API does not show the requested subnet then. */
+  readonly hasAllocationFailed?: boolean
 }
 
 /** A network of a single engine. */
@@ -293,6 +296,17 @@ export type Ipam = {
 }
 
 export type Pool = { readonly subnet: string; readonly range: string; readonly gateway: string }
+
+/**
+ * A pool with a range may overlap others, unless it repeats their subnet and range.
+ * Leaves out: IPv6.
+ * Source: moby/moby daemon/libnetwork/ipams/defaultipam/address_space.go (allocateSubnet)
+ */
+export function isPoolTaken(wanted: Pool, existing: Pool): boolean {
+  if (wanted.range !== '') return wanted.subnet === existing.subnet && wanted.range === existing.range
+  const [one, other] = [parseSubnet(wanted.subnet), parseSubnet(existing.subnet)]
+  return one !== null && other !== null && subnetsOverlap(one, other)
+}
 
 export type NetworkAllocation = {
   readonly options: Readonly<Record<string, string>>

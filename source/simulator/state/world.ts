@@ -35,6 +35,8 @@ export type World = {
   containerStarts: Record<string, number>
   /** In copied swarms: estimated behaviour, by `nodeBehaviourKey` or `behaviourKey`. It overrides `images`. */
   readonly estimatedBehaviours?: Record<string, ImageBehaviour>
+  /** In copied swarms: the errors of `checkContainer` that the real nodes do not report, by service ID. */
+  ignoredErrors?: Readonly<Record<string, readonly string[]>>
   /** In copied swarms: the ID of the next service, network, secret or config, so that all copies give it the same one. */
   nextObjectId?: string
   /** In copied swarms: machine names by node ID, for nodes whose hostname is not unique. */
@@ -208,8 +210,12 @@ export function swarmOf(world: World, machine: Machine): Swarm | undefined {
 }
 
 /** The ID of a new service, network, secret or config. */
-export function takeObjectId(world: World): string {
-  const id = world.nextObjectId ?? drawId(world.random)
+export function takeObjectId(world: World, draw = drawId): string {
+  const id = world.nextObjectId ?? draw(world.random)
   delete world.nextObjectId
   return id
 }
+
+/** The stored local networks of all machines, by ID. */
+export const collectLocalNetworks = ({ machines }: World): NonNullable<Machine['networks']> =>
+  Object.fromEntries(Object.values(machines).flatMap(({ networks = {} }) => Object.entries(networks)))

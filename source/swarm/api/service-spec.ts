@@ -77,7 +77,7 @@ const mount = struct('mount.Mount', {
     struct('mount.VolumeOptions', {
       NoCopy: flag,
       Labels: scrubbedAway(labels),
-      Subpath: text,
+      Subpath: since('1.45', text),
       DriverConfig: nullable(struct('mount.Driver', { Name: textAbout('driver'), Options: volumeOptions })),
     }),
   ),

@@ -24,7 +24,7 @@ test('volumes are created with containers, and anonymous volumes are removed wit
 
 test('a volume can have the name of an object property', () => {
   const swarm = simulatedSwarm({ managers: 1, workers: 0, images: { image: {} } })
-  const names = ['__proto__', 'constructor']
+  const names = ['toString', 'constructor']
   const Mounts = names.map(Source => ({ Type: 'volume', Source, Target: `/${Source}` }))
   swarm.create({ ...serviceSpec('db'), TaskTemplate: { ContainerSpec: { Image: 'image:1', Mounts } } })
   swarm.pass(5_000)
