@@ -1,4 +1,8 @@
-import type { Task } from '../simulator/state/objects.ts'
+import { matchesConstraints } from '../simulator/scheduler/filters.ts'
+import { MIN_RELEVANT_FAILURES } from '../simulator/scheduler/node-info.ts'
+import type { Node, Task } from '../simulator/state/objects.ts'
+import { slotKey } from '../simulator/state/objects.ts'
+import type { Swarm } from '../simulator/state/swarm.ts'
 import { containsLogin } from '../swarm/rules/images.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 
@@ -35,3 +39,23 @@ const PULL_REFUSED =
 const PORT_IN_USE = /port is already allocated|address already in use/
 const NODE_LACKS =
   /bind source path does not exist|no space left on device|exec format error|no matching manifest|CPUs available|plugin \S+ (?:not found|found but disabled)/
+
+/**
+ * Returns a check for failed tasks: will the scheduler move the slot to a node that accepts it? It ignores CPU limits, and
+ * avoids a node only after several failures there.
+ */
+export function createRetryCheck(swarm: Swarm): (failed: Task) => boolean {
+  const attempts = new Map<string, number>()
+  return task => {
+    const limit = Number(task.spec.Resources?.Limits?.NanoCPUs ?? 0)
+    const isLargeEnough = (node: Node | undefined): boolean => (node?.description.nanoCpus ?? 0) >= limit
+    if (task.isBound || isLargeEnough(swarm.nodes[task.nodeId])) return false
+    const key = `${slotKey(task)} ${task.nodeId}`
+    const count = (attempts.get(key) ?? 0) + 1
+    attempts.set(key, count)
+    return (
+      count <= MIN_RELEVANT_FAILURES &&
+      Object.values(swarm.nodes).some(node => isLargeEnough(node) && matchesConstraints(task.spec, node))
+    )
+  }
+}

@@ -4,6 +4,7 @@ import { isLiveTask, isTerminalTask, type Node, slotKey, type Task } from '../si
 import type { Change, Swarm } from '../simulator/state/swarm.ts'
 import { currentTolerance } from './copied-quorum.ts'
 import type { SwarmCopy } from './copy-swarm.ts'
+import { createRetryCheck } from './failure-causes.ts'
 import { hasFailedInCopy } from './service-kinds.ts'
 import {
   countFailure,
@@ -65,6 +66,7 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
   const failures = countRecentFailures(swarm)
   const failuresBefore: SlotFailures = new Map(failures)
   const newFailures: SlotFailures = new Map()
+  const isRetriedElsewhere = createRetryCheck(swarm)
   const stoppedSlots = new Set<string>()
   const failedTasks = new Map<string, Task>()
   const rollbackStarts = new Map<string, number | null>()
@@ -121,9 +123,10 @@ export function startTrial(copy: SwarmCopy, isAwaited: (serviceId: string) => bo
       if (isLiveTask(before) && (after === null || (!isLiveTask(after) && !isTerminalTask(after))))
         stoppedSlots.add(slotKey(before))
       if (after === null || !hasFailedInCopy(swarm, after)) continue
+      failedTasks.set(after.id, after)
+      if (!failuresBefore.has(slotKey(after)) && isRetriedElsewhere(after)) continue
       countFailure(failures, after)
       countFailure(newFailures, after)
-      failedTasks.set(after.id, after)
     }
   }
 

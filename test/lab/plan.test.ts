@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
+import { waitFor } from './wait-for.ts'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import type { CommandPlan } from '../../source/operations/commands/command-plan.ts'
 import { confirmQuestion } from '../helpers/answer-question.ts'
 import { openDashboard } from '../helpers/dashboard-keys.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { onSockets, runProgram, temporaryFolder } from '../helpers/whole-program.ts'
 import type { Lab } from './lab.ts'
 import { newSwarm } from './process-lab.ts'
 import { planAndRun, waitUntilSettled } from './reality/plan-and-run.ts'
@@ -27,10 +28,6 @@ before(async () => {
 const FIRST = { front: '1', level: 'info', config: 1, configFile: 1, hasMail: true }
 const SECOND = { front: '2', level: 'debug', config: 2, configFile: 2, hasMail: false }
 
-/**
- * Services that one deploy updates share no node. Otherwise their places would depend on whether two updates reach the
- * scheduler in the same tick, which a plan cannot know.
- */
 function writeStack({ front, level, config, configFile, hasMail }: typeof FIRST): string {
   const pace = 'update_config: { parallelism: 2, monitor: 100ms }, rollback_config: { parallelism: 0, monitor: 100ms }'
   const health = 'healthcheck: { test: ["CMD", "true"], interval: 1s }'
@@ -43,7 +40,7 @@ services:
     image: "swarmtop-lab:${front}"
     ports: ["8080:80"]
     networks: [inner]
-    deploy: { replicas: 2, placement: { constraints: [node.role == manager, node.hostname != node3] }, ${pace} }
+    deploy: { replicas: 2, ${pace} }
   api:
     image: swarmtop-lab:1
     configs: [{ source: settings, target: /api.conf }]
@@ -54,7 +51,7 @@ services:
   queue:
     image: swarmtop-lab:1
     environment: { LEVEL: ${level}, REGION: eu }
-    deploy: { placement: { constraints: [node.hostname == node3] }, ${pace} }
+    deploy: { ${pace} }
   db:
     image: swarmtop-lab:1
     secrets: [password]
@@ -200,4 +197,29 @@ test(':deploy names the first failure, and Z rolls back what the deploy changed'
     services.find(({ Spec }) => Spec?.Name === name)?.Spec?.TaskTemplate?.ContainerSpec
   assert.equal(containerOf('shop_front')?.Image, 'swarmtop-lab:2')
   assert.deepEqual(containerOf('shop_queue')?.Env, ['LEVEL=debug', 'REGION=eu'])
+})
+
+test('a service with a missing image is advice, in its own plan and in others', async () => {
+  const file = join(folder, 'broken.yml')
+  writeFileSync(file, 'version: "3.8"\nservices: { app: { image: "127.0.0.1:9/missing:1", restart: always } }\n')
+  const deployAgain = ['stack', 'deploy', '--with-registry-auth', '-c', file, 'broken']
+  await lab.docker('node1', ...deployAgain)
+  const listTasks = () => lab.docker('node1', 'service', 'ps', 'broken_app')
+  await waitFor('two rejected tasks', listTasks, { until: text => /Rejected.*Rejected/s.test(text) })
+  for (const [words, expected, kinds] of [
+    [deployAgain, 0, ['ignored-key', 'existing-problem']],
+    [['node', 'update', '--label-add', 'a=b', 'node1'], 2, ['existing-problem']],
+  ] as const) {
+    const { code, out } = await runProgram(
+      'plan',
+      '--json',
+      ...onSockets(lab.socket('node1')),
+      '--',
+      'docker',
+      ...words,
+    )
+    const advice = JSON.parse(out).advice.filter(({ services }) => services.includes('broken_app'))
+    assert.deepEqual([code, advice.map(({ kind }) => kind)], [expected, kinds], out)
+    assert.match(advice.at(-1).text, /No such image/)
+  }
 })

@@ -56,7 +56,8 @@ export function readRegistryAnswer(result: EngineResult<RawAnswer>): RegistryAns
   if (status === NO_REGISTRY_STATUS) return { kind: 'no-registry' }
   const problem = diagnoseErrorAnswer({ status, path: '/distribution', body }, { address: '' })
   if (problem.kind !== 'http') return unreachable(explainEngineProblem(problem))
-  const text = problem.message.replace(/^(?:Get|Head) "?https?:\/\/\S+: /, '')
+  // Without the URL and the local port, all images of a registry have the same text.
+  const text = problem.message.replace(/^(?:Get|Head) "?https?:\/\/\S+: |read (?:udp|tcp) \S+->\S+: /g, '')
   if (text.endsWith('page not found')) return unreachable('the engine or its proxy does not serve /distribution')
   if (NO_CONNECTION.test(text)) return unreachable(text)
   if (REFUSAL.test(text)) return { kind: 'refused' }

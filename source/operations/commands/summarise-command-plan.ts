@@ -4,6 +4,7 @@ import { NOT_RECORDED } from '../../swarm/masking/masking.ts'
 import { type Consequence, info } from '../consequences/consequence.ts'
 import { formatTolerance } from '../consequences/tolerance.ts'
 import { createClauseRisk, danger, type Risk, SWARM, warning } from '../risks/risk.ts'
+import { impliesKind } from '../risks/risk-kinds.ts'
 import { type CommandPlan, isAffected, judgePlan, type PlannedObject, type PlannedProblem } from './command-plan.ts'
 import { explainCommandDuration } from './explain-command-plan.ts'
 import { explainPlannedObject, formatObjectName, type PlanEntry } from './explain-planned-object.ts'
@@ -33,7 +34,7 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
     ...(removed.length === 0 ? [] : [danger('removal', removed.map(toSubject), `${removal} ${listNames(removed)}`)]),
     ...plan.objects.flatMap(object =>
       object.problems.map(problem => ({
-        ...createClauseRisk(weigh(problem), 'command', toSubject(object), problem.text),
+        ...createClauseRisk(weigh(problem), 'command', toSubject(object), addCause(problem, object)),
         ...problem.risk,
       })),
     ),
@@ -45,6 +46,14 @@ export function listCommandRisks(plan: CommandPlan): readonly Risk[] {
         .map(object => createClauseRisk('warning', 'advice', toSubject(object), text)),
     ),
   ]
+}
+
+/** A summary leaves out the pending tasks of a service that stays down, so this line needs their reason. */
+function addCause({ text, risk }: PlannedProblem, { problems }: PlannedObject): string {
+  const cause = problems.find(other => other.risk?.kind === 'pending')
+  return cause !== undefined && risk !== undefined && impliesKind(risk.kind, 'pending')
+    ? `${text}. ${cause.text}`
+    : text
 }
 
 /** There is room for the settings and the tasks of a single object. `null` for several objects. */

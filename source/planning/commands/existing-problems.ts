@@ -1,7 +1,10 @@
 import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
+import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
 import type { Task } from '../../simulator/state/objects.ts'
 import { isLiveTask } from '../../simulator/state/objects.ts'
+import { tasksOfService } from '../../simulator/state/store.ts'
+import type { Swarm } from '../../simulator/state/swarm.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
@@ -24,7 +27,7 @@ export function findExistingProblems(cluster: Cluster, run: CommandRun, { moves 
   const troubled = cluster.services.flatMap(entry => {
     const { id, name } = entry.service
     if (swarm.services[id] === undefined || !(entry.isBelowTarget || loopingIds.has(id))) return []
-    const trouble = describeFailure(entry, loopingIds.has(id)) ?? describeWait(entry, cluster)
+    const trouble = describeFailure(entry, loopingIds.has(id)) ?? describeWait(entry, cluster, swarm)
     const { running, desired } = countReplicas(swarm, id, 0)
     const isOver = (movedIds.has(id) || desired < entry.desired) && running >= desired && !stillLoopingIds.has(id)
     return trouble === null ? [] : { ...trouble, name, isOver, isPresumed: trouble.isFailure && desired > 0 }
@@ -65,11 +68,14 @@ function describeFailure({ slots, kind, service }: ClusterService, isLooping: bo
     : { isFailure: true, reason: maskTextStrictly(last.error) || explainCleanExit(last, service) }
 }
 
-function describeWait({ slots, service }: ClusterService, cluster: Cluster): Trouble | null {
+function describeWait({ slots, service }: ClusterService, cluster: Cluster, swarm: Swarm): Trouble | null {
   const tasks = slots.flatMap(({ liveTask }) => liveTask ?? [])
   const pending = tasks.find(({ state, error }) => state === 'pending' && error !== '')
   if (pending !== undefined) return { isFailure: false, reason: explainUnplaced(service.id, cluster) ?? pending.error }
-  return tasks.some(({ state }) => state === 'new') ? { isFailure: false, reason: 'a task has no address' } : null
+  // A task is also new for a moment after its creation. Such a task has an address in the copy by now.
+  const stuck = tasksOfService(swarm, service.id).find(task => isLiveTask(task) && task.status.state === 'new')
+  if (stuck === undefined || !tasks.some(({ state }) => state === 'new')) return null
+  return { isFailure: false, reason: explainMissingSubnet(swarm, stuck) ?? 'a task gets no address' }
 }
 
 /** A task without an error has exited with 0: by itself, or because its health check has stopped it. */

@@ -83,7 +83,7 @@ const RULES: readonly Rule[] = [
   {
     kind: 'unpinned-volume',
     find: findUnpinnedVolumes,
-    explain: names => `not pinned to the node with the local volume ${names}`,
+    explain: names => `a local volume without a constraint to its node (${names})`,
   },
   {
     kind: 'relative-path',

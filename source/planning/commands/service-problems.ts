@@ -11,7 +11,7 @@ import type { Plan } from '../../operations/plan/plan.ts'
 import type { Risk } from '../../operations/risks/risk.ts'
 import type { RiskKind } from '../../operations/risks/risk-kinds.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
-import { isLiveTask, type Service } from '../../simulator/state/objects.ts'
+import { isLiveTask, type Service, type Task } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { endsByItself, hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
@@ -53,6 +53,7 @@ export function findServiceProblems(effects: ServiceEffects, context: ProblemCon
   const data = describe('data-left').toSorted((one, other) => one.severity.localeCompare(other.severity))
   const dropped = findDroppedMounts(effects, context.cluster)
   return [
+    ...(failing === undefined ? findStartError(effects, context.run) : []),
     ...causes,
     ...describe('stays-down', 'stays-short').map(problem =>
       causes.some(({ kind, isExisting }) => kind !== 'unplaced' || !isExisting)
@@ -146,7 +147,14 @@ function findTasksWithoutAddress(
   const waiting = tasks.filter(task => isLiveTask(task) && task.status.state === 'new')
   if (waiting[0] === undefined) return []
   const reason = explainMissingSubnet(copy.swarm, waiting[0]) ?? 'a network is full'
-  return [error('unplaced', `${formatCount(waiting.length, 'task')} without an address: ${reason}`)]
+  const text = `${formatCount(waiting.length, 'task')} without an address: ${reason}`
+  const waitedBefore = (listInitialTasks(copy).get(id) ?? []).filter(
+    task => isLiveTask(task) && task.status.state === 'new',
+  )
+  const isAsBefore =
+    waitedBefore.length >= tasks.filter(isLiveTask).length &&
+    isSameSpec(waitedBefore[0]?.spec.Networks, waiting[0].spec.Networks)
+  return [(isAsBefore ? existing : error)('unplaced', text)]
 }
 
 /** The same tasks wait for the same reason, and no update of running tasks gets stuck at them. */
@@ -162,6 +170,27 @@ function waitsAsBefore({ id, before, after, pendingTasks, updates }: ServiceEffe
 function findOngoingFailure({ id, moves }: ServiceEffects, run: CommandRun): readonly PlannedProblem[] {
   const reason = moves.some(({ fails }) => fails === 'always') ? explainLastFailure(id, run) : null
   return reason === null ? [] : [existing('failing', `tasks keep failing as now: ${reason}`)]
+}
+
+/** The error of new tasks that are not tried again, are rolled back, or start on another node. */
+function findStartError(
+  { id, before, risks }: ServiceEffects,
+  { failedTasks, copy }: CommandRun,
+): readonly PlannedProblem[] {
+  const old = before?.spec.TaskTemplate
+  const isNew = (task: Task): boolean =>
+    !Object.hasOwn(copy.initial.tasks, task.id) &&
+    !isSameSpec([task.spec.ContainerSpec, task.spec.Resources], [old?.ContainerSpec, old?.Resources])
+  const failed = [...failedTasks.values()].findLast(
+    task => task.serviceId === id && isNew(task) && !isEvicted(task.status),
+  )
+  if (!failed?.status.error) return []
+  const isLasting = risks.some(({ kind }) => ['stays-down', 'stays-short', 'update-fails'].includes(kind))
+  return [
+    isLasting
+      ? error('failing', `new tasks fail: ${failed.status.error}`)
+      : warning('failing', `some new tasks fail: ${failed.status.error}`),
+  ]
 }
 
 function explainLastFailure(id: string, run: CommandRun): string | null {

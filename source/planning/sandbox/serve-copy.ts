@@ -1,11 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import { parseJsonOrNull } from '../../basics/objects.ts'
 import { decodeUrlPart } from '../../basics/text.ts'
 import type { Engine } from '../../engine/engine.ts'
 import { readRegistryAnswer } from '../../engine/registry/look-up-image.ts'
 import { readRequestBody, sendFailure, sendTooLarge } from '../../simulator/server/requests.ts'
 import { listenOnSocket } from '../../simulator/server/unix-sockets.ts'
+import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { explainEngineProblem } from '../../swarm/connection/engine-problem.ts'
 import type { ImageLookup, LoginUse } from '../../swarm/connection/image-lookup.ts'
 import { explainMissingLogin } from '../../swarm/connection/image-lookup.ts'
@@ -68,7 +70,10 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
     if (body === null) return sendTooLarge(response)
     requestBytes += Buffer.byteLength(body)
     if (requestBytes > LIMITS.plannedRequestBytes) return onRequestLimit()
-    const headers = { 'content-type': incoming.headers['content-type'], 'x-registry-auth': credentials }
+    const headers = {
+      'content-type': incoming.headers['content-type'],
+      'x-registry-auth': mayHelpToPull(credentials, body, lookups) ? credentials : '',
+    }
     const request = { method, path, headers, body }
     const answered = await answer(request, clock.monotonicNow() - answeredAt)
     if (answered !== null) send(response, answered)
@@ -95,6 +100,16 @@ export async function serveCopy(options: ServerOptions): Promise<CopyServer> {
       ? { ...found.value, headers: { 'Content-Type': 'application/json' } }
       : createErrorAnswer(502, explainEngineProblem(found.problem))
   }
+}
+
+/**
+ * The API hides the login of a service, so the copy takes every login for a new one, and starts rejected tasks again. A
+ * deploy that always sends its login would then always seem to repair a missing image.
+ */
+function mayHelpToPull(credentials: string, body: string, lookups: ReadonlyMap<string, ImageLookup>): boolean {
+  if (!containsLogin(credentials)) return false
+  const image = (parseJsonOrNull(body) as ApiServiceSpec | null)?.TaskTemplate?.ContainerSpec?.Image ?? ''
+  return !['missing', 'refused', 'failed'].includes(lookups.get(image)?.answer.kind ?? '')
 }
 
 function describeLogin(image: string, credentials: string): LoginUse {

@@ -3,7 +3,7 @@ import type { NodeUsage, SchedulerMemory, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 
 const FAILURE_WINDOW_MS = 5 * 60_000
-const MIN_RELEVANT_FAILURES = 5
+export const MIN_RELEVANT_FAILURES = 5
 
 /**
  * The scheduler avoids nodes on which a service has failed often. Tasks that are bound to their node are not counted.

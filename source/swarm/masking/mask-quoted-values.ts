@@ -36,7 +36,8 @@ const QUOTING_ERRORS: readonly RegExp[] = [
   // On Engine 20.10, a failed mount quotes the password of a share. A comma in it is doubled.
   /((?:mount local volume|mounting volume with options): .{1,600}?[ ,'](?:pass(?:word2?)?|secret)=)(?:,,|[^,\n])+?(?=,(?!,)|: [a-z /]+$|$)/gm,
 
-  // Templates. Go's error repeats a part of the value. Source: moby/swarmkit template/expand.go (expandEnv)
+  // Templates. Go's error repeats a part of the value. A field in a well-formed template is no password.
+  // Source: moby/swarmkit template/expand.go (expandEnv)
   /(expanding env \\*"[\w.-]{0,200}=?).*?(?=\\*": template: |$)/gm,
-  /(expanding env .{1,250}?": template: ).+/g,
+  /(expanding env .{1,250}?": template: ).+?(?=: can't evaluate field \w+ in type |$)/gm,
 ]

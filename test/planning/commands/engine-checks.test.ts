@@ -55,6 +55,10 @@ describe('the plan of settings that a node checks', () => {
   test('has the error of the node', () => {
     assertCause(planRequests(createSwarm(), create(cpus(4e9))), null)
     assertCause(planRequests(createSwarm(), create(cpus(4.1e9))), /only 4 CPUs/)
+    assertCause(
+      planRequests(createSwarm(), create({ ...cpus(5e9), RestartPolicy: { Condition: 'none' } })),
+      /only 4 CPUs/,
+    )
     assertCause(planRequests(createSwarm(), create(mount('data'))), /must be an absolute path: data/)
   })
 
@@ -88,6 +92,13 @@ describe('the plan of settings that a node checks', () => {
       copy.tasks().flatMap(({ Status, NodeID }) => (Status?.State === state ? NodeID : []))
     assert.deepEqual(nodesOf('running'), [large, large])
     assert.deepEqual(new Set(nodesOf('rejected')), new Set([small]))
+    const plan = planRequests(swarm, ({ call }) =>
+      call('POST', '/services/create', { ...app(cpus(8e9)), Mode: { Replicated: { Replicas: 2 } } }),
+    )
+    assert.deepEqual(
+      plan.objects[0].problems.map(({ severity, text }) => [severity, /some new tasks fail.*4 CPUs/.test(text)]),
+      [['warning', true]],
+    )
     assertCause(planRequests(swarm, create({ ...cpus(8e9), Placement: { Constraints: [`node.id==${large}`] } })), null)
   })
 
