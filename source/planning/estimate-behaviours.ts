@@ -16,7 +16,7 @@ import { endsByItself, hasEndedUnexpectedly, type ServiceKind } from '../swarm/c
 import { hasEndedByItself, isEvicted } from '../swarm/life/outcome.ts'
 import { isSameSpec } from '../swarm/rules/same-spec.ts'
 import { findMissingObjectId } from './copy-resources.ts'
-import { isCausedByNode, removesCause } from './failure-causes.ts'
+import { isCausedByNode, isMissingImage, removesCause } from './failure-causes.ts'
 import { decideKind } from './service-kinds.ts'
 import { measureTaskTimes, PREPARE_DELAY_MS, type TaskTimes } from './task-times.ts'
 
@@ -134,7 +134,7 @@ function estimateFailure(failed: readonly Task[], startMs: number): Partial<Imag
   const { state, error, container } = last.status
   if (state === 'rejected') {
     const pullMs = exactRange(Math.max(0, last.status.at - last.createdAt))
-    return { isMissing: true, pullMs, ...(!error.startsWith('No such image') && { prepareError: error }) }
+    return { isMissing: true, pullMs, ...(!isMissingImage(error) && { prepareError: error }) }
   }
   const cause = error.replace(/^starting container failed: /, '')
   if (cause !== error) return { startError: cause }
@@ -204,7 +204,14 @@ export function presumeToStart(
 /** Whether new tasks get other container settings, or lack the cause of the last error. */
 export function mayBeFix(swarm: Swarm, old: Service, service: Service): boolean {
   if (!isSameSpec(old.spec.TaskTemplate, service.spec.TaskTemplate)) return true
-  const error = tasksOfService(swarm, old.id).findLast(({ status }) => hasEndedByItself(status))?.status.error ?? ''
+  const tasks = tasksOfService(swarm, old.id)
+  const error = tasks.findLast(({ status }) => hasEndedByItself(status))?.status.error ?? ''
+  const image = old.spec.TaskTemplate?.ContainerSpec?.Image
+  const runsOlderImage = tasks.some(
+    ({ status, spec }) => status.state === 'running' && spec.ContainerSpec?.Image !== image,
+  )
+  // The name of the image may be wrong. A login would then resume the update, and stop the last tasks that work.
+  if (isMissingImage(error) && runsOlderImage) return false
   const readConditions = (one: Service) => ({ ...one, endpointSpec: one.spec.EndpointSpec ?? null })
   return removesCause(error, readConditions(old), readConditions(service))
 }

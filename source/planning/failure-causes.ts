@@ -4,7 +4,6 @@ import type { Node, Task } from '../simulator/state/objects.ts'
 import { slotKey } from '../simulator/state/objects.ts'
 import type { Swarm } from '../simulator/state/swarm.ts'
 import { containsLogin } from '../swarm/rules/images.ts'
-import { isSameSpec } from '../swarm/rules/same-spec.ts'
 
 /** `isOnOneNode`: the earlier failures were on the node of the last one. */
 export type FailureSeries = { readonly last: Task; readonly isOnOneNode: boolean }
@@ -26,14 +25,21 @@ export function removesCause(
 ): boolean {
   if (after.registryAuth !== before.registryAuth && containsLogin(after.registryAuth) && PULL_REFUSED.test(error))
     return true
-  return PORT_IN_USE.test(error) && !isSameSpec(before.endpointSpec?.Ports, after.endpointSpec?.Ports)
+  const blocked = PORT_IN_USE.test(error) ? Number(/(?:\.\d+|[\]:]):(\d+)\b/.exec(error)?.[1]) : Number.NaN
+  const needsPort = ({ endpointSpec }: typeof after): boolean =>
+    (endpointSpec?.Ports ?? []).some(
+      ({ PublishedPort, PublishMode }) => PublishMode === 'host' && PublishedPort === blocked,
+    )
+  return needsPort(before) && !needsPort(after)
 }
 
 /** An error that several nodes report is expected on the next node too. */
 export const isCausedByNode = ({ last: { status }, isOnOneNode }: FailureSeries): boolean =>
   isOnOneNode && (PORT_IN_USE.test(status.error) || NODE_LACKS.test(status.error))
 
-/** Before version 29, engines report every failed pull as a missing image. */
+/** Before version 29, engines report every failed pull in this way, also one that lacks a login. */
+export const isMissingImage = (error: string): boolean => error.startsWith('No such image')
+
 const PULL_REFUSED =
   /^No such image|unauthorized|authentication required|no basic auth|access denied|\bdenied: |toomanyrequests/i
 const PORT_IN_USE = /port is already allocated|address already in use/

@@ -243,7 +243,7 @@ function createNodeFinder(runs: SimulationRuns, nodeNames: NodeNames): (keys: re
   }
 }
 
-function sortNodes(nodes: readonly NodeIdentity[]): PlannedMove['to'] {
+export function sortNodes(nodes: readonly NodeIdentity[]): PlannedMove['to'] {
   const unique = [...new Map(nodes.map(node => [node.nodeId, node])).values()]
   const [first, ...others] = unique.toSorted((one, other) => compareNaturally(one.name, other.name))
   return first === undefined ? null : [first, ...others]

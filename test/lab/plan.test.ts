@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { waitFor } from './wait-for.ts'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
@@ -10,6 +9,7 @@ import { onSockets, runProgram, temporaryFolder } from '../helpers/whole-program
 import type { Lab } from './lab.ts'
 import { newSwarm } from './process-lab.ts'
 import { planAndRun, waitUntilSettled } from './reality/plan-and-run.ts'
+import { waitFor } from './wait-for.ts'
 
 /**
  * Plans docker commands and then runs them on five real engines. `planAndRun` compares objects, fields, tasks and

@@ -12,18 +12,19 @@ services:
   db:
     <<: *common
     depends_on: [cache]
-    volumes: ["./conf:/conf:ro", "data:/data", "/srv:/srv", "\${PWD}/a:/a", { type: bind, source: logs, target: /logs }]
+    volumes: ["./conf:/conf:ro", "data:/data", "/srv:/srv", "\${PWD:-.}/a:/a", { type: bind, source: logs, target: /logs }]
     environment:
       URL: postgres://$DB_USER:\${DB_PASSWORD}@db/\${EMPTY}
       FINE: \${LEVEL:-info} $$HOME_OF_IMAGE \${TOKEN}
-      PASSWORD: pa$sword1
+      PASSWORD: x!$SECRETPART
 `
 
 const DB = {
   name: 'shop_db',
   ignoredKeys: ['restart', 'depends_on'],
-  relativePaths: ['./conf', `\${PWD}/a`, 'logs'],
-  emptyVariables: ['DB_USER', 'DB_PASSWORD', 'EMPTY', '•••'],
+  relativePaths: ['./conf', `\${PWD:-.}/a`, './logs'],
+  emptyVariables: ['$DB_USER', '$DB_PASSWORD', '$EMPTY', 'a variable in PASSWORD'],
+  interpolatedNames: ['URL', 'FINE', 'PASSWORD'],
 }
 
 for (const [name, words, content, expected] of [
@@ -35,6 +36,12 @@ for (const [name, words, content, expected] of [
     Buffer.from(`\ufeff${STACK.replaceAll('\n', '\r\n')}`, 'utf16le'),
     [DB],
   ],
+  [
+    'a later file',
+    'stack deploy -c stack.yml -c prod.yml shop',
+    STACK,
+    [{ ...DB, relativePaths: ['./logs'], emptyVariables: [], interpolatedNames: ['FINE'] }],
+  ],
   ['standard input', 'stack deploy -c - shop < stack.yml', STACK, []],
   ['a broken file', 'stack deploy -c stack.yml shop', 'services: [', []],
   ['another command', 'stack config -c stack.yml', STACK, []],
@@ -43,6 +50,10 @@ for (const [name, words, content, expected] of [
     const folder = temporaryFolder(t)
     mkdirSync(join(folder, 'my stacks'))
     writeFileSync(join(folder, 'my stacks/stack.yml'), content)
+    writeFileSync(
+      join(folder, 'my stacks/prod.yml'),
+      'services: { db: { volumes: [/c:/conf, a:/a], environment: [URL=a, PASSWORD=b] } }',
+    )
     writeFileSync(join(folder, 'docker'), '#!/bin/sh\n', { mode: 0o700 })
     const sandbox = createSandbox(['sh'], { PATH: `${folder}:${process.env.PATH}` })
     t.after(sandbox.remove)

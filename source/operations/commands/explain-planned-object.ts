@@ -103,7 +103,8 @@ function formatDifference(from: string, to: string): string {
   const [start, end] = [Math.max(0, sameStart - CONTEXT_LENGTH), Math.max(0, sameEnd - CONTEXT_LENGTH)]
   const cut = (value: string): string =>
     `${start > 0 ? '…' : ''}${shortenText(value.slice(start, value.length - end), MAX_VALUE_LENGTH)}${end > 0 ? '…' : ''}`
-  return `${cut(from)} → ${cut(to)}`
+  const hidesMore = Math.max(from.length, to.length) - start - end > MAX_VALUE_LENGTH
+  return `${cut(from)} → ${cut(to)}${hidesMore ? ' (too long to show all differences)' : ''}`
 }
 
 const CONTEXT_LENGTH = 12
@@ -119,6 +120,7 @@ function formatTasks(
 ): readonly string[] {
   const moved = slots.filter(({ change }) => change === 'moved')
   const count = moved.length + slots.filter(({ change }) => change === 'replaced').length
+  const unplaced = slots.filter(({ change }) => change === 'unplaced').length
   const route = `from ${formatNames(listNodes(moved, 'from'))} to ${formatPlaces(moved)}`
   const tasks = `${keepsNoTask && count > 1 ? 'all ' : ''}${formatCount(count, 'task')}`
   const replaced =
@@ -130,6 +132,7 @@ function formatTasks(
     ...(count === 0 ? [] : replaced),
     formatStarted(slots, 'task', parallelism === null ? ' added' : ' started'),
     formatStopped(slots),
+    unplaced === 0 ? '' : `${formatCount(unplaced, 'task')} without a place`,
     count < 2 || parallelism === null ? '' : parallelism === 0 ? 'all at once' : `${parallelism} at a time`,
     count === 0 || duration === A_MOMENT ? '' : `about ${duration}`,
     count === 0 || lowestRunning === 0 ? '' : `at least ${lowestRunning} running`,

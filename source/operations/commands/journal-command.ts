@@ -1,5 +1,5 @@
 import { formatShellCommand, type ShellWord } from '../../basics/shell-command.ts'
-import { maskSettingStrictly } from '../../swarm/masking/mask-text.ts'
+import { maskSettingStrictly, maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import { splitTypedWords } from '../values/typed-words.ts'
 
 /**
@@ -41,6 +41,7 @@ const LONG_FLAGS: Readonly<Record<string, string>> = {
   '-d': '--detach',
   '-e': '--env',
   '-l': '--label',
+  '-o': '--opt',
   '-p': '--publish',
   '-q': '--quiet',
   '-t': '--tty',
@@ -52,13 +53,16 @@ const SWITCH =
   /^(?:-f|--(?:detach|quiet|force|rollback|prune|init|tty|read-only|no-[a-z-]+|with-registry-auth|attachable|internal|ingress|ipv[46]|config-only|autolock|rotate|pretty))$/
 
 const PUBLIC_VALUE_FLAG =
-  /^--(?:name|image|mode|user|workdir|role|availability|compose-file|resolve-image|(?:log-)?driver|subnet|gateway|endpoint-mode|task-history-limit|[a-z-]+-rm|health-(?!cmd).+|(?:replicas|limit|reserve|update|rollback|restart|stop|publish|network|secret|config|constraint|placement|host|dns|cap|group|ulimit|sysctl|generic|max)[a-z-]*)$/
+  /^--(?:name|image|mode|user|workdir|role|availability|compose-file|resolve-image|(?:log-)?driver|scope|isolation|cert-expiry|dispatcher-heartbeat|ip-range|subnet|gateway|endpoint-mode|task-history-limit|[a-z-]+-rm|health-(?!cmd).+|(?:replicas|limit|reserve|update|rollback|restart|stop|publish|network|secret|config|constraint|placement|host|dns|cap|group|ulimit|sysctl|generic|max)[a-z-]*)$/
 
 function maskValue(flag: string, value: string): ShellWord {
+  const isHarmless = maskTextStrictly(value) === value
   const [, name, setting = ''] = /^([^=]*)=(.*)$/s.exec(value) ?? []
+  if (name === undefined && !isHarmless) return HIDDEN
   if (/^--env(?:-add|-rm)?$/.test(flag)) return setting === '' ? value : { maskedAfter: `${name}=` }
   if (/^--(?:(?:container-)?label(?:-add|-rm)?|(?:log-)?opt)$/.test(flag))
     return maskSettingStrictly(name ?? '', setting) === setting ? value : { maskedAfter: `${name}=` }
-  const isPlainMount = flag.startsWith('--mount') && !value.includes('volume-opt') && !value.includes('volume-label')
+  const isPlainMount =
+    flag.startsWith('--mount') && isHarmless && !value.includes('volume-opt') && !value.includes('volume-label')
   return (PUBLIC_VALUE_FLAG.test(flag) || isPlainMount) && !value.includes('driver-opt') ? value : HIDDEN
 }

@@ -65,16 +65,18 @@ export const formatTrouble = ({ names, text }: PlanTrouble, maxNames: number): s
 
 /** The problems of a large swarm must not bury those of the command. */
 function explainAdvice(plan: CommandPlan): readonly PlanTrouble[] {
-  if (plan.objects.length === 0 && judgePlan(plan) === 'failed') return []
   const elsewhere = plan.advice.filter(
     advice => advice.kind === 'existing-problem' && !plan.objects.some(object => isExistingProblemOf(advice, object)),
   )
   const folded = new Set(elsewhere.slice(MAX_PROBLEMS_ELSEWHERE))
-  return plan.advice.map(advice => ({
-    weight: 'warning',
-    names: advice.services,
-    text: folded.has(advice) ? 'already failing or waiting' : advice.text,
-  }))
+  const hidden = new Set(judgePlan(plan) === 'failed' ? elsewhere : [])
+  return plan.advice
+    .filter(advice => !hidden.has(advice))
+    .map(advice => ({
+      weight: 'warning',
+      names: advice.services,
+      text: folded.has(advice) ? 'already failing or waiting' : advice.text,
+    }))
 }
 
 const MAX_PROBLEMS_ELSEWHERE = 5

@@ -5,6 +5,7 @@ import { readUpdateConfig } from '../../simulator/orchestrator/update-status.ts'
 import { isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { SimulationRuns } from '../find-moves.ts'
+import { sortNodes } from '../find-moves.ts'
 import { latestReplicaCount, measureShortage } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
 import type { ServiceEffects } from './service-problems.ts'
@@ -18,7 +19,9 @@ export function describeTasks(
   const pendingSlots = new Set(newlyPending.map(({ slot }) => slot))
   const movedSlots = new Set(moves.map(({ slot }) => slot))
   const slots = [
-    ...moves.map(move => describeMove(move, pendingSlots.has(move.slot))),
+    ...(updates.length === 0 || after?.spec.Mode?.Global ? moves : shareUncertainty(moves)).map(move =>
+      describeMove(move, pendingSlots.has(move.slot)),
+    ),
     ...newlyPending
       .filter(({ slot }) => !movedSlots.has(slot))
       .map(({ task, possibleTasks }): PlannedSlot => {
@@ -38,6 +41,14 @@ export function describeTasks(
       after === undefined || updates.length === 0 ? null : readUpdateConfig(after.spec, isRollback).parallelism,
     durationMs: run.lastChanges.get(id) ?? 0,
   }
+}
+
+/** An update takes the slots in a random order. If one of them has several possible nodes, none has a certain one. */
+function shareUncertainty(moves: readonly PlannedMove[]): readonly PlannedMove[] {
+  const open = moves.find(({ to }) => to !== null && to.length > 1)?.to
+  return open == null
+    ? moves
+    : moves.map(move => (move.to?.length === 1 ? { ...move, to: sortNodes([...open, ...move.to]) } : move))
 }
 
 function describeMove({ task, change, from, to, possibleTasks, count }: PlannedMove, isPending: boolean): PlannedSlot {

@@ -1,7 +1,7 @@
 import type { PlanAdvice } from '../../operations/commands/command-plan.ts'
 import type { Plan } from '../../operations/plan/plan.ts'
 import { explainMissingSubnet } from '../../simulator/allocator/endpoints.ts'
-import type { Task } from '../../simulator/state/objects.ts'
+import type { Service, Task } from '../../simulator/state/objects.ts'
 import { isLiveTask } from '../../simulator/state/objects.ts'
 import { tasksOfService } from '../../simulator/state/store.ts'
 import type { Swarm } from '../../simulator/state/swarm.ts'
@@ -9,8 +9,10 @@ import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
 import { describeTaskEnd } from '../../swarm/cluster/task-end.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
+import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import type { Task as ReadTask } from '../../swarm/snapshot/task.ts'
+import { isMissingImage } from '../failure-causes.ts'
 import { countReplicas, keepsFailing } from '../track-services.ts'
 import type { CommandRun } from './command-trial.ts'
 import { explainUnplaced } from './explain-unplaced.ts'
@@ -29,7 +31,11 @@ export function findExistingProblems(cluster: Cluster, run: CommandRun, { moves 
     if (swarm.services[id] === undefined || !(entry.isBelowTarget || loopingIds.has(id))) return []
     const trouble = describeFailure(entry, loopingIds.has(id)) ?? describeWait(entry, cluster, swarm)
     const { running, desired } = countReplicas(swarm, id, 0)
-    const isOver = (movedIds.has(id) || desired < entry.desired) && running >= desired && !stillLoopingIds.has(id)
+    const isPullSame =
+      isMissingImage(trouble?.reason ?? '') &&
+      isSameSpec(describePull(initial.services[id]), describePull(swarm.services[id]))
+    const isOver =
+      ((movedIds.has(id) && !isPullSame) || desired < entry.desired) && running >= desired && !stillLoopingIds.has(id)
     return trouble === null ? [] : { ...trouble, name, isOver, isPresumed: trouble.isFailure && desired > 0 }
   })
   return {
@@ -46,6 +52,13 @@ export function findExistingProblems(cluster: Cluster, run: CommandRun, { moves 
       .map(({ name, reason }) => `${name} (${reason})`),
   }
 }
+
+/** The settings that decide whether a task gets its image. */
+const describePull = (service: Service | undefined): readonly unknown[] => [
+  service?.spec.TaskTemplate?.ContainerSpec?.Image,
+  service?.spec.TaskTemplate?.Placement,
+  service?.registryAuth ?? '',
+]
 
 const listLoopingServices = (tasks: readonly Task[], run: Parameters<typeof keepsFailing>[0]): ReadonlySet<string> =>
   new Set(tasks.filter(task => isLiveTask(task) && keepsFailing(run, task)).map(({ serviceId }) => serviceId))

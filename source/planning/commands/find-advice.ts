@@ -13,13 +13,16 @@ import { isSecretName } from '../../swarm/masking/masking.ts'
 import { readSpec } from '../service-kinds.ts'
 import type { ServiceEffects } from './service-problems.ts'
 
-/** The facts of a service in a stack file that its spec does not show. Several files can have the same service. */
+/** The facts of a service in a stack file that its spec does not show. Several deploys can have the same service. */
 export type StackService = {
   /** With the name of the stack. */
   readonly name: string
   readonly ignoredKeys: readonly string[]
   readonly relativePaths: readonly string[]
+  /** `$NAME`, or words for a variable whose name must not be shown. */
   readonly emptyVariables: readonly string[]
+  /** The container's variables that take their values from those of the command. */
+  readonly interpolatedNames: readonly string[]
 }
 
 /** `cluster`: the swarm before the command. */
@@ -39,18 +42,25 @@ export function findAdvice(input: AdviceInput): readonly PlanAdvice[] {
     const name = service.spec.Name ?? ''
     return { ...input, service, name, isSent: input.sentIds.has(id), inFiles: filesByName.get(name) ?? [] }
   })
-  return RULES.flatMap(({ kind, find, explain }) => {
-    const found = subjects
-      .filter(({ isSent }) => isSent || kind === 'no-node')
-      .map(subject => ({ name: subject.name, details: find(subject) }))
-      .filter(({ details }) => details.length > 0)
-    const details = [...new Set(found.flatMap(one => one.details))].toSorted(compareNaturally)
+  return RULES.flatMap(({ kind, find, inFile, explain }) => {
+    const found = [
+      ...subjects
+        .filter(({ isSent }) => isSent || kind === 'no-node')
+        .map(subject => ({ name: subject.name, details: find?.(subject) ?? [] })),
+      ...input.stackServices.map(service => ({
+        name: service.name,
+        details: inFile === undefined ? [] : service[inFile],
+      })),
+    ].filter(({ details }) => details.length > 0)
+    const details = sortUnique(found.flatMap(one => one.details))
     const text = explain(formatList(details, MAX_SHOWN_DETAILS))
-    return found.length === 0 ? [] : { kind, services: found.map(({ name }) => name), details, text }
+    return found.length === 0 ? [] : { kind, services: sortUnique(found.map(({ name }) => name)), details, text }
   })
 }
 
 const MAX_SHOWN_DETAILS = 8
+
+const sortUnique = (texts: readonly string[]): readonly string[] => [...new Set(texts)].toSorted(compareNaturally)
 
 /** The services whose running tasks get a lower memory limit. The copy does not show how much they use. */
 export const listLoweredLimits = (services: readonly ServiceEffects[], cluster: Cluster): readonly EditedService[] =>
@@ -64,12 +74,19 @@ type Subject = Pick<AdviceInput, 'swarm' | 'cluster'> & {
 /** `find` returns the details; none if the rule does not apply. `explain` gets them as a list in words. */
 type Rule = {
   readonly kind: PlanAdvice['kind']
-  readonly find: (subject: Subject) => readonly string[]
+  readonly find?: (subject: Subject) => readonly string[]
+  /** These details count also if the command has failed before it sent the service: they may be the cause. */
+  readonly inFile?: Exclude<keyof StackService, 'name'>
   readonly explain: (details: string) => string
 }
 
 const RULES: readonly Rule[] = [
-  { kind: 'empty-variable', find: findEmptyVariables, explain: names => `no value for ${names}` },
+  {
+    kind: 'empty-variable',
+    find: findEmptyPasswords,
+    inFile: 'emptyVariables',
+    explain: names => `no value for ${names}`,
+  },
   {
     kind: 'no-node',
     find: findUnmetConstraints,
@@ -87,24 +104,21 @@ const RULES: readonly Rule[] = [
   },
   {
     kind: 'relative-path',
-    find: ({ inFiles }) => inFiles.flatMap(({ relativePaths }) => relativePaths),
+    inFile: 'relativePaths',
     explain: paths => `Swarm does not copy ${paths} to the nodes`,
   },
   {
     kind: 'ignored-key',
-    find: ({ inFiles }) => inFiles.flatMap(({ ignoredKeys }) => ignoredKeys),
+    inFile: 'ignoredKeys',
     explain: keys => `Swarm ignores ${keys}`,
   },
 ]
 
-/** Without the stack file, only an empty password is suspicious. */
-function findEmptyVariables({ service, inFiles }: Subject): readonly string[] {
-  const unset = inFiles.flatMap(({ emptyVariables }) => emptyVariables)
-  if (unset.length > 0) return unset.map(name => `$${name}`)
-  const variables = service.spec.TaskTemplate?.ContainerSpec?.Env ?? []
-  return variables
+/** A password from an optional variable, `${NAME:-}`, is empty on purpose. */
+function findEmptyPasswords({ service, inFiles }: Subject): readonly string[] {
+  return (service.spec.TaskTemplate?.ContainerSpec?.Env ?? [])
     .flatMap(variable => /^(\w+)=$|^([A-Z_]+)$/.exec(variable)?.findLast(Boolean) ?? [])
-    .filter(isSecretName)
+    .filter(name => isSecretName(name) && !inFiles.some(({ interpolatedNames }) => interpolatedNames.includes(name)))
 }
 
 /** A global service without a node has no task that could be pending. */

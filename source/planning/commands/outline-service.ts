@@ -26,9 +26,11 @@ export function outlineService(
 /** `key`: the list and the name of the item, as in `SettingChange.listItem`. `text`: as in a stack file. */
 type Item = { readonly key: string; readonly title: 'port' | 'mount'; readonly text: string }
 
-const subtract = (items: readonly Item[], others: readonly Item[]): readonly Item[] => {
-  const keys = new Set(others.map(({ key }) => key))
-  return items.filter(({ key }) => !keys.has(key))
+/** The text of a port has all its settings, and two ports can have the same key. */
+function subtract(items: readonly Item[], others: readonly Item[]): readonly Item[] {
+  const identify = ({ title, key, text }: Item): string => (title === 'port' ? text : key)
+  const known = new Set(others.map(identify))
+  return items.filter(item => !known.has(identify(item)))
 }
 
 function listItems({ EndpointSpec, TaskTemplate }: ApiServiceSpec = {}): readonly Item[] {
@@ -41,9 +43,16 @@ function listItems({ EndpointSpec, TaskTemplate }: ApiServiceSpec = {}): readonl
     }
   })
   const mounts = (TaskTemplate?.ContainerSpec?.Mounts ?? []).map(
-    ({ Type, Source, Target, ReadOnly, VolumeOptions }): Item => {
+    ({ Type, Source, Target, ReadOnly, VolumeOptions, BindOptions }): Item => {
       const { Name: driver = '', Options } = VolumeOptions?.DriverConfig ?? {}
-      const facts = [ReadOnly ? 'read-only' : '', driver === 'local' ? '' : driver, Options?.device].filter(Boolean)
+      const facts = [
+        ReadOnly ? 'read-only' : '',
+        driver === 'local' ? '' : driver,
+        /\baddr=[^,]+/.exec(Options?.o ?? '')?.[0],
+        Options?.device,
+        VolumeOptions?.Subpath && `subpath ${VolumeOptions.Subpath}`,
+        BindOptions?.Propagation,
+      ].filter(Boolean)
       const text = `${Source || Type} at ${Target}`
       return {
         key: `Mounts ${Target}`,

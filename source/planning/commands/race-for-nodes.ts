@@ -17,6 +17,8 @@ export function addRacedNodes(run: CommandRun): CommandRun {
   const choices = run.copy.world.chanceLog?.choices ?? []
   if (run.changedServiceIds.size < 2) return run
   const bounds = boundLoads(run, choices)
+  // Swarm spreads the tasks of a service, so another node for one of them changes the choice for the later ones.
+  const racedByService = new Map<string, readonly string[]>()
   const possibleNodeIds = new Map(run.possibleNodeIds)
   for (const { serviceId, taskIds, nodeIds, runnerUpIds } of choices.filter(
     ({ nodeIds }) => nodeIds.length < MAX_LISTED_NODES,
@@ -25,7 +27,9 @@ export function addRacedNodes(run: CommandRun): CommandRun {
     const raced = runnerUpIds.filter(nodeId => bounds.least.sumOthers(serviceId, nodeId).tasks <= onChosen)
     const isCertain = nodeIds.length + raced.length === 1
     const added = isCertain ? findRaceForRoom(run.copy.swarm, serviceId, nodeIds, bounds) : raced
-    const all = [...new Set([...nodeIds, ...added])]
+    const earlier = racedByService.get(serviceId) ?? []
+    const all = [...new Set([...nodeIds, ...added, ...earlier])]
+    if (added.length > 0 && earlier.length < MAX_LISTED_NODES) racedByService.set(serviceId, all)
     for (const id of taskIds) possibleNodeIds.set(id, all)
   }
   return { ...run, possibleNodeIds }

@@ -2,7 +2,8 @@ import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isJsonObject } from '../../basics/objects.ts'
 import { readStackServices } from '../../files/stack-files.ts'
-import { MASK } from '../../swarm/masking/masking.ts'
+import { maskSettingStrictly } from '../../swarm/masking/mask-text.ts'
+import { asText } from '../../swarm/snapshot/read-field.ts'
 import type { StackService } from '../commands/find-advice.ts'
 import type { DeployCall } from './wrappers.ts'
 
@@ -12,15 +13,28 @@ export async function readDeployedServices(calls: readonly DeployCall[]): Promis
 }
 
 async function readDeploy({ folder, variables, words }: DeployCall): Promise<readonly StackService[]> {
-  const { values, positionals } = parseArgs({ args: [...words], options: OPTIONS, strict: false })
-  const paths = (values['compose-file'] ?? []).flatMap(list => String(list).split(','))
+  const { values: options, positionals } = parseArgs({ args: [...words], options: OPTIONS, strict: false })
+  const paths = (options['compose-file'] ?? []).flatMap(list => String(list).split(','))
   const files = await Promise.all(paths.map(path => readStackServices(resolve(folder, path))))
-  return files.flat().map(([name, settings]) => ({
-    name: `${positionals.at(-1)}_${name}`,
-    ignoredKeys: Object.keys(settings).filter(key => IGNORED_KEYS.has(key)),
-    relativePaths: [settings.volumes].flat().flatMap(findRelativePath),
-    emptyVariables: variables === null ? [] : listTexts(settings).flatMap(text => findEmptyVariables(text, variables)),
-  }))
+  return [...Map.groupBy(files.flat(), ([name]) => name)].map(([name, parts]) => {
+    // A later file replaces the values of an earlier one.
+    const values = [
+      ...new Map(
+        parts.flatMap(([, settings]) => listValues(settings)).map(value => [value.path.join('\0'), value]),
+      ).values(),
+    ]
+    return {
+      name: `${positionals.at(-1)}_${name}`,
+      ignoredKeys: parts.flatMap(([, settings]) => Object.keys(settings).filter(key => IGNORED_KEYS.has(key))),
+      relativePaths: values.flatMap(({ path, text }) =>
+        path[0] === 'volumes' && RELATIVE_PATH.test(text) ? text : [],
+      ),
+      emptyVariables: variables === null ? [] : values.flatMap(value => findEmptyVariables(value, variables)),
+      interpolatedNames: values.flatMap(({ path: [key, variable = ''], text }) =>
+        variables !== null && key === 'environment' && text.includes('$') ? variable : [],
+      ),
+    }
+  })
 }
 
 /** The options of `docker stack deploy` that take a value. */
@@ -39,31 +53,48 @@ const IGNORED_KEYS: ReadonlySet<string> = new Set(
   mac_address network_mode pid privileged restart security_opt shm_size tmpfs userns_mode`.split(/\s+/),
 )
 
-function findRelativePath(mount: unknown): readonly string[] {
-  if (typeof mount === 'string') return /^(?:[.~]|\$\{?PWD\b)[^:]*(?=:)/.exec(mount) ?? []
-  const { type, source } = isJsonObject(mount) ? mount : {}
-  return type === 'bind' && typeof source === 'string' && !ABSOLUTE_OR_UNKNOWN.test(source) ? [source] : []
+const RELATIVE_PATH = /^(?:[.~]|\$\{?PWD\b)/
+
+/** A text in the settings of a service. `path` has the name of a variable or label, and the target of a mount. */
+type FileValue = { readonly path: readonly string[]; readonly text: string }
+
+function listValues(value: unknown, path: readonly string[] = []): readonly FileValue[] {
+  if (typeof value !== 'object' || value === null) return [{ path, text: String(value ?? '') }]
+  if (path.length === MAX_DEPTH) return []
+  const entries = Array.isArray(value)
+    ? value.map((item, index) => nameItem(item, index, path.at(-1)))
+    : Object.entries(value)
+  return entries.flatMap(([key, inner]) => listValues(inner, [...path, key]))
 }
 
-const ABSOLUTE_OR_UNKNOWN = /^(?:[/\\]|[a-zA-Z]:|\$(?!\{?PWD\b))/
-
-/** `depth` ends a structure that an alias has made circular. */
-function listTexts(value: unknown, depth = 0): readonly string[] {
-  if (typeof value === 'string') return [value]
-  const isOpen = typeof value === 'object' && value !== null && depth < MAX_DEPTH
-  return isOpen ? Object.values(value).flatMap(inner => listTexts(inner, depth + 1)) : []
-}
-
+/** Ends a structure that an alias has made circular. */
 const MAX_DEPTH = 6
 
+function nameItem(item: unknown, index: number, list: string | undefined): readonly [name: string, value: unknown] {
+  if (list === 'volumes') return readMount(item)
+  const [, name, value] = ((list === 'environment' || list === 'labels') && /^([^=$]+)=(.*)$/s.exec(String(item))) || []
+  return name === undefined ? [String(index), item] : [name, value]
+}
+
+function readMount(mount: unknown): readonly [target: string, source: string] {
+  if (!isJsonObject(mount)) {
+    const [source = '', target] = String(mount).split(/:(?![^{]*\})/)
+    return target === undefined ? [source, ''] : [target, source]
+  }
+  const source = asText(mount.source)
+  return [asText(mount.target), mount.type === 'bind' && /^\w(?!:)/.test(source) ? `./${source}` : source]
+}
+
 /**
- * Finds the variables without a value and without a default. A `$` inside a password also starts a variable, so a name
- * is masked unless it is clearly meant as one.
+ * Finds the variables without a value and without a default. A `$` inside a password also starts a variable, so only the
+ * key is named where the name may be part of one.
  */
-function findEmptyVariables(text: string, variables: ReadonlySet<string>): readonly string[] {
-  return [...text.matchAll(/\$(?:\$|\{(\w+)\}|\{[^}]*\}|([a-z_]\w*))/gi)].flatMap(({ 1: braced, 2: bare, index }) => {
+function findEmptyVariables({ path, text }: FileValue, variables: ReadonlySet<string>): readonly string[] {
+  const key = path.findLast(part => !/^\d+$/.test(part)) ?? ''
+  return [...text.matchAll(/\$(?:\$|\{(\w+)\}|\{[^}]*\}|([a-z_]\w*))/gi)].flatMap(([found, braced, bare]) => {
     const name = braced ?? bare
     if (name === undefined || variables.has(name)) return []
-    return braced !== undefined || (/^[A-Z_]+$/.test(name) && !/\w/.test(text.charAt(index - 1))) ? name : MASK
+    const isPublic = /^[A-Z_\d]+$/.test(name) && (found === text || maskSettingStrictly(key, text).includes(found))
+    return braced !== undefined || isPublic ? `$${name}` : `a variable in ${key}`
   })
 }

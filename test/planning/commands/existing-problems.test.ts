@@ -7,12 +7,19 @@ import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const exitAfter = ms => ({ exit: { chance: 1, afterMs: [ms, ms], code: 1 } })
 
+const toHostPorts = ports => ({
+  Ports: ports.map(port => ({ TargetPort: port, PublishedPort: port, PublishMode: 'host' })),
+})
+
 function createSwarm(behaviour, options = {}, seed = 1) {
   const swarm = simulatedSwarm({ images: { broken: behaviour }, seed })
   swarm.changeNode('node4', { Labels: { disk: 'ssd' } })
   swarm.call('POST', '/networks/create', { Name: 'inner', Driver: 'overlay' })
   swarm.create(
-    withTaskSettings({ Networks: [{ Target: 'inner' }] })(serviceSpec('app', { image: 'broken', ...options })),
+    withTaskSettings({ Networks: [{ Target: 'inner' }] })({
+      ...serviceSpec('app', { image: 'broken', ...options }),
+      EndpointSpec: toHostPorts(options.ports ?? []),
+    }),
   )
   swarm.create(serviceSpec('web', { replicas: 2 }))
   swarm.pass(90_000 + 1_700 * seed)
@@ -72,17 +79,17 @@ describe('a service that keeps failing', () => {
     prepareError: 'invalid mount config for type "bind": bind source path does not exist: /srv',
   }
   const portInUse = { startError: 'Bind for 0.0.0.0:80 failed: port is already allocated' }
-  const pinned = { constraints: ['node.labels.disk==ssd'] }
+  const pinned = { ports: [80], constraints: ['node.labels.disk==ssd'] }
   const moveLabel = client => [
     client.changeNode('node5', { Labels: { disk: 'ssd' } }),
     client.changeNode('node4', { Labels: {} }),
   ]
   const sendLogin = client => [client.logIn(), client.changeService('app', spec => spec)]
-  const changePort = client =>
-    client.changeService('app', spec => ({
-      ...spec,
-      EndpointSpec: { Ports: [{ TargetPort: 80, PublishedPort: 81, PublishMode: 'host' }] },
-    }))
+  const setPorts =
+    (...ports) =>
+    client =>
+      client.changeService('app', spec => ({ ...spec, EndpointSpec: toHostPorts(ports) }))
+  const addVariable = client => client.changeService('app', withContainer({ Env: ['A=b'] }))
 
   for (const [name, behaviour, command, isFixed] of [
     ['a private image gets a login', { isPrivate: true }, sendLogin, true],
@@ -90,13 +97,10 @@ describe('a service that keeps failing', () => {
     ['a missing path gets another node', noPath, moveLabel, true],
     ['a crash gets another node', exitAfter(500), moveLabel, false],
     ['a port in use gets another node', portInUse, moveLabel, true],
-    ['a port in use gets another port', portInUse, changePort, true],
-    [
-      'a crash gets another variable',
-      exitAfter(500),
-      client => client.changeService('app', withContainer({ Env: ['A=b'] })),
-      true,
-    ],
+    ['a port in use gets another port', portInUse, setPorts(81), true],
+    ['a port in use gets a second port', portInUse, setPorts(80, 443), false],
+    ['a missing image gets another variable', { isMissing: true }, addVariable, false],
+    ['a crash gets another variable', exitAfter(500), addVariable, true],
   ]) {
     test(`${isFixed ? 'is presumed to start' : 'still fails'} if ${name}`, () => {
       const plan = planRequests(createSwarm(behaviour, pinned), command)
@@ -106,6 +110,16 @@ describe('a service that keeps failing', () => {
       if (isFixed) assert.equal(judgePlan(plan), 'changes', printed)
     })
   }
+
+  test('ends badly if a login resumes an update to an image that may not exist', () => {
+    const swarm = createSwarm({ isMissing: true })
+    swarm.changeService('web', withContainer({ Image: 'broken' }))
+    swarm.pass(60_000)
+    assert.equal(
+      judgePlan(planRequests(swarm, client => [client.logIn(), client.changeService('web', spec => spec)])),
+      'harmful',
+    )
+  })
 
   test('is presumed to start in the question of a drain of the node that lacks its path', () => {
     const swarm = createSwarm(noPath, pinned)

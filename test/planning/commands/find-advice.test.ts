@@ -56,13 +56,27 @@ test('each kind has one line with all its services', () => {
   const stackServices = [
     ['api', 'restart'],
     ['web', 'depends_on'],
-  ].map(([name, key]) => ({ name, ignoredKeys: [key], relativePaths: [], emptyVariables: [] }))
+  ].map(([name, key]) => ({ name, ignoredKeys: [key], relativePaths: [], emptyVariables: [], interpolatedNames: [] }))
   const plan = planRequests(
     simulatedSwarm(),
     ({ call }) => ['api', 'db', 'web'].map(name => call('POST', '/services/create', serviceSpec(name))),
     { stackServices },
   )
   assert.deepEqual(printPlan(plan).match(/^!.*/gm), ['! Swarm ignores depends_on and restart · api, web'])
+})
+
+test('an optional password may be empty, and a service that was not sent has its advice too', () => {
+  const none = { ignoredKeys: [], relativePaths: [], emptyVariables: [], interpolatedNames: [] }
+  const stackServices = [
+    { ...none, name: 'db', interpolatedNames: ['SMTP_PASSWORD'] },
+    { ...none, name: 'web', emptyVariables: ['$TAG'] },
+  ]
+  const spec = withContainer({ Env: ['SMTP_PASSWORD=', 'DB_PASSWORD='] })(serviceSpec('db'))
+  const plan = planRequests(simulatedSwarm(), ({ call }) => call('POST', '/services/create', spec), {
+    stackServices,
+    exitCode: 1,
+  })
+  assert.match(printPlan(plan), /^! no value for \$TAG and DB_PASSWORD · db, web$/m)
 })
 
 test('only a lower memory limit gets advice', () => {

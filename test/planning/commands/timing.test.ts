@@ -34,7 +34,7 @@ test('a task with one planned node gets that node, whatever the pace of the depl
   let certain = 0
   const wrong = []
   for (const [run, { loads, services }] of fc
-    .sample(deploy, { seed: 98, numRuns: Number(process.env.RUNS ?? 25) })
+    .sample(deploy, { seed: 7, numRuns: Number(process.env.RUNS ?? 25) })
     .entries()) {
     const images = Object.fromEntries(
       services.map(({ pullMs }, index) => [`s${index}:2`, { pullMs: [pullMs, pullMs] }]),
