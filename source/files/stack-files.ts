@@ -41,11 +41,15 @@ function listNamedFiles(content: Buffer): readonly string[] {
   )
 }
 
-/** Stack files use anchors and merge keys, which `parseYaml` rejects. The docker CLI also reads UTF-16. */
+/** Stack files use anchors and merge keys, which `parseYaml` rejects. The docker CLI also reads UTF-16 and lines that end with CR. */
 function parseOrNull(content: Buffer): unknown {
   const encoding = content[0] === 0xff ? 'utf-16le' : content[0] === 0xfe ? 'utf-16be' : 'utf-8'
   try {
-    return parse(new TextDecoder(encoding).decode(content), { merge: true, uniqueKeys: false, logLevel: 'error' })
+    return parse(new TextDecoder(encoding).decode(content).replace(/\r\n?/g, '\n'), {
+      merge: true,
+      uniqueKeys: false,
+      logLevel: 'error',
+    })
   } catch {
     return null
   }

@@ -82,6 +82,7 @@ describe('a plan of 18 services', () => {
       text,
       /^ {4}label rule ….*Host\(old\.example\.com… → ….*Host\(new\.example\.com…\n {4}mount data at \/data added$/m,
     )
+    assert.match(text, /^\+ shop_db\n {4}image redis:8, 1 replica on any of 5 nodes$/m)
     assert.match(text, /^ {4}ports 8080:80, 8443:80\n {4}mount data at \/data$/m)
   })
 

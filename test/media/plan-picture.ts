@@ -11,7 +11,7 @@ import { program } from '../helpers/whole-program.ts'
 export const PLAN_PICTURE = 'plan.png'
 export const PLAN_ARGUMENTS = 'plan --simulate -- docker node update --availability drain node4'.split(' ')
 
-const SIZE = { columns: 100, rows: 13 }
+const SIZE = { columns: 100, rows: 14 }
 
 /** Renders the output of the readme's plan command. A tape can show only the dashboard. */
 export async function renderPlanPicture(): Promise<Buffer> {

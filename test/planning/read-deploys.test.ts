@@ -42,6 +42,7 @@ for (const [name, words, content, expected] of [
     STACK,
     [{ ...DB, relativePaths: ['./logs'], emptyVariables: [], interpolatedNames: ['FINE'] }],
   ],
+  ['CR', 'stack deploy -c stack.yml shop', STACK.replaceAll('\n', '\r'), [DB]],
   ['standard input', 'stack deploy -c - shop < stack.yml', STACK, []],
   ['a broken file', 'stack deploy -c stack.yml shop', 'services: [', []],
   ['another command', 'stack config -c stack.yml', STACK, []],

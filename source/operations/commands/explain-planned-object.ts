@@ -1,9 +1,10 @@
 import { A_MOMENT, formatRoughDuration } from '../../basics/durations.ts'
-import { formatAlternatives, formatNames, MAX_SHOWN_NAMES } from '../../basics/name-lists.ts'
+import { formatAlternatives, formatNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount, shortenText } from '../../basics/text.ts'
 import { formatImage, formatImageChange, formatPinnedImage } from '../../swarm/cluster/docker-format.ts'
 import { MASK } from '../../swarm/masking/masking.ts'
 import type { PlannedField, PlannedObject, PlannedSlot, PlannedTasks } from './command-plan.ts'
+import { MAX_LISTED_NODES } from './command-plan.ts'
 
 /** The changes of one object, one in each line. `name` includes the kind, except for services: `network shop_inner`. */
 export type PlanEntry = { readonly sign: '+' | '~' | '-'; readonly name: string; readonly lines: readonly PlanLine[] }
@@ -149,13 +150,17 @@ function formatStopped(slots: readonly PlannedSlot[]): string {
   return count === 0 ? '' : `${formatCount(count, 'task')} ${count === 1 ? 'stops' : 'stop'}`
 }
 
-/** `w1, w3`, or `w1, w2 or w3` if Swarm chooses between more nodes than there are tasks. */
+/** `w1, w3`, or `w1, w2 or w3` if Swarm chooses between more nodes than there are tasks. Many are only counted. */
 function formatPlaces(slots: readonly PlannedSlot[]): string {
   const names = listNodes(slots, 'to')
   const isChance = names.length > slots.length
-  if (names.length > MAX_SHOWN_NAMES) return `${names.slice(0, 3).join(', ')} ${isChance ? 'or' : 'and'} other nodes`
-  return isChance ? formatAlternatives(names) : names.join(', ')
+  const list = isChance ? formatAlternatives(names) : names.join(', ')
+  if (names.length <= 2 || list.length <= MAX_PLACES_LENGTH) return list
+  const isCut = slots.some(({ to }) => to.length === MAX_LISTED_NODES)
+  return `${isChance ? 'any of ' : ''}${names.length}${isCut ? ' or more' : ''} nodes`
 }
+
+const MAX_PLACES_LENGTH = 24
 
 const listNodes = (slots: readonly PlannedSlot[], side: 'from' | 'to'): readonly string[] =>
   [...new Set(slots.flatMap(slot => slot[side]))].toSorted(compareNaturally)
