@@ -4,7 +4,7 @@ import type { OperationDefinition } from './definition.ts'
 
 /**
  * Runs any command of the user. `name`: the program, and for docker its subcommand. The arguments can contain secrets,
- * so only `formatJournalCommand` passes any on. `services`: the names of those in the plan.
+ * so the operation does not have them. `services`: the names of those in the plan.
  */
 export type RunCommand = { readonly kind: 'run-command'; readonly name: string; readonly services: readonly string[] }
 

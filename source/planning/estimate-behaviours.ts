@@ -177,8 +177,8 @@ function hasOutlivedCommand(tasks: readonly Task[], { exit }: ImageBehaviour): b
 }
 
 /**
- * The copy lets containers fail as they do now. Other container settings may be the fix for that, so with them the
- * image is presumed to start. So it is if the change removes the cause of the last error. The measured times stay.
+ * The copy lets containers fail as they do now. After a change that may be the fix, the image is presumed to start. The
+ * measured times stay.
  */
 export function presumeToStart(
   { world, swarm }: { readonly world: World; readonly swarm: Swarm },
