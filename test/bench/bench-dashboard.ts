@@ -1,4 +1,4 @@
-import type { Lab } from '../lab/lab.ts'
+import type { Lab } from '../real-engines/lab/lab.ts'
 import { benchWatching } from './bench-watching.ts'
 import type { Report } from './figures.ts'
 import { onRealSwarm } from './real-swarm.ts'

@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { openTerminal, type Terminal } from '../helpers/terminal.ts'
+import { openTerminal, type Terminal } from '../helpers/terminal/terminal.ts'
 import { type Figure, median, type Report } from './figures.ts'
 import { installSen } from './install-sen.ts'
 import { lookAt, memoryOfAllMb, pause } from './processes.ts'

@@ -1,4 +1,4 @@
-import { openTerminal, type Terminal } from '../helpers/terminal.ts'
+import { openTerminal, type Terminal } from '../helpers/terminal/terminal.ts'
 import { quantile, type Report } from './figures.ts'
 import { memoryMb, pause, timeKeys } from './processes.ts'
 import { PRESSES } from './settings.ts'

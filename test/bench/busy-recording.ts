@@ -3,7 +3,7 @@ import type { Json, Patch } from '../../source/recording/patch.ts'
 import { recordState } from '../../source/recording/record-state.ts'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW, SECOND } from '../helpers/api-builders.ts'
+import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW, SECOND } from '../helpers/builders/api.ts'
 
 export type BusySwarm = {
   readonly nodes: number

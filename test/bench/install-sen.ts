@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readdirSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { run } from '../lab/commands.ts'
+import { run } from '../real-engines/lab/commands.ts'
 
 /** Where Debian's package of it is unpacked, with what it needs: nothing of the machine is changed. */
 export async function installSen(): Promise<string> {

@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
-import { atEnd, type TestScope } from '../helpers/at-end.ts'
+import { atEnd, type TestScope } from '../helpers/process/at-end.ts'
 import { pause } from './processes.ts'
 
 /** `bitsPerSecond`: in each direction, for all connections together. */

@@ -7,8 +7,8 @@ import {
   openFlightRecorder,
 } from '../../source/dashboard/features/history/recorder/flight-recorder.ts'
 import { readRecording } from '../../source/recording/read-recording.ts'
+import { RecordedApp } from '../helpers/dashboard/recorded-app.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
-import { RecordedApp } from '../helpers/recorded-app.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import type { RecordedSize, RecordingFigures } from './bench-recording.ts'
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import type { Terminal } from '../helpers/terminal.ts'
+import type { Terminal } from '../helpers/terminal/terminal.ts'
 
 /** What a process has used, with all it has started, and with what has ended of that. */
 export function cpuSeconds(pid: number): number {

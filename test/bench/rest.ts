@@ -1,4 +1,4 @@
-import type { Terminal } from '../helpers/terminal.ts'
+import type { Terminal } from '../helpers/terminal/terminal.ts'
 import type { Report } from './figures.ts'
 import { lookAt, memoryMb, memoryOfAllMb, pause } from './processes.ts'
 import { promised } from './promises.ts'

@@ -1,5 +1,5 @@
 import { appendFileSync, readdirSync } from 'node:fs'
-import { trackListeners } from '../helpers/live-listeners.ts'
+import { trackListeners } from '../helpers/process/live-listeners.ts'
 
 /** What a program holds when its garbage has been taken away. */
 export type Held = {

@@ -1,5 +1,5 @@
-import { openTerminal, type Terminal } from '../helpers/terminal.ts'
-import { run } from '../lab/commands.ts'
+import { openTerminal, type Terminal } from '../helpers/terminal/terminal.ts'
+import { run } from '../real-engines/lab/commands.ts'
 import type { World } from './figures.ts'
 import { SCREEN } from './settings.ts'
 

@@ -3,7 +3,7 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { formatPackageNotice } from '../../source/build/notices.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const read = file => readFileSync(join(ROOT, file), 'utf8')

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { build } from 'rolldown'
 import { exportConstants, OUTPUT } from '../../source/build/output.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 const FILES = {
   'counter.js': 'export const steps = []; export let count = 0; export function add() { count = steps.push(1) }',

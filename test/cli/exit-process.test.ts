@@ -3,7 +3,7 @@ import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { folderWith } from '../helpers/recording-builders.ts'
+import { folderWith } from '../helpers/builders/recording.ts'
 
 test('a signal ends a program with a blocked thread, after its cleanup', async context => {
   const path = folderWith(context)

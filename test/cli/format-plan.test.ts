@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatPlanAsMarkdown, formatPlanAsText } from '../../source/cli/format-plan.ts'
 import { toPlanJson } from '../../source/operations/commands/command-plan.ts'
-import { planRequests, printPlan, withContainer, withTaskSettings } from '../helpers/command-plans.ts'
+import { planRequests, printPlan, withContainer, withTaskSettings } from '../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 function planWith(label: string, output: string) {

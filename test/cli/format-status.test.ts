@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { formatStatus } from '../../source/cli/format-status.ts'
 import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
-import { apiInfo, apiManager, apiNode, nodeIdOf } from '../helpers/api-builders.ts'
-import { clusterOf, problemsIn, wellReading } from '../helpers/cluster-builders.ts'
-import { expectText } from '../helpers/expect-frame.ts'
-import { hostileText } from '../helpers/hostile-text.ts'
-import { strangeReading, troubledReading } from '../helpers/readings.ts'
-import { readingWithText } from '../helpers/state-with-text.ts'
+import { apiInfo, apiManager, apiNode, nodeIdOf } from '../helpers/builders/api.ts'
+import { clusterOf, problemsIn, wellReading } from '../helpers/builders/cluster.ts'
+import { strangeReading, troubledReading } from '../helpers/builders/readings.ts'
+import { expectText } from '../helpers/rendering/expect-frame.ts'
+import { hostileText } from '../helpers/texts/hostile-text.ts'
+import { readingWithText } from '../helpers/texts/state-with-text.ts'
 
 const print = (reading: Parameters<typeof clusterOf>[0]) =>
   formatStatus(clusterOf(reading), judgeCluster(clusterOf(reading)), 'prod-eu').replace(/\n$/, '')

@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { loadConfiguration } from '../../source/cli/load-configuration.ts'
-import { newFolder } from '../helpers/served-world.ts'
+import { newFolder } from '../helpers/servers/served-world.ts'
 
 /** Creates a folder for configuration files. `load` removes its path from the result. */
 async function newHome(context: TestContext) {

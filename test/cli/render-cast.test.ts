@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { describe, test } from 'node:test'
 import { readCast } from '../../source/demo/cast/read-cast.ts'
-import { colourAt, decodeGif, readGifDelays, readGifSize } from '../helpers/pictures.ts'
-import { folderWith } from '../helpers/recording-builders.ts'
+import { folderWith } from '../helpers/builders/recording.ts'
 import { renderInMemory, renderOrFail } from '../helpers/render-in-memory.ts'
+import { colourAt, decodeGif, readGifDelays, readGifSize } from '../helpers/rendering/pictures.ts'
 
 const HEADER = { version: 2, width: 30, height: 2 }
 const textOf = (...lines) => lines.map(line => `${typeof line === 'string' ? line : JSON.stringify(line)}\n`).join('')

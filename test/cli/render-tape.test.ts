@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { EMPTY_RECORDED_STATE } from '../../source/recording/record-state.ts'
-import { colourAt, decodeGif, decodePng, isSamePicture, readGifSize } from '../helpers/pictures.ts'
-import { folderWith, fullLine, headerLine, textOf } from '../helpers/recording-builders.ts'
+import { folderWith, fullLine, headerLine, textOf } from '../helpers/builders/recording.ts'
 import { renderInMemory, renderOrFail } from '../helpers/render-in-memory.ts'
+import { colourAt, decodeGif, decodePng, isSamePicture, readGifSize } from '../helpers/rendering/pictures.ts'
 
 test('a tape from a pipe can include a tape in UTF-16, as saved by Windows', async context => {
   const path = folderWith(context, {

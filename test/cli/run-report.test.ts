@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { runReport } from '../../source/cli/run-report.ts'
-import { emptyState, folderWith, fullLine, headerLine, textOf } from '../helpers/recording-builders.ts'
+import { emptyState, folderWith, fullLine, headerLine, textOf } from '../helpers/builders/recording.ts'
 
 test('a report that does not fit into memory is an error that suggests a shorter time', async context => {
   const path = folderWith(context, { night: textOf([headerLine(), fullLine(emptyState)]) })

@@ -4,8 +4,8 @@ import { setImmediate } from 'node:timers/promises'
 import { waitForNetworks } from '../../source/cli/run-status.ts'
 import type { Listener } from '../../source/dashboard/runtime/program.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
-import { appWith } from '../helpers/app.ts'
-import { wellReading } from '../helpers/cluster-builders.ts'
+import { wellReading } from '../helpers/builders/cluster.ts'
+import { appWith } from '../helpers/dashboard/app.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
 
 /** Starts to wait after the first reading, while the networks are requested. */

@@ -7,11 +7,11 @@ import type { Listener } from '../../source/dashboard/runtime/program.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import type { Engine, EngineResult } from '../../source/engine/engine.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
-import { apiManager } from '../helpers/api-builders.ts'
-import { App } from '../helpers/app.ts'
-import { captureOutput } from '../helpers/capture-output.ts'
-import { wellReading } from '../helpers/cluster-builders.ts'
+import { apiManager } from '../helpers/builders/api.ts'
+import { wellReading } from '../helpers/builders/cluster.ts'
+import { App } from '../helpers/dashboard/app.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
+import { captureOutput } from '../helpers/process/capture-output.ts'
 
 const NO_LEADER: EngineProblem = {
   kind: 'no-leader',

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { render } from 'ink-testing-library'
 import { Dashboard } from '../../source/dashboard/app.tsx'
-import { type App, appWith } from '../helpers/app.ts'
-import { wellReading } from '../helpers/cluster-builders.ts'
+import { wellReading } from '../helpers/builders/cluster.ts'
+import { type App, appWith } from '../helpers/dashboard/app.ts'
 
 function linesOf(app: App, columns = 70, rows = 20): readonly string[] {
   const { state } = app.happen({ kind: 'resized', columns, rows })

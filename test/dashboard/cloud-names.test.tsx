@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
-import { nodeIdOf, serviceIdOf } from '../helpers/api-builders.ts'
-import { EVERY_SCREEN, everyPlace } from '../helpers/every-screen.ts'
-import { expectFrame } from '../helpers/expect-frame.ts'
-import { frameOf } from '../helpers/frame.tsx'
-import { stateOf } from '../helpers/state-builders.ts'
-import { MOCK_CASES } from '../mock-cases/cases.ts'
+import { nodeIdOf, serviceIdOf } from '../helpers/builders/api.ts'
+import { REPORTED_SWARMS } from '../helpers/builders/reported-swarms.ts'
+import { stateOf } from '../helpers/builders/state.ts'
+import { EVERY_SCREEN, everyPlace } from '../helpers/dashboard/every-screen.ts'
+import { expectFrame } from '../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../helpers/rendering/frame.tsx'
 
 process.env.TZ = 'UTC'
 
-const { reading } = MOCK_CASES['cloud-names']
+const { reading } = REPORTED_SWARMS['cloud-names']
 const nodeId = nodeIdOf('ip-10-20-130-12.eu-central-1.compute.internal')
 const serviceId = serviceIdOf('web')
 const SCREENS = EVERY_SCREEN.map((screen): ScreenRef => {

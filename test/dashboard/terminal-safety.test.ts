@@ -4,10 +4,10 @@ import fc from 'fast-check'
 import { splitGraphemes, textWidth } from '../../source/dashboard/components/text/cells.ts'
 import { visibleText } from '../../source/dashboard/components/text/visible-text.ts'
 import { hasSecretPart } from '../../source/swarm/masking/masking.ts'
-import { everyPlace } from '../helpers/every-screen.ts'
-import { hostileText } from '../helpers/hostile-text.ts'
-import { openScreen, type Screen } from '../helpers/memory-screen.tsx'
-import { stateWithText } from '../helpers/state-with-text.ts'
+import { everyPlace } from '../helpers/dashboard/every-screen.ts'
+import { openScreen, type Screen } from '../helpers/rendering/memory-screen.tsx'
+import { hostileText } from '../helpers/texts/hostile-text.ts'
+import { stateWithText } from '../helpers/texts/state-with-text.ts'
 
 /** Otherwise the charts would appear between two frames that are compared. */
 

@@ -11,13 +11,13 @@ import {
   SECOND,
   serviceIdOf,
   timeAgo,
-} from '../helpers/api-builders.ts'
-import { createFrameCheck } from '../helpers/expect-frame.ts'
-import { frameOf } from '../helpers/frame.tsx'
-import { resourcesWith } from '../helpers/resource-builders.ts'
-import { stateOf } from '../helpers/state-builders.ts'
-import { MOCK_CASES } from '../mock-cases/cases.ts'
-import type { MockCase } from '../mock-cases/mock-case.ts'
+} from '../helpers/builders/api.ts'
+import type { ReportedSwarm } from '../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../helpers/builders/reported-swarms.ts'
+import { resourcesWith } from '../helpers/builders/resource.ts'
+import { stateOf } from '../helpers/builders/state.ts'
+import { createFrameCheck } from '../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../helpers/rendering/frame.tsx'
 
 process.env.TZ = 'UTC'
 
@@ -56,12 +56,12 @@ const PAUSED = {
   Message: `update paused due to failure or early termination of task ${FAILED_TASK}`,
 }
 
-type Trouble = MockCase & { readonly service?: string; readonly expectedTexts: readonly RegExp[] }
+type Trouble = ReportedSwarm & { readonly service?: string; readonly expectedTexts: readonly RegExp[] }
 
 /** Readings with a problem, the affected service, and the texts that must name the problem and its cause. */
 const TROUBLES: Readonly<Record<string, Trouble>> = {
   new: {
-    ...MOCK_CASES['stuck-tasks'],
+    ...REPORTED_SWARMS['stuck-tasks'],
     service: 'tiny_echo',
     expectedTexts: [/tiny_echo\.1 is not running\. New 2 h/, /tiny_default \(10\.135\.0\.0\/30\) has no free address/],
   },
@@ -77,12 +77,12 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     expectedTexts: [/shop\.1 is not running\. Pending/, /m1, w1, w2: does not meet node\.labels\.disk==ssd/],
   },
   assigned: {
-    ...MOCK_CASES['stuck-tasks'],
+    ...REPORTED_SWARMS['stuck-tasks'],
     service: 'agent',
     expectedTexts: [/agent\.w1 is not running\. Assigned 3 h: w1 has not accepted it/, /the engine on w1 hangs/],
   },
   preparing: {
-    ...MOCK_CASES['stuck-tasks'],
+    ...REPORTED_SWARMS['stuck-tasks'],
     service: 'queue',
     expectedTexts: [/queue\.1 is not running\. Preparing 39 min on w1/, /a large image, a slow registry/],
   },
@@ -91,7 +91,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     expectedTexts: [/shop\.1 is not running\. Starting 20 min on w1/, /a health check that cannot pass/],
   },
   rejected: {
-    ...MOCK_CASES['slow-and-old'],
+    ...REPORTED_SWARMS['slow-and-old'],
     service: 'auth',
     expectedTexts: [/auth\.1 is not running/, /No such image: reg\.lan:5000\/auth:7/, /--with-registry-auth auth/],
   },
@@ -119,7 +119,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     expectedTexts: [/Node node-w9 is no longer in the swarm/, /The job keeps waiting for this node/],
   },
   'stalled-update': {
-    ...MOCK_CASES['still-update'],
+    ...REPORTED_SWARMS['still-update'],
     expectedTexts: [/stalled 1\/4/, /no progress for about an hour/, /Swarm has probably lost track/],
   },
   'paused-update': {
@@ -146,7 +146,7 @@ const TROUBLES: Readonly<Record<string, Trouble>> = {
     expectedTexts: [/paused 1\/2/, /shop\.1/, /non-zero exit \(3\)/],
   },
   'node-down': {
-    ...MOCK_CASES['global-on-dead-node'],
+    ...REPORTED_SWARMS['global-on-dead-node'],
     service: 'agent',
     expectedTexts: [/dead is down, so the state of agent\.dead is unknown/],
   },

@@ -5,10 +5,10 @@ import type { RunningOperation, RunningSequence } from '../../source/dashboard/s
 import type { State } from '../../source/dashboard/state/state.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { createSequence } from '../../source/operations/sequence.ts'
-import { NOW, nodeIdOf, serviceIdOf } from '../helpers/api-builders.ts'
-import { createFrameCheck } from '../helpers/expect-frame.ts'
-import { onNode } from '../helpers/operation-builders.ts'
-import { stateOf } from '../helpers/state-builders.ts'
+import { NOW, nodeIdOf, serviceIdOf } from '../helpers/builders/api.ts'
+import { onNode } from '../helpers/builders/operation.ts'
+import { stateOf } from '../helpers/builders/state.ts'
+import { createFrameCheck } from '../helpers/rendering/expect-frame.ts'
 
 const SIZES = [
   [80, 24],

@@ -6,12 +6,12 @@ import type { View } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { formatDockerCommand, type Operation } from '../../source/operations/operation.ts'
 import { askQuestion } from '../../source/operations/questions/ask-question.ts'
-import { apiManager, apiNode, NOW, nodeIdOf } from '../helpers/api-builders.ts'
-import { clusterOf } from '../helpers/cluster-builders.ts'
-import { frameOf } from '../helpers/frame.tsx'
-import { askedOf } from '../helpers/question-builders.ts'
-import { runInBash } from '../helpers/run-in-bash.ts'
-import { stateOf } from '../helpers/state-builders.ts'
+import { apiManager, apiNode, NOW, nodeIdOf } from '../helpers/builders/api.ts'
+import { clusterOf } from '../helpers/builders/cluster.ts'
+import { askedOf } from '../helpers/builders/question.ts'
+import { stateOf } from '../helpers/builders/state.ts'
+import { runInBash } from '../helpers/process/run-in-bash.ts'
+import { frameOf } from '../helpers/rendering/frame.tsx'
 
 /** Commands are never shortened: a part of a command may do harm when a user pastes it. */
 

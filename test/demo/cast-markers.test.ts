@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import type { JournalEntry } from '../../source/dashboard/state/observations.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { createMarkerTracker } from '../../source/demo/cast-markers.ts'
-import { NOW } from '../helpers/api-builders.ts'
-import { stateOf } from '../helpers/state-builders.ts'
+import { NOW } from '../helpers/builders/api.ts'
+import { stateOf } from '../helpers/builders/state.ts'
 
 const lost = (number: number): JournalEntry => ({ at: NOW, number, kind: 'quorum-lost' })
 const moved = (number: number): JournalEntry => ({

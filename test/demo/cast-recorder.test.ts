@@ -7,12 +7,12 @@ import { withNavigation, withSwarm, withUi } from '../../source/dashboard/state/
 import type { State } from '../../source/dashboard/state/state.ts'
 import { createHeadlessScreen } from '../../source/demo/cast/headless-screen.ts'
 import { openCast } from '../../source/demo/cast-recorder.ts'
-import { wellReading } from '../helpers/cluster-builders.ts'
-import { frameOf } from '../helpers/frame.tsx'
+import { wellReading } from '../helpers/builders/cluster.ts'
+import { stateOf } from '../helpers/builders/state.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { renderOrFail } from '../helpers/render-in-memory.ts'
-import { stateOf } from '../helpers/state-builders.ts'
-import { readingWithText } from '../helpers/state-with-text.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { frameOf } from '../helpers/rendering/frame.tsx'
+import { readingWithText } from '../helpers/texts/state-with-text.ts'
 
 async function record(t: TestContext, initialState: State, file = join(temporaryFolder(t), 'a.cast')) {
   const stopMessages: string[] = []

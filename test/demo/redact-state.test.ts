@@ -5,11 +5,11 @@ import { withUi } from '../../source/dashboard/state/change-state.ts'
 import type { Prompt, State } from '../../source/dashboard/state/state.ts'
 import { drawFrame } from '../../source/demo/draw-frame.tsx'
 import { maskUserSecrets, redactState } from '../../source/demo/redact-state.ts'
-import { apiManager, apiService, apiTask, NOW, serviceIdOf } from '../helpers/api-builders.ts'
-import { appWith } from '../helpers/app.ts'
-import { frameOf } from '../helpers/frame.tsx'
-import { stateOf } from '../helpers/state-builders.ts'
-import { stateWithText } from '../helpers/state-with-text.ts'
+import { apiManager, apiService, apiTask, NOW, serviceIdOf } from '../helpers/builders/api.ts'
+import { stateOf } from '../helpers/builders/state.ts'
+import { appWith } from '../helpers/dashboard/app.ts'
+import { frameOf } from '../helpers/rendering/frame.tsx'
+import { stateWithText } from '../helpers/texts/state-with-text.ts'
 
 const template = (password: string) => ({
   ContainerSpec: {

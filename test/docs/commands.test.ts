@@ -10,9 +10,9 @@ import { isScenarioFile } from '../../source/dashboard/runtime/load-scenario.ts'
 import { formatKey } from '../../source/dashboard/state/key-groups.ts'
 import { SWITCH_KEYS } from '../../source/operations/commands/ask-command.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
-import { PLAN_ARGUMENTS, PLAN_PICTURE } from '../media/plan-picture.ts'
 import { findAll, readInlineCode, readLinks } from './markdown.ts'
 import { DEVELOPER_PAGES, readText, requireSome, USER_PAGES } from './pages.ts'
+import { PLAN_ARGUMENTS, PLAN_PICTURE } from './pictures/plan-picture.ts'
 import { readCommands } from './read-commands.ts'
 
 /** Pairs of a page and a thing that `read` finds on it. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { MANUAL_PAGE_NAMES } from '../../source/cli/commands.ts'
-import { listPackage } from '../helpers/list-package.ts'
+import { listPackage } from './list-package.ts'
 import { findAll, readAnchors, readLinks } from './markdown.ts'
 import { DEVELOPER_PAGES, findFiles, MANUAL, ROOT, readText, requireSome, USER_PAGES } from './pages.ts'
 

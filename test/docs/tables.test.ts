@@ -10,7 +10,7 @@ import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
 import { CONFIGURABLE_TABLES } from '../../source/dashboard/screens/registry.ts'
 import { formatKey, KEY_GROUP_TITLES } from '../../source/dashboard/state/key-groups.ts'
 import { SCENARIO_NAMES } from '../../source/simulator/scenarios/names.ts'
-import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/socket-proxy.ts'
+import { OPTIONAL_ENDPOINTS, REQUIRED_ENDPOINTS } from '../helpers/servers/socket-proxy.ts'
 import { findAll, readBlocks, readInlineCode } from './markdown.ts'
 import { MANUAL, ROOT, readText } from './pages.ts'
 

@@ -9,10 +9,10 @@ import { openControl } from '../../source/engine/open-control.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import { requestText } from '../../source/engine/request.ts'
 import { startSsh } from '../../source/engine/ssh-connection.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { endlessReply, openForTest, startFakeEngine } from '../helpers/fake-engine.ts'
-import { putSshOnPath, SSH_ENDPOINT } from '../helpers/fake-ssh.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { endlessReply, openForTest, startFakeEngine } from '../helpers/servers/fake-engine.ts'
+import { putSshOnPath, SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 
 const NEVER_ABORTED = new AbortController().signal
 const MIB = 2 ** 20

@@ -4,9 +4,9 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
-import { setEnvironment } from '../helpers/environment.ts'
-import { openForTest, startFakeEngine, startFakeTcpEngine } from '../helpers/fake-engine.ts'
-import { newFolder } from '../helpers/served-world.ts'
+import { setEnvironment } from '../helpers/process/environment.ts'
+import { openForTest, startFakeEngine, startFakeTcpEngine } from '../helpers/servers/fake-engine.ts'
+import { newFolder } from '../helpers/servers/served-world.ts'
 
 const NOBODY_UID = 65_534
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { chooseCustomHeaders } from '../../source/engine/custom-headers.ts'
 import type { LogListener } from '../../source/engine/engine.ts'
-import { openForTest, type Reply, startFakeEngine } from '../helpers/fake-engine.ts'
+import { openForTest, type Reply, startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 const PATHS = ['/_ping', '/events', '/info', '/nodes/n1', '/services/s1/logs']
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readDockerConfig } from '../../source/engine/docker-config.ts'
-import { dockerConfig } from '../helpers/docker-config.ts'
+import { dockerConfig } from '../helpers/docker-cli/docker-config.ts'
 
 for (const [text, currentContext, problem] of [
   ['{"currentContext":"c"}', 'c', ''],

@@ -4,8 +4,8 @@ import type { ObjectKind, ResourceRef } from '../../source/swarm/api/references.
 import { readNetworkList } from '../../source/swarm/snapshot/network.ts'
 import { readSecretList } from '../../source/swarm/snapshot/secret.ts'
 import { readSwarmSettings } from '../../source/swarm/snapshot/swarm-settings.ts'
-import { openForTest } from '../helpers/fake-engine.ts'
-import { callSocket, servedWorld } from '../helpers/served-world.ts'
+import { openForTest } from '../helpers/servers/fake-engine.ts'
+import { callSocket, servedWorld } from '../helpers/servers/served-world.ts'
 
 const NEVER_ABORTED = new AbortController().signal
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { findEndpoints } from '../../source/engine/find-endpoints.ts'
-import { createAuthority } from '../helpers/certificates.ts'
-import { contextId, dockerConfig } from '../helpers/docker-config.ts'
+import { contextId, dockerConfig } from '../helpers/docker-cli/docker-config.ts'
+import { createAuthority } from '../helpers/servers/certificates.ts'
 
 type Wishes = Parameters<typeof findEndpoints>[0]
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { forceNewCluster } from '../../source/engine/force-new-cluster.ts'
-import { callSocket, servedWorld } from '../helpers/served-world.ts'
+import { callSocket, servedWorld } from '../helpers/servers/served-world.ts'
 import { simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 const NEVER_ABORTED = new AbortController().signal

@@ -8,8 +8,8 @@ import { sleep } from '../../source/basics/clock.ts'
 import type { EngineClient } from '../../source/engine/client.ts'
 import type { Engine, EngineResult } from '../../source/engine/engine.ts'
 import { createSwarmReader } from '../../source/engine/read-swarm.ts'
-import { MANAGER } from '../helpers/fake-engine.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
+import { MANAGER } from '../helpers/servers/fake-engine.ts'
 
 const CLOSED = { ok: false, problem: { kind: 'closed', path: '', detail: 'given up' } } as const
 const SECOND = 1000

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { listContexts } from '../../source/engine/list-contexts.ts'
-import { contextFiles, contextId, dockerConfig } from '../helpers/docker-config.ts'
+import { contextFiles, contextId, dockerConfig } from '../helpers/docker-cli/docker-config.ts'
 
 async function listIn(context: TestContext, files: Readonly<Record<string, string>>, env: Record<string, string> = {}) {
   const folder = await dockerConfig(context, files)

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { parseExactJson } from '../../source/basics/exact-json.ts'
 import { runToEnd } from '../../source/basics/steps.ts'
 import { ListParser } from '../../source/engine/list-parser.ts'
-import { anyCharacter } from '../helpers/hostile-text.ts'
+import { anyCharacter } from '../helpers/texts/hostile-text.ts'
 
 type Item = { readonly ID: string; readonly [field: string]: unknown }
 

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { LIMITS } from '../../source/basics/limits.ts'
 import { type LogFrame, LogFrameParser } from '../../source/engine/log-frames.ts'
-import { logFrame } from '../helpers/log-frame.ts'
+import { logFrame } from '../helpers/builders/log-frame.ts'
 
 /** Parses these bytes in chunks that end at these positions. */
 function parseChunks(bytes: Buffer, cuts: readonly number[] = []): readonly LogFrame[] {

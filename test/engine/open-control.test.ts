@@ -4,8 +4,8 @@ import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { openControl } from '../../source/engine/open-control.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { callSocket, newFolder, servedWorld } from '../helpers/served-world.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { callSocket, newFolder, servedWorld } from '../helpers/servers/served-world.ts'
 
 const { signal } = new AbortController()
 

@@ -4,8 +4,8 @@ import type { EngineResult } from '../../source/engine/engine.ts'
 import type { Outcome } from '../../source/operations/changes/calls.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'
-import { openForTest, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
-import { servedWorld } from '../helpers/served-world.ts'
+import { openForTest, refusal, startFakeEngine } from '../helpers/servers/fake-engine.ts'
+import { servedWorld } from '../helpers/servers/served-world.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 const NEVER_ABORTED = new AbortController().signal

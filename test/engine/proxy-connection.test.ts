@@ -6,9 +6,9 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { createEngineClient } from '../../source/engine/client.ts'
 import type { Endpoint, ProxySettings } from '../../source/engine/endpoint.ts'
 import { EngineAgent } from '../../source/engine/engine-agent.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { createAuthority } from '../helpers/certificates.ts'
-import { startFakeTcpEngine } from '../helpers/fake-engine.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { createAuthority } from '../helpers/servers/certificates.ts'
+import { startFakeTcpEngine } from '../helpers/servers/fake-engine.ts'
 
 /** More than all buffers can hold, so that the server closes the connection while the client still reads. */
 const LENGTH = 3_000_000

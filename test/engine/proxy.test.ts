@@ -5,8 +5,8 @@ import { type AddressInfo, createServer, type Server } from 'node:net'
 import { type TestContext, test } from 'node:test'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
 import { findProxy, readProxySettings } from '../../source/engine/proxy.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { openForTest } from '../helpers/fake-engine.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { openForTest } from '../helpers/servers/fake-engine.ts'
 
 type TcpEndpoint = Extract<Endpoint, { readonly kind: 'tcp' }>
 

@@ -3,10 +3,10 @@ import { once } from 'node:events'
 import type { ServerResponse } from 'node:http'
 import { type TestContext, test } from 'node:test'
 import { openEngine } from '../../source/engine/open-engine.ts'
-import { apiInfo, apiManager, apiService, apiTask, NOW } from '../helpers/api-builders.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { type Reply, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
+import { apiInfo, apiManager, apiService, apiTask, NOW } from '../helpers/builders/api.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { type Reply, refusal, startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 const running = apiTask({ id: 'a', service: 'api', slot: 1, node: 'm1' })
 const failed = apiTask({ id: 'a', service: 'api', slot: 1, node: 'm1', state: 'failed' })

@@ -2,19 +2,19 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { LIMITS } from '../../source/basics/limits.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
-import { apiService } from '../helpers/api-builders.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import type { Replies } from '../helpers/fake-engine.ts'
+import { apiService } from '../helpers/builders/api.ts'
+import { withTemplate } from '../helpers/builders/placement.ts'
+import { serveReportedSwarm } from '../helpers/builders/reported-swarm.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
-import { withTemplate } from '../helpers/placement-builders.ts'
-import { startMockCase } from '../mock-cases/mock-case.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import type { Replies } from '../helpers/servers/fake-engine.ts'
 
 const CERTS = { Name: 'certs', Driver: 'nas-csi', ClusterVolume: { ID: 'v1' } }
 
 async function startEngine(context: TestContext, mountType: string, volumes: Replies[string], clock = new HeldClock()) {
   const ContainerSpec = { Image: 'proxy:3', Mounts: [{ Type: mountType, Source: 'certs', Target: '/certs' }] }
   const services = [withTemplate(apiService({ name: 'proxy' }), { ContainerSpec })]
-  const fake = await startMockCase(context, { reading: { services }, replies: { '/volumes': volumes } })
+  const fake = await serveReportedSwarm(context, { reading: { services }, replies: { '/volumes': volumes } })
   const engine = openEngine(fake.endpoint, { clock })
   atEnd(context, engine.close)
   return async (afterMs = 0) => {

@@ -7,10 +7,10 @@ import { createApiLink } from '../../source/engine/nodes/node-link.ts'
 import { measureLocalDisk } from '../../source/engine/nodes/read-disk.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import { chooseFullerDisk, formatDiskSpace } from '../../source/swarm/nodes/health.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { startFakeEngine } from '../helpers/fake-engine.ts'
-import { putSshOnPath, SSH_ENDPOINT } from '../helpers/fake-ssh.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { startFakeEngine } from '../helpers/servers/fake-engine.ts'
+import { putSshOnPath, SSH_ENDPOINT } from '../helpers/servers/fake-ssh.ts'
 
 const STORE = { DriverStatus: [['driver-type', 'io.containerd.snapshotter.v1']] }
 

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { LIMITS } from '../../source/basics/limits.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { endlessReply, type Reply, startFakeEngine } from '../helpers/fake-engine.ts'
+import { logFrame, logPayload } from '../helpers/builders/log-frame.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
-import { logFrame, logPayload } from '../helpers/log-frame.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { endlessReply, type Reply, startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 const PATH = '/tasks/t1/logs'
 const PREFIX = { time: '2026-11-21T12:00:00.000000001Z', origin: { serviceId: 's1', taskId: 't1', nodeId: 'n1' } }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiNetwork } from '../../source/swarm/api/network.ts'
-import { openForTest, type Replies, type Reply, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
+import { openForTest, type Replies, type Reply, refusal, startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 const overlay = (Id: string): ApiNetwork => ({ Id, Name: `name-of-${Id}`, Scope: 'swarm', Driver: 'overlay' })
 const bridge: ApiNetwork = { Id: 'local1', Name: 'bridge', Scope: 'local', Driver: 'bridge' }

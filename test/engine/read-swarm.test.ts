@@ -4,9 +4,9 @@ import { type TestContext, test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
-import { apiNode, apiService, apiTasks } from '../helpers/api-builders.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { openForTest, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
+import { apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { openForTest, refusal, startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 const NEVER_ABORTED = new AbortController().signal
 const IGNORE = () => {}

@@ -3,9 +3,9 @@ import { createServer } from 'node:net'
 import { Readable } from 'node:stream'
 import { test } from 'node:test'
 import type { EngineProblem } from '../../source/swarm/connection/engine-problem.ts'
-import { apiNode } from '../helpers/api-builders.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { openForTest, refusal, startFakeEngine, startFakeTcpEngine } from '../helpers/fake-engine.ts'
+import { apiNode } from '../helpers/builders/api.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { openForTest, refusal, startFakeEngine, startFakeTcpEngine } from '../helpers/servers/fake-engine.ts'
 
 const NEVER_ABORTED = new AbortController().signal
 const IGNORE = () => {}

@@ -7,8 +7,8 @@ import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
 import { OutputTail } from '../../source/engine/program-output.ts'
 import { runProgram } from '../../source/engine/run-program.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
-import { waitFor } from '../lab/wait-for.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../real-engines/lab/wait-for.ts'
 
 const KEPT_BYTES = 256 * 1024
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import type { TlsMaterial } from '../../source/engine/endpoint.ts'
 import { readTlsMaterial } from '../../source/engine/tls.ts'
-import { createAuthority } from '../helpers/certificates.ts'
-import { dockerConfig } from '../helpers/docker-config.ts'
-import { openForTest, startFakeTcpEngine } from '../helpers/fake-engine.ts'
+import { dockerConfig } from '../helpers/docker-cli/docker-config.ts'
+import { createAuthority } from '../helpers/servers/certificates.ts'
+import { openForTest, startFakeTcpEngine } from '../helpers/servers/fake-engine.ts'
 
 const authority = createAuthority()
 const stranger = createAuthority()

@@ -14,7 +14,8 @@ import { listUnusedImages } from '../../source/engine/nodes/read-health.ts'
 import { createStatsReader } from '../../source/engine/nodes/read-stats.ts'
 import { type EngineOptions, openEngine } from '../../source/engine/open-engine.ts'
 import { requestTyped } from '../../source/engine/request.ts'
-import { atEnd } from '../helpers/at-end.ts'
+import { HeldClock } from '../helpers/held-clock.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
 import {
   endlessReply,
   type Replies,
@@ -22,8 +23,7 @@ import {
   refusal,
   startFakeEngine,
   startFakeTcpEngine,
-} from '../helpers/fake-engine.ts'
-import { HeldClock } from '../helpers/held-clock.ts'
+} from '../helpers/servers/fake-engine.ts'
 
 const NEVER_ABORTED = new AbortController().signal
 const MIB = 2 ** 20

@@ -4,10 +4,10 @@ import { type TestContext, test } from 'node:test'
 import type { Engine, LogListener } from '../../source/engine/engine.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import { readApiVersion } from '../../source/engine/version-negotiation.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { type FakeEngine, openForTest, type Replies, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
 import { HeldClock } from '../helpers/held-clock.ts'
-import { type ProxiedRequest, startSocketProxy } from '../helpers/socket-proxy.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { type FakeEngine, openForTest, type Replies, refusal, startFakeEngine } from '../helpers/servers/fake-engine.ts'
+import { type ProxiedRequest, startSocketProxy } from '../helpers/servers/socket-proxy.ts'
 
 const NEVER_ABORTED = new AbortController().signal
 const IGNORE = () => {}

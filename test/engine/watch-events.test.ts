@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { ServerResponse } from 'node:http'
 import { test } from 'node:test'
-import { openForTest, refusal, startFakeEngine } from '../helpers/fake-engine.ts'
+import { openForTest, refusal, startFakeEngine } from '../helpers/servers/fake-engine.ts'
 
 /** Watches the events of an engine. `until` resolves after this number of calls. */
 async function startWatching(context: Parameters<typeof startFakeEngine>[0]) {

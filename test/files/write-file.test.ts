@@ -14,8 +14,8 @@ import { dirname, join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { gunzipSync } from 'node:zlib'
 import { type AppendText, checkReplaceable, createFile, replaceFile } from '../../source/files/write-file.ts'
-import { atEnd } from '../helpers/at-end.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { atEnd } from '../helpers/process/at-end.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 const OTHER_USER = 65534
 const asRoot = process.getuid?.() === 0 ? {} : { skip: 'only root can create a file of another user' }

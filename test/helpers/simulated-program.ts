@@ -3,9 +3,9 @@ import { loadScenario } from '../../source/dashboard/runtime/load-scenario.ts'
 import type { Event, Observe } from '../../source/dashboard/runtime/program.ts'
 import type { Preferences } from '../../source/dashboard/state/state.ts'
 import { startProgramOnSimulator } from '../../source/demo/program-on-simulator.ts'
-import { NOW } from './api-builders.ts'
-import { atEnd, type TestScope } from './at-end.ts'
-import { frameOf } from './frame.tsx'
+import { NOW } from './builders/api.ts'
+import { atEnd, type TestScope } from './process/at-end.ts'
+import { frameOf } from './rendering/frame.tsx'
 
 type Options = {
   readonly columns?: number

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
-import { apiManager, apiNode, apiService, apiTask } from '../helpers/api-builders.ts'
-import { changeSpec } from '../helpers/carry-out.ts'
-import { clusterOf } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { onNode } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
+import { clusterOf } from '../helpers/builders/cluster.ts'
+import { onNode } from '../helpers/builders/operation.ts'
+import { changeSpec } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const activate = onNode('activate', 'w1')
 const leader = apiManager('m1', { isLeader: true })

@@ -4,12 +4,12 @@ import type { ChangeImage } from '../../source/operations/change-image.ts'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/api-builders.ts'
-import { changeApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
+import { changeApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const change = (image: string): ChangeImage => ({ kind: 'change-image', ...serviceRef('api'), image })
 const cluster = clusterOf(wellReading)

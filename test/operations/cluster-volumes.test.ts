@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { findRoomElsewhere } from '../../source/operations/consequences/open-nodes.ts'
 import { gracefulDrain } from '../../source/operations/questions/graceful-drain.ts'
 import { planRebalance } from '../../source/operations/rebalance/plan-rebalance.ts'
-import { apiManager, apiNode, apiService, apiTask } from '../helpers/api-builders.ts'
-import { clusterOf, reportAdvice } from '../helpers/cluster-builders.ts'
-import { withDescription } from '../helpers/placement-builders.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../helpers/builders/cluster.ts'
+import { withDescription } from '../helpers/builders/placement.ts'
 
 /** Questions and remedies for the service `db`, whose tasks mount volumes of the group `data`. */
 

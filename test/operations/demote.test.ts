@@ -3,12 +3,12 @@ import { describe, test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import type { ApiNode } from '../../source/swarm/api/node.ts'
-import { apiManager, apiNode, apiService, apiTasks } from '../helpers/api-builders.ts'
-import { changeSpec } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { onNode } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { onNode } from '../helpers/builders/operation.ts'
+import { changeSpec } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const leader = apiManager('m1', { isLeader: true })
 const managers = (...names: readonly string[]) => names.map(name => apiManager(name))

@@ -3,12 +3,12 @@ import { describe, test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
-import { apiService, apiTask } from '../helpers/api-builders.ts'
-import { changeApi, changeSpec } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { forceUpdate } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiService, apiTask } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { forceUpdate } from '../helpers/builders/operation.ts'
+import { changeApi, changeSpec } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const force = forceUpdate('api')
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { guardOperation, guardOperations } from '../../source/operations/guard-operation.ts'
 import type { Operation } from '../../source/operations/operation.ts'
-import { apiManager, apiNode } from '../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { forceUpdate, onNode, serviceRef } from '../helpers/operation-builders.ts'
+import { apiManager, apiNode } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { forceUpdate, onNode, serviceRef } from '../helpers/builders/operation.ts'
 
 const healthy = clusterOf(wellReading)
 const guard = (operation: Operation, cluster = healthy) => guardOperation(operation, cluster, { isReadOnly: false })

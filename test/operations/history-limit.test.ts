@@ -3,11 +3,11 @@ import { test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import type { SetHistoryLimit } from '../../source/operations/history-limit.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
-import { apiInfo } from '../helpers/api-builders.ts'
-import { carryOut, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiInfo } from '../helpers/builders/api.ts'
+import { clusterOf } from '../helpers/builders/cluster.ts'
+import { carryOut, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const setLimit = (limit: number): SetHistoryLimit => ({ kind: 'set-history-limit', limit, name: 'the swarm' })
 const cluster = clusterOf()

@@ -3,12 +3,12 @@ import { describe, test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import type { LabelNode } from '../../source/operations/label-node.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
-import { apiManager, apiNode, apiService, apiTasks } from '../helpers/api-builders.ts'
-import { carryOut, findNode, nodeOn, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { nodeRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
+import { clusterOf } from '../helpers/builders/cluster.ts'
+import { nodeRef } from '../helpers/builders/operation.ts'
+import { carryOut, findNode, nodeOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const nodes = [
   apiManager('m1', { isLeader: true }),

@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import type { LabelService } from '../../source/operations/label-service.ts'
 import { formatDockerCommand, isAlreadyDone } from '../../source/operations/operation.ts'
-import { apiService } from '../helpers/api-builders.ts'
-import { changeApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiService } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
+import { changeApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const label = (set: LabelService['set'], unset: LabelService['unset'] = []): LabelService => ({
   kind: 'label-service',

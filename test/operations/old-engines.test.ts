@@ -5,9 +5,9 @@ import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { parseCreateArguments } from '../../source/operations/new-service/parse-arguments.ts'
 import { gracefulDrain } from '../../source/operations/questions/graceful-drain.ts'
 import type { ApiService } from '../../source/swarm/api/service.ts'
-import { apiManager, apiNode, apiService, apiTasks } from '../helpers/api-builders.ts'
-import { clusterOf, nodeNamed } from '../helpers/cluster-builders.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../helpers/builders/api.ts'
+import { clusterOf, nodeNamed } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
 import { listRemedies } from './remedies/list-remedies.ts'
 
 const readingOn = (ApiVersion: string, update?: ApiService['UpdateStatus']) => ({

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatOperation, isAlreadyDone, type Operation, targetKeyOf } from '../../source/operations/operation.ts'
-import { apiNode, SECOND } from '../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { forceUpdate, nodeRef, onNode, serviceRef } from '../helpers/operation-builders.ts'
+import { apiNode, SECOND } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { forceUpdate, nodeRef, onNode, serviceRef } from '../helpers/builders/operation.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
 
 describe('the name and the target of an operation', () => {
   const cases: readonly (readonly [operation: Operation, name: string, target: string])[] = [

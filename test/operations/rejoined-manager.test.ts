@@ -6,12 +6,12 @@ import { checkQuorumWithoutNode } from '../../source/operations/maintenance/chec
 import { askBeforeFault } from '../../source/operations/questions/quorum-questions.ts'
 import { judgeCluster } from '../../source/operations/remedies/judge-cluster.ts'
 import { planRecovery } from '../../source/swarm/cluster/recovery.ts'
-import { appWith } from '../helpers/app.ts'
-import { checkAdvice, refusalOf } from '../helpers/check-advice.ts'
-import { clusterOf, nodeNamed, reportAdvice, verdictOf } from '../helpers/cluster-builders.ts'
-import { planRequests, printPlan } from '../helpers/command-plans.ts'
-import { members } from '../helpers/membership.ts'
+import { clusterOf, nodeNamed, reportAdvice, verdictOf } from '../helpers/builders/cluster.ts'
+import { appWith } from '../helpers/dashboard/app.ts'
+import { checkAdvice, refusalOf } from '../helpers/operations/check-advice.ts'
+import { planRequests, printPlan } from '../helpers/operations/command-plans.ts'
 import { onNode, readingOf, rehearseOn } from '../helpers/planning-builders.ts'
+import { members } from '../helpers/simulator/membership.ts'
 
 /** node3 leaves without a demotion, and joins again. */
 function rejoin({ role = 'manager', managers = 3, seconds = 60 } = {}) {

@@ -5,12 +5,12 @@ import { createCalls, formatDockerCommand } from '../../source/operations/operat
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'
 import type { RemoveNode } from '../../source/operations/remove-node.ts'
 import type { ApiNode } from '../../source/swarm/api/node.ts'
-import { apiManager, apiNode } from '../helpers/api-builders.ts'
-import { carryOut, nodeOn, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { nodeRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { nodeRef } from '../helpers/builders/operation.ts'
+import { carryOut, nodeOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 import { simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 const remove = (name: string): RemoveNode => ({ kind: 'remove-node', ...nodeRef(name), isForced: false })

@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { formatDockerCommand } from '../../source/operations/operation.ts'
 import type { RemoveService } from '../../source/operations/remove-service.ts'
-import { apiManager, apiNode, apiService, apiTask } from '../helpers/api-builders.ts'
-import { carryOut, serviceOn, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
+import { carryOut, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const remove: RemoveService = { kind: 'remove-service', ...serviceRef('api') }
 

@@ -4,12 +4,12 @@ import { guardOperation } from '../../source/operations/guard-operation.ts'
 import { createCalls, formatDockerCommand } from '../../source/operations/operation.ts'
 import type { ResumeUpdate } from '../../source/operations/resume-update.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/api-builders.ts'
-import { carryOut, findService, serviceOn, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
+import { carryOut, findService, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 const resume: ResumeUpdate = { kind: 'resume-update', ...serviceRef('api') }
 

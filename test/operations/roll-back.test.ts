@@ -5,12 +5,12 @@ import { formatDockerCommand } from '../../source/operations/operation.ts'
 import type { RollBack } from '../../source/operations/roll-back.ts'
 import type { ApiService } from '../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/api-builders.ts'
-import { carryOut, findService, serviceOn, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND } from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
+import { carryOut, findService, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 
 type ServiceFields = Partial<Parameters<typeof apiService>[0]>
 

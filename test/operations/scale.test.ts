@@ -13,12 +13,12 @@ import {
   apiTasks,
   SECOND,
   timeAgo,
-} from '../helpers/api-builders.ts'
-import { carryOut, changeApi, findService, serviceOn, swarmWithApi } from '../helpers/carry-out.ts'
-import { clusterOf, wellReading } from '../helpers/cluster-builders.ts'
-import { followAsText } from '../helpers/follow-as-text.ts'
-import { serviceRef } from '../helpers/operation-builders.ts'
-import { readQuestion } from '../helpers/read-question.ts'
+} from '../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../helpers/builders/cluster.ts'
+import { serviceRef } from '../helpers/builders/operation.ts'
+import { carryOut, changeApi, findService, serviceOn, swarmWithApi } from '../helpers/operations/carry-out.ts'
+import { followAsText } from '../helpers/operations/follow-as-text.ts'
+import { readQuestion } from '../helpers/operations/read-question.ts'
 import { serviceSpec } from '../helpers/simulated-swarm.ts'
 
 const scale = (replicas: number, name = 'api'): Scale => ({ kind: 'scale', ...serviceRef(name), replicas })

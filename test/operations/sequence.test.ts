@@ -7,7 +7,7 @@ import {
   type SequenceStop,
   type SequenceTitle,
 } from '../../source/operations/sequence.ts'
-import { onNode } from '../helpers/operation-builders.ts'
+import { onNode } from '../helpers/builders/operation.ts'
 
 describe('the title of a sequence', () => {
   const cases: readonly (readonly [text: string, title: SequenceTitle])[] = [

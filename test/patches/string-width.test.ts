@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import originalWidth from 'original-string-width'
 import stringWidth from 'string-width'
-import { hostileText } from '../helpers/hostile-text.ts'
+import { hostileText } from '../helpers/texts/hostile-text.ts'
 
 test('the patched string-width measures each character as the original does', () => {
   const characters = Array.from({ length: 0x3000 }, (_, code) => String.fromCharCode(code))

@@ -5,7 +5,7 @@ import { planOperations } from '../../source/planning/plan-operations.ts'
 import { simulateRecordedSwarm } from '../../source/planning/simulate-recorded-swarm.ts'
 import type { ApiVersion } from '../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../source/swarm/api/service.ts'
-import { planRequests, printPlan, readWholeSwarm } from '../helpers/command-plans.ts'
+import { planRequests, printPlan, readWholeSwarm } from '../helpers/operations/command-plans.ts'
 import { forceUpdate, rehearseOn, scale } from '../helpers/planning-builders.ts'
 import { driveSwarm, EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import SINK from './spec-from-engine-29.json' with { type: 'json' }

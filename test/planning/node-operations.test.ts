@@ -4,10 +4,10 @@ import type { Operation } from '../../source/operations/operation.ts'
 import { explainPlan } from '../../source/operations/plan/explain-plan.ts'
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'
 import { planOperations } from '../../source/planning/plan-operations.ts'
-import { apiReading } from '../helpers/api-builders.ts'
+import { apiReading } from '../helpers/builders/api.ts'
+import { REPORTED_SWARMS } from '../helpers/builders/reported-swarms.ts'
 import { formatGaps, formatMoves, formatUnplaced, onNode, rehearseOn } from '../helpers/planning-builders.ts'
 import { type SimulatedSwarm, type SwarmOptions, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
-import { MOCK_CASES } from '../mock-cases/cases.ts'
 
 type Spec = Parameters<typeof serviceSpec>[1]
 
@@ -25,7 +25,7 @@ test('the tasks of a drained node move to the nodes with the fewest tasks', () =
 test('a leader that is listed as Down answers calls, and stays Down', () => {
   // The IDs of an engine have no hyphens.
   const reading = JSON.parse(
-    JSON.stringify(apiReading(MOCK_CASES['moved-network'].reading)).replaceAll('node-', 'node'),
+    JSON.stringify(apiReading(REPORTED_SWARMS['moved-network'].reading)).replaceAll('node-', 'node'),
   )
   const office = { name: 'office', nodeId: 'nodeoffice' }
   const operations: readonly Operation[] = [

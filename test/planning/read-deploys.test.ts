@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { readDeployedServices } from '../../source/planning/sandbox/read-deploys.ts'
 import { createSandbox } from '../../source/planning/sandbox/sandbox.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 const STACK = `x-common: &common { restart: always }
 services:

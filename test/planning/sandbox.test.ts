@@ -4,7 +4,7 @@ import { existsSync, statSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { createSandbox } from '../../source/planning/sandbox/sandbox.ts'
-import { temporaryFolder } from '../helpers/whole-program.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 /** All programs that the wrappers stand in front of only print how they were called. */
 function createEnvironment(t: TestContext): NodeJS.ProcessEnv & { readonly FOLDER: string } {

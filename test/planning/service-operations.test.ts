@@ -5,7 +5,7 @@ import { explainPlan } from '../../source/operations/plan/explain-plan.ts'
 import type { Plan } from '../../source/operations/plan/plan.ts'
 import { planOperations } from '../../source/planning/plan-operations.ts'
 import type { ApiUpdateConfig } from '../../source/swarm/api/service.ts'
-import { carryOut } from '../helpers/carry-out.ts'
+import { carryOut } from '../helpers/operations/carry-out.ts'
 import {
   changeImage,
   forceUpdate,

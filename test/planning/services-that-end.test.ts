@@ -4,10 +4,10 @@ import { judgePlan } from '../../source/operations/commands/command-plan.ts'
 import { explainPlan } from '../../source/operations/plan/explain-plan.ts'
 import type { Plan } from '../../source/operations/plan/plan.ts'
 import type { ApiService, ApiServiceSpec } from '../../source/swarm/api/service.ts'
-import { type CopyClient, planRequests, printPlan, withContainer } from '../helpers/command-plans.ts'
-import { ENDING_SERVICES, swarmAfterRuns } from '../helpers/ending-services.ts'
+import { type CopyClient, planRequests, printPlan, withContainer } from '../helpers/operations/command-plans.ts'
 import { changeImage, forceUpdate, formatMoves, onNode, rehearseOn } from '../helpers/planning-builders.ts'
 import { serviceSpec } from '../helpers/simulated-swarm.ts'
+import { ENDING_SERVICES, swarmAfterRuns } from '../helpers/simulator/ending-services.ts'
 
 const listRisks = (plan: Plan) => explainPlan(plan).flatMap(({ weight, text }) => (weight === 'info' ? [] : text))
 const QUICK = withContainer({ Image: 'alpine', Command: ['sleep', '1'] })

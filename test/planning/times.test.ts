@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { carryOut } from '../helpers/carry-out.ts'
+import { carryOut } from '../helpers/operations/carry-out.ts'
 import { forceUpdate, onNode, readingOf, rehearseOn } from '../helpers/planning-builders.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
-import { isAtRest } from '../lab/reality/at-rest.ts'
-import { gapsOf } from '../lab/reality/gaps.ts'
+import { isAtRest } from '../real-engines/compare-plans/at-rest.ts'
+import { gapsOf } from '../real-engines/compare-plans/gaps.ts'
 
 const SECOND = 1e9
 /** Creating a container takes about a second, while the old task still stops. Starting it takes another second. */

@@ -10,8 +10,8 @@ import { applyPatch } from '../../source/recording/patch.ts'
 import { readRecording } from '../../source/recording/read-recording.ts'
 import { EMPTY_RECORDED_STATE } from '../../source/recording/record-state.ts'
 import { lockRecording } from '../../source/recording/recording-lock.ts'
-import { apiNode, NOW, SECOND } from '../helpers/api-builders.ts'
-import { folderWith, fullLine, headerLine, openRecording, readingFacts, textOf } from '../helpers/recording-builders.ts'
+import { apiNode, NOW, SECOND } from '../helpers/builders/api.ts'
+import { folderWith, fullLine, headerLine, openRecording, readingFacts, textOf } from '../helpers/builders/recording.ts'
 import { replacePart } from './replace-part.ts'
 
 const w1 = apiNode({ name: 'w1' })

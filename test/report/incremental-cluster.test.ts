@@ -6,9 +6,9 @@ import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterService } from '../../source/swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../source/swarm/cluster/events.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
-import { apiInfo, apiReading } from '../helpers/api-builders.ts'
-import { startScenario } from '../helpers/scenario-run.ts'
-import { recordingOf } from '../helpers/timed-recording.ts'
+import { apiInfo, apiReading } from '../helpers/builders/api.ts'
+import { recordingOf } from '../helpers/builders/timed-recording.ts'
+import { startScenario } from '../helpers/simulator/scenario-run.ts'
 
 /** Reads a built-in scenario every three seconds. While the swarm has no leader, there are no readings. */
 function readingsOf(scenario: string): readonly ApiReading[] {

@@ -3,7 +3,7 @@ import { suite, test } from 'node:test'
 import fc from 'fast-check'
 import { visibleText } from '../../source/dashboard/components/text/visible-text.ts'
 import { codeSpan, formatFencedLine, tableCodeSpan } from '../../source/report/markdown.ts'
-import { withoutCode } from '../helpers/markdown.ts'
+import { withoutCode } from '../helpers/texts/without-code.ts'
 
 suite('untrusted text in Markdown', () => {
   const SPANS = [

@@ -20,9 +20,9 @@ import {
   NOW,
   SECOND,
   timeAgo,
-} from '../helpers/api-builders.ts'
-import { withoutCode } from '../helpers/markdown.ts'
-import { recordingOf } from '../helpers/timed-recording.ts'
+} from '../helpers/builders/api.ts'
+import { recordingOf } from '../helpers/builders/timed-recording.ts'
+import { withoutCode } from '../helpers/texts/without-code.ts'
 
 const WHOLE: RequestedSpan = { from: null, to: null }
 
@@ -41,7 +41,7 @@ function readingOf(lines: readonly RecordedLine[]): ReadLines {
 
 /** Compares the report with the stored one in `reports/`. UPDATE=1 stores the new report instead. */
 function expectReport(name: string, markdown: string): void {
-  const file = new URL(`./reports/${name}.md`, import.meta.url)
+  const file = new URL(`./expected-reports/${name}.md`, import.meta.url)
   if (process.env.UPDATE === '1') writeFileSync(file, markdown)
   assert.equal(markdown, readFileSync(file, 'utf8'))
 }

@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { suite, test } from 'node:test'
 import { runReport } from '../../source/cli/run-report.ts'
-import { apiNode, apiService } from '../helpers/api-builders.ts'
-import { folderWith, textOf } from '../helpers/recording-builders.ts'
-import { recordingOf } from '../helpers/timed-recording.ts'
+import { apiNode, apiService } from '../helpers/builders/api.ts'
+import { folderWith, textOf } from '../helpers/builders/recording.ts'
+import { recordingOf } from '../helpers/builders/timed-recording.ts'
 
 const WHOLE = { from: null, to: null }
 

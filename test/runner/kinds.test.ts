@@ -5,16 +5,16 @@ import { isAt, kindOf, limitsOf, needsEngines, PLACES } from './kinds.ts'
 import { planPhases } from './plan-batches.ts'
 
 const FILES = globSync('test/**/*.test.{ts,tsx}').toSorted()
-const LAB = 'test/lab/main-job.test.ts'
+const LAB = 'test/real-engines/main-job.test.ts'
 
 for (const [name, kind] of [
   ['stored/stored', 'fast'],
-  ['terminal/package', 'fast'],
-  ['terminal/package-size', 'steady'],
-  ['walkthroughs/by-keys/new', 'steady'],
-  ['walkthroughs/new', 'extra'],
-  ['lab/new', 'extra'],
-  ['labels/new', 'fast'],
+  ['end-to-end/program/package', 'fast'],
+  ['end-to-end/program/package-size', 'steady'],
+  ['end-to-end/walkthroughs/by-keys/new', 'steady'],
+  ['end-to-end/walkthroughs/new', 'extra'],
+  ['real-engines/new', 'extra'],
+  ['real-engines-old/new', 'fast'],
 ]) {
   test(`${name} is ${kind}`, () => assert.equal(kindOf(`test/${name}.test.ts`), kind))
 }
@@ -35,8 +35,8 @@ test('.ci/run has one file on real engines', () => {
 })
 
 test('a batch has the limits of its slowest kind', () => {
-  assert.deepEqual(limitsOf(['test/house.test.ts', LAB]), limitsOf([LAB]))
-  assert.ok(limitsOf([LAB]).hangMs > limitsOf(['test/house.test.ts']).hangMs)
+  assert.deepEqual(limitsOf(['test/import-rules.test.ts', LAB]), limitsOf([LAB]))
+  assert.ok(limitsOf([LAB]).hangMs > limitsOf(['test/import-rules.test.ts']).hangMs)
 })
 
 for (const processors of [1, 2, 16]) {

@@ -12,15 +12,22 @@ export type Kind = (typeof KINDS)[number]
 
 /** Folders and files in `test/`, without `.test.ts`. The longest match decides, and all other files are fast. */
 export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
-  fast: ['lab/reality', 'terminal/main-job', 'terminal/man-page', 'terminal/package'],
+  fast: [
+    'real-engines/compare-plans',
+    'real-engines/compare-simulator',
+    'real-engines/lab',
+    'end-to-end/program/main-job',
+    'end-to-end/program/man-page',
+    'end-to-end/program/package',
+  ],
   steady: [
-    'interop',
-    'terminal',
-    'media/media',
+    'end-to-end/docker-and-ssh',
+    'end-to-end/program',
+    'docs/pictures/media',
     'stored/tapes',
-    'walkthroughs/by-keys',
+    'end-to-end/walkthroughs/by-keys',
     // Checks on a held clock that no change is sent without a confirmation.
-    'long/faults',
+    'end-to-end/long-runs/faults',
     // Each of these takes as long as dozens of fast files.
     'cli/render-tape',
     'dashboard/features/deploy/deploy',
@@ -33,8 +40,15 @@ export const PLACES: Readonly<Record<Kind, readonly string[]>> = {
     'dashboard/screens/real-stacks',
     'dashboard/screens/top/top',
   ],
-  lab: ['lab/main-job'],
-  extra: ['lab', 'long', 'media', 'twins/twins', 'walkthroughs', 'terminal/installation', 'terminal/stalled'],
+  lab: ['real-engines/main-job'],
+  extra: [
+    'real-engines',
+    'end-to-end/long-runs',
+    'docs/pictures',
+    'end-to-end/walkthroughs',
+    'end-to-end/program/installation',
+    'end-to-end/program/stalled',
+  ],
 }
 
 export function kindOf(file: string): Kind {
@@ -45,10 +59,10 @@ export function kindOf(file: string): Kind {
 export const isAt = (place: string, file: string): boolean =>
   file.startsWith(`test/${place}/`) || file.startsWith(`test/${place}.test.`)
 
-export const needsEngines = (file: string): boolean => /^test\/(lab\/[^/]+|twins\/twins)\.test\./.test(file)
+export const needsEngines = (file: string): boolean => /^test\/real-engines\/[^/]+\.test\./.test(file)
 
 export const needsProgram = (file: string): boolean =>
-  needsEngines(file) || /^test\/(terminal|interop|long|media|walkthroughs)\//.test(file)
+  needsEngines(file) || /^test\/(end-to-end|docs\/pictures)\//.test(file)
 
 export type Limits = {
   /** For one wait of a test, for a screen or another condition. */

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { dockerClis } from '../helpers/docker-clis.ts'
-import { findCommand } from '../lab/commands.ts'
-import { labObstacle } from '../lab/obstacle.ts'
-import { registryObstacle } from '../lab/registry.ts'
-import { playersObstacle } from '../media/players-obstacle.ts'
+import { playersObstacle } from '../docs/pictures/players-obstacle.ts'
+import { dockerClis } from '../helpers/docker-cli/docker-clis.ts'
+import { findCommand } from '../real-engines/lab/commands.ts'
+import { labObstacle } from '../real-engines/lab/obstacle.ts'
+import { registryObstacle } from '../real-engines/lab/registry.ts'
 import { needsEngines } from './kinds.ts'
 
 /** Tests that need more than Node, npm and git. */
@@ -25,7 +25,7 @@ const NEEDS: readonly Need[] = [
   },
   {
     what: 'the tests with TLS certificates',
-    isNeededBy: (_, code) => code.includes("helpers/certificates.ts'"),
+    isNeededBy: (_, code) => code.includes("servers/certificates.ts'"),
     findObstacle: () => (findCommand('openssl') === null ? 'openssl is missing' : null),
   },
   {
@@ -35,7 +35,8 @@ const NEEDS: readonly Need[] = [
   },
   {
     what: 'the tests with the docker CLI',
-    isNeededBy: (file, code) => /^test\/(interop|walkthroughs)\/[^/]+$/.test(file) || code.includes("docker-clis.ts'"),
+    isNeededBy: (file, code) =>
+      /^test\/end-to-end\/(docker-and-ssh|walkthroughs)\/[^/]+$/.test(file) || code.includes("docker-clis.ts'"),
     findObstacle: () => (dockerClis().length === 0 ? 'there is no docker on the PATH' : null),
     isOptional: true,
   },

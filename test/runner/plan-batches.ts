@@ -26,8 +26,8 @@ function planFast(files: readonly string[], processors: number): readonly Batch[
   return dealOut(files, Math.min(processors * 3, Math.ceil(files.length / 8)))
 }
 
-/** These take longest, mostly waiting, and begin first. Those in `test/long` also count what their process has open. */
-const ALONE = /^test\/(terminal\/(maintenance|installation)|long\/)/
+/** These take longest, mostly waiting, and begin first. Those in `test/end-to-end/long-runs` also count what their process has open. */
+const ALONE = /^test\/end-to-end\/(program\/(maintenance|installation)|long-runs\/)/
 
 function planPrograms(files: readonly string[]): readonly Batch[] {
   const { alone = [], others = [] } = Object.groupBy(files, file => (ALONE.test(file) ? 'alone' : 'others'))
@@ -41,9 +41,9 @@ function dealOut(files: readonly string[], count: number): readonly Batch[] {
 
 /** The files of a row share the engines of a process. A row takes about as long as the others; the last one has all other files. */
 const ENGINE_ROWS = [
-  ['twins', 'operating', 'journeys', 'nodes'],
+  ['simulator', 'operating', 'journeys', 'nodes'],
   ['operations-by-keys', 'elections'],
-  ['dashboard', 'lab', 'plan'],
+  ['dashboard', 'start-lab', 'plan'],
 ]
 
 function planEngines(files: readonly string[]): readonly Batch[] {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { leaderOf, listNodes, secondsUntil } from '../helpers/list-nodes.ts'
 import { type SwarmOptions, simulatedSwarm } from '../helpers/simulated-swarm.ts'
+import { leaderOf, listNodes, secondsUntil } from '../helpers/simulator/list-nodes.ts'
 
 const SEEDS = Array.from({ length: 30 }, (_, seed) => seed)
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { MachineAction } from '../../source/swarm/api/simulation.ts'
-import { listNodes, secondsUntil } from '../helpers/list-nodes.ts'
-import { members, type SwarmMembership } from '../helpers/membership.ts'
 import { serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
+import { listNodes, secondsUntil } from '../helpers/simulator/list-nodes.ts'
+import { members, type SwarmMembership } from '../helpers/simulator/membership.ts'
 
 const LOCKED =
   'Swarm is encrypted and needs to be unlocked before it can be used. Please use "docker swarm unlock" to unlock it.'

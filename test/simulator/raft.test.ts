@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { leaderOf, listNodes, secondsUntil } from '../helpers/list-nodes.ts'
 import { type SimulatedSwarm, simulatedSwarm } from '../helpers/simulated-swarm.ts'
+import { leaderOf, listNodes, secondsUntil } from '../helpers/simulator/list-nodes.ts'
 
 /** Three managers and two workers. The leader is cut off at second 25. */
 function cutOffLeader(seed = 1): SimulatedSwarm {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { buildCluster } from '../../source/swarm/cluster/build-cluster.ts'
 import { processReading } from '../../source/swarm/process-reading.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
-import { apiManager, apiNode, apiReading, apiService, apiTasks } from '../helpers/api-builders.ts'
+import { apiManager, apiNode, apiReading, apiService, apiTasks } from '../helpers/builders/api.ts'
 
 const workers = Array.from({ length: 20 }, (_, index) => `w${index + 1}`)
 const reading = apiReading({

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { createNoLeaderReport, createStatusReport, findExitCode } from '../../source/swarm/status-report.ts'
-import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks } from '../helpers/api-builders.ts'
-import { clusterOf, problemsIn, wellReading } from '../helpers/cluster-builders.ts'
+import { apiInfo, apiManager, apiNode, apiService, apiTask, apiTasks } from '../helpers/builders/api.ts'
+import { clusterOf, problemsIn, wellReading } from '../helpers/builders/cluster.ts'
 
 const TIME = '2026-11-21T12:00:00.000Z'
 const source = { kind: 'engine', name: 'unix:///var/run/docker.sock' } as const

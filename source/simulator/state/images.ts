@@ -176,7 +176,7 @@ const LAB: ImageBehaviour = { ...DEFAULT_BEHAVIOUR, pullMs: NO_PULL_MS }
 
 /**
  * Images that work without an entry in the scenario: common images for trying things out, and the images of the tests
- * with real engines (`test/lab/images.ts`).
+ * with real engines (`test/real-engines/lab/images.ts`).
  */
 export const BUILT_IN_IMAGES: Readonly<Record<string, ImageBehaviour>> = {
   alpine: SHELL,

@@ -4,8 +4,8 @@ import { closeSync, constants, openSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { createDescriptorWriter } from '../../../source/cli/watch/descriptor-writer.ts'
-import { temporaryFolder } from '../../helpers/whole-program.ts'
-import { waitFor } from '../../lab/wait-for.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 function openPipe(t: TestContext) {
   const path = join(temporaryFolder(t), 'pipe')

@@ -4,9 +4,9 @@ import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.t
 import { followProblems } from '../../../source/cli/watch/follow-problems.ts'
 import { HEADLESS_LOGIC } from '../../../source/dashboard/headless.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, NOW, timeAgo } from '../../helpers/api-builders.ts'
-import { App } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, NOW, timeAgo } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { App } from '../../helpers/dashboard/app.ts'
 
 const REFUSED = { kind: 'refused', address: 'm1' } as const
 

@@ -8,7 +8,7 @@ import { test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
 import { runShellCommand } from '../../../source/cli/watch/run-command.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
-import { newFolder } from '../../helpers/served-world.ts'
+import { newFolder } from '../../helpers/servers/served-world.ts'
 
 const run = (command: string, input = '{}\n', clock = new HeldClock(), onOutput = (_: Buffer) => {}) =>
   runShellCommand({ command, input, environment: { ...process.env, SWARMTOP_EVENT: 'begin' }, onOutput }, clock)

@@ -5,7 +5,7 @@ import stringWidth from 'string-width'
 import { Card } from '../../../source/dashboard/components/card.tsx'
 import { Lines } from '../../../source/dashboard/components/line.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 /** A card with `count` lines over a screen that is full of one character. */
 function cover({ width = 20, height = 5, count = 1, filling = '.', depth = 1 }) {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Columns } from '../../../source/dashboard/components/columns.tsx'
 import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const linesOf = (widths: readonly number[], gap = 0) =>
   renderLines(

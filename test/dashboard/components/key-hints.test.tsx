@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { KeyHints } from '../../../source/dashboard/components/key-hints.tsx'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 test('keys stand before their labels, and Enter beside the default', () => {
   const hints = [

@@ -8,8 +8,8 @@ import { Line, Lines } from '../../../source/dashboard/components/line.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
 import { DANGER, QUIET } from '../../../source/dashboard/components/theme/theme.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
-import { hostileText } from '../../helpers/hostile-text.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
+import { hostileText } from '../../helpers/texts/hostile-text.ts'
 
 for (const isTableRow of [false, true]) {
   const kind = isTableRow ? 'a row of a table' : 'a line'

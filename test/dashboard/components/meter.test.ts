@@ -4,8 +4,8 @@ import { meterRow } from '../../../source/dashboard/components/meter.ts'
 import { textOfRow } from '../../../source/dashboard/components/text/row.ts'
 import { typesetterOf } from '../../../source/dashboard/components/text/typesetter.ts'
 import { GOOD } from '../../../source/dashboard/components/theme/theme.ts'
-import { withTerminal } from '../../helpers/frame.tsx'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { withTerminal } from '../../helpers/rendering/frame.tsx'
 
 const meter = (percent: number, width = 15, { isAscii = false, label = `${percent}%` } = {}) =>
   meterRow(typesetterOf(withTerminal(stateOf(), { isAscii })), { share: percent / 100, label, look: GOOD }, width)

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Line } from '../../../source/dashboard/components/line.tsx'
 import { Panel, useFooter } from '../../../source/dashboard/components/panel.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 test('the footer is below the border and counts towards the height', () => {
   const lines = renderLines(

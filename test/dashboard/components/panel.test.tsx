@@ -4,7 +4,7 @@ import { Line } from '../../../source/dashboard/components/line.tsx'
 import { Panel } from '../../../source/dashboard/components/panel.tsx'
 import { span } from '../../../source/dashboard/components/text/row.ts'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const panel = (props, ...texts: string[]) => (
   <Panel width={20} title={[span('Nodes')]} {...props}>

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { Paragraph, Passages, ScrolledPassages } from '../../../source/dashboard/components/passages.tsx'
 import { BLANK_LINE } from '../../../source/dashboard/components/text/passage.ts'
 import { createTypesetter } from '../../../source/dashboard/components/text/typesetter.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const COMMAND = 'docker node promote worker-in-zone-a worker-in-zone-b'
 const PASSAGES = [

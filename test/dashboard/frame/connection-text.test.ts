@@ -5,10 +5,10 @@ import { bannerRow, linkRow } from '../../../source/dashboard/frame/connection-t
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { createSimulationState } from '../../../source/dashboard/state/initial-state.ts'
 import type { ConnectionStatus } from '../../../source/recording/entry.ts'
-import { apiInfo, apiManager, NOW, SECOND } from '../../helpers/api-builders.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { apiSimulation } from '../../helpers/simulation-builders.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { apiInfo, apiManager, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { apiSimulation } from '../../helpers/builders/simulation.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 
 const textOf = (row: Row | null) => row?.map(piece => piece.text).join('') ?? null
 

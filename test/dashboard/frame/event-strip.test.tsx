@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { EventStrip } from '../../../source/dashboard/frame/event-strip.tsx'
-import { type App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const strip = (app: App) => renderLines(<EventStrip />, { state: app.state })
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Header } from '../../../source/dashboard/frame/header.tsx'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 test('the header has the tabs at the left, and the swarm and its connection at the right', () => {
   const [line] = frameOf(appWith(wellReading).happen({ kind: 'resized', columns: 140, rows: 24 }).state).split('\n')

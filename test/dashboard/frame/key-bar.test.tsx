@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { KeyBar } from '../../../source/dashboard/frame/key-bar.tsx'
 import { notify } from '../../../source/dashboard/state/change-state.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const bar = (state, columns = 70) => renderLines(<KeyBar />, { state, columns })
 

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { rowIds, selectedId } from '../../../source/dashboard/screens/registry.ts'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
-import { apiService } from '../../helpers/api-builders.ts'
-import { type App, appWith } from '../../helpers/app.ts'
-import { clickTargetsOf } from '../../helpers/click-targets.tsx'
-import { frameOf } from '../../helpers/frame.tsx'
-import { troubledReading } from '../../helpers/readings.ts'
-import { eventfulTrends } from '../../helpers/trend-builders.ts'
+import { apiService } from '../../helpers/builders/api.ts'
+import { troubledReading } from '../../helpers/builders/readings.ts'
+import { eventfulTrends } from '../../helpers/builders/trend.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { clickTargetsOf } from '../../helpers/rendering/click-targets.tsx'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
 function open(reading = troubledReading): App {
   const app = appWith(reading).happen({ kind: 'resized', columns: 160, rows: 50 })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { PromptLine } from '../../../source/dashboard/frame/prompt.tsx'
-import { type App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 const promptOf = ({ state }: App, columns = 60) =>
   renderLines(<PromptLine prompt={state.ui.navigation.prompt} />, { state, columns })

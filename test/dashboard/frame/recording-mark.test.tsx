@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { RecordingStatus } from '../../../source/dashboard/state/state.ts'
-import { NOW } from '../../helpers/api-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
 const NOT_STARTED: RecordingStatus = { file: 'night.jsonl', startedAt: null, stopReason: null, stoppedAt: null }
 const RUNNING: RecordingStatus = { ...NOT_STARTED, startedAt: NOW }

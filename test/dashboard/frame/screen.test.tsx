@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Screen } from '../../../source/dashboard/frame/screen.tsx'
 import { readCells } from '../../../source/dashboard/terminal/styled-cells.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { troubledReading } from '../../helpers/readings.ts'
-import { renderLines } from '../../helpers/render-component.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../helpers/builders/readings.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { renderLines } from '../../helpers/rendering/render-component.tsx'
 
 test('the panels of a screen fill the body, side by side and one below the other', () => {
   const { state } = appWith(wellReading)

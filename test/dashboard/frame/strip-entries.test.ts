@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { addToJournal } from '../../../source/dashboard/state/add-to-journal.ts'
 import type { RunningOperation } from '../../../source/dashboard/state/operations.ts'
-import { type App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
 process.env.TZ = 'UTC'
 

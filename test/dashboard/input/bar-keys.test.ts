@@ -8,9 +8,9 @@ import { FIRST_SCREENS } from '../../../source/dashboard/screens/registry.ts'
 import { withNavigation } from '../../../source/dashboard/state/change-state.ts'
 import { createView, currentView, OVERVIEW, type ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { everyPlace } from '../../helpers/every-screen.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { hasEffect } from '../../helpers/key-effect.ts'
+import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
+import { hasEffect } from '../../helpers/dashboard/key-effect.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
 const SIZE = { columns: 80, rows: 24 }

@@ -5,9 +5,9 @@ import { findCompletion } from '../../../source/dashboard/input/complete-prompt.
 import { ghostText } from '../../../source/dashboard/input/prompt.ts'
 import { FIRST_SCREENS, selectedId } from '../../../source/dashboard/screens/registry.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
-import { apiService, apiTask, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiService, apiTask, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { App, appWith } from '../../helpers/dashboard/app.ts'
 
 const names = ['ping', 'ping-web', 'shop_api', 'shop_db']
 const reading = {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { startSecretSession } from '../../helpers/secret-session.ts'
+import { startSecretSession } from '../features/secrets/secret-session.ts'
 
 function startWithFiles(t) {
   const started = startSecretSession(t)

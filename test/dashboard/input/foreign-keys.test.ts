@@ -5,9 +5,9 @@ import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { pressKey } from '../../../source/dashboard/input/key-press.ts'
 import { rowIds } from '../../../source/dashboard/screens/registry.ts'
 import { formatKey } from '../../../source/dashboard/state/key-groups.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { hasEffect } from '../../helpers/key-effect.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { hasEffect } from '../../helpers/dashboard/key-effect.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
 describe('a key of k9s, lazygit or htop', () => {

@@ -4,11 +4,11 @@ import { PROMPT_COMMANDS } from '../../../source/dashboard/input/commands.ts'
 import { listHelpLines } from '../../../source/dashboard/input/help-list.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { appWith } from '../../helpers/app.ts'
-import { AppWithMoments, replayOf } from '../../helpers/app-with-moments.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { readPanel, readRows } from '../../helpers/read-panels.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { AppWithMoments, replayOf } from '../../helpers/dashboard/app-with-moments.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { readPanel, readRows } from '../../helpers/rendering/read-panels.ts'
 
 const listCells = (state: State) => listHelpLines(state).flatMap(line => ('cells' in line ? line.cells : []))
 const readList = (state: State) => readRows(frameOf(state), 'Help: all keys and commands')

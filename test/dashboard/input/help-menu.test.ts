@@ -4,11 +4,11 @@ import { findHelpPage } from '../../../source/dashboard/input/help-keys.ts'
 import { pressKey } from '../../../source/dashboard/input/key-press.ts'
 import { currentView } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { openPlace, PLACES } from '../../helpers/places.ts'
-import { readPanel, readRows } from '../../helpers/read-panels.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { openPlace, PLACES } from '../../helpers/dashboard/places.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { readPanel, readRows } from '../../helpers/rendering/read-panels.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 

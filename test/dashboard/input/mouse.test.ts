@@ -4,9 +4,9 @@ import { rebindKeys } from '../../../source/cli/configuration/rebind-keys.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { selectedId } from '../../../source/dashboard/screens/registry.ts'
 import type { MouseTarget } from '../../../source/dashboard/state/event.ts'
-import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { type App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
 
 const names = ['api', 'db', 'web', 'x1', 'x2']
 const reading = {

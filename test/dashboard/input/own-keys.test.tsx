@@ -4,11 +4,11 @@ import { rebindKeys } from '../../../source/cli/configuration/rebind-keys.ts'
 import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import { KEY_GROUP_TITLES } from '../../../source/dashboard/state/key-groups.ts'
-import { NOW } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
 const CUSTOM_KEYS = {
   bindings: rebindKeys(KEY_ACTIONS, { sort: ['Z'], help: ['f5', '!'], 'read-now': ['U'], inspect: [] }),

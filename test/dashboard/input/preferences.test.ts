@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { troubledReading } from '../../helpers/readings.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../helpers/builders/readings.ts'
+import { App, appWith } from '../../helpers/dashboard/app.ts'
 
 const enter = (app: App, line: string) => app.press(':').type(line).press('enter')
 

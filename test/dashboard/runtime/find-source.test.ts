@@ -8,9 +8,9 @@ import { resolveOptions } from '../../../source/cli/resolve-options.ts'
 import { describeSource, findSource } from '../../../source/dashboard/runtime/find-source.ts'
 import type { SourceOptions } from '../../../source/dashboard/runtime/options.ts'
 import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { dockerConfig } from '../../helpers/docker-config.ts'
-import { setEnvironment } from '../../helpers/environment.ts'
+import { dockerConfig } from '../../helpers/docker-cli/docker-config.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { setEnvironment } from '../../helpers/process/environment.ts'
 
 test('a simulation avoids a temporary folder that is too long for sockets, and reports one that is missing', async context => {
   const { TMPDIR: before } = process.env

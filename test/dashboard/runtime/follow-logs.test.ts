@@ -8,9 +8,9 @@ import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import type { FollowedLogStream } from '../../../source/dashboard/state/log.ts'
 import type { Engine, LogListener, LogStart } from '../../../source/engine/engine.ts'
 import type { LogSource } from '../../../source/swarm/api/references.ts'
+import { logLine, logLines } from '../../helpers/builders/log-lines.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
-import { logLine, logLines } from '../../helpers/log-lines.ts'
-import { temporaryFolder } from '../../helpers/whole-program.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 const API: LogSource = { kind: 'service', id: 'api' }
 const WEB: LogSource = { kind: 'service', id: 'web' }

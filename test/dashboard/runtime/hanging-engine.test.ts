@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { NOW } from '../../helpers/api-builders.ts'
-import { MANAGER, type Reply, startFakeEngine } from '../../helpers/fake-engine.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { statusOn } from '../../helpers/dashboard/program-on-engines.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
-import { statusOn } from '../../helpers/program-on-engines.ts'
+import { MANAGER, type Reply, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 
 const HANGS: Readonly<Record<string, Reply>> = {
   'never answers': () => {},

@@ -7,9 +7,9 @@ import { exportRecording } from '../../../source/cli/run-export.ts'
 import { runReport } from '../../../source/cli/run-report.ts'
 import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.ts'
 import { openCast } from '../../../source/demo/cast-recorder.ts'
-import { openRecorder } from '../../helpers/open-recorder.ts'
+import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
-import { temporaryFolder } from '../../helpers/whole-program.ts'
 
 const LINE = /importer gives up|column "sku"/
 

@@ -9,8 +9,8 @@ import { loadScenario, loadSimulationStart } from '../../../source/dashboard/run
 import type { RecordedLine } from '../../../source/recording/line.ts'
 import { readScenarioText } from '../../../source/simulator/scenarios/built-in/read-text.ts'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
-import { facts, full, header, recordedSwarm } from '../../helpers/recorded-builders.ts'
-import { newFolder } from '../../helpers/served-world.ts'
+import { facts, full, header, recordedSwarm } from '../../helpers/builders/recorded.ts'
+import { newFolder } from '../../helpers/servers/served-world.ts'
 import { driveSwarm, EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const LATER_MS = EPOCH_MS + 86_400_000

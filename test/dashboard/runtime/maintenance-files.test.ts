@@ -10,8 +10,8 @@ import {
 } from '../../../source/dashboard/runtime/maintenance-files.ts'
 import { proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { formatMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { newFolder } from '../../helpers/served-world.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { newFolder } from '../../helpers/servers/served-world.ts'
 
 const maintenance = proposeMaintenance(clusterOf(wellReading).nodes, {
   clusterId: 'cluster',

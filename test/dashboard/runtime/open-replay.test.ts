@@ -5,11 +5,11 @@ import { resolveOptions } from '../../../source/cli/resolve-options.ts'
 import { connectReplay, openReplay, stateAtReplayEnd } from '../../../source/dashboard/runtime/open-replay.ts'
 import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import { DEFAULT_PREFERENCES } from '../../../source/dashboard/state/initial-state.ts'
-import { NOW, SECOND } from '../../helpers/api-builders.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { verdictOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { folderWith, textOf } from '../../helpers/recording-builders.ts'
-import { RecordingLines } from '../../helpers/recording-lines.ts'
+import { NOW, SECOND } from '../../helpers/builders/api.ts'
+import { verdictOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { folderWith, textOf } from '../../helpers/builders/recording.ts'
+import { RecordingLines } from '../../helpers/builders/recording-lines.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
 
 const OPTIONS = resolveOptions(
   {

@@ -6,7 +6,7 @@ import { type CommandContext, runUserCommand } from '../../../source/dashboard/r
 import { digestStackFiles } from '../../../source/files/stack-files.ts'
 import { acceptedOutcome, refusedOutcome } from '../../../source/operations/changes/calls.ts'
 import { toOperation, type UserCommand } from '../../../source/operations/commands/user-command.ts'
-import { temporaryFolder } from '../../helpers/whole-program.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 const FILES = {
   'stack.yml': `x-base: &base { env_file: [api.env] }

@@ -4,8 +4,8 @@ import { createTimeline } from '../../../source/dashboard/features/history/repla
 import { createSeek } from '../../../source/dashboard/runtime/perform-seek.ts'
 import type { Event } from '../../../source/dashboard/runtime/program.ts'
 import type { SeekTarget } from '../../../source/dashboard/state/observations.ts'
-import { NOW, SECOND } from '../../helpers/api-builders.ts'
-import { RecordingLines } from '../../helpers/recording-lines.ts'
+import { NOW, SECOND } from '../../helpers/builders/api.ts'
+import { RecordingLines } from '../../helpers/builders/recording-lines.ts'
 
 function timelineOf(lines: RecordingLines) {
   const timeline = createTimeline()

@@ -7,10 +7,10 @@ import type { Event } from '../../../source/dashboard/runtime/program.ts'
 import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { startFakeEngine } from '../../helpers/fake-engine.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { formatMoves, onNode, readingOf } from '../../helpers/planning-builders.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 test('a request is answered with a plan', async context => {

@@ -5,8 +5,8 @@ import { type Event, startProgram } from '../../../source/dashboard/runtime/prog
 import type { Effect } from '../../../source/dashboard/state/effect.ts'
 import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
 import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
-import { apiReading, NOW } from '../../helpers/api-builders.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiReading, NOW } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
 const settings = {

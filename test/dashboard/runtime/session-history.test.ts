@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { createSessionHistory } from '../../../source/dashboard/runtime/session-history.ts'
 import type { PastMoment } from '../../../source/dashboard/state/observations.ts'
-import { NOW, SECOND } from '../../helpers/api-builders.ts'
-import { App } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { NOW, SECOND } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { App } from '../../helpers/dashboard/app.ts'
 
 /** Returns the last moment after the recorder has processed all events. It works in steps. */
 async function lastMomentOf(history: ReturnType<typeof createSessionHistory>): Promise<PastMoment> {

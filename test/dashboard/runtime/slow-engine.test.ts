@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type TestContext, test } from 'node:test'
-import { apiReading, NOW } from '../../helpers/api-builders.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { type Replies, type Reply, startFakeEngine } from '../../helpers/fake-engine.ts'
+import { apiReading, NOW } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { advanceSecond, startOnEngines, statusOn } from '../../helpers/dashboard/program-on-engines.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
-import { advanceSecond, startOnEngines, statusOn } from '../../helpers/program-on-engines.ts'
+import { type Replies, type Reply, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 

@@ -11,12 +11,12 @@ import {
   nodeIdOf,
   SECOND,
   serviceIdOf,
-} from '../../helpers/api-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { stateOf } from '../../helpers/state-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
+} from '../../helpers/builders/api.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
-const { reading } = MOCK_CASES['global-on-absent-nodes']
+const { reading } = REPORTED_SWARMS['global-on-absent-nodes']
 
 const linesOf = (view: Partial<View>, word: string) =>
   frameOf(stateOf({ reading, view }))

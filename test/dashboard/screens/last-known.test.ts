@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { App } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { App } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
 
 const RUNNING_NOW = /Running \d+ (s|min|h|days?)\b|is running on/

@@ -6,12 +6,12 @@ import type { Band } from '../../../source/dashboard/screens/panels/panel.ts'
 import { placePanels } from '../../../source/dashboard/screens/place-panels.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
 import { isTerminalTooSmall } from '../../../source/dashboard/state/terminal-size.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { everyPlace } from '../../helpers/every-screen.ts'
-import { troubledReading } from '../../helpers/readings.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
-import { eventfulTrends } from '../../helpers/trend-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../helpers/builders/readings.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { eventfulTrends } from '../../helpers/builders/trend.ts'
+import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
 
 const OVERVIEW_PANELS = ['nodes', 'services', 'slots', 'events', 'problems'] as const
 
@@ -59,7 +59,7 @@ test('a terminal needs at least 60 columns and 16 rows', () => {
 const sizes = { columns: fc.integer({ min: 60, max: 220 }), rows: fc.integer({ min: 16, max: 60 }) }
 
 test('the panels of the overview fill the body, and each has room for a row', () => {
-  const readings = [troubledReading, ...Object.values(MOCK_CASES).map(({ reading }) => reading)]
+  const readings = [troubledReading, ...Object.values(REPORTED_SWARMS).map(({ reading }) => reading)]
   fc.assert(
     fc.property(
       sizes.columns,

@@ -13,10 +13,10 @@ import {
   MINUTE,
   SECOND,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { type App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { drawMoments, findApiLives } from '../../helpers/slot-pictures.ts'
+} from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { drawMoments, findApiLives } from '../../helpers/rendering/slot-pictures.ts'
 
 const LEADERSHIP_CHANGE = 'Node moved to "unknown" state due to leadership change in cluster'
 

@@ -14,13 +14,13 @@ import {
   SECOND,
   serviceIdOf,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { createFrameCheck } from '../../helpers/expect-frame.ts'
-import { answered } from '../../helpers/fact-lines.ts'
-import { largeReading, strangeReading, troubledReading } from '../../helpers/readings.ts'
-import type { StateChange } from '../../helpers/state-builders.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
+} from '../../helpers/builders/api.ts'
+import { largeReading, strangeReading, troubledReading } from '../../helpers/builders/readings.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
+import type { StateChange } from '../../helpers/builders/state.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { createFrameCheck } from '../../helpers/rendering/expect-frame.ts'
+import { answered } from '../../helpers/rendering/fact-lines.ts'
 
 process.env.TZ = 'UTC'
 
@@ -241,7 +241,7 @@ testFrames('nodes-strange', { kind: 'nodes' }, 'nodes', { reading: strangeReadin
 testFrames('node-tasks', nodeScreen('w1'), 'tasks', shop)
 testFrames('node-facts', nodeScreen('w1'), 'node-facts', shop)
 testFrames('node-drained', nodeScreen('w3'), 'node-facts', shop)
-testFrames('moved-network', { kind: 'overview' }, 'nodes', { reading: MOCK_CASES['moved-network'].reading })
+testFrames('moved-network', { kind: 'overview' }, 'nodes', { reading: REPORTED_SWARMS['moved-network'].reading })
 testFrames('node-down', nodeScreen('m3'), 'node-facts', shop)
 testFrames('node-gone', nodeScreen('gone'), 'tasks', shop)
 testFrames('node-strange', nodeScreen('🐳-whale'), 'node-facts', { reading: strangeReading })

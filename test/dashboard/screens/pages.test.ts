@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { rowIds } from '../../../source/dashboard/screens/registry.ts'
-import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
 
 const labels = { 'com.docker.stack.namespace': 'shop' }
 const services = [

@@ -5,14 +5,14 @@ import { listRows } from '../../../source/dashboard/screens/panels/rows.ts'
 import { findPanel } from '../../../source/dashboard/screens/registry.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/api-builders.ts'
-import { App, appWith } from '../../helpers/app.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { readPanel } from '../../helpers/read-panels.ts'
-import { resourcesWith } from '../../helpers/resource-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
+import { resourcesWith } from '../../helpers/builders/resource.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { App, appWith } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { readPanel } from '../../helpers/rendering/read-panels.ts'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
@@ -51,7 +51,7 @@ function withHealthyServices(reading: Partial<ApiReading>): Partial<ApiReading> 
 }
 
 /** The cases without data have a card instead: `test/dashboard/features/connection`. */
-type CaseWithData = Exclude<keyof typeof MOCK_CASES, 'expired-certificate' | 'pending-join' | `hanging-${string}`>
+type CaseWithData = Exclude<keyof typeof REPORTED_SWARMS, 'expired-certificate' | 'pending-join' | `hanging-${string}`>
 
 const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
   'moved-network': [
@@ -98,7 +98,7 @@ const MOCK_PROBLEMS: Record<CaseWithData, readonly RegExp[]> = {
 
 for (const [name, expected] of Object.entries(MOCK_PROBLEMS)) {
   test(`${name}: the first screen has each problem with its age and cause, at 80x24 and among 40 healthy services`, () => {
-    const { reading } = MOCK_CASES[name as CaseWithData]
+    const { reading } = REPORTED_SWARMS[name as CaseWithData]
     for (const one of [reading, withHealthyServices(reading)])
       assertProblems(stateOf({ ...SMALL, reading: one }), expected)
   })
@@ -145,15 +145,15 @@ for (const [scenario, seconds, expected] of [
 }
 
 test('a long cause is whole on a wider terminal, and continues in a row that is left', () => {
-  const { reading } = MOCK_CASES['moved-network']
+  const { reading } = REPORTED_SWARMS['moved-network']
   const wide = frameOf(stateOf({ columns: 200, rows: 50, reading }))
   assert.match(readProblems(wide)[2], /its address changed from 192.168.0.46 to 192.168.1.46$/)
-  const small = frameOf(stateOf({ ...SMALL, reading: MOCK_CASES['manager-at-new-address'].reading }))
+  const small = frameOf(stateOf({ ...SMALL, reading: REPORTED_SWARMS['manager-at-new-address'].reading }))
   assert.match(readPanel(small, 'Problems').rows[1], /^ {10,}.*10.0.0.3:2377 /)
 })
 
 test('a network without free addresses is a problem without an age', () => {
-  const { reading, replies } = MOCK_CASES['stuck-tasks']
+  const { reading, replies } = REPORTED_SWARMS['stuck-tasks']
   const change = resourcesWith({ kind: 'networks' }, { value: replies['/networks'] })
   const state = stateOf({ ...SMALL, reading, change })
   assert.match(readProblems(frameOf(state)).join('\n'), /^tiny_default Network tiny_default has no free addresses$/m)

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findSelectedTask } from '../../../source/dashboard/screens/selection.ts'
 import type { View } from '../../../source/dashboard/state/screen.ts'
-import { apiService, apiTask, MINUTE, SECOND, serviceIdOf } from '../../helpers/api-builders.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { apiService, apiTask, MINUTE, SECOND, serviceIdOf } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 
 const slotTask = (id: string, fields: Partial<Parameters<typeof apiTask>[0]>) =>
   apiTask({ service: 'api', slot: 1, node: 'w1', id, ...fields })

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withUi } from '../../../source/dashboard/state/change-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { everyPlace } from '../../helpers/every-screen.ts'
-import { frameOf } from '../../helpers/frame.tsx'
+import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
 
 const SIZES = [
   [80, 24],

@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { displayNow, swarmNow } from '../../../source/dashboard/state/clock.ts'
 import { createSimulationState } from '../../../source/dashboard/state/initial-state.ts'
-import { NOW } from '../../helpers/api-builders.ts'
-import { apiSimulation, simulatedReading } from '../../helpers/simulation-builders.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { apiSimulation, simulatedReading } from '../../helpers/builders/simulation.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 
 test("the swarm's clock advances between readings, and at the speed of a simulation", () => {
   const read = stateOf({ readAgoMs: 400 })

@@ -5,9 +5,9 @@ import { withSwarm } from '../../../source/dashboard/state/change-state.ts'
 import { findReadingSource, listUsableHosts } from '../../../source/dashboard/state/hosts.ts'
 import type { ConnectionSettings } from '../../../source/dashboard/state/state.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
-import { apiInfo, nodeIdOf } from '../../helpers/api-builders.ts'
-import { App, appWith, placeOfContext } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiInfo, nodeIdOf } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { App, appWith, placeOfContext } from '../../helpers/dashboard/app.ts'
 
 const refused: EngineProblem = { kind: 'refused', address: 'm1:2376' }
 const noLeader: EngineProblem = { kind: 'no-leader', how: 'quorum', detail: '' }

@@ -7,9 +7,9 @@ import type { JournalEntry } from '../../../source/dashboard/state/observations.
 import type { RecordedEntry } from '../../../source/recording/entry.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
-import { apiService, apiTask, apiTasks, NOW, serviceIdOf, timeAgo } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { apiService, apiTask, apiTasks, NOW, serviceIdOf, timeAgo } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
 
 const crash = (count: number) =>
   Array.from({ length: count }, (_, index) =>

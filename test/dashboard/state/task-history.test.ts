@@ -20,10 +20,10 @@ import {
   SECOND,
   serviceIdOf,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { type App, appWith } from '../../helpers/app.ts'
-import { clusterOf, serviceNamed, wellReading } from '../../helpers/cluster-builders.ts'
-import { findApiLives } from '../../helpers/slot-pictures.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, serviceNamed, wellReading } from '../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../helpers/dashboard/app.ts'
+import { findApiLives } from '../../helpers/rendering/slot-pictures.ts'
 
 const services = [apiService({ name: 'api' })]
 const withTasks = (tasks: readonly ApiTask[], agoMs = 0, more: Partial<ApiReading> = {}) => ({

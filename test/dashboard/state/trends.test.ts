@@ -9,11 +9,11 @@ import {
   mergeTrendSamples,
 } from '../../../source/dashboard/state/trends.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
-import { apiTask, HOUR, NOW, SECOND } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import type { StateChange } from '../../helpers/state-builders.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
-import { trendSample } from '../../helpers/trend-builders.ts'
+import { apiTask, HOUR, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import type { StateChange } from '../../helpers/builders/state.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { trendSample } from '../../helpers/builders/trend.ts'
 
 const failed: SwarmEvent = {
   at: NOW,

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { AppEvent } from '../../../source/dashboard/state/event.ts'
 import { rateChange, type Urgency } from '../../../source/dashboard/terminal/change-urgency.ts'
-import { apiReading } from '../../helpers/api-builders.ts'
-import { App, appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { logLine } from '../../helpers/log-lines.ts'
-import { troubledReading } from '../../helpers/readings.ts'
+import { apiReading } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { logLine } from '../../helpers/builders/log-lines.ts'
+import { troubledReading } from '../../helpers/builders/readings.ts'
+import { App, appWith } from '../../helpers/dashboard/app.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
 type EventWithoutTime = Parameters<App['happen']>[0]
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, test } from 'node:test'
 import { createExternalPrograms } from '../../../source/dashboard/terminal/external-program.ts'
-import { atEnd } from '../../helpers/at-end.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
 
 const file = { name: 'service-api.yaml', text: 'ID: s1\n' }
 let folder = ''

@@ -5,8 +5,8 @@ import type { AppEvent } from '../../../source/dashboard/state/event.ts'
 import type { ReadingInFlight } from '../../../source/dashboard/state/polling.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { waitForFirstReading } from '../../../source/dashboard/terminal/first-reading.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
 
 const connecting = stateOf({ reading: null, link: { kind: 'connecting', since: 0 } })
 const connected = stateOf()

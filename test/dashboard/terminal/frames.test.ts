@@ -7,10 +7,10 @@ import { createInitialState } from '../../../source/dashboard/state/initial-stat
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiNode, apiReading, apiService, NOW, timeAgo } from '../../helpers/api-builders.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
+import { apiNode, apiReading, apiService, NOW, timeAgo } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 
 const settings = {
   source: { kind: 'engine', name: 'test' },

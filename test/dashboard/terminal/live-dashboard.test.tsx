@@ -8,9 +8,9 @@ import { createExternalPrograms } from '../../../source/dashboard/terminal/exter
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { ExitOnError, LiveDashboard } from '../../../source/dashboard/terminal/live-dashboard.tsx'
 import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
-import { NOW } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 
 test('keys from the terminal change the frame', async t => {

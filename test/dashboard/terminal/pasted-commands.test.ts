@@ -20,13 +20,13 @@ import { diagnoseWithMaintenance } from '../../../source/operations/remedies/jud
 import { planRecovery } from '../../../source/swarm/cluster/recovery.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
-import { apiManager, apiNode, apiService, NOW, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { everyPlace } from '../../helpers/every-screen.ts'
-import { troubledReading } from '../../helpers/readings.ts'
-import { runInBash, type Started } from '../../helpers/run-in-bash.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
-import { stateWithText } from '../../helpers/state-with-text.ts'
+import { apiManager, apiNode, apiService, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../helpers/builders/readings.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
+import { runInBash, type Started } from '../../helpers/process/run-in-bash.ts'
+import { stateWithText } from '../../helpers/texts/state-with-text.ts'
 
 /** Text with a meaning to a shell, to the docker CLI or to a terminal. */
 const PARTS = [

@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { NOW, nodeIdOf, SECOND, serviceIdOf } from '../../helpers/api-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { openScreen } from '../../helpers/memory-screen.tsx'
-import { largeReading, troubledReading } from '../../helpers/readings.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { NOW, nodeIdOf, SECOND, serviceIdOf } from '../../helpers/builders/api.ts'
+import { largeReading, troubledReading } from '../../helpers/builders/readings.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { openScreen } from '../../helpers/rendering/memory-screen.tsx'
 
 /** With colours, the current tab has no brackets. */
 const textOf = (state: State): string => stripVTControlCharacters(frameOf(state, { depth: 256 })).replace(/ +$/gm, '')

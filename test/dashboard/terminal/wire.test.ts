@@ -11,11 +11,11 @@ import {
   MINUTE,
   NOW,
   SECOND,
-} from '../../helpers/api-builders.ts'
-import { App } from '../../helpers/app.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { logLine } from '../../helpers/log-lines.ts'
-import { openScreen } from '../../helpers/memory-screen.tsx'
+} from '../../helpers/builders/api.ts'
+import { logLine } from '../../helpers/builders/log-lines.ts'
+import { App } from '../../helpers/dashboard/app.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { openScreen } from '../../helpers/rendering/memory-screen.tsx'
 
 type Size = readonly [columns: number, rows: number]
 

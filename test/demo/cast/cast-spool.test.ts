@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { test } from 'node:test'
 import { CastSpool } from '../../../source/demo/cast/cast-spool.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { output } from '../../helpers/cast-builders.ts'
-import { folderWith } from '../../helpers/recording-builders.ts'
+import { output } from '../../helpers/builders/cast.ts'
+import { folderWith } from '../../helpers/builders/recording.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
 
 const LONG_CAST = Array.from({ length: 25 }, (_, at) => output(at, `é${at}`.repeat(50_000)))
 

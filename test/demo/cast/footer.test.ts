@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Footer } from '../../../source/demo/cast/footer.ts'
 import { findScreenAt } from '../../../source/demo/cast/play-cast.ts'
-import { castOf, output } from '../../helpers/cast-builders.ts'
+import { castOf, output } from '../../helpers/builders/cast.ts'
 
 function startFooter(showsKeys = true) {
   const events = []

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
 import { type CellColours, DARK_WINDOW, getCellColours } from '../../../source/demo/picture/palette.ts'
-import { contrast, type Rgb } from '../../helpers/colours.ts'
+import { contrast, type Rgb } from '../../helpers/rendering/colours.ts'
 
 test('all text colours are readable on all backgrounds, also dim and inverse', async () => {
   const inks = [...Array(16).keys(), 16, 21, 88, 208, 232, 255]

@@ -6,8 +6,15 @@ import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { castToGif, castToPng } from '../../../source/demo/pixels/cast-to-pixels.ts'
 import { DEFAULT_PIXEL_SETTINGS, layOutPicture } from '../../../source/demo/pixels/picture-layout.ts'
 import { WindowPainter } from '../../../source/demo/pixels/window-painter.ts'
-import { castOf, oddCast, output } from '../../helpers/cast-builders.ts'
-import { colourAt, decodeGif, decodePng, isSamePicture, readGifDelays, readGifSize } from '../../helpers/pictures.ts'
+import { castOf, oddCast, output } from '../../helpers/builders/cast.ts'
+import {
+  colourAt,
+  decodeGif,
+  decodePng,
+  isSamePicture,
+  readGifDelays,
+  readGifSize,
+} from '../../helpers/rendering/pictures.ts'
 
 const OPTIONS = {
   ...DEFAULT_PIXEL_SETTINGS,

@@ -94,7 +94,9 @@ test('a character that the font lacks is a box as wide as its cells', () => {
 })
 
 test('the font has all characters of the dashboard', () => {
-  const frames = globSync(join(import.meta.dirname, '../../frames/*/*')).map(file => readFileSync(file, 'utf8'))
+  const frames = globSync(join(import.meta.dirname, '../../dashboard/expected-frames/*/*')).map(file =>
+    readFileSync(file, 'utf8'),
+  )
   // Some frames show names in other scripts, and the pictures of control characters.
   const own = [JSON.stringify(GLYPHS), ...frames]
     .join('')

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import omggif from 'omggif'
 import { encodeGifFrame, encodeGifStart, GIF_END } from '../../../source/demo/pixels/gif-format.ts'
-import { decodeGif } from '../../helpers/pictures.ts'
+import { decodeGif } from '../../helpers/rendering/pictures.ts'
 
 /** `pixels`: a row of indexes from 1 to `colourCount`. The red of each colour is its index. */
 function assertDecoded(pixels, colourCount) {

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
 import { DARK_WINDOW } from '../../../source/demo/picture/palette.ts'
 import { drawRow, type RowPiece } from '../../../source/demo/svg/draw-row.ts'
-import { hostileText } from '../../helpers/hostile-text.ts'
+import { hostileText } from '../../helpers/texts/hostile-text.ts'
 
 test('words of one style are one text with the width of their cells, and table columns are separate texts', async () => {
   assert.deepEqual(await draw('some words   more'), [

@@ -8,7 +8,7 @@ import {
   type TapeCommand,
   type TapeSettings,
 } from '../../../source/demo/tape/tape.ts'
-import { anyCharacter } from '../../helpers/hostile-text.ts'
+import { anyCharacter } from '../../helpers/texts/hostile-text.ts'
 
 const OTHER_TAPES: Readonly<Record<string, string>> = {
   'opening.tape': 'Output other.cast\nType "2"\nSleep 1',

@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import fc from 'fast-check'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { readInFull, SimulatedReader } from '../../helpers/simulated-reader.ts'
 import { type SimulatedSwarm, serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { readInFull, SimulatedReader } from '../../helpers/simulator/simulated-reader.ts'
 
 const IMAGES = {
   'good:1': {},

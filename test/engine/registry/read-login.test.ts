@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { describe, test } from 'node:test'
 import { readLogin } from '../../../source/engine/registry/read-login.ts'
-import { temporaryFolder } from '../../helpers/whole-program.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 const HUB = 'https://index.docker.io/v1/'
 const entry = login => ({ auth: Buffer.from(login).toString('base64') })

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { guardOperation } from '../../../source/operations/guard-operation.ts'
 import { formatDockerCommand } from '../../../source/operations/operation.ts'
-import { apiManager, apiNode } from '../../helpers/api-builders.ts'
-import { changeSpec } from '../../helpers/carry-out.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { nodeRef } from '../../helpers/operation-builders.ts'
+import { apiManager, apiNode } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { nodeRef } from '../../helpers/builders/operation.ts'
+import { changeSpec } from '../../helpers/operations/carry-out.ts'
 
 const LOCK = { 'swarmtop.maintenance': 'ops@b since' }
 const drainAndLock = { kind: 'drain', ...nodeRef('w1'), labels: { set: LOCK, unset: ['old'] } } as const

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { createCalls } from '../../../source/operations/operation.ts'
 import { formatResultDetail } from '../../../source/operations/progress/result-detail.ts'
-import { carryOut, findService, serviceOn, swarmWithApi } from '../../helpers/carry-out.ts'
-import { onNode } from '../../helpers/operation-builders.ts'
+import { onNode } from '../../helpers/builders/operation.ts'
+import { carryOut, findService, serviceOn, swarmWithApi } from '../../helpers/operations/carry-out.ts'
 import type { SimulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 describe('if another user changes the object at the same time', () => {

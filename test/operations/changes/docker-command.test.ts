@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatDockerCommand } from '../../../source/operations/operation.ts'
-import { apiNode } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { onNode } from '../../helpers/operation-builders.ts'
+import { apiNode } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { onNode } from '../../helpers/builders/operation.ts'
 
 describe('a node is written as its hostname if the docker CLI finds it by that, otherwise as its ID', () => {
   const cases: readonly (readonly [name: string, hostname: string, word: string])[] = [

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiNode } from '../../helpers/api-builders.ts'
-import { changeSpec } from '../../helpers/carry-out.ts'
-import { followAsText } from '../../helpers/follow-as-text.ts'
-import { onNode } from '../../helpers/operation-builders.ts'
+import { apiManager, apiNode } from '../../helpers/builders/api.ts'
+import { onNode } from '../../helpers/builders/operation.ts'
+import { changeSpec } from '../../helpers/operations/carry-out.ts'
+import { followAsText } from '../../helpers/operations/follow-as-text.ts'
 
 const leader = apiManager('m1', { isLeader: true })
 

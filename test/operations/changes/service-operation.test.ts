@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTasks } from '../../helpers/api-builders.ts'
-import { followAsText } from '../../helpers/follow-as-text.ts'
-import { forceUpdate, serviceRef } from '../../helpers/operation-builders.ts'
+import { apiService, apiTasks } from '../../helpers/builders/api.ts'
+import { forceUpdate, serviceRef } from '../../helpers/builders/operation.ts'
+import { followAsText } from '../../helpers/operations/follow-as-text.ts'
 
 const operations = [forceUpdate('api'), { kind: 'scale', ...serviceRef('api'), replicas: 2 }] as const
 

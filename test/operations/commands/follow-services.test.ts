@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { RUNS_COMMAND } from '../../../source/operations/commands/follow-services.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { withContainer } from '../../helpers/command-plans.ts'
-import { ENDING_SERVICES, swarmAfterRuns } from '../../helpers/ending-services.ts'
-import { Onlookers } from '../../helpers/onlookers.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { withContainer } from '../../helpers/operations/command-plans.ts'
+import { ENDING_SERVICES, swarmAfterRuns } from '../../helpers/simulator/ending-services.ts'
 
 test('the same deploy again does not succeed while Swarm retries a migration', context => {
   const swarm = swarmAfterRuns([ENDING_SERVICES.migrate])

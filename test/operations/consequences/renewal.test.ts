@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/api-builders.ts'
-import { wellReading } from '../../helpers/cluster-builders.ts'
-import { forceUpdate } from '../../helpers/operation-builders.ts'
-import { readQuestion } from '../../helpers/read-question.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
+import { wellReading } from '../../helpers/builders/cluster.ts'
+import { forceUpdate } from '../../helpers/builders/operation.ts'
+import { readQuestion } from '../../helpers/operations/read-question.ts'
 
 type ServiceFields = Parameters<typeof apiService>[0]
 

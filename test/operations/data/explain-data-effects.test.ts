@@ -6,9 +6,9 @@ import { gracefulDrain } from '../../../source/operations/questions/graceful-dra
 import { createSequence } from '../../../source/operations/sequence.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed } from '../../helpers/cluster-builders.ts'
-import { forceUpdate, nodeRef, onNode, serviceRef } from '../../helpers/operation-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed } from '../../helpers/builders/cluster.ts'
+import { forceUpdate, nodeRef, onNode, serviceRef } from '../../helpers/builders/operation.ts'
 
 const volume = { Type: 'volume', Source: 'dbdata', Target: '/data' }
 const anonymous = { Type: 'volume', Target: '/data' }

@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { applyMaintenanceCommand } from '../../../source/operations/maintenance/apply-command.ts'
 import type { Maintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction } from '../../../source/operations/maintenance/next-action.ts'
-import { nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
+import { nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import { createInput, createMaintenance, drained, formatNextAction, healthy, withW1 } from './maintenance-builders.ts'
 
 describe('commands of the user', () => {

@@ -4,10 +4,10 @@ import { applyMaintenanceCommand } from '../../../source/operations/maintenance/
 import { changeMaintainedNode, proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction } from '../../../source/operations/maintenance/next-action.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { onNode } from '../../helpers/operation-builders.ts'
-import { move, planOf } from '../../helpers/plan-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { onNode } from '../../helpers/builders/operation.ts'
+import { move, planOf } from '../../helpers/builders/plan.ts'
 import {
   BY,
   createInput,

@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { createSwarmBaseline, findChanges } from '../../../source/operations/maintenance/find-changes.ts'
 import { formatLockLabel, LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import { changeMaintainedNode, proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
-import { apiManager, apiNode, apiService, apiTasks, NOW, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, wellReading } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, wellReading } from '../../helpers/builders/cluster.ts'
 
 const BY = { clusterId: 'cluster', by: 'ops@bastion', startedAt: NOW, manner: 'graceful' } as const
 const healthy = clusterOf(wellReading)

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { formatLockLabel, LOCK_LABEL, readLock } from '../../../source/operations/maintenance/lock.ts'
-import { apiNode, NOW } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed } from '../../helpers/cluster-builders.ts'
+import { apiNode, NOW } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed } from '../../helpers/builders/cluster.ts'
 
 const BY = { clusterId: 'cluster', by: 'ops@bastion', startedAt: NOW, manner: 'graceful' } as const
 

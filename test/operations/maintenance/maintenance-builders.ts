@@ -8,8 +8,8 @@ import {
 import { decideNextAction, type NextAction } from '../../../source/operations/maintenance/next-action.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import { apiNode, apiTasks, NOW, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, wellReading } from '../../helpers/cluster-builders.ts'
+import { apiNode, apiTasks, NOW, nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, wellReading } from '../../helpers/builders/cluster.ts'
 
 export const BY = { clusterId: 'cluster', by: 'ops@bastion', startedAt: NOW, manner: 'plain' } as const
 export const OUR_LOCK_LABEL = { [LOCK_LABEL]: formatLockLabel(BY) }

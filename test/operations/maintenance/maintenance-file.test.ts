@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { createSwarmBaseline } from '../../../source/operations/maintenance/find-changes.ts'
 import { changeMaintainedNode, proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { formatMaintenanceFile, parseMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'
-import { NOW, nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, wellReading } from '../../helpers/cluster-builders.ts'
+import { NOW, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, wellReading } from '../../helpers/builders/cluster.ts'
 
 const BY = { clusterId: 'cluster', by: 'ops@bastion', startedAt: NOW, manner: 'graceful' } as const
 const healthy = clusterOf(wellReading)

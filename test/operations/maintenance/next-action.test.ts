@@ -8,8 +8,8 @@ import {
 } from '../../../source/operations/maintenance/maintenance.ts'
 import { decideNextAction, holdAfterFailure, STEADY_MS } from '../../../source/operations/maintenance/next-action.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiService, apiTask, apiTasks, NOW, nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiService, apiTask, apiTasks, NOW, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 import {
   BY,
   createInput,

@@ -5,10 +5,10 @@ import { addPlanToQuestion } from '../../../source/operations/plan/explain-plan.
 import type { PlannedMove } from '../../../source/operations/plan/plan.ts'
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { forceUpdate, onNode, serviceRef } from '../../helpers/operation-builders.ts'
-import { move, node, planOf, start, stop } from '../../helpers/plan-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { forceUpdate, onNode, serviceRef } from '../../helpers/builders/operation.ts'
+import { move, node, planOf, start, stop } from '../../helpers/builders/plan.ts'
 
 type ServiceFields = Partial<Parameters<typeof apiService>[0]>
 

@@ -4,10 +4,10 @@ import { toleranceOf } from '../../../source/operations/consequences/tolerance.t
 import { addPlanToQuestion, explainPlan } from '../../../source/operations/plan/explain-plan.ts'
 import type { Plan, PlannedMove } from '../../../source/operations/plan/plan.ts'
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
-import { apiService, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { onNode } from '../../helpers/operation-builders.ts'
-import { gap, move, node, planOf, start, stop, update, wait } from '../../helpers/plan-builders.ts'
+import { apiService, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { onNode } from '../../helpers/builders/operation.ts'
+import { gap, move, node, planOf, start, stop, update, wait } from '../../helpers/builders/plan.ts'
 
 const MARKS = { info: '', warning: '! ', danger: '!! ' }
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, SECOND } from '../../helpers/api-builders.ts'
-import { followAsText } from '../../helpers/follow-as-text.ts'
-import { onNode } from '../../helpers/operation-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, SECOND } from '../../helpers/builders/api.ts'
+import { onNode } from '../../helpers/builders/operation.ts'
+import { followAsText } from '../../helpers/operations/follow-as-text.ts'
 
 const leader = apiManager('m1', { isLeader: true })
 const w2 = apiNode({ name: 'w2' })

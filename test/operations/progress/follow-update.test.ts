@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND, timeAgo } from '../../helpers/api-builders.ts'
-import { followAsText } from '../../helpers/follow-as-text.ts'
-import { forceUpdate } from '../../helpers/operation-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND, timeAgo } from '../../helpers/builders/api.ts'
+import { forceUpdate } from '../../helpers/builders/operation.ts'
+import { followAsText } from '../../helpers/operations/follow-as-text.ts'
 
 type ServiceFields = Partial<Parameters<typeof apiService>[0]>
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Operation } from '../../../source/operations/operation.ts'
 import { explainOldApiVersion } from '../../../source/operations/questions/api-version-consequences.ts'
-import { forceUpdate, onNode, serviceRef } from '../../helpers/operation-builders.ts'
+import { forceUpdate, onNode, serviceRef } from '../../helpers/builders/operation.ts'
 
 const explain = (operation: Operation, asked = '1.25') =>
   explainOldApiVersion([operation], { asked, engine: '1.50' }).map(({ weight, text }) => `${weight}: ${text}`)

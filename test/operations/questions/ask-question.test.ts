@@ -4,11 +4,11 @@ import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import type { Operation } from '../../../source/operations/operation.ts'
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
 import { createSequence } from '../../../source/operations/sequence.ts'
-import { apiManager, apiNode, apiService, apiTasks } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { forceUpdate, onNode, serviceRef } from '../../helpers/operation-builders.ts'
-import { readQuestion } from '../../helpers/read-question.ts'
-import { warning } from '../../helpers/risk-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { forceUpdate, onNode, serviceRef } from '../../helpers/builders/operation.ts'
+import { warning } from '../../helpers/builders/risk.ts'
+import { readQuestion } from '../../helpers/operations/read-question.ts'
 
 test('a removed node or service is a danger', () => {
   assert.deepEqual(readQuestion(onNode('drain', 'w9')), ['Drain w9?', '!! w9 is no longer in the swarm', 'Enter: no'])

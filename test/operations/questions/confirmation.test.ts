@@ -10,11 +10,11 @@ import { decideConfirmation, stricterConfirmation } from '../../../source/operat
 import type { Confirmation } from '../../../source/operations/questions/question.ts'
 import { createSequence, type Sequence } from '../../../source/operations/sequence.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiNode, apiService, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { forceUpdate, nodeRef, onNode, serviceRef } from '../../helpers/operation-builders.ts'
-import { planOf } from '../../helpers/plan-builders.ts'
-import { danger, warning } from '../../helpers/risk-builders.ts'
+import { apiManager, apiNode, apiService, nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { forceUpdate, nodeRef, onNode, serviceRef } from '../../helpers/builders/operation.ts'
+import { planOf } from '../../helpers/builders/plan.ts'
+import { danger, warning } from '../../helpers/builders/risk.ts'
 
 const remove = (name: string): Operation => ({ kind: 'remove-service', serviceId: 'abcdefghijklmnopq', name })
 const typed = (name: string): Confirmation => ({ kind: 'type', name })

@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { explainGracefulDrain, gracefulDrain } from '../../../source/operations/questions/graceful-drain.ts'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiNode, apiService, apiTask, apiTasks } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed } from '../../helpers/cluster-builders.ts'
+import { apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed } from '../../helpers/builders/cluster.ts'
 
 const GIB = 2 ** 30
 

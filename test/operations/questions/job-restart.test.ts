@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import { askQuestion } from '../../../source/operations/questions/ask-question.ts'
-import { apiService } from '../../helpers/api-builders.ts'
-import { swarmWithApi } from '../../helpers/carry-out.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { planRequests, printPlan } from '../../helpers/command-plans.ts'
-import { serviceRef } from '../../helpers/operation-builders.ts'
+import { apiService } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { serviceRef } from '../../helpers/builders/operation.ts'
+import { swarmWithApi } from '../../helpers/operations/carry-out.ts'
+import { planRequests, printPlan } from '../../helpers/operations/command-plans.ts'
 
 const MODES = { replicated: { ReplicatedJob: { MaxConcurrent: 1, TotalCompletions: 1 } }, global: { GlobalJob: {} } }
 

@@ -3,9 +3,9 @@ import { describe, test } from 'node:test'
 import type { Fault } from '../../../source/operations/questions/question.ts'
 import { askBeforeFault, askBeforeNewCluster } from '../../../source/operations/questions/quorum-questions.ts'
 import type { ApiMachine } from '../../../source/swarm/api/simulation.ts'
-import { apiManager } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { nodeRef } from '../../helpers/operation-builders.ts'
+import { apiManager } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { nodeRef } from '../../helpers/builders/operation.ts'
 
 const managers = (unreachable = '') =>
   clusterOf({

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { explainRebalance, explainRebalanceRow } from '../../../source/operations/rebalance/explain-rebalance.ts'
 import { planRebalance } from '../../../source/operations/rebalance/plan-rebalance.ts'
-import { apiNode, apiService, apiTasks, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiNode, apiService, apiTasks, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const cluster = clusterOf({
   nodes: ['w1', 'w2'].map(name => apiNode({ name })),

@@ -5,7 +5,7 @@ import { planRebalance, type RebalanceRow } from '../../../source/operations/reb
 import type { ApiInfo, ApiVersion } from '../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { stateRank } from '../../../source/swarm/rules/task-states.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 /** Number of random swarms. `RUNS=500` tests more. */

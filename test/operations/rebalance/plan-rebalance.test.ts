@@ -10,9 +10,9 @@ import {
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiMount, ApiTaskSpec } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { withDescription, withTemplate } from '../../helpers/placement-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { withDescription, withTemplate } from '../../helpers/builders/placement.ts'
 
 type Words = Parameters<typeof apiService>[0]
 

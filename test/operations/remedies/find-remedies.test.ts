@@ -4,10 +4,10 @@ import { LOCK_LABEL } from '../../../source/operations/maintenance/lock.ts'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
 import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/api-builders.ts'
-import { clusterOf, reportAdvice } from '../../helpers/cluster-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
-import { clusterOfCase } from '../../mock-cases/mock-case.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks } from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
+import { reportedCluster } from '../../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 import { listRemedies } from './list-remedies.ts'
 
 const three = ['m1', 'm2', 'm3'].map((name, index) => apiManager(name, { isLeader: index === 0 }))
@@ -123,7 +123,7 @@ test('a lost quorum needs all managers that are missing for the majority', () =>
 })
 
 test('the engine of a node that rejects tasks on overlay networks must be restarted', () => {
-  const advice = reportAdvice(clusterOfCase(MOCK_CASES['swarm-error-on-worker'])).find(
+  const advice = reportAdvice(reportedCluster(REPORTED_SWARMS['swarm-error-on-worker'])).find(
     ({ kind }) => kind === 'agent-stuck',
   )
   assert.equal(advice?.text, 'w1 rejects tasks on overlay networks')

@@ -17,15 +17,15 @@ import {
   MINUTE,
   serviceIdOf,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { applyCommand, changesSwarm } from '../../helpers/apply-command.ts'
-import { clusterOf, reportAdvice, serviceNamed } from '../../helpers/cluster-builders.ts'
-import { withContainer } from '../../helpers/command-plans.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { volume } from '../../helpers/mounts.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice, serviceNamed } from '../../helpers/builders/cluster.ts'
+import { volume } from '../../helpers/builders/mounts.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { applyCommand, changesSwarm } from '../../helpers/operations/apply-command.ts'
+import { withContainer } from '../../helpers/operations/command-plans.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
 import { readingWithFailure } from '../../swarm/errors/failed-task.ts'
 
 const adviceFor = (kind: string, reading) =>

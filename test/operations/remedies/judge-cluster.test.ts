@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { findForcedCluster, listRecoverySteps } from '../../../source/swarm/cluster/recovery.ts'
-import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { checkAdvice, refusalOf } from '../../helpers/check-advice.ts'
-import { clusterOf, reportAdvice } from '../../helpers/cluster-builders.ts'
-import { members } from '../../helpers/membership.ts'
-import { readDockerCommand } from '../../helpers/read-docker-command.ts'
-import { largeReading, troubledReading } from '../../helpers/readings.ts'
-import { readScenario, SCENARIOS_WITH_A_SWARM } from '../../helpers/scenario-readings.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
-import { clusterOfCase } from '../../mock-cases/mock-case.ts'
+import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
+import { largeReading, troubledReading } from '../../helpers/builders/readings.ts'
+import { reportedCluster } from '../../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
+import { checkAdvice, refusalOf } from '../../helpers/operations/check-advice.ts'
+import { readDockerCommand } from '../../helpers/operations/read-docker-command.ts'
+import { members } from '../../helpers/simulator/membership.ts'
+import { readScenario, SCENARIOS_WITH_A_SWARM } from '../../helpers/simulator/scenario-readings.ts'
 
 const three = ['m1', 'm2', 'm3'].map((name, index) => apiManager(name, { isLeader: index === 0 }))
 const workers = ['w1', 'w2'].map(name => apiNode({ name }))
@@ -51,8 +51,8 @@ describe('the swarm would accept every suggested command', () => {
       for (const { moment, reading } of readScenario(name)) checkAdvice(moment, clusterOf(reading))
     })
   }
-  for (const [name, mock] of Object.entries(MOCK_CASES)) {
-    test(`in the case ${name}`, () => checkAdvice(name, clusterOfCase(mock)))
+  for (const [name, mock] of Object.entries(REPORTED_SWARMS)) {
+    test(`in the case ${name}`, () => checkAdvice(name, reportedCluster(mock)))
   }
   for (const [name, reading] of Object.entries({ troubledReading, largeReading })) {
     test(`in the ${name}`, () => checkAdvice(name, clusterOf(reading)))

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 /** Lists the remedies for all subjects of the first finding of a kind: `activate: docker node …`. */
 export function listRemedies(kind: string, fields: Partial<ApiReading>): readonly string[] {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
-import { apiManager, apiNode } from '../../helpers/api-builders.ts'
-import { clusterOf, reportAdvice } from '../../helpers/cluster-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
-import { clusterOfCase, type MockCase } from '../../mock-cases/mock-case.ts'
+import { apiManager, apiNode } from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
+import { type ReportedSwarm, reportedCluster } from '../../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 import { listRemedies } from './list-remedies.ts'
 
 /** `zones`: one letter for each node; left out for nodes without a zone. */
@@ -58,13 +58,13 @@ describe('the commands for 3, 5 or 7 managers', () => {
   }
 
   test('five of twelve managers are demoted, but neither the leader nor the connected manager', () => {
-    const [advice] = reportAdvice(clusterOfCase(MOCK_CASES['twelve-managers']))
+    const [advice] = reportAdvice(reportedCluster(REPORTED_SWARMS['twelve-managers']))
     assert.deepEqual(advice?.commands, ['docker node demote m8 m9 m10 m11 m12'])
   })
 })
 
-const adviceOn = (name: string, mock: MockCase) =>
-  reportAdvice(clusterOfCase(mock)).find(({ subjects }) => subjects.some(subject => subject.name === name))
+const adviceOn = (name: string, mock: ReportedSwarm) =>
+  reportAdvice(reportedCluster(mock)).find(({ subjects }) => subjects.some(subject => subject.name === name))
 
 test('more managers are suggested unless a member is unreachable', () => {
   assert.deepEqual(listRemedies('single-manager', { nodes: [...managers(1), ...workers(2)] }), [
@@ -83,17 +83,17 @@ test('more managers are suggested unless a member is unreachable', () => {
 })
 
 test('a manager that answers but is listed as Down gets its old address again', () => {
-  const mock = MOCK_CASES['moved-network']
+  const mock = REPORTED_SWARMS['moved-network']
   const advice = adviceOn('office', mock)
   assert.equal(advice?.text, 'office answers, but the swarm lists it as Down')
   assert.match(advice?.why ?? '', /still use 192\.168\.0\.46; its engine reports 192\.168\.1\.46/)
   assert.deepEqual(advice?.helps, ['Give office the address 192.168.0.46 again; it can keep 192.168.1.46 as well'])
-  const all = reportAdvice(clusterOfCase(mock)).flatMap(({ helps: texts, commands }) => [...texts, ...commands])
+  const all = reportAdvice(reportedCluster(mock)).flatMap(({ helps: texts, commands }) => [...texts, ...commands])
   assert.doesNotMatch(all.join('\n'), /start its machine|node (demote|rm|promote)|join-token/)
 })
 
 test('a manager with a new address is demoted and joins again', () => {
-  const advice = adviceOn('m3', MOCK_CASES['manager-at-new-address'])
+  const advice = adviceOn('m3', REPORTED_SWARMS['manager-at-new-address'])
   assert.equal(advice?.text, 'Manager m3 has a new address: 10.0.0.53')
   assert.deepEqual(advice?.commands, ['docker node demote m3'])
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, timeAgo } from '../../helpers/api-builders.ts'
-import { clusterOf, reportAdvice } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, timeAgo } from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
 import { listRemedies } from './list-remedies.ts'
 
 const three = ['m1', 'm2', 'm3'].map((name, index) => apiManager(name, { isLeader: index === 0 }))

@@ -18,11 +18,11 @@ import {
   apiTasks,
   HOUR,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, reportAdvice, serviceNamed } from '../../helpers/cluster-builders.ts'
-import { planRequests, printPlan, withContainer } from '../../helpers/command-plans.ts'
-import { bind, readOnly, volume } from '../../helpers/mounts.ts'
-import { forceUpdate, onNode } from '../../helpers/operation-builders.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, reportAdvice, serviceNamed } from '../../helpers/builders/cluster.ts'
+import { bind, readOnly, volume } from '../../helpers/builders/mounts.ts'
+import { forceUpdate, onNode } from '../../helpers/builders/operation.ts'
+import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
 import { readingOf, onNode as simulatedNode } from '../../helpers/planning-builders.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 import { createMaintenance } from '../maintenance/maintenance-builders.ts'

@@ -10,8 +10,8 @@ import {
   targetKindOf,
   type ValueOperationKind,
 } from '../../../source/operations/values/value-request.ts'
-import { nodeIdOf, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
+import { nodeIdOf, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const cluster = clusterOf(wellReading)
 const TARGETS = {

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { type CopyClient, planRequests, printPlan, readWholeSwarm, withContainer } from '../../helpers/command-plans.ts'
+import {
+  type CopyClient,
+  planRequests,
+  printPlan,
+  readWholeSwarm,
+  withContainer,
+} from '../../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const GIB = 2 ** 30

@@ -5,8 +5,8 @@ import type { InitialSwarm } from '../../../source/planning/initial-swarm.ts'
 import { simulateRecordedSwarm } from '../../../source/planning/simulate-recorded-swarm.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../../source/swarm/api/task.ts'
-import { type CopyClient, planRequests, readWholeSwarm, withContainer } from '../../helpers/command-plans.ts'
-import { ENGINE_CASES, formatCase } from '../../helpers/engine-cases.ts'
+import { ENGINE_CASES, formatCase } from '../../helpers/docker-cli/engine-cases.ts'
+import { type CopyClient, planRequests, readWholeSwarm, withContainer } from '../../helpers/operations/command-plans.ts'
 import { driveSwarm, EPOCH_MS, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const createSwarm = (engine = '28.2.2') => simulatedSwarm({ managers: 1, workers: 0, engines: [engine] })

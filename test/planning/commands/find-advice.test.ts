@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { judgePlan } from '../../../source/operations/commands/command-plan.ts'
-import { planRequests, printPlan, withContainer, withTaskSettings } from '../../helpers/command-plans.ts'
+import { planRequests, printPlan, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const listAdvice = plan => plan.advice.map(({ kind, services, details }) => `${kind} ${services} ${details}`)

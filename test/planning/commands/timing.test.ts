@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { planRequests, withContainer, withTaskSettings } from '../../helpers/command-plans.ts'
+import { planRequests, withContainer, withTaskSettings } from '../../helpers/operations/command-plans.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const inShop = spec => ({ ...spec, Labels: { 'com.docker.stack.namespace': 'shop' } })

@@ -7,7 +7,7 @@ import type { RecordedEntry, RecordedLine, RecordedState } from '../../../source
 import { parseLine } from '../../../source/recording/parse-line.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
-import { facts, full, header, recordedSwarm } from '../../helpers/recorded-builders.ts'
+import { facts, full, header, recordedSwarm } from '../../helpers/builders/recorded.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 /** The number of random recordings. `RUNS=2000` finds more. */

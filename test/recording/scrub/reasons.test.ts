@@ -8,8 +8,8 @@ import type { RecordedEntry } from '../../../source/recording/line.ts'
 import { recordState } from '../../../source/recording/record-state.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
 import type { SwarmEvent } from '../../../source/swarm/cluster/cluster.ts'
+import { full, header } from '../../helpers/builders/recorded.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
-import { full, header } from '../../helpers/recorded-builders.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const swarm = simulatedSwarm()

@@ -5,8 +5,8 @@ import type { RecordedLine } from '../../../source/recording/line.ts'
 import { parseLine } from '../../../source/recording/parse-line.ts'
 import { recordState } from '../../../source/recording/record-state.ts'
 import { createRecordingScrubber } from '../../../source/recording/scrub/scrub-recording.ts'
+import { facts, full, header } from '../../helpers/builders/recorded.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
-import { facts, full, header } from '../../helpers/recorded-builders.ts'
 import { EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const anything = fc.jsonValue({ maxDepth: 3 })

@@ -13,9 +13,9 @@ import { readMounts } from '../../../source/swarm/snapshot/mount.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
 import { stackOf } from '../../../source/swarm/snapshot/service.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { apiReading, apiService } from '../../helpers/api-builders.ts'
-import { MOUNTS } from '../../helpers/mounts.ts'
-import { full, readingIn, recordedSwarm, recordedWhole } from '../../helpers/recorded-builders.ts'
+import { apiReading, apiService } from '../../helpers/builders/api.ts'
+import { MOUNTS } from '../../helpers/builders/mounts.ts'
+import { full, readingIn, recordedSwarm, recordedWhole } from '../../helpers/builders/recorded.ts'
 import { EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const RUNS = Number(process.env.RUNS ?? 15)

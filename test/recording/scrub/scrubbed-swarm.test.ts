@@ -14,9 +14,9 @@ import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
 import { findSwarmEvents } from '../../../source/swarm/cluster/events.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
+import { facts, full, header } from '../../helpers/builders/recorded.ts'
+import { restoreReading } from '../../helpers/builders/recording.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
-import { facts, full, header } from '../../helpers/recorded-builders.ts'
-import { restoreReading } from '../../helpers/recording-builders.ts'
 import {
   driveSwarm,
   EPOCH_MS,

@@ -6,7 +6,7 @@ import { toImages } from '../../../source/simulator/scenarios/convert.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, type SimulatedSwarm, serviceSpec } from '../../helpers/simulated-swarm.ts'
-import { openLog } from '../../helpers/task-log.ts'
+import { openLog } from '../../helpers/simulator/task-log.ts'
 
 test('small programs are recognised by their names', () => {
   const table = {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { members } from '../../helpers/membership.ts'
 import { serviceSpec } from '../../helpers/simulated-swarm.ts'
+import { members } from '../../helpers/simulator/membership.ts'
 
 test('a manager cannot be removed, and a worker that is ready only by force', () => {
   const swarm = members({ managers: 3, workers: 2 })

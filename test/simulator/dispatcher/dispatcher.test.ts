@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { leaderOf, listNodes, secondsUntil } from '../../helpers/list-nodes.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { leaderOf, listNodes, secondsUntil } from '../../helpers/simulator/list-nodes.ts'
 
 test('an agent that is cut off continues its tasks and reports them after it is connected again', () => {
   const swarm = simulatedSwarm({

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
-import { leaderOf, listNodes, secondsUntil } from '../../helpers/list-nodes.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { leaderOf, listNodes, secondsUntil } from '../../helpers/simulator/list-nodes.ts'
 
 const SEEDS = Array.from({ length: 15 }, (_, seed) => seed)
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiInfo } from '../../../source/swarm/api/info.ts'
-import { leaderOf, secondsUntil } from '../../helpers/list-nodes.ts'
 import { type Answer, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { leaderOf, secondsUntil } from '../../helpers/simulator/list-nodes.ts'
 
 const NO_LEADER =
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online."

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ImageBehaviour } from '../../../source/simulator/state/images.ts'
 import { EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
-import { openLog } from '../../helpers/task-log.ts'
+import { openLog } from '../../helpers/simulator/task-log.ts'
 
 const BOTH = 'stdout=1&stderr=1'
 const EVERY_SECOND = { log: { everyMs: [1_000, 1_000], lines: ['out {n}', '2> err {n}'] } } as const

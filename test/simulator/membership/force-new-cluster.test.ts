@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { members, type SwarmMembership } from '../../helpers/membership.ts'
 import { serviceSpec } from '../../helpers/simulated-swarm.ts'
+import { members, type SwarmMembership } from '../../helpers/simulator/membership.ts'
 
 const FORCE = { ForceNewCluster: true }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { members } from '../../helpers/membership.ts'
 import { serviceSpec } from '../../helpers/simulated-swarm.ts'
+import { members } from '../../helpers/simulator/membership.ts'
 
 const WARNING = 'You are attempting to leave the swarm on a node that is participating as a manager. '
 const RECOVERY_HINT =

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { members } from '../../helpers/membership.ts'
+import { members } from '../../helpers/simulator/membership.ts'
 
 test('a promoted worker has its new role at once, and is a manager one second later', () => {
   const swarm = members({ managers: 1, workers: 1 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { stage } from '../../cases/harness.ts'
+import { stage } from '../conformance/harness.ts'
 
 /*
  * Cases that Swarm's own tests do not cover.

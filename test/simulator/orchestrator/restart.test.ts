@@ -1,5 +1,5 @@
 import { test } from 'node:test'
-import { stage } from '../../cases/harness.ts'
+import { stage } from '../conformance/harness.ts'
 
 /*
  * Cases that Swarm's own tests do not cover.

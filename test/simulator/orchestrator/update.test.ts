@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { type ServiceOptions, type Stage, type StageOptions, stage } from '../../cases/harness.ts'
+import { type ServiceOptions, type Stage, type StageOptions, stage } from '../conformance/harness.ts'
 
 /*
  * Cases that Swarm's own tests do not cover. An old task takes about 1.3 s to stop here: 1.1 s for the container, and

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
 import { findBuiltInScenario } from '../../../source/simulator/scenarios/parse.ts'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
-import { placement, startScenario } from '../../helpers/scenario-run.ts'
+import { placement, startScenario } from '../../helpers/simulator/scenario-run.ts'
 
 test('an unknown scenario name gives null', () => {
   for (const name of ['', 'default', 'quiet-day.yaml', 'constructor']) assert.equal(findBuiltInScenario(name), null)

@@ -3,11 +3,11 @@ import { test } from 'node:test'
 import { readLoad } from '../../../source/simulator/load.ts'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { checkAdvice } from '../../helpers/check-advice.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { readStory } from '../../helpers/scenario-readings.ts'
-import { leaderOf, nodesIn, placement, type ScenarioRun, startScenario } from '../../helpers/scenario-run.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { checkAdvice } from '../../helpers/operations/check-advice.ts'
 import { EPOCH_MS } from '../../helpers/simulated-swarm.ts'
+import { readStory } from '../../helpers/simulator/scenario-readings.ts'
+import { leaderOf, nodesIn, placement, type ScenarioRun, startScenario } from '../../helpers/simulator/scenario-run.ts'
 
 const NO_LEADER = /The swarm does not have a leader/
 

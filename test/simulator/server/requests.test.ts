@@ -8,7 +8,7 @@ import fc from 'fast-check'
 import type { InjectedFault } from '../../../source/simulator/machines.ts'
 import type { Simulator } from '../../../source/simulator/simulator.ts'
 import type { Reply } from '../../../source/simulator/state/call.ts'
-import { callSocket, servedWorld, writeRaw } from '../../helpers/served-world.ts'
+import { callSocket, servedWorld, writeRaw } from '../../helpers/servers/served-world.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const MIB = 1024 * 1024

@@ -8,8 +8,8 @@ import Docker from 'dockerode'
 import { findBuiltInScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { type Simulation, serveSimulation, serveWorld } from '../../../source/simulator/server/serve.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { newFolder, servedWorld } from '../../helpers/served-world.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { newFolder, servedWorld } from '../../helpers/servers/served-world.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 test('a simulation has one socket per machine, for its owner only, and removes them at its end', async context => {

@@ -7,8 +7,8 @@ import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { serveWorld } from '../../../source/simulator/server/serve.ts'
 import { UNIX_SOCKETS } from '../../../source/simulator/server/unix-sockets.ts'
-import { atEnd } from '../../helpers/at-end.ts'
-import { newFolder } from '../../helpers/served-world.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { newFolder } from '../../helpers/servers/served-world.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const NOBODY = 65534

@@ -4,10 +4,10 @@ import { rebuildAllocatorMemory } from '../../../source/simulator/allocator/ipam
 import type { ApiNetwork } from '../../../source/swarm/api/network.ts'
 import { type AddressUse, findAddressUse } from '../../../source/swarm/cluster/address-use.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
-import { apiNode, apiService, apiTask, serviceIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { readStory } from '../../helpers/scenario-readings.ts'
-import { startScenario } from '../../helpers/scenario-run.ts'
+import { apiNode, apiService, apiTask, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { readStory } from '../../helpers/simulator/scenario-readings.ts'
+import { startScenario } from '../../helpers/simulator/scenario-run.ts'
 
 const overlay = (overrides: Partial<ApiNetwork> = {}): ApiNetwork => ({
   Id: 'net1',

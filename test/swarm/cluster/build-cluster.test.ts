@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { Slot } from '../../../source/swarm/cluster/cluster.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, MINUTE, SECOND } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, serviceNamed, verdictOf, wellReading } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, serviceNamed, verdictOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 

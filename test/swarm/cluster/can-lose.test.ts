@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { frameOf } from '../../helpers/frame.tsx'
-import { members, type SwarmMembership } from '../../helpers/membership.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { members, type SwarmMembership } from '../../helpers/simulator/membership.ts'
 
 const MACHINES = ['node1', 'node2', 'node3', 'node4', 'node5', 'node6', 'node7']
 /** Long enough for any election, and for nodes to go Down. */

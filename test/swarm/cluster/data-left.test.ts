@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, MINUTE, SECOND } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { bind, volume } from '../../helpers/mounts.ts'
+import { apiManager, apiNode, apiService, apiTask, MINUTE, SECOND } from '../../helpers/builders/api.ts'
+import { bind, volume } from '../../helpers/builders/mounts.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
 
 type ServiceOverrides = Partial<Parameters<typeof apiService>[0]>
 

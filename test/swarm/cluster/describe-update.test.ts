@@ -11,10 +11,10 @@ import {
   MINUTE,
   SECOND,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { clusterOf, serviceNamed } from '../../helpers/cluster-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
-import { clusterOfCase } from '../../mock-cases/mock-case.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
+import { reportedCluster } from '../../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 
 const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'dead', state: 'down' })]
 
@@ -46,7 +46,7 @@ test('a node that goes down after the update does not affect the text', () => {
 })
 
 test('an update without progress is shown as stalled', () => {
-  const cluster = clusterOfCase(MOCK_CASES['stalled-update'])
+  const cluster = reportedCluster(REPORTED_SWARMS['stalled-update'])
   const { text, counts } = describeUpdate(serviceNamed(cluster, 'shop'), cluster) ?? {}
   assert.equal(`${text}${counts}`, 'stalled 1/4')
 })

@@ -11,10 +11,10 @@ import {
   formatServicePorts,
   formatTaskState,
 } from '../../../source/swarm/cluster/docker-format.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, NOW } from '../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, serviceNamed, wellReading } from '../../helpers/cluster-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
-import { clusterOfCase, type MockCase } from '../../mock-cases/mock-case.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, HOUR, NOW } from '../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, serviceNamed, wellReading } from '../../helpers/builders/cluster.ts'
+import { type ReportedSwarm, reportedCluster } from '../../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 
 type ServiceOverrides = Omit<Parameters<typeof apiService>[0], 'name'>
 
@@ -88,8 +88,8 @@ const explained = (cluster: ReturnType<typeof clusterOf>): Readonly<Record<strin
   Object.fromEntries(cluster.services.map(entry => [entry.service.name, explainDockerCounts(entry, cluster)]))
 
 test('2/1 in docker service ls is explained by a task of a removed node', () => {
-  const mock: MockCase = MOCK_CASES['ghost-tasks']
-  assert.deepEqual(explained(clusterOfCase(mock)), {
+  const mock: ReportedSwarm = REPORTED_SWARMS['ghost-tasks']
+  assert.deepEqual(explained(reportedCluster(mock)), {
     scan: '',
     tidy: '',
     web: 'docker counts 2/1: 1 task of a removed node',

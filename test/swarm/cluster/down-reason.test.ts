@@ -15,8 +15,8 @@ import {
   NOW,
   nodeIdOf,
   SECOND,
-} from '../../helpers/api-builders.ts'
-import { clusterOf, serviceNamed } from '../../helpers/cluster-builders.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
 
 type TaskOverrides = Partial<Parameters<typeof apiTask>[0]>
 

@@ -14,8 +14,8 @@ import {
   NOW,
   SECOND,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 /** A swarm with the leader m1, m2, w1 and the service `api`. `overrides` replaces whole lists. */
 function swarm(overrides: Partial<ApiReading> & { readonly agoMs?: number } = {}) {

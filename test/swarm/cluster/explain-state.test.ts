@@ -5,7 +5,7 @@ import { explainTaskState } from '../../../source/swarm/cluster/explain-state.ts
 import { TASK_STATES, type TaskState } from '../../../source/swarm/rules/task-states.ts'
 import { readService } from '../../../source/swarm/snapshot/service.ts'
 import { readTask } from '../../../source/swarm/snapshot/task.ts'
-import { apiService, apiTask } from '../../helpers/api-builders.ts'
+import { apiService, apiTask } from '../../helpers/builders/api.ts'
 
 type Mode = ApiServiceSpec['Mode']
 

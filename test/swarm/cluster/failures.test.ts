@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import { formatFailureTiming, groupFailures, normaliseError } from '../../../source/swarm/cluster/failures.ts'
 import { formatFailureReason } from '../../../source/swarm/cluster/task-end.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
-import { apiTask, MINUTE, NOW, SECOND } from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
+import { apiTask, MINUTE, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const cluster = clusterOf(wellReading)
 

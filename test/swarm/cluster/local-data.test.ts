@@ -2,11 +2,11 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { textOfFact } from '../../../source/dashboard/components/facts/fact.ts'
 import { slotFacts } from '../../../source/dashboard/screens/slot/why.ts'
-import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, serviceIdOf } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { clusterOf, reportAdvice } from '../../helpers/cluster-builders.ts'
-import { bind, volume } from '../../helpers/mounts.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, serviceIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf, reportAdvice } from '../../helpers/builders/cluster.ts'
+import { bind, volume } from '../../helpers/builders/mounts.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
 
 type TaskOverrides = Partial<Parameters<typeof apiTask>[0]>
 type Situation = {

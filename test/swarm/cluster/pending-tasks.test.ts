@@ -8,10 +8,10 @@ import type { ApiVolume } from '../../../source/swarm/api/volume.ts'
 import { explainPendingTasks } from '../../../source/swarm/cluster/pending-tasks.ts'
 import { type ClusterVolume, findVolumeProblem } from '../../../source/swarm/rules/cluster-volumes.ts'
 import { lacksPlugin } from '../../../source/swarm/rules/plugins.ts'
-import { apiReading, apiService, apiTask, NOW } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { clusterVolume } from '../../helpers/placement-builders.ts'
-import { full } from '../../helpers/recorded-builders.ts'
+import { apiReading, apiService, apiTask, NOW } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { clusterVolume } from '../../helpers/builders/placement.ts'
+import { full } from '../../helpers/builders/recorded.ts'
 
 const READING = apiReading({
   services: [apiService({ name: 'proxy', mounts: [{ Type: 'cluster', Source: 'certs', Target: '/certs' }] })],

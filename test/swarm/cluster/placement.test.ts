@@ -9,9 +9,9 @@ import {
   findEligibleNodes,
   findPlacementObstacles,
 } from '../../../source/swarm/cluster/placement.ts'
-import { apiNode, apiService, apiTask } from '../../helpers/api-builders.ts'
-import { clusterOf, serviceNamed } from '../../helpers/cluster-builders.ts'
-import { withDescription, withTemplate } from '../../helpers/placement-builders.ts'
+import { apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
+import { clusterOf, serviceNamed } from '../../helpers/builders/cluster.ts'
+import { withDescription, withTemplate } from '../../helpers/builders/placement.ts'
 
 const GIB = 2 ** 30
 /** Two cores and 4 GiB. */

@@ -4,8 +4,8 @@ import type { ApiNode } from '../../../source/swarm/api/node.ts'
 import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import type { QuorumAdvice } from '../../../source/swarm/cluster/cluster.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
-import { apiManager, apiNode, apiReading } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiReading } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const assess = (nodes: readonly ApiNode[]) => clusterOf({ nodes }).quorum
 

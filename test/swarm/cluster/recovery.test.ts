@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
 import { findForcedCluster, listRecoverySteps, planRecovery } from '../../../source/swarm/cluster/recovery.ts'
-import { apiInfo, apiManager, apiNode, nodeIdOf } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiInfo, apiManager, apiNode, nodeIdOf } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const managers = (count: number, unreachable: readonly string[] = []) =>
   clusterOf({

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import { explainReferenceReplacement, findRemovedReference } from '../../../source/swarm/cluster/removed-references.ts'
-import { apiService, apiTask } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiService, apiTask } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const ERROR = 'starting container failed: unable to get secret from secret store: secret old1 not found'
 

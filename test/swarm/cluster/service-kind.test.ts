@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findServiceKind, isAlwaysServer, type TaskDates } from '../../../source/swarm/cluster/service-kind.ts'
 import { readService } from '../../../source/swarm/snapshot/service.ts'
-import { apiService, HOUR, MINUTE } from '../../helpers/api-builders.ts'
+import { apiService, HOUR, MINUTE } from '../../helpers/builders/api.ts'
 
 type Fields = Partial<Parameters<typeof apiService>[0]> & { delayMs?: number; check?: string[] }
 

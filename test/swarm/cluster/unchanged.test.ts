@@ -19,7 +19,7 @@ import {
   HOUR,
   MINUTE,
   timeAgo,
-} from '../../helpers/api-builders.ts'
+} from '../../helpers/builders/api.ts'
 
 const NODES = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 const SERVICES = [apiService({ name: 'api', replicas: 2 }), apiService({ name: 'db' })]

@@ -4,16 +4,16 @@ import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { findStalledUpdate } from '../../../source/swarm/cluster/updates.ts'
 import { createStatusReport } from '../../../source/swarm/status-report.ts'
-import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND, timeAgo } from '../../helpers/api-builders.ts'
-import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/cluster-builders.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
-import { clusterOfCase } from '../../mock-cases/mock-case.ts'
+import { apiManager, apiNode, apiService, apiTask, HOUR, MINUTE, SECOND, timeAgo } from '../../helpers/builders/api.ts'
+import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/builders/cluster.ts'
+import { reportedCluster } from '../../helpers/builders/reported-swarm.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 
 const DAY = 24 * HOUR
 const nodes = [apiManager('m1', { isLeader: true }), apiManager('m2'), apiManager('m3'), apiNode({ name: 'w1' })]
 
 test('an update without progress for three days is a problem, and the doctor says the same', () => {
-  const cluster = clusterOfCase(MOCK_CASES['stalled-update'])
+  const cluster = reportedCluster(REPORTED_SWARMS['stalled-update'])
   const text = 'The update of shop has made no progress for 3 days: 1 of 4 tasks replaced'
   assert.equal(verdictOf(cluster), 'degraded')
   assert.deepEqual(
@@ -26,7 +26,7 @@ test('an update without progress for three days is a problem, and the doctor say
 })
 
 test('the tasks of a service are searched once per reading, not once per frame', () => {
-  const cluster = clusterOfCase(MOCK_CASES['stalled-update'])
+  const cluster = reportedCluster(REPORTED_SWARMS['stalled-update'])
   const [shop] = cluster.services
   assert.ok(shop)
   assert.notEqual(findStalledUpdate(shop, cluster), null)
@@ -34,7 +34,7 @@ test('the tasks of a service are searched once per reading, not once per frame',
 })
 
 test('the JSON text does not contain the duration', () => {
-  const cluster = clusterOfCase(MOCK_CASES['stalled-update'])
+  const cluster = reportedCluster(REPORTED_SWARMS['stalled-update'])
   const source = { kind: 'engine', name: 'test' } as const
   assert.deepEqual(
     createStatusReport({ cluster, problems: problemsIn(cluster), source, time: '', advice: [] }).problems,

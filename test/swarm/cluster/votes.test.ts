@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { judgeVotes } from '../../../source/swarm/cluster/votes.ts'
 import { readNode } from '../../../source/swarm/snapshot/node.ts'
-import { apiManager, HOUR } from '../../helpers/api-builders.ts'
+import { apiManager, HOUR } from '../../helpers/builders/api.ts'
 
 const DOWN = { state: 'down' }
 const OFF = { state: 'down', reachability: 'unreachable' }

@@ -8,8 +8,8 @@ import { listProblems } from '../../../source/dashboard/screens/problems/problem
 import { drawServiceSigns } from '../../../source/dashboard/screens/services/service-signs.ts'
 import { createFactGatherer } from '../../../source/report/gather-facts.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { NOW } from '../../helpers/api-builders.ts'
-import { Onlookers } from '../../helpers/onlookers.ts'
+import { NOW } from '../../helpers/builders/api.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import {
   driveSwarm,
   type SimulatedSwarm,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
-import { Onlookers } from '../../helpers/onlookers.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { serviceSpec, setHistoryLimit, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const crashes = (code: number, afterMs: number) => ({ exit: { chance: 1, afterMs: [afterMs, afterMs] as const, code } })

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { diagnosisOf } from '../../../source/dashboard/screens/doctor/diagnosis.ts'
 import { createProblemReport } from '../../../source/swarm/status-report.ts'
-import { apiInfo, apiManager, MINUTE, NOW } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { checkAdvice } from '../../helpers/check-advice.ts'
-import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/cluster-builders.ts'
-import { members } from '../../helpers/membership.ts'
+import { apiInfo, apiManager, MINUTE, NOW } from '../../helpers/builders/api.ts'
+import { clusterOf, problemsIn, reportAdvice, verdictOf } from '../../helpers/builders/cluster.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { checkAdvice } from '../../helpers/operations/check-advice.ts'
 import { readingOf } from '../../helpers/planning-builders.ts'
+import { members } from '../../helpers/simulator/membership.ts'
 
 const withTwoManagers = node => ({ nodes: [apiManager('m1', { isLeader: true }), apiManager('m2'), node] })
 const promoted = fields => apiManager('m3', { reachability: null, ...fields })

@@ -19,10 +19,10 @@ import {
   nodeIdOf,
   SECOND,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { largeReading, strangeReading, troubledReading } from '../../helpers/readings.ts'
-import { MOCK_CASES } from '../../mock-cases/cases.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { largeReading, strangeReading, troubledReading } from '../../helpers/builders/readings.ts'
+import { REPORTED_SWARMS } from '../../helpers/builders/reported-swarms.ts'
 
 type ReadingFields = Partial<ApiReading>
 
@@ -362,7 +362,7 @@ describe('nodes', () => {
   })
 
   test('docker service ls counts tasks of a removed node', () => {
-    const [counted] = diagnose(clusterOf(MOCK_CASES['ghost-tasks'].reading)).filter(
+    const [counted] = diagnose(clusterOf(REPORTED_SWARMS['ghost-tasks'].reading)).filter(
       ({ kind }) => kind === 'removed-counted',
     )
     assert.ok(counted)
@@ -370,7 +370,7 @@ describe('nodes', () => {
   })
 
   test('a manager whose node has no address is not reported as moved', () => {
-    const [first] = diagnose(clusterOf(MOCK_CASES['odd-nodes'].reading))
+    const [first] = diagnose(clusterOf(REPORTED_SWARMS['odd-nodes'].reading))
     assert.ok(first)
     assert.equal(explainFinding(first, NOW).text, 'third is unreachable for the other managers')
   })
@@ -507,7 +507,7 @@ test('the text for a node that is down says that its tasks run elsewhere only if
       finding.kind === 'node-down' ? [explainFinding(finding, NOW).why] : [],
     )
   assert.match(
-    whyDown(MOCK_CASES['moved-network'].reading)[0] ?? '',
+    whyDown(REPORTED_SWARMS['moved-network'].reading)[0] ?? '',
     /^Swarm replaces its tasks on other nodes that have room/,
   )
   const replaced = {

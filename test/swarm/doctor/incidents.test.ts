@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
-import { apiNode, apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../helpers/api-builders.ts'
-import { App } from '../../helpers/app.ts'
-import { checkAdvice } from '../../helpers/check-advice.ts'
-import { clusterOf, problemsIn, wellReading } from '../../helpers/cluster-builders.ts'
-import { frameOf } from '../../helpers/frame.tsx'
-import { Onlookers } from '../../helpers/onlookers.ts'
+import { apiNode, apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../helpers/builders/api.ts'
+import { clusterOf, problemsIn, wellReading } from '../../helpers/builders/cluster.ts'
+import { App } from '../../helpers/dashboard/app.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { checkAdvice } from '../../helpers/operations/check-advice.ts'
 import { onNode, rehearseOn } from '../../helpers/planning-builders.ts'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { driveSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 describe('a drain of tasks that take 40 s to stop', () => {

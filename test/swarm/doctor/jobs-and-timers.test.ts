@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { Onlookers } from '../../helpers/onlookers.ts'
-import { readQuestion } from '../../helpers/read-question.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
+import { readQuestion } from '../../helpers/operations/read-question.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const exitsWith = (code: number) => ({ exit: { chance: 1, afterMs: [2000, 2000] as const, code } })

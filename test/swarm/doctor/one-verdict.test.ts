@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
-import { apiService, apiTask, HOUR, MINUTE } from '../../helpers/api-builders.ts'
-import { clusterOf, problemsIn, reportAdvice, wellReading } from '../../helpers/cluster-builders.ts'
-import { Onlookers } from '../../helpers/onlookers.ts'
+import { apiService, apiTask, HOUR, MINUTE } from '../../helpers/builders/api.ts'
+import { clusterOf, problemsIn, reportAdvice, wellReading } from '../../helpers/builders/cluster.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const exitsWith = (code: number, afterMs = 2000) => ({

@@ -11,8 +11,8 @@ import {
   MINUTE,
   nodeIdOf,
   timeAgo,
-} from '../../helpers/api-builders.ts'
-import { clusterOf, problemsIn, verdictOf, wellReading } from '../../helpers/cluster-builders.ts'
+} from '../../helpers/builders/api.ts'
+import { clusterOf, problemsIn, verdictOf, wellReading } from '../../helpers/builders/cluster.ts'
 
 const THREE = [apiManager('m1', { isLeader: true }), apiManager('m2'), apiManager('m3')]
 

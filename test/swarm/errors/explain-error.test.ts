@@ -4,8 +4,8 @@ import { describe, test } from 'node:test'
 import { explainError, STEPS } from '../../../source/swarm/errors/explain-error.ts'
 import { hasFailedToStart } from '../../../source/swarm/life/outcome.ts'
 import { readNetworkList } from '../../../source/swarm/snapshot/network.ts'
-import { apiInfo } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiInfo } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 import { type FailureFields, readingWithFailure } from './failed-task.ts'
 
 /**

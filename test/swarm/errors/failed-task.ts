@@ -1,6 +1,6 @@
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND } from '../../helpers/api-builders.ts'
+import { apiManager, apiNode, apiService, apiTask, SECOND } from '../../helpers/builders/api.ts'
 
 export type FailureFields = {
   readonly error: string

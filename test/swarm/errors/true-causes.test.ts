@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import type { ImageBehaviour } from '../../../source/simulator/state/images.ts'
-import { Onlookers } from '../../helpers/onlookers.ts'
+import { Onlookers } from '../../helpers/dashboard/onlookers.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 /** The same cause and the same remedies in `w` and in `status`, for tasks that fail on the simulator. */

@@ -5,11 +5,11 @@ import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { diagnose } from '../../../source/swarm/doctor/diagnose.ts'
 import { measureRuntime, type TaskLife } from '../../../source/swarm/life/task-life.ts'
-import { apiInfo, apiNode, apiService, apiTask, NOW, nodeIdOf, SECOND, timeAgo } from '../../helpers/api-builders.ts'
-import { appWith } from '../../helpers/app.ts'
-import { clusterOf, wellReading } from '../../helpers/cluster-builders.ts'
-import { drawMoments, findApiLives, livesOf } from '../../helpers/slot-pictures.ts'
-import { stateOf } from '../../helpers/state-builders.ts'
+import { apiInfo, apiNode, apiService, apiTask, NOW, nodeIdOf, SECOND, timeAgo } from '../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
+import { stateOf } from '../../helpers/builders/state.ts'
+import { appWith } from '../../helpers/dashboard/app.ts'
+import { drawMoments, findApiLives, livesOf } from '../../helpers/rendering/slot-pictures.ts'
 
 /** All times of this file are in seconds before now. */
 type Fields = Partial<Parameters<typeof apiTask>[0]> & { created: number; at: number; stored?: number; delay?: number }

@@ -13,9 +13,9 @@ import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { hasFailed } from '../../../source/swarm/life/outcome.ts'
 import type { TaskLife } from '../../../source/swarm/life/task-life.ts'
 import type { Task } from '../../../source/swarm/snapshot/task.ts'
-import { AppOnSwarm } from '../../helpers/app-on-swarm.ts'
+import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
+import { SIGNS } from '../../helpers/rendering/slot-pictures.ts'
 import { driveSwarm, EPOCH_MS, emptyScenario, serviceSpec, setHistoryLimit } from '../../helpers/simulated-swarm.ts'
-import { SIGNS } from '../../helpers/slot-pictures.ts'
 
 /** Compares the slots of a dashboard with the containers that really ran in the simulator, second by second. */
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createLineReader, createPartJoiner } from '../../../source/swarm/logs/line.ts'
-import { logLine } from '../../helpers/log-lines.ts'
+import { logLine } from '../../helpers/builders/log-lines.ts'
 
 const DETAILS = 'com.docker.swarm.node.id=n1,com.docker.swarm.service.id=s1,com.docker.swarm.task.id=t1'
 const ORIGIN = { serviceId: 's1', taskId: 't1', nodeId: 'n1' }

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import type { LogLine } from '../../../source/swarm/logs/line.ts'
 import { LogDeduplicator, LogMerger } from '../../../source/swarm/logs/merge-lines.ts'
-import { logLine, logLines } from '../../helpers/log-lines.ts'
+import { logLine, logLines } from '../../helpers/builders/log-lines.ts'
 
 const texts = (lines: readonly { readonly text: string }[]) => lines.map(({ text }) => text)
 

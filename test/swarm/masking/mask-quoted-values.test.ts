@@ -4,7 +4,7 @@ import { createOutputMasker } from '../../../source/swarm/masking/mask-output.ts
 import { maskQuotedValues } from '../../../source/swarm/masking/mask-quoted-values.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
 import { NO_KNOWN_VALUES } from '../../../source/swarm/masking/mask-variables.ts'
-import { QUOTING_ERRORS } from '../../helpers/notations.ts'
+import { QUOTING_ERRORS } from '../../helpers/texts/notations.ts'
 
 const maskOutput = createOutputMasker([], NO_KNOWN_VALUES)
 

@@ -6,7 +6,7 @@ import fc from 'fast-check'
 import { MASKED_VALUE } from '../../../source/basics/shell-command.ts'
 import { maskSettingStrictly, maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
 import { MASK, maskPasswords } from '../../../source/swarm/masking/masking.ts'
-import { PLANTS } from '../../helpers/every-secret.ts'
+import { PLANTS } from '../../helpers/texts/every-secret.ts'
 
 /** Texts with secrets, and the same texts after masking. */
 const TEXTS_WITH_SECRETS: readonly (readonly [text: string, recorded: string])[] = [

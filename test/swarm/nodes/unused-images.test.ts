@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findUnusedImages, formatImageName, listNeededImages } from '../../../source/swarm/nodes/unused-images.ts'
-import { apiService, apiTask } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiService, apiTask } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const hash = (digit: string) => `sha256:${digit.repeat(64)}`
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findNodeLocalMounts } from '../../../source/swarm/cluster/local-data.ts'
 import { readMounts } from '../../../source/swarm/snapshot/mount.ts'
-import { bind, MOUNTS, readOnly, volume } from '../../helpers/mounts.ts'
+import { bind, MOUNTS, readOnly, volume } from '../../helpers/builders/mounts.ts'
 
 for (const [mount, data] of MOUNTS) {
   const { Type, Source, ReadOnly, VolumeOptions } = mount

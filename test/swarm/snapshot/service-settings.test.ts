@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { readService } from '../../../source/swarm/snapshot/service.ts'
-import { apiService } from '../../helpers/api-builders.ts'
+import { apiService } from '../../helpers/builders/api.ts'
 
 type Template = NonNullable<ApiServiceSpec['TaskTemplate']>
 

@@ -7,8 +7,8 @@ import { explainDownReason } from '../../../source/swarm/cluster/down-reason.ts'
 import { findSwarmEvents } from '../../../source/swarm/cluster/events.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { createStatusReport } from '../../../source/swarm/status-report.ts'
-import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW } from '../../helpers/api-builders.ts'
-import { problemsIn } from '../../helpers/cluster-builders.ts'
+import { apiInfo, apiManager, apiNode, apiReading, apiService, apiTask, NOW } from '../../helpers/builders/api.ts'
+import { problemsIn } from '../../helpers/builders/cluster.ts'
 
 /** Creates a reading with answers that an engine would not send. */
 const invalidReading = (parts: object) => ({ ...apiReading(), ...parts }) as unknown as ApiReading

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { formatTaskName, readTask } from '../../../source/swarm/snapshot/task.ts'
-import { apiManager, apiNode, apiService, apiTask } from '../../helpers/api-builders.ts'
-import { clusterOf } from '../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiService, apiTask } from '../../helpers/builders/api.ts'
+import { clusterOf } from '../../helpers/builders/cluster.ts'
 
 const cluster = clusterOf({
   nodes: [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' })],

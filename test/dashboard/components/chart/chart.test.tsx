@@ -8,7 +8,7 @@ import { WithCharts } from '../../../../source/dashboard/components/chart/with-c
 import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { PLAIN } from '../../../../source/dashboard/components/theme/theme.ts'
-import { renderLines } from '../../../helpers/render-component.tsx'
+import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const typesetter = createTypesetter('unicode')
 

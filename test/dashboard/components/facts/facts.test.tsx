@@ -4,9 +4,9 @@ import { commandLine, type Fact, fact, heading, meter } from '../../../../source
 import { Facts, useWholeFact } from '../../../../source/dashboard/components/facts/facts.tsx'
 import { Panel, useFooter } from '../../../../source/dashboard/components/panel.tsx'
 import { span } from '../../../../source/dashboard/components/text/row.ts'
-import { apiNode } from '../../../helpers/api-builders.ts'
-import { renderLines } from '../../../helpers/render-component.tsx'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiNode } from '../../../helpers/builders/api.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const linesOf = (rows: readonly Fact[], columns = 60) =>
   renderLines(<Facts rows={rows} idOf={({ id }) => id} />, { columns })

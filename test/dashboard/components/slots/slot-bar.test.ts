@@ -20,9 +20,9 @@ import {
   nodeIdOf,
   SECOND,
   timeAgo,
-} from '../../../helpers/api-builders.ts'
-import { clusterOf, serviceNamed } from '../../../helpers/cluster-builders.ts'
-import { livesOf } from '../../../helpers/slot-pictures.ts'
+} from '../../../helpers/builders/api.ts'
+import { clusterOf, serviceNamed } from '../../../helpers/builders/cluster.ts'
+import { livesOf } from '../../../helpers/rendering/slot-pictures.ts'
 
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>
 type Options = {

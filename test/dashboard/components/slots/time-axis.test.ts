@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { axisRow } from '../../../../source/dashboard/components/slots/time-axis.ts'
 import { span, textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
-import { HOUR, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
+import { HOUR, MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
 
 /** Draws 45 cells that end at 12:00. */
 const draw = (cellMs: number, now = NOW - 1, glyphs = GLYPHS.unicode) =>

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createScale } from '../../../../source/dashboard/components/slots/time-scale.ts'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
-import { apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
-import { drawMoments, livesOf } from '../../../helpers/slot-pictures.ts'
+import { apiService, apiTask, HOUR, MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { drawMoments, livesOf } from '../../../helpers/rendering/slot-pictures.ts'
 
 const draw = (...tasks: readonly ApiTask[]): string => drawMoments(livesOf(tasks))
 

@@ -9,7 +9,7 @@ import {
   followChanges,
   scaleStart,
 } from '../../../../source/dashboard/components/slots/time-scale.ts'
-import { MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
+import { MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
 
 /** All times of this file are in seconds before now. */
 const at = (seconds: number) => NOW - seconds * SECOND

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { List, type ListProps, ListRow, ListRows } from '../../../../source/dashboard/components/table/list.tsx'
 import { span } from '../../../../source/dashboard/components/text/row.ts'
-import { renderLines } from '../../../helpers/render-component.tsx'
+import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const list = (props: Partial<ListProps<string>> = {}) => (
   <List rows={['m1', 'w1', 'w2']} idOf={name => name} {...props}>

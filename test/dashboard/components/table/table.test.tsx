@@ -7,7 +7,7 @@ import { measureColumns, placeColumns } from '../../../../source/dashboard/compo
 import { Table } from '../../../../source/dashboard/components/table/table.tsx'
 import { span } from '../../../../source/dashboard/components/text/row.ts'
 import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
-import { renderLines } from '../../../helpers/render-component.tsx'
+import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 type Thing = { readonly name: string; readonly count: number; readonly image: string; readonly port: string }
 

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import stringWidth from 'original-string-width'
 import { FastSegmenter, NARROW } from '../../../../source/dashboard/components/text/fast-segmenter.ts'
 import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
-import { anyCharacter } from '../../../helpers/hostile-text.ts'
+import { anyCharacter } from '../../../helpers/texts/hostile-text.ts'
 
 test('what the bundle measures by its length is as long as it is wide', () => {
   const isNarrow = new RegExp(`[${NARROW}]`)

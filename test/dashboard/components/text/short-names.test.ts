@@ -4,8 +4,8 @@ import { span } from '../../../../source/dashboard/components/text/row.ts'
 import { nodeDomain } from '../../../../source/dashboard/components/text/short-names.ts'
 import { createTypesetter } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { drawBelow, seedRandom } from '../../../../source/simulator/state/random.ts'
-import { apiNode } from '../../../helpers/api-builders.ts'
-import { clusterOf } from '../../../helpers/cluster-builders.ts'
+import { apiNode } from '../../../helpers/builders/api.ts'
+import { clusterOf } from '../../../helpers/builders/cluster.ts'
 
 const DOMAIN = '.eu-central-1.compute.internal'
 

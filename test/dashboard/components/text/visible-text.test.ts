@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { splitGraphemes, textWidth } from '../../../../source/dashboard/components/text/cells.ts'
 import { visibleJson, visibleText } from '../../../../source/dashboard/components/text/visible-text.ts'
-import { anyCharacter, hostileText } from '../../../helpers/hostile-text.ts'
+import { anyCharacter, hostileText } from '../../../helpers/texts/hostile-text.ts'
 
 const CASES: readonly (readonly [title: string, text: string, shown: string, inAscii: string])[] = [
   ['plain text', 'web.1 ready', 'web.1 ready', 'web.1 ready'],

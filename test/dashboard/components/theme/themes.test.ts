@@ -3,7 +3,7 @@ import { describe, test } from 'node:test'
 import { PLAIN, selectedLook, styleOf } from '../../../../source/dashboard/components/theme/theme.ts'
 import { type Role, SELECTION_COLOURS, THEMES } from '../../../../source/dashboard/components/theme/themes.ts'
 import { THEME_NAMES, type ThemeName } from '../../../../source/dashboard/state/state.ts'
-import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../../helpers/colours.ts'
+import { colourOfPalette, contrast, distance, type Eye, type Rgb } from '../../../helpers/rendering/colours.ts'
 
 /** Black, and the dark backgrounds of VS Code, Solarized and Dracula. */
 const DARK: readonly Rgb[] = [

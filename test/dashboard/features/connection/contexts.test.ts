@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ListedContext } from '../../../../source/swarm/connection/docker-context.ts'
-import { apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { type App, appWith, placeOfContext } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiNode, apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith, placeOfContext } from '../../../helpers/dashboard/app.ts'
 
 const reading = { ...wellReading, services: [apiService({ name: 'api' })], tasks: apiTasks('api', ['w1']) }
 

@@ -6,11 +6,11 @@ import { KEY_ACTIONS } from '../../../../source/dashboard/input/key-actions.ts'
 import { FIRST_SCREENS } from '../../../../source/dashboard/screens/registry.ts'
 import { buildEarlyCluster } from '../../../../source/swarm/cluster/early-cluster.ts'
 import { readSnapshot } from '../../../../source/swarm/snapshot/snapshot.ts'
-import { apiReading, apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { createFrameCheck } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiReading, apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { App, appWith } from '../../../helpers/dashboard/app.ts'
+import { createFrameCheck } from '../../../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const reading = {
   ...wellReading,

@@ -5,9 +5,9 @@ import { createSimulationState } from '../../../../source/dashboard/state/initia
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import type { ApiSimulation } from '../../../../source/swarm/api/simulation.ts'
 import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
-import { NOW } from '../../../helpers/api-builders.ts'
-import { apiMachine, apiSimulation } from '../../../helpers/simulation-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { NOW } from '../../../helpers/builders/api.ts'
+import { apiMachine, apiSimulation } from '../../../helpers/builders/simulation.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
 
 const noSocket: EngineProblem = { kind: 'no-socket', path: '/sim/m2.sock' }
 const notASwarm: EngineProblem = { kind: 'not-a-swarm', node: 'manager2' }

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { NoDataCard } from '../../../../source/dashboard/features/connection/no-data-card.tsx'
-import { App } from '../../../helpers/app.ts'
-import { renderCard } from '../../../helpers/render-component.tsx'
+import { App } from '../../../helpers/dashboard/app.ts'
+import { renderCard } from '../../../helpers/rendering/render-component.tsx'
 
 const cardOf = ({ state }: App) => renderCard(<NoDataCard body={{ width: 70, height: 12 }} />, 12, { state })
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
-import { apiInfo, apiManager, apiReading } from '../../../helpers/api-builders.ts'
-import { App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiInfo, apiManager, apiReading } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const refused: EngineProblem = { kind: 'refused', address: 'm1' }
 const noQuorum: EngineProblem = { kind: 'no-leader', how: 'quorum', detail: 'The swarm does not have a leader.' }

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { linkRow } from '../../../../source/dashboard/frame/connection-text.ts'
 import { findPeriodMs } from '../../../../source/swarm/connection/reading-periods.ts'
-import { apiReading, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiReading, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 /** The scopes of the readings that were requested since the last call. */
 const takeScopes = (app: App) =>

@@ -5,10 +5,10 @@ import { isSimulated } from '../../../../source/dashboard/state/simulation.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiSimulation } from '../../../../source/swarm/api/simulation.ts'
-import { apiInfo, apiManager, apiNode, NOW, SECOND, timeAgo } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { apiInfo, apiManager, apiNode, NOW, SECOND, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const WITH_CONTROL: Partial<Settings> = { hosts: ['unix:///sim/m1.sock'], controlSockets: ['/sim/control.sock'] }
 

@@ -7,11 +7,16 @@ import { acceptedOutcome, type Outcome, refusedOutcome } from '../../../../sourc
 import { wordsOf } from '../../../../source/operations/commands/user-command.ts'
 import type { CommandEnd } from '../../../../source/planning/commands/build-command-plan.ts'
 import type { ApiServiceSpec } from '../../../../source/swarm/api/service.ts'
-import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
-import { type CopyClient, planRequests, withContainer, withTaskSettings } from '../../../helpers/command-plans.ts'
-import { setImageBehaviour } from '../../../helpers/ending-services.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
+import {
+  type CopyClient,
+  planRequests,
+  withContainer,
+  withTaskSettings,
+} from '../../../helpers/operations/command-plans.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
 
 /** The requests of a docker CLI, for the copy and for the swarm. */
 type Requests = (client: CopyClient | SimulatedSwarm) => unknown

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { startEditSession } from '../../../helpers/edit-session.ts'
+import { startEditSession } from './edit-session.ts'
 
 describe(':update', () => {
   for (const line of [

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FormCard } from '../../../../source/dashboard/features/forms/form-card.tsx'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { expectFrame } from '../../../helpers/expect-frame.ts'
-import { renderCard } from '../../../helpers/render-component.tsx'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { expectFrame } from '../../../helpers/rendering/expect-frame.ts'
+import { renderCard } from '../../../helpers/rendering/render-component.tsx'
 
 const cardOf = ({ state }: App, height = 16) =>
   renderCard(<FormCard body={{ width: 70, height }} prompt={state.ui.navigation.prompt} />, height, { state })

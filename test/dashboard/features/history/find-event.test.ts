@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { selectedRow } from '../../../../source/dashboard/screens/registry.ts'
 import { describeEntry } from '../../../../source/dashboard/state/journal-text.ts'
-import { apiManager, apiNode, NOW } from '../../../helpers/api-builders.ts'
-import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiNode, NOW } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const nodesWith = (w1: 'ready' | 'down', w2: 'ready' | 'down') => ({
   ...wellReading,

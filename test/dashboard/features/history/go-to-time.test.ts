@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
-import { NOW } from '../../../helpers/api-builders.ts'
-import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { NOW } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
 
 /** Records a reading each minute from 12:00 to 12:20. */
 function recordTwentyMinutes(): AppWithMoments {

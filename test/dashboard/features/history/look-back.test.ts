@@ -4,11 +4,11 @@ import { visibleRecoveryCard } from '../../../../source/dashboard/features/recov
 import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { liveStateOf } from '../../../../source/dashboard/state/live-state.ts'
-import { apiManager, apiNode, NOW, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { placeOfContext } from '../../../helpers/app.ts'
-import { AppWithMoments } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { apiManager, apiNode, NOW, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { placeOfContext } from '../../../helpers/dashboard/app.ts'
+import { AppWithMoments } from '../../../helpers/dashboard/app-with-moments.ts'
 
 /** Records six readings, one per second. w2 is down in the third and the fourth. */
 function recordOutage(): AppWithMoments {

@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { PROMPT_COMMANDS } from '../../../../source/dashboard/input/commands.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
 import { liveStateOf } from '../../../../source/dashboard/state/live-state.ts'
-import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { EVERY_KEY, everyPlace, openScreenAt } from '../../../helpers/every-screen.ts'
-import { simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
+import { EVERY_KEY, everyPlace, openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
 
 /** Effects that are allowed in the past. None of them reaches an engine, a simulation or a file of swarmtop. */
 const HARMLESS: ReadonlySet<Effect['kind']> = new Set(['seek', 'copy', 'quit', 'open-elsewhere', 'ring'])

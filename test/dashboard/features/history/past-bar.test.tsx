@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { PastBar } from '../../../../source/dashboard/features/history/past-bar.tsx'
 import { withPast } from '../../../../source/dashboard/features/history/seek.ts'
-import { MINUTE, NOW } from '../../../helpers/api-builders.ts'
-import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderLines } from '../../../helpers/render-component.tsx'
+import { MINUTE, NOW } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
+import { renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 function barOf(change, columns: number) {
   const recorded = new AppWithMoments().pass(0).answerWith(wellReading).readNext(wellReading)

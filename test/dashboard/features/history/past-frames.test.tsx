@@ -4,12 +4,12 @@ import { lookBack, onMomentFound, withPast } from '../../../../source/dashboard/
 import { withSwarm, withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { PastOutline } from '../../../../source/dashboard/state/observations.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { apiManager, apiNode, apiReading, MINUTE, NOW, SECOND } from '../../../helpers/api-builders.ts'
-import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { apiManager, apiNode, apiReading, MINUTE, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const SIZES = [
   [80, 24],

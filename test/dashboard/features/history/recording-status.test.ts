@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { NOW } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { NOW } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
 
 const RECORDING_STOPPED = 'Stopped recording to night.jsonl: the disk is full'
 const CAST_STOPPED = 'The cast has stopped: the disk is full. a.cast has everything up to now'

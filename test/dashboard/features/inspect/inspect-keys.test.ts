@@ -6,10 +6,10 @@ import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
 import { resourceKey } from '../../../../source/dashboard/state/resource.ts'
 import { MASK } from '../../../../source/swarm/masking/masking.ts'
-import { apiNode, apiService, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
+import { apiNode, apiService, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const service = {
   ...apiService({ name: 'api' }),

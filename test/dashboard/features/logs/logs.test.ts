@@ -8,9 +8,9 @@ import type { Effect } from '../../../../source/dashboard/state/effect.ts'
 import { logOriginKey, MAX_LOG_LINES, type OpenLog } from '../../../../source/dashboard/state/log.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { LogLine } from '../../../../source/swarm/logs/line.ts'
-import { apiManager, apiNode, apiService, apiTask, apiTasks, NOW, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { logLine, logLines } from '../../../helpers/log-lines.ts'
+import { apiManager, apiNode, apiService, apiTask, apiTasks, NOW, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { logLine, logLines } from '../../../helpers/builders/log-lines.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const STACK = { 'com.docker.stack.namespace': 'shop' }
 const API = { kind: 'service', id: serviceIdOf('api') } as const

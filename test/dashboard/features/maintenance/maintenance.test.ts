@@ -16,11 +16,11 @@ import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import { explainMaintenance } from '../../../../source/dashboard/terminal/exit-message.ts'
 import { LOCK_LABEL } from '../../../../source/operations/maintenance/lock.ts'
 import { changeMaintainedNode, proposeMaintenance } from '../../../../source/operations/maintenance/maintenance.ts'
-import { NOW } from '../../../helpers/api-builders.ts'
-import { AppOnSwarm, type CompletedStep } from '../../../helpers/app-on-swarm.ts'
-import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
+import { NOW } from '../../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../../helpers/builders/cluster.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { AppOnSwarm, type CompletedStep } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
 
 const UPDATE = { Parallelism: 2, Order: 'start-first', Monitor: 1e9, FailureAction: 'pause' } as const
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { activeKeyGroups } from '../../../../source/dashboard/features/navigation/active-keys.ts'
 import type { ScreenRef } from '../../../../source/dashboard/state/screen.ts'
-import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const reading = { ...wellReading, services: [apiService({ name: 'api' })], tasks: apiTasks('api', ['w1', 'w2']) }
 const W2_SCREEN: ScreenRef = { kind: 'node', ref: { kind: 'node', id: nodeIdOf('w2') } }

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiService, apiTask, apiTasks, MINUTE, timeAgo } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { textsUnder } from '../../../helpers/fact-lines.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { MOCK_CASES } from '../../../mock-cases/cases.ts'
+import { apiService, apiTask, apiTasks, MINUTE, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { textsUnder } from '../../../helpers/rendering/fact-lines.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 /** All replicas run, because the new task that failed was replaced. */
 const paused: Partial<ApiReading> = {
@@ -73,7 +73,7 @@ describe('w on a service whose replicas all run', () => {
   })
 
   test('shows when its stalled update last made progress', () => {
-    const app = appWith(MOCK_CASES['stalled-update'].reading, {}, { screen: 'services' }).press('w')
+    const app = appWith(REPORTED_SWARMS['stalled-update'].reading, {}, { screen: 'services' }).press('w')
     assert.deepEqual(textsUnder(progressFacts(app.state), 'last change'), ['3 days ago'])
   })
 

@@ -3,11 +3,11 @@ import { describe, test } from 'node:test'
 import { progressFacts } from '../../../../source/dashboard/screens/service/progress-facts.ts'
 import { slotFacts } from '../../../../source/dashboard/screens/slot/why.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiService, apiTask, MINUTE, SECOND, timeAgo } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { textsUnder } from '../../../helpers/fact-lines.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiService, apiTask, MINUTE, SECOND, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { textsUnder } from '../../../helpers/rendering/fact-lines.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>
 

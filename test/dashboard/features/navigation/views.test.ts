@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
-import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
 
 const services = ['api', 'db', 'web'].map(name => apiService({ name }))
 const reading = { ...wellReading, services, tasks: ['api', 'db', 'web'].flatMap(name => apiTasks(name, ['w1'])) }

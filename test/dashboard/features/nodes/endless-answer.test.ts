@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiService, apiTask, NOW, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { endlessReply, MANAGER, startFakeEngine } from '../../../helpers/fake-engine.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiService, apiTask, NOW, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { advanceSecond, startOnEngines } from '../../../helpers/dashboard/program-on-engines.ts'
 import { HeldClock } from '../../../helpers/held-clock.ts'
-import { advanceSecond, startOnEngines } from '../../../helpers/program-on-engines.ts'
-import { waitFor } from '../../../lab/wait-for.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { endlessReply, MANAGER, startFakeEngine } from '../../../helpers/servers/fake-engine.ts'
+import { waitFor } from '../../../real-engines/lab/wait-for.ts'
 
 const containerId = (slot: number) => String(slot).padStart(2, '0').padEnd(64, 'c')
 

@@ -3,8 +3,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { READ_ONLY } from '../../../../source/operations/guard-operation.ts'
+import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
-import { temporaryFolder } from '../../../helpers/whole-program.ts'
 
 describe('disk, images and clock', () => {
   test('are on the page of a node', async t => {

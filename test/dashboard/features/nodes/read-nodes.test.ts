@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { NodeProblem } from '../../../../source/swarm/nodes/node-problem.ts'
-import { apiManager, apiNode } from '../../../helpers/api-builders.ts'
-import { App, appWith } from '../../../helpers/app.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
+import { App, appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const workers = (count: number) => Array.from({ length: count }, (_, index) => apiNode({ name: `w${index + 1}` }))
 const readingOf = (nodes: ReturnType<typeof workers>) => ({ nodes: [apiManager('m1', { isLeader: true }), ...nodes] })

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
-import { pointedAt } from '../../../helpers/dashboard-screen.ts'
+import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
-import { temporaryFolder } from '../../../helpers/whole-program.ts'
+import { pointedAt } from '../../../helpers/terminal/dashboard-screen.ts'
 
 describe('x', () => {
   test('opens a shell in the selected task, and returns to the same row', async t => {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { row } from '../../../helpers/dashboard-screen.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { row } from '../../../helpers/terminal/dashboard-screen.ts'
 
 /** The nodes that were asked for CPU and memory. */
 const listAsked = (program: Awaited<ReturnType<typeof startSimulatedProgram>>) =>

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { draw, drawBelow, drawWithin, seedRandom } from '../../../../source/simulator/state/random.ts'
-import { apiNode } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiNode } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const askToDrain = () => appWith(wellReading).press('2', 'G', 'd')
 const askToActivate = () =>

@@ -6,10 +6,10 @@ import type { Operation } from '../../../../source/operations/operation.ts'
 import type { Confirmation } from '../../../../source/operations/questions/question.ts'
 import type { Sequence } from '../../../../source/operations/sequence.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiNode, apiService, apiTasks, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { danger } from '../../../helpers/risk-builders.ts'
+import { apiNode, apiService, apiTasks, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { danger } from '../../../helpers/builders/risk.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const question = (app: App) => app.state.swarm.operations.question?.question
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { UNRESOLVED } from '../../../../source/operations/changes/image-resolution.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
-import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const STACK = 'com.docker.stack.namespace'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiMount } from '../../../../source/swarm/api/task.ts'
-import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
-import { volume } from '../../../helpers/mounts.ts'
+import { volume } from '../../../helpers/builders/mounts.ts'
+import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
 /** Three drained managers and two workers. One of the workers runs a database with this mount. */

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { maskUserSecrets } from '../../../../source/demo/redact-state.ts'
-import { apiManager, apiNode } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 test('an address that the engine refuses can be corrected', async t => {

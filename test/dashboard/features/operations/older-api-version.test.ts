@@ -3,8 +3,8 @@ import { test } from 'node:test'
 import { askForGracefulDrain, askForOperations } from '../../../../source/dashboard/features/operations/ask-question.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
-import { apiManager, apiNode, apiService, apiTask, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
+import { apiManager, apiNode, apiService, apiTask, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
 
 const swarm = {
   nodes: [

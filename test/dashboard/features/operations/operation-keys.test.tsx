@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
-import { ESC, renderSimulatedDashboard } from '../../../helpers/simulated-dashboard.tsx'
+import { ESC, renderSimulatedDashboard } from '../../../helpers/dashboard/simulated-dashboard.tsx'
 import type { SimulatedSwarm } from '../../../helpers/simulated-swarm.ts'
 
 /** node1 to node3 are managers, node4 and node5 workers. The services ping and web have five tasks each. */

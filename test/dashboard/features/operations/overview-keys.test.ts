@@ -4,11 +4,11 @@ import { findClashes, rebindKeys } from '../../../../source/cli/configuration/re
 import { KEY_ACTIONS } from '../../../../source/dashboard/input/key-actions.ts'
 import { withView } from '../../../../source/dashboard/state/change-state.ts'
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
-import { apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { openPlace } from '../../../helpers/places.ts'
+import { apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { openPlace } from '../../../helpers/dashboard/places.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const reading = {
   ...wellReading,

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { toleranceOf } from '../../../../source/operations/consequences/tolerance.ts'
 import { listOperations } from '../../../../source/operations/plan/explain-plan.ts'
-import { apiNode, apiService, apiTask, apiTasks } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { gap, move, planOf } from '../../../helpers/plan-builders.ts'
+import { apiNode, apiService, apiTask, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { gap, move, planOf } from '../../../helpers/builders/plan.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const askToDrain = () => appWith(wellReading).press('2', 'G', 'd')
 

@@ -5,12 +5,12 @@ import type { TerminalSize } from '../../../../source/dashboard/state/terminal-s
 import { type Consequence, info } from '../../../../source/operations/consequences/consequence.ts'
 import { listConsequences } from '../../../../source/operations/questions/ask-question.ts'
 import type { Question } from '../../../../source/operations/questions/question.ts'
-import { nodeIdOf } from '../../../helpers/api-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { askedOf } from '../../../helpers/question-builders.ts'
-import { questionLines } from '../../../helpers/question-card.ts'
-import { danger, warning } from '../../../helpers/risk-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { nodeIdOf } from '../../../helpers/builders/api.ts'
+import { askedOf } from '../../../helpers/builders/question.ts'
+import { danger, warning } from '../../../helpers/builders/risk.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { questionLines } from '../../../helpers/rendering/question-card.ts'
 
 function stateWith(consequences: readonly Consequence[], size: TerminalSize, hasDetails = false) {
   const question: Question = {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Answers, countAnswerRows } from '../../../../source/dashboard/features/operations/question-answers.tsx'
 import { QuestionCard } from '../../../../source/dashboard/features/operations/question-card.tsx'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderCard, renderLines } from '../../../helpers/render-component.tsx'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { renderCard, renderLines } from '../../../helpers/rendering/render-component.tsx'
 
 const drain = () => appWith(wellReading).press('2', 'end', 'd').consider().pass(0)
 const remove = () => appWith(wellReading).type(':remove').press('enter').consider().pass(0)

@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { PROMPT_COMMANDS } from '../../../../source/dashboard/input/commands.ts'
 import type { Effect } from '../../../../source/dashboard/state/effect.ts'
 import { READ_ONLY } from '../../../../source/operations/guard-operation.ts'
-import { AppWithMoments } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { EVERY_KEY, everyPlace, openScreenAt } from '../../../helpers/every-screen.ts'
-import { apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { AppWithMoments } from '../../../helpers/dashboard/app-with-moments.ts'
+import { EVERY_KEY, everyPlace, openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
 
 /** The effects that change a swarm, a simulation, or a saved maintenance. */
 const CHANGES: ReadonlySet<Effect['kind']> = new Set([

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiNode, apiService, apiTasks, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const managers = (count: number, leader = 'm1') =>
   Array.from({ length: count }, (_, index) => apiManager(`m${index + 1}`, { isLeader: leader === `m${index + 1}` }))

@@ -6,9 +6,9 @@ import type { Step } from '../../../../source/dashboard/state/effect.ts'
 import type { Outcome } from '../../../../source/operations/changes/calls.ts'
 import type { Operation } from '../../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiNode, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiNode, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const on = (kind: 'drain' | 'pause' | 'activate', name: string): Operation => ({ kind, nodeId: nodeIdOf(name), name })
 

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { AppOnSwarm } from '../../../helpers/app-on-swarm.ts'
-import { withContainer } from '../../../helpers/command-plans.ts'
-import { ENDING_SERVICES, setImageBehaviour, swarmAfterRuns } from '../../../helpers/ending-services.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
+import { withContainer } from '../../../helpers/operations/command-plans.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { type SimulatedSwarm, serviceSpec } from '../../../helpers/simulated-swarm.ts'
+import { ENDING_SERVICES, setImageBehaviour, swarmAfterRuns } from '../../../helpers/simulator/ending-services.ts'
 
 const ask = (on: AppOnSwarm, line: string): AppOnSwarm => on.press(':').type(line).press('enter')
 const readQuestion = ({ app }: AppOnSwarm): string =>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import type { OpenQuestion } from '../../../../source/dashboard/state/operations.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { questionLines } from '../../../helpers/question-card.ts'
+import { questionLines } from '../../../helpers/rendering/question-card.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 async function start(context: TestContext, scenario: string, afterMs = 0) {

@@ -4,8 +4,8 @@ import { rebindKeys } from '../../../../source/cli/configuration/rebind-keys.ts'
 import { KEY_ACTIONS } from '../../../../source/dashboard/input/key-actions.ts'
 import { pressKey } from '../../../../source/dashboard/input/key-press.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 /** The names in the question or the prompt that a key opens. */

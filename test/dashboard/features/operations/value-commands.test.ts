@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { valueCommand } from '../../../../source/dashboard/features/operations/value-commands.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
 
 test('the command for a setting of the swarm takes the value without a name', () => {
   const { runWith } = valueCommand('set-history-limit', { name: 'limit', description: '' })

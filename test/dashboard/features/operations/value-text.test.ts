@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { valueHint, valuePromptLabel } from '../../../../source/dashboard/features/operations/value-text.ts'
-import { apiService, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
+import { apiService, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../../helpers/builders/cluster.ts'
 
 const cluster = clusterOf({
   ...wellReading,

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
-import { apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
+import { apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const withBell = { preferences: { ...DEFAULT_PREFERENCES, hasBell: true } }
 

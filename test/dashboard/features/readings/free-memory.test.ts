@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
 import { liveStateOf } from '../../../../source/dashboard/state/live-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiInfo, apiTask, MINUTE, NOW, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
-import { AppWithMoments } from '../../../helpers/app-with-moments.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { logLines } from '../../../helpers/log-lines.ts'
+import { apiInfo, apiTask, MINUTE, NOW, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { logLines } from '../../../helpers/builders/log-lines.ts'
+import { AppWithMoments } from '../../../helpers/dashboard/app-with-moments.ts'
 
 /** A reading with one task, which is a different one each minute. The clock of the swarm is an hour slow. */
 const readingAt = (minute: number): Partial<ApiReading> => ({

@@ -6,10 +6,10 @@ import { problemsOf } from '../../../../source/dashboard/screens/problems/proble
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { Cluster } from '../../../../source/swarm/cluster/cluster.ts'
 import { processReading } from '../../../../source/swarm/process-reading.ts'
-import { apiReading, timeAgo } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
+import { apiReading, timeAgo } from '../../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
 
 /** Delivers a reading that was already processed. `choosePrevious` gets the cluster on the screen. */
 function receiveProcessed(choosePrevious: (current: Cluster | null) => Cluster | null) {

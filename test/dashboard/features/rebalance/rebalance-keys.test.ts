@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { selectedId } from '../../../../source/dashboard/screens/registry.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { linesOf } from '../../../helpers/fact-lines.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
+import { apiManager, apiNode, apiService, apiTasks, nodeIdOf, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { linesOf } from '../../../helpers/rendering/fact-lines.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 /** w3 has returned without tasks: api and web run only on w1 and w2. db has one task, and agent is global. */
 const reading: Partial<ApiReading> = {

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { openEngine } from '../../../../source/engine/open-engine.ts'
-import { apiInfo, apiManager, apiNode } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { atEnd } from '../../../helpers/at-end.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { startFakeEngine } from '../../../helpers/fake-engine.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { apiInfo, apiManager, apiNode } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { atEnd } from '../../../helpers/process/at-end.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { startFakeEngine } from '../../../helpers/servers/fake-engine.ts'
 
 function withAutolock(reading, AutoLockManagers = true) {
   const info = reading.info ?? apiInfo()

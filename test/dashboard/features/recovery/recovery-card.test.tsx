@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findRecoveryCard } from '../../../../source/dashboard/features/recovery/recovery.ts'
 import { RecoveryCard } from '../../../../source/dashboard/features/recovery/recovery-card.tsx'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderCard } from '../../../helpers/render-component.tsx'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { renderCard } from '../../../helpers/rendering/render-component.tsx'
 
 const { state } = appWith(wellReading).refuse(120)
 

@@ -3,11 +3,11 @@ import { describe, test } from 'node:test'
 import { reviewRequest } from '../../../../source/dashboard/features/operations/review-request.ts'
 import { findRecoveryCard } from '../../../../source/dashboard/features/recovery/recovery.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { clusterOf } from '../../../helpers/cluster-builders.ts'
-import { readScenario, SCENARIOS_WITH_A_SWARM } from '../../../helpers/scenario-readings.ts'
-import { apiMachine, apiSimulation } from '../../../helpers/simulation-builders.ts'
-import { MOCK_CASES } from '../../../mock-cases/cases.ts'
+import { clusterOf } from '../../../helpers/builders/cluster.ts'
+import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
+import { apiMachine, apiSimulation } from '../../../helpers/builders/simulation.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { readScenario, SCENARIOS_WITH_A_SWARM } from '../../../helpers/simulator/scenario-readings.ts'
 
 /** Delivers the reading, and then stops all managers except the one that it came from. */
 function loseManagers(reading: Partial<ApiReading>) {
@@ -56,7 +56,7 @@ describe('the recovery card offers a possible choice for each manager', () => {
       for (const { moment, reading } of readScenario(name)) checkCard(moment, reading)
     })
   }
-  for (const [name, { reading }] of Object.entries(MOCK_CASES)) {
+  for (const [name, { reading }] of Object.entries(REPORTED_SWARMS)) {
     test(`in the case ${name}`, () => checkCard(name, reading))
   }
 })

@@ -2,11 +2,11 @@ import { describe, test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import { findForcedCluster } from '../../../../source/swarm/cluster/recovery.ts'
-import { apiManager, apiNode, NOW, SECOND } from '../../../helpers/api-builders.ts'
-import { clusterOf, wellReading } from '../../../helpers/cluster-builders.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
-import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiManager, apiNode, NOW, SECOND } from '../../../helpers/builders/api.ts'
+import { clusterOf, wellReading } from '../../../helpers/builders/cluster.ts'
+import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 
 const SIZES = [
   [60, 16],

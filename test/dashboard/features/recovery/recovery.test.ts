@@ -4,10 +4,10 @@ import { selectedCardLine, visibleRecoveryCard } from '../../../../source/dashbo
 import type { Settings } from '../../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiMachine } from '../../../../source/swarm/api/simulation.ts'
-import { apiManager, apiNode, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/simulation-builders.ts'
+import { apiManager, apiNode, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { apiMachine, apiSimulation, simulatedReading } from '../../../helpers/builders/simulation.ts'
+import { App, appWith } from '../../../helpers/dashboard/app.ts'
 
 const SIMULATION_SETTINGS: Partial<Settings> = { hosts: ['unix:///sim/m1.sock'], controlSockets: ['/sim/control.sock'] }
 

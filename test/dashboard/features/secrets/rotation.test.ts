@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { setImageBehaviour } from '../../../helpers/ending-services.ts'
-import { startSecretSession, TLS_FILE } from '../../../helpers/secret-session.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
+import { startSecretSession, TLS_FILE } from './secret-session.ts'
 
 const ROTATE = 'rotate cert ~/new.pem'
 const CRASH = { exit: { chance: 1, afterMs: [1000, 1000], code: 1 } }

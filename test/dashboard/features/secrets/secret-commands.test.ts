@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { documentText } from '../../../../source/dashboard/screens/inspect/document-text.ts'
 import { maskUserSecrets, redactState } from '../../../../source/demo/redact-state.ts'
 import { READ_ONLY } from '../../../../source/operations/guard-operation.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { startSecretSession, swarmWithSecrets, TLS_FILE } from '../../../helpers/secret-session.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { startSecretSession, swarmWithSecrets, TLS_FILE } from './secret-session.ts'
 
 describe('a new secret or config', () => {
   for (const [kind, bytes] of [

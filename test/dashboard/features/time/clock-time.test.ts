@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { addToJournal } from '../../../../source/dashboard/state/add-to-journal.ts'
 import { formatClockTime } from '../../../../source/dashboard/state/calendar.ts'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
-import { NOW } from '../../../helpers/api-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { NOW } from '../../../helpers/builders/api.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 function runInNewYork<T>(run: () => T): T {
   const { TZ } = process.env

@@ -4,10 +4,10 @@ import { createSessionRecorder } from '../../../../source/dashboard/features/his
 import { entryRow } from '../../../../source/dashboard/screens/events/entry-row.ts'
 import { measureLeaderlessMs } from '../../../../source/dashboard/state/lost-quorum.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiInfo, apiManager, apiNode, apiService, MINUTE, NOW } from '../../../helpers/api-builders.ts'
-import { App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiInfo, apiManager, apiNode, apiService, MINUTE, NOW } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { App, appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 describe('after a pause', () => {
   test('the calls in flight are dropped, and the same host is asked for everything', () => {

@@ -1,7 +1,7 @@
 import { test } from 'node:test'
 import type { ListedContext } from '../../../../source/swarm/connection/docker-context.ts'
-import { createFrameCheck } from '../../../helpers/expect-frame.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { createFrameCheck } from '../../../helpers/rendering/expect-frame.ts'
 
 process.env.TZ = 'UTC'
 

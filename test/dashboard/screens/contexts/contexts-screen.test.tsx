@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ListedContext } from '../../../../source/swarm/connection/docker-context.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const CONTEXTS: readonly ListedContext[] = [
   { name: 'default', description: '', endpoint: 'unix:///var/run/docker.sock', isCurrent: true, problem: '' },

@@ -1,12 +1,12 @@
 import { test } from 'node:test'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
-import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { largeReading, strangeReading, troubledReading } from '../../../helpers/builders/readings.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 
 process.env.TZ = 'UTC'
 

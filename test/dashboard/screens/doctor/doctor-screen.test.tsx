@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { appWith } from '../../../helpers/app.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const troubled = () => appWith(troubledReading, {}, { screen: 'doctor' })
 

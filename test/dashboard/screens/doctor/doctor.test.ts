@@ -12,11 +12,11 @@ import {
   apiTasks,
   nodeIdOf,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
+} from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const reserved = { MemoryBytes: 2 ** 20 }
 const drained = (name: string) => apiNode({ name, availability: 'drain' })

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiNode } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { openPlace } from '../../../helpers/places.ts'
-import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { openPlace } from '../../../helpers/dashboard/places.ts'
+import { readPanel, readPanels, readRows } from '../../../helpers/rendering/read-panels.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 process.env.TZ = 'UTC'
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { apiService, apiTask, nodeIdOf, SECOND, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
+import { apiService, apiTask, nodeIdOf, SECOND, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const services = [apiService({ name: 'api', replicas: 100 })]
 const runningTask = (slot: number, image: string, node: string) =>

@@ -10,7 +10,7 @@ import {
   unfoldedLines,
 } from '../../../../source/dashboard/screens/inspect/document-lines.ts'
 import { documentText } from '../../../../source/dashboard/screens/inspect/document-text.ts'
-import { anyCharacter } from '../../../helpers/hostile-text.ts'
+import { anyCharacter } from '../../../helpers/texts/hostile-text.ts'
 
 const YAML: DocumentView = { kind: 'service', format: 'yaml', isRevealed: false }
 const JSON_TEXT: DocumentView = { ...YAML, format: 'json' }

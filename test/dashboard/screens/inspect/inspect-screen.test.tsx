@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const SECRET = { kind: 'secret', id: 'q4n8' } as const
 const value = { ID: 'q4n8', Spec: { Name: 'shop_tls' } }

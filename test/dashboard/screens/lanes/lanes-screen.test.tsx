@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiTask, HOUR, MINUTE, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { readPanel, readRows } from '../../../helpers/read-panels.ts'
-import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+import { apiTask, HOUR, MINUTE, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
+import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/rendering/render-screen.tsx'
 
 process.env.TZ = 'UTC'
 

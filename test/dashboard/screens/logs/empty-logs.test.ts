@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import type { LogSubject } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
-import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { openScreenAt } from '../../../helpers/every-screen.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiNode, apiService, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const LogDriver = { Name: 'none' }
 const api = apiService({ name: 'api' })

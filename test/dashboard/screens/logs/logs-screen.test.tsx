@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { addLogWriters, appendLogLines } from '../../../../source/dashboard/state/log.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiTask, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { openScreenAt } from '../../../helpers/every-screen.ts'
-import { logLines } from '../../../helpers/log-lines.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { apiManager, apiNode, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { logLines } from '../../../helpers/builders/log-lines.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const SUBJECT = { kind: 'service', id: serviceIdOf('api') } as const
 const READING = {

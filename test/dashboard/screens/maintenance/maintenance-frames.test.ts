@@ -22,10 +22,10 @@ import {
   NOW,
   nodeIdOf,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const STARTED = { by: 'ops@bastion', startedAt: NOW - 30 * MINUTE } as const
 const OUR_LOCK = { [LOCK_LABEL]: formatLockLabel(STARTED) }

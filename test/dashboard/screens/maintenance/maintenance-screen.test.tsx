@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { createMaintenanceRun } from '../../../../source/dashboard/features/maintenance/maintenance-run.ts'
 import { NO_MAINTENANCE } from '../../../../source/dashboard/state/maintenance.ts'
 import { type Maintenance, proposeMaintenance } from '../../../../source/operations/maintenance/maintenance.ts'
-import { NOW } from '../../../helpers/api-builders.ts'
-import { clusterOf, nodeNamed, wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { NOW } from '../../../helpers/builders/api.ts'
+import { clusterOf, nodeNamed, wellReading } from '../../../helpers/builders/cluster.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 function proposed(names: readonly string[], manner: Maintenance['manner'] = 'plain') {
   const cluster = clusterOf(wellReading)

@@ -11,11 +11,11 @@ import {
   MINUTE,
   nodeIdOf,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { largeReading, strangeReading, troubledReading } from '../../../helpers/builders/readings.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 process.env.TZ = 'UTC'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const troubled = stateOn({ kind: 'matrix' }, { reading: troubledReading })
 

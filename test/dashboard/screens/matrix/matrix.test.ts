@@ -6,10 +6,10 @@ import { findShownService } from '../../../../source/dashboard/screens/shown-ser
 import { currentView, type View } from '../../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { update } from '../../../../source/dashboard/update.ts'
-import { apiNode, apiService, apiTask, MINUTE, nodeIdOf, SECOND, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { clusterOf } from '../../../helpers/cluster-builders.ts'
-import { largeReading } from '../../../helpers/readings.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiNode, apiService, apiTask, MINUTE, nodeIdOf, SECOND, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { clusterOf } from '../../../helpers/builders/cluster.ts'
+import { largeReading } from '../../../helpers/builders/readings.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
 
 const matrixView: Partial<View> = { screen: { kind: 'matrix' }, focus: 'matrix' }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const value = ['mon_default', 'shop_default'].map(Name => ({ Id: Name, Name, Driver: 'overlay', Scope: 'swarm' }))
 const problem = { kind: 'http', status: 500, message: 'store is closed' } as const

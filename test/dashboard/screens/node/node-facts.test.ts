@@ -12,12 +12,12 @@ import {
   NOW,
   nodeIdOf,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { answered, linesOf, textsUnder } from '../../../helpers/fact-lines.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import type { StateChange } from '../../../helpers/state-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import type { StateChange } from '../../../helpers/builders/state.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { answered, linesOf, textsUnder } from '../../../helpers/rendering/fact-lines.ts'
 
 const factsOf = (name: string, reading: Partial<ApiReading>, change: StateChange = {}) =>
   nodeFacts(stateOf({ reading, view: { screen: { kind: 'node', ref: { kind: 'node', id: nodeIdOf(name) } } }, change }))

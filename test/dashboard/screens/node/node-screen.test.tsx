@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { nodeIdOf } from '../../../helpers/api-builders.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, type StateFields, stateOn } from '../../../helpers/render-screen.tsx'
+import { nodeIdOf } from '../../../helpers/builders/api.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { renderScreen, type StateFields, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const node = (name: string, fields: StateFields = {}) =>
   stateOn({ kind: 'node', ref: { kind: 'node', id: nodeIdOf(name) } }, { reading: troubledReading, ...fields })

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiNode, nodeIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderScreen, type StateFields, stateOn } from '../../../helpers/render-screen.tsx'
+import { apiNode, nodeIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { renderScreen, type StateFields, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const nodes = (fields: StateFields = {}) => stateOn({ kind: 'nodes' }, fields)
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiNode } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 /** Pauses this number of workers one by one, and opens the operations. */
 function afterPauses(count: number) {

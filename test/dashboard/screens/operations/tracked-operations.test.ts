@@ -6,10 +6,10 @@ import {
 } from '../../../../source/dashboard/screens/operations/tracked-operations.ts'
 import { selectedRow } from '../../../../source/dashboard/screens/registry.ts'
 import type { Outcome } from '../../../../source/operations/changes/calls.ts'
-import { apiNode } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
+import { apiNode } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const ACCEPTED: Outcome = { kind: 'accepted', version: 10, forceUpdate: null, warnings: [] }
 

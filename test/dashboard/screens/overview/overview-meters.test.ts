@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 const measureMeters = screen =>

@@ -12,13 +12,13 @@ import {
   NOW,
   nodeIdOf,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { readPanel, readPanels, readRows } from '../../../helpers/read-panels.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { readPanel, readPanels, readRows } from '../../../helpers/rendering/read-panels.ts'
 
 const SIZES = [
   [80, 24],

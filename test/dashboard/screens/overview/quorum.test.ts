@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import { diagnoseErrorAnswer } from '../../../../source/engine/answer-problem.ts'
-import { apiManager } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { readPanel, readRows } from '../../../helpers/read-panels.ts'
+import { apiManager } from '../../../helpers/builders/api.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
 
 const managers = (count, unreachable = 0, prefix = 'm') => ({
   nodes: Array.from({ length: count }, (_, index) =>

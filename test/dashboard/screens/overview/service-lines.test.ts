@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { pressKey } from '../../../../source/dashboard/input/key-press.ts'
 import { rowIds, selectedRow } from '../../../../source/dashboard/screens/registry.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { clickTargetsOf } from '../../../helpers/click-targets.tsx'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { readPanel, readRows } from '../../../helpers/read-panels.ts'
+import { clickTargetsOf } from '../../../helpers/rendering/click-targets.tsx'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 /** Selects each service, and reads its name as a user does: an indented name belongs to the heading above it. */

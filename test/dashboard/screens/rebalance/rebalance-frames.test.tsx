@@ -1,9 +1,9 @@
 import { describe, test } from 'node:test'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
+import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 
 const repeat = (name: string, count: number): readonly string[] => Array.from({ length: count }, () => name)
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { renderScreen, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+import { apiManager, apiNode, apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { renderScreen, stateOn, upperBorders } from '../../../helpers/rendering/render-screen.tsx'
 
 /** All tasks of api are on m1. */
 const reading = {

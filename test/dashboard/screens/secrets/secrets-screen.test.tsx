@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { HOUR, timeAgo } from '../../../helpers/api-builders.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
+import { HOUR, timeAgo } from '../../../helpers/builders/api.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const value = [{ ID: 'q4n8', CreatedAt: timeAgo(3 * HOUR), UpdatedAt: timeAgo(2 * HOUR), Spec: { Name: 'shop_tls' } }]
 

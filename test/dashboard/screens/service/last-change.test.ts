@@ -3,10 +3,10 @@ import { test } from 'node:test'
 import { lastChangeFacts } from '../../../../source/dashboard/screens/service/last-change.ts'
 import type { ResourceRef } from '../../../../source/swarm/api/references.ts'
 import type { ApiService, ApiServiceSpec } from '../../../../source/swarm/api/service.ts'
-import { apiService, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { answered, linesOf } from '../../../helpers/fact-lines.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiService, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { answered, linesOf } from '../../../helpers/rendering/fact-lines.ts'
 
 const REF: ResourceRef = { kind: 'service', id: serviceIdOf('api') }
 

@@ -12,10 +12,10 @@ import {
   SECOND,
   serviceIdOf,
   timeAgo,
-} from '../../../helpers/api-builders.ts'
-import { linesOf, textsUnder } from '../../../helpers/fact-lines.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { linesOf, textsUnder } from '../../../helpers/rendering/fact-lines.ts'
 
 const nodes = [apiManager('m1', { isLeader: true }), apiNode({ name: 'w1' }), apiNode({ name: 'w2' })]
 

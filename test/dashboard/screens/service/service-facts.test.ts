@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { serviceFacts } from '../../../../source/dashboard/screens/service/service-facts.ts'
 import type { ApiService, ApiServiceSpec } from '../../../../source/swarm/api/service.ts'
-import { apiManager, apiNode, apiService, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { answered, linesOf, textsUnder } from '../../../helpers/fact-lines.ts'
-import type { StateChange } from '../../../helpers/state-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiManager, apiNode, apiService, serviceIdOf } from '../../../helpers/builders/api.ts'
+import type { StateChange } from '../../../helpers/builders/state.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { answered, linesOf, textsUnder } from '../../../helpers/rendering/fact-lines.ts'
 
 const nodes = [
   apiManager('m1', { isLeader: true, labels: { zone: 'a' } }),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiManager, apiService, apiTask, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
-import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+import { apiManager, apiService, apiTask, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/rendering/render-screen.tsx'
 
 const service = (name: string, fields: StateFields = {}) =>
   stateOn({ kind: 'service', ref: { kind: 'service', id: serviceIdOf(name) } }, fields)

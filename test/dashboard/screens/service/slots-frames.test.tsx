@@ -13,11 +13,11 @@ import {
   NOW,
   SECOND,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { clusterOf } from '../../../helpers/cluster-builders.ts'
-import { createFrameCheck } from '../../../helpers/expect-frame.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { clusterOf } from '../../../helpers/builders/cluster.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { createFrameCheck } from '../../../helpers/rendering/expect-frame.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 process.env.TZ = 'UTC'
 

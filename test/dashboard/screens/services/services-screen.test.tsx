@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTask, apiTasks, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/api-builders.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, type StateFields, stateOn } from '../../../helpers/render-screen.tsx'
+import { apiService, apiTask, apiTasks, MINUTE, serviceIdOf, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { renderScreen, type StateFields, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const services = (fields: StateFields = {}) => stateOn({ kind: 'services' }, fields)
 

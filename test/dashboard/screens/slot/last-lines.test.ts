@@ -6,11 +6,11 @@ import type { ApiReading } from '../../../../source/swarm/api/info.ts'
 import type { ApiTask, ApiTaskSpec } from '../../../../source/swarm/api/task.ts'
 import type { EngineProblem } from '../../../../source/swarm/connection/engine-problem.ts'
 import { createLogTail } from '../../../../source/swarm/logs/tail.ts'
-import { apiManager, apiNode, apiService, apiTask, SECOND, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { type App, appWith } from '../../../helpers/app.ts'
-import { AppWithMoments, replayOf } from '../../../helpers/app-with-moments.ts'
-import { openScreenAt } from '../../../helpers/every-screen.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiManager, apiNode, apiService, apiTask, SECOND, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { type App, appWith } from '../../../helpers/dashboard/app.ts'
+import { AppWithMoments, replayOf } from '../../../helpers/dashboard/app-with-moments.ts'
+import { openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 const SLOT = { kind: 'slot', ref: { kind: 'slot', serviceId: serviceIdOf('api'), slot: '1' } } as const
 const leader = apiManager('m1', { isLeader: true })

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { serviceIdOf } from '../../../helpers/api-builders.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+import { serviceIdOf } from '../../../helpers/builders/api.ts'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { renderScreen, type StateFields, stateOn, upperBorders } from '../../../helpers/rendering/render-screen.tsx'
 
 const thirdSlot = (service: string, view: StateFields['view'] = {}) =>
   stateOn(

@@ -13,9 +13,9 @@ import {
   MINUTE,
   SECOND,
   serviceIdOf,
-} from '../../../helpers/api-builders.ts'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+} from '../../../helpers/builders/api.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
 
 type TaskFields = Omit<Parameters<typeof apiTask>[0], 'service'>
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { fitSlots, shareRows } from '../../../../source/dashboard/screens/slots/share-rows.ts'
-import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/api-builders.ts'
-import { serviceNamed, wellReading } from '../../../helpers/cluster-builders.ts'
-import { readPanel, readRows } from '../../../helpers/read-panels.ts'
+import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/builders/api.ts'
+import { serviceNamed, wellReading } from '../../../helpers/builders/cluster.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
 
 type Fields = { readonly agoMs?: number; readonly brokenSlot?: number; readonly isUpdating?: boolean }
 

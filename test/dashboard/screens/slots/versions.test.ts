@@ -3,9 +3,9 @@ import { describe, test } from 'node:test'
 import { versionsOf } from '../../../../source/dashboard/screens/slots/versions.ts'
 import type { ApiService } from '../../../../source/swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../../../source/swarm/api/task.ts'
-import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/api-builders.ts'
-import { clusterOf, serviceNamed } from '../../../helpers/cluster-builders.ts'
-import { observeTasks } from '../../../helpers/slot-pictures.ts'
+import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/builders/api.ts'
+import { clusterOf, serviceNamed } from '../../../helpers/builders/cluster.ts'
+import { observeTasks } from '../../../helpers/rendering/slot-pictures.ts'
 
 type TaskFields = Partial<Parameters<typeof apiTask>[0]>
 

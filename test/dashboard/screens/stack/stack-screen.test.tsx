@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderScreen, stateOn, upperBorders } from '../../../helpers/render-screen.tsx'
+import { apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { renderScreen, stateOn, upperBorders } from '../../../helpers/rendering/render-screen.tsx'
 
 const labels = { 'com.docker.stack.namespace': 'shop' }
 

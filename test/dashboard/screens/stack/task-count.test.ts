@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTask } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { openScreenAt } from '../../../helpers/every-screen.ts'
-import { frameOf } from '../../../helpers/frame.tsx'
+import { apiService, apiTask } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
+import { frameOf } from '../../../helpers/rendering/frame.tsx'
 
 test('the summary of a stack and the title of its tasks have the same number', () => {
   const api = apiService({ name: 'api' })

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { findStack } from '../../../../source/dashboard/screens/stacks/stacks.tsx'
 import type { State } from '../../../../source/dashboard/state/state.ts'
-import { apiService, apiTasks, timeAgo } from '../../../helpers/api-builders.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { answered } from '../../../helpers/fact-lines.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
-import type { StateChange } from '../../../helpers/state-builders.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
+import { apiService, apiTasks, timeAgo } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import type { StateChange } from '../../../helpers/builders/state.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { answered } from '../../../helpers/rendering/fact-lines.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const inStack = (stack: string) => ({ labels: { 'com.docker.stack.namespace': stack } })
 

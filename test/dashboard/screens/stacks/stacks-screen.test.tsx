@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService, apiTasks } from '../../../helpers/api-builders.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { apiService, apiTasks } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 /** `shop_api` wants two tasks and has one on each of these nodes. */
 function stacksWith(apiNodes: readonly string[]) {

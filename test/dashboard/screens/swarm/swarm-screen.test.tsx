@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const value = { ID: 'x7k2mq9w4hfz', Spec: {} }
 const problem = { kind: 'http', status: 500, message: 'store is closed' } as const

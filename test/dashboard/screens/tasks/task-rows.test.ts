@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { allIds, selectedRow } from '../../../../source/dashboard/screens/registry.ts'
 import { currentView } from '../../../../source/dashboard/state/screen.ts'
 import type { ApiReading } from '../../../../source/swarm/api/info.ts'
-import { apiService, apiTask, serviceIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { wellReading } from '../../../helpers/cluster-builders.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
+import { apiService, apiTask, serviceIdOf } from '../../../helpers/builders/api.ts'
+import { wellReading } from '../../../helpers/builders/cluster.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const scaledTo = (replicas: number): Partial<ApiReading> => ({
   ...wellReading,

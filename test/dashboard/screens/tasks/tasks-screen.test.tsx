@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
-import { troubledReading } from '../../../helpers/readings.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
+import { troubledReading } from '../../../helpers/builders/readings.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const troubled = stateOn({ kind: 'tasks' }, { reading: troubledReading })
 

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import { currentView, serviceIdOf } from '../../../../source/dashboard/state/screen.ts'
-import { nodeIdOf } from '../../../helpers/api-builders.ts'
-import { appWith } from '../../../helpers/app.ts'
-import { EVERY_KEY, openScreenAt } from '../../../helpers/every-screen.ts'
-import { rowsOf } from '../../../helpers/panel-rows.ts'
-import { MOCK_CASES } from '../../../mock-cases/cases.ts'
+import { nodeIdOf } from '../../../helpers/builders/api.ts'
+import { REPORTED_SWARMS } from '../../../helpers/builders/reported-swarms.ts'
+import { appWith } from '../../../helpers/dashboard/app.ts'
+import { EVERY_KEY, openScreenAt } from '../../../helpers/dashboard/every-screen.ts'
+import { rowsOf } from '../../../helpers/rendering/panel-rows.ts'
 
 const ALL_TASKS = { kind: 'tasks' } as const
 const NODE = { kind: 'node', ref: { kind: 'node', id: nodeIdOf('first') } } as const
 
-const appOf = (name: 'ghost-tasks' | 'odd-nodes') => appWith(MOCK_CASES[name].reading)
+const appOf = (name: 'ghost-tasks' | 'odd-nodes') => appWith(REPORTED_SWARMS[name].reading)
 
 test('the list of all tasks ends with the tasks of removed services', () => {
   const app = openScreenAt(appOf('ghost-tasks'), ALL_TASKS, 'tasks')

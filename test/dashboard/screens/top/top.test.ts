@@ -7,8 +7,8 @@ import { findTaskUsage } from '../../../../source/dashboard/state/node-reports.t
 import { currentView } from '../../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import type { Usage } from '../../../../source/swarm/nodes/usage.ts'
-import { openPlace } from '../../../helpers/places.ts'
-import { readPanel, readRows } from '../../../helpers/read-panels.ts'
+import { openPlace } from '../../../helpers/dashboard/places.ts'
+import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
 import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 
 const listUse = (state: State, resource: keyof Usage) =>

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { trendPoints, trendRange } from '../../../../source/dashboard/screens/trends/trend-points.ts'
-import { trendSample } from '../../../helpers/trend-builders.ts'
+import { trendSample } from '../../../helpers/builders/trend.ts'
 
 const sample = (from: number, at: number, running: number, failures = 0, roundTripMs = 1) =>
   trendSample({ from, at, running, desired: 5, failures, roundTripMs })

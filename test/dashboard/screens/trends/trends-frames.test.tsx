@@ -1,11 +1,11 @@
 import { test } from 'node:test'
 import { withUi } from '../../../../source/dashboard/state/change-state.ts'
 import type { View } from '../../../../source/dashboard/state/screen.ts'
-import { MINUTE } from '../../../helpers/api-builders.ts'
-import { createFrameCheck, expectFrame } from '../../../helpers/expect-frame.ts'
-import { largeReading, strangeReading, troubledReading } from '../../../helpers/readings.ts'
-import { stateOf } from '../../../helpers/state-builders.ts'
-import { eventfulTrends, measure, measuredShop, trendSample } from '../../../helpers/trend-builders.ts'
+import { MINUTE } from '../../../helpers/builders/api.ts'
+import { largeReading, strangeReading, troubledReading } from '../../../helpers/builders/readings.ts'
+import { stateOf } from '../../../helpers/builders/state.ts'
+import { eventfulTrends, measure, measuredShop, trendSample } from '../../../helpers/builders/trend.ts'
+import { createFrameCheck, expectFrame } from '../../../helpers/rendering/expect-frame.ts'
 
 process.env.TZ = 'UTC'
 

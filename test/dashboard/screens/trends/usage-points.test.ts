@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { usagePoints } from '../../../../source/dashboard/screens/trends/usage-points.ts'
-import { trendSample } from '../../../helpers/trend-builders.ts'
+import { trendSample } from '../../../helpers/builders/trend.ts'
 
 const table = { ids: [], nanoCpus: [], memoryBytes: [] }
 

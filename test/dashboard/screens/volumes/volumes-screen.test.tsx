@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { apiService } from '../../../helpers/api-builders.ts'
-import { renderScreen, stateOn } from '../../../helpers/render-screen.tsx'
-import { resourcesWith } from '../../../helpers/resource-builders.ts'
+import { apiService } from '../../../helpers/builders/api.ts'
+import { resourcesWith } from '../../../helpers/builders/resource.ts'
+import { renderScreen, stateOn } from '../../../helpers/rendering/render-screen.tsx'
 
 const value = { Volumes: ['shop_db', 'shop_uploads'].map(Name => ({ Name, Driver: 'local', Scope: 'local' })) }
 const volumes = (readAgoMs: number) =>

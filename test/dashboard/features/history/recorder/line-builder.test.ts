@@ -3,9 +3,9 @@ import { test } from 'node:test'
 import { createLineBuilder } from '../../../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep } from '../../../../../source/dashboard/features/history/recorder/observe-step.ts'
 import type { RecordedLine, RecordedState } from '../../../../../source/recording/line.ts'
-import { apiTask } from '../../../../helpers/api-builders.ts'
-import { everySecretResources } from '../../../../helpers/every-secret.ts'
-import { RecordedApp } from '../../../../helpers/recorded-app.ts'
+import { apiTask } from '../../../../helpers/builders/api.ts'
+import { RecordedApp } from '../../../../helpers/dashboard/recorded-app.ts'
+import { everySecretResources } from '../../../../helpers/texts/every-secret.ts'
 
 test('two line builders share the recorded objects', async () => {
   const statesOfBuilders: [RecordedState[], RecordedState[]] = [[], []]

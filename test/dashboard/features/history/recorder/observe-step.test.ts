@@ -3,11 +3,11 @@ import { describe, test } from 'node:test'
 import { observeStep } from '../../../../../source/dashboard/features/history/recorder/observe-step.ts'
 import type { ConnectionStatus } from '../../../../../source/recording/entry.ts'
 import type { ApiSimulation } from '../../../../../source/swarm/api/simulation.ts'
-import { apiReading, NOW, SECOND } from '../../../../helpers/api-builders.ts'
-import { App } from '../../../../helpers/app.ts'
-import { wellReading } from '../../../../helpers/cluster-builders.ts'
-import { apiSimulation, simulatedReading } from '../../../../helpers/simulation-builders.ts'
-import { stateOf } from '../../../../helpers/state-builders.ts'
+import { apiReading, NOW, SECOND } from '../../../../helpers/builders/api.ts'
+import { wellReading } from '../../../../helpers/builders/cluster.ts'
+import { apiSimulation, simulatedReading } from '../../../../helpers/builders/simulation.ts'
+import { stateOf } from '../../../../helpers/builders/state.ts'
+import { App } from '../../../../helpers/dashboard/app.ts'
 
 /** The pace that is recorded with a reading. `seen`: what the simulation reports about its clock. */
 function recordedPace(seen: Partial<ApiSimulation> | null, reading = simulatedReading): number | undefined {

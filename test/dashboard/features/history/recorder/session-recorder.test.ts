@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { createSessionRecorder } from '../../../../../source/dashboard/features/history/recorder/session-recorder.ts'
 import { readSnapshot } from '../../../../../source/swarm/snapshot/snapshot.ts'
-import { AppOnSwarm } from '../../../../helpers/app-on-swarm.ts'
+import { AppOnSwarm } from '../../../../helpers/dashboard/app-on-swarm.ts'
 import { serviceSpec, simulatedSwarm } from '../../../../helpers/simulated-swarm.ts'
 
 test('in the past, deleted tasks with a secret variable have the version of the listed ones', async () => {

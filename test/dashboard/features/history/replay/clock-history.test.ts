@@ -3,10 +3,10 @@ import { describe, test } from 'node:test'
 import { createTimeline } from '../../../../../source/dashboard/features/history/replay/timeline.ts'
 import { toDisplayTime } from '../../../../../source/dashboard/state/display-clock.ts'
 import type { RecordedLine } from '../../../../../source/recording/line.ts'
-import { NOW, SECOND } from '../../../../helpers/api-builders.ts'
-import { headerLine } from '../../../../helpers/recording-builders.ts'
-import { simulatedReading } from '../../../../helpers/simulation-builders.ts'
-import { recordingOf } from '../../../../helpers/timed-recording.ts'
+import { NOW, SECOND } from '../../../../helpers/builders/api.ts'
+import { headerLine } from '../../../../helpers/builders/recording.ts'
+import { simulatedReading } from '../../../../helpers/builders/simulation.ts'
+import { recordingOf } from '../../../../helpers/builders/timed-recording.ts'
 
 const headerAt = (seconds: number) => headerLine({ at: NOW + seconds * SECOND, begunAt: NOW + seconds * SECOND })
 

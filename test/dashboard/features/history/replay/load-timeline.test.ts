@@ -4,7 +4,7 @@ import {
   type LoadOptions,
   loadTimeline,
 } from '../../../../../source/dashboard/features/history/replay/load-timeline.ts'
-import { NOW, SECOND } from '../../../../helpers/api-builders.ts'
+import { NOW, SECOND } from '../../../../helpers/builders/api.ts'
 import {
   emptyState,
   folderWith,
@@ -12,7 +12,7 @@ import {
   headerLine,
   readingFacts,
   textOf,
-} from '../../../../helpers/recording-builders.ts'
+} from '../../../../helpers/builders/recording.ts'
 
 const LINES = 5000
 

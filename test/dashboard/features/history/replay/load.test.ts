@@ -5,10 +5,10 @@ import { test } from 'node:test'
 import { exportRecording } from '../../../../../source/cli/run-export.ts'
 import { loadTimeline } from '../../../../../source/dashboard/features/history/replay/load-timeline.ts'
 import { screenOf } from '../../../../../source/dashboard/state/screen.ts'
-import { openRecorder } from '../../../../helpers/open-recorder.ts'
+import { openRecorder } from '../../../../helpers/dashboard/open-recorder.ts'
+import { compareWithReplay, watchFrames } from '../../../../helpers/dashboard/watched-frames.ts'
+import { temporaryFolder } from '../../../../helpers/process/temporary-folder.ts'
 import { startSimulatedProgram } from '../../../../helpers/simulated-program.ts'
-import { compareWithReplay, watchFrames } from '../../../../helpers/watched-frames.ts'
-import { temporaryFolder } from '../../../../helpers/whole-program.ts'
 
 test('a replay shows the same requests as the live dashboard, and scrubbing replaces their services', async t => {
   const file = join(temporaryFolder(t), 'load.jsonl')

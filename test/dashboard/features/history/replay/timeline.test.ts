@@ -20,9 +20,9 @@ import {
   NOW,
   SECOND,
   timeAgo,
-} from '../../../../helpers/api-builders.ts'
-import { wellReading } from '../../../../helpers/cluster-builders.ts'
-import { RecordingLines } from '../../../../helpers/recording-lines.ts'
+} from '../../../../helpers/builders/api.ts'
+import { wellReading } from '../../../../helpers/builders/cluster.ts'
+import { RecordingLines } from '../../../../helpers/builders/recording-lines.ts'
 
 function timelineOf({ lines }: { readonly lines: readonly RecordedLine[] }, limits?: TimelineLimits) {
   const timeline = createTimeline(limits === undefined ? {} : { limits })

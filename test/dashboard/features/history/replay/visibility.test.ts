@@ -3,8 +3,8 @@ import { describe, test } from 'node:test'
 import { createTimeline } from '../../../../../source/dashboard/features/history/replay/timeline.ts'
 import { createVisibilityTracker } from '../../../../../source/dashboard/features/history/replay/visibility.ts'
 import type { ConnectionStatus } from '../../../../../source/recording/entry.ts'
-import { NOW, SECOND } from '../../../../helpers/api-builders.ts'
-import { RecordingLines } from '../../../../helpers/recording-lines.ts'
+import { NOW, SECOND } from '../../../../helpers/builders/api.ts'
+import { RecordingLines } from '../../../../helpers/builders/recording-lines.ts'
 
 /**
  * The periods in which the swarm was not visible, for the bar of a replay and for a report. In seconds from the start.

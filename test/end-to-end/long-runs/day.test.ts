@@ -1,0 +1,154 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import { fileURLToPath } from 'node:url'
+import { assertNever } from '../../../source/basics/assert-never.ts'
+import { loadScenario } from '../../../source/dashboard/runtime/load-scenario.ts'
+import type { Event } from '../../../source/dashboard/runtime/program.ts'
+import { liveStateOf } from '../../../source/dashboard/state/live-state.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { startProgramOnSimulator } from '../../../source/demo/program-on-simulator.ts'
+import type { VirtualTimeProgram } from '../../../source/demo/virtual-time-program.ts'
+import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
+import { createSimulator } from '../../../source/simulator/simulator.ts'
+import type { Scenario } from '../../../source/simulator/state/scenario.ts'
+import { AppOnSwarm } from '../../helpers/dashboard/app-on-swarm.ts'
+import { monkey, type UserAction } from '../../helpers/dashboard/monkey.ts'
+import { trackListeners } from '../../helpers/process/live-listeners.ts'
+import { clickTargetsOf } from '../../helpers/rendering/click-targets.tsx'
+import { frameOf } from '../../helpers/rendering/frame.tsx'
+import { findFrameFault } from '../../helpers/rendering/frame-fault.ts'
+import { driveSwarm } from '../../helpers/simulated-swarm.ts'
+
+/** `MONKEY_SEED=7 npm test -- test/end-to-end/long-runs/day.test.ts` has another one; `npm run bench -- day` sets it on the whole program. */
+const SEED = Number(process.env.MONKEY_SEED ?? 1)
+const START = Date.UTC(2026, 0, 5, 12)
+const MINUTE_MS = 60_000
+const HOME = ['esc', 'esc', 'esc', 'end', '1', 'esc']
+
+describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
+  test('a day leaves every frame whole, and nothing in the state that grows on after its first half', async () => {
+    const scenario = await dayScenario()
+    const swarm = driveSwarm(createSimulator(buildWorld(scenario, SEED, START)), 'm1')
+    const day = new AppOnSwarm(swarm, { machines: ['m1', 'm2', 'm3'] })
+    const deeds = monkey(SEED)
+    const halves = [new Map<string, number>(), new Map<string, number>()] as const
+    for (let minute = 0; minute < 24 * 60; minute += 1) {
+      assert.ok(!day.app.state.ui.isQuitting, 'it has quit')
+      for (let deed = 0; deed < 8; deed += 1) perform(day, deeds.next().value)
+      if (minute % 15 === 0) assertWhole(day.app.state)
+      swarm.pass(MINUTE_MS)
+      day.app.pass(MINUTE_MS)
+      day.settle()
+      if (minute % 60 === 59) {
+        day.app.press(...HOME)
+        const { services } = liveStateOf(day.app.state).swarm.taskHistory
+        assert.ok(services.size < 10, `${services.size} services are remembered, and there were never more than five`)
+        noteMost(halves[minute < 12 * 60 ? 0 : 1], day.app.state)
+      }
+    }
+    const [first, second] = halves
+    for (const [part, size] of second) {
+      const before = first.get(part) ?? 0
+      // What grows all day is twice as large in the end.
+      assert.ok(size < before * 1.5 + 100, `${part} has grown from ${before} to ${size} values`)
+    }
+  })
+
+  test('hours leave nobody behind who listens to what is long over', async () => {
+    const countListeners = trackListeners()
+    const program = await startProgramOnSimulator({
+      scenario: await dayScenario(),
+      seed: SEED,
+      speed: 60,
+      startAt: START,
+      columns: 120,
+      rows: 36,
+      // An overview that measures keeps its connections to the nodes open.
+      preferences: { isMeasuring: false },
+    })
+    const deeds = monkey(SEED, KEYS_OF_TIME)
+    const counts: number[] = []
+    for (let round = 0; round < 6; round += 1) {
+      for (let deed = 0; deed < 25; deed += 1) {
+        for (const event of eventsOf(deeds.next().value, program.state())) await program.dispatch(event)
+        await pass(program, 300)
+      }
+      for (const key of HOME) await program.dispatch({ kind: 'key-pressed', key })
+      // Connections to nodes close after three idle minutes.
+      const isCounted = round % 3 === 2
+      await pass(program, isCounted ? 190_000 : 10_000)
+      const { all, ofOne } = countListeners()
+      assert.ok(ofOne <= 5, `one has ${ofOne} listeners`)
+      if (isCounted) counts.push(all)
+    }
+    await program.close()
+    // How many there are depends on the managers that have a connection. A listener that stays after each reading makes hundreds more.
+    const [first, second] = counts as [number, number]
+    assert.ok(second < first + 50, `${counts.join(', ')} listeners`)
+  })
+})
+
+/** With these, time would stand still, or go on at another pace. */
+const KEYS_OF_TIME = ['\\', '[', ']', '.']
+
+const pass = (program: VirtualTimeProgram, ms: number): Promise<void> =>
+  program.advanceTo(program.now() + ms, async () => false)
+
+async function dayScenario(): Promise<Scenario> {
+  const loaded = await loadScenario(fileURLToPath(new URL('../../bench/day.yaml', import.meta.url)))
+  assert.ok(loaded.ok)
+  return loaded.scenario
+}
+
+function perform(day: AppOnSwarm, deed: UserAction): void {
+  if (deed.kind === 'rest') day.app.now += deed.ms
+  for (const event of eventsOf(deed, day.app.state)) day.app.happen(event)
+  day.settle()
+}
+
+/** What the program is told of a deed. */
+function eventsOf(deed: UserAction, state: State): readonly Event[] {
+  switch (deed.kind) {
+    case 'press':
+      return deed.keys.map(key => ({ kind: 'key-pressed', key }))
+    case 'paste':
+      return [{ kind: 'pasted', text: deed.text }]
+    case 'click':
+      return [{ kind: 'clicked', target: clickTargetsOf(state)(deed.column, deed.row), button: deed.button }]
+    case 'wheel':
+      return [{ kind: 'wheeled', target: clickTargetsOf(state)(deed.column, deed.row), steps: deed.steps }]
+    case 'resize':
+      return [{ kind: 'resized', columns: deed.columns, rows: deed.rows }]
+    case 'rest':
+      return []
+    default:
+      return assertNever(deed)
+  }
+}
+
+function assertWhole(state: State): void {
+  const frame = frameOf(state)
+  assert.equal(findFrameFault(frame.split('\n'), state.ui.size), null, frame)
+}
+
+/** How many values each part of the state had at the most. */
+function noteMost(most: Map<string, number>, state: State): void {
+  // The history of removed tasks holds more than one day: test/dashboard/state/task-history.test.ts fills it.
+  const {
+    swarm: { taskHistory: _ },
+    ui,
+    ...parts
+  } = liveStateOf(state)
+  // The saved views have a limit, which the monkey may reach only in the second half.
+  const { savedViews, ...navigation } = ui.navigation
+  assert.ok(Object.keys(savedViews).length <= 100)
+  for (const [part, value] of Object.entries({ ...parts, ui: { ...ui, navigation } })) {
+    most.set(part, Math.max(most.get(part) ?? 0, countValues(value)))
+  }
+}
+
+function countValues(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 1
+  const inside = value instanceof Map ? [...value.values()] : Object.values(value)
+  return inside.reduce((sum: number, one) => sum + countValues(one), 1)
+}

@@ -1,0 +1,73 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { runProgram, spawnProgram } from '../../helpers/built-program.ts'
+import { MANAGER, type Reply, refusal, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
+import { servedWorld } from '../../helpers/servers/served-world.ts'
+import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+
+const NO_LEADER = refusal(500, 'rpc error: code = Unknown desc = The swarm does not have a leader.')
+const INFO = { Name: 'm1', Swarm: { LocalNodeState: 'active', ControlAvailable: true, Cluster: { ID: '' } } }
+
+/** The answers of an engine that refuses each of these calls `times` times before the swarm has a leader. */
+function answersDuringElection(times: number): Readonly<Record<string, Reply>> {
+  const left = new Map<string, number>()
+  const reply = (path: string, refused: Reply): Reply => {
+    return (request, response) => {
+      const count = left.get(path) ?? times
+      left.set(path, count - 1)
+      const now = count > 0 ? refused : MANAGER[path]
+      return typeof now === 'function' ? now(request, response) : response.end(JSON.stringify(now))
+    }
+  }
+  return {
+    '/info': reply('/info', (_request, response) => response.end(JSON.stringify(INFO))),
+    ...Object.fromEntries(['/nodes', '/services', '/tasks'].map(path => [path, reply(path, NO_LEADER)])),
+  }
+}
+
+test('status waits for a leader during an election, and prints a notice', async context => {
+  const { endpoint } = await startFakeEngine(context, answersDuringElection(1))
+  const { code, out, error } = await runProgram('status', '--host', endpoint.name)
+  assert.equal(
+    error,
+    'swarmtop: The swarm has no leader; waiting up to 90 s for an election (--wait SECONDS to wait less)\n',
+  )
+  assert.notEqual(code, 3)
+  assert.match(out, /Engine 28\.2\.2/)
+})
+
+test('status with --wait 0 has exit code 3 during an election', async context => {
+  const { endpoint } = await startFakeEngine(context, answersDuringElection(Number.POSITIVE_INFINITY))
+  const { code, out } = await runProgram('status', '--json', '--wait', '0', '--host', endpoint.name)
+  assert.deepEqual([code, out], [3, ''])
+})
+
+test('status names the host that it was read from', async context => {
+  const { endpoint } = await startFakeEngine(context)
+  const hosts = ['--host', `${endpoint.name}.none`, '--host', endpoint.name]
+  const { out } = await runProgram('status', '--json', ...hosts)
+  assert.deepEqual(JSON.parse(out).source, { kind: 'engine', name: endpoint.name })
+})
+
+test('a signal ends status while it waits for a leader', async context => {
+  const { endpoint } = await startFakeEngine(context, answersDuringElection(Number.POSITIVE_INFINITY))
+  for (const [signal, code] of [
+    ['SIGTERM', 143],
+    ['SIGINT', 130],
+  ] as const) {
+    const status = spawnProgram('status', '--host', endpoint.name)
+    status.stderr.once('data', () => status.kill(signal))
+    assert.equal(await new Promise(resolve => status.once('exit', resolve)), code)
+  }
+})
+
+test('status on a simulated swarm without a majority does not wait', async context => {
+  const swarm = simulatedSwarm()
+  swarm.pass(25_000)
+  for (const machine of ['node2', 'node3']) swarm.strike(machine, 'kill')
+  swarm.pass(60_000)
+  const { pathOf } = await servedWorld(context, swarm.simulator)
+  const { code, out, error } = await runProgram('status', '--host', `unix://${pathOf('node1')}`)
+  assert.deepEqual([code, error], [2, ''])
+  assert.match(out, /2 of its 3 managers must be up and connected/)
+})

@@ -1,0 +1,49 @@
+import assert from 'node:assert/strict'
+import { appendFileSync, cpSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { STILL_SWARM } from '../../helpers/built-program.ts'
+import { atEnd } from '../../helpers/process/at-end.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { openTerminal } from '../../helpers/terminal/terminal.ts'
+
+const BUILT = join(import.meta.dirname, '../../../dist')
+const RESTART = 'swarmtop was replaced: restart it'
+
+function startInstalled(t, scenario) {
+  const home = temporaryFolder(t)
+  const folder = join(home, 'dist')
+  cpSync(BUILT, folder, { recursive: true })
+  const command = [process.execPath, join(folder, 'cli.js'), '--simulate', scenario]
+  const terminal = openTerminal({ command, columns: 120, rows: 36, env: { HOME: home, TMPDIR: home } })
+  atEnd(t, terminal.close)
+  return { terminal, folder }
+}
+
+test('a dashboard whose files are gone creates a swarm, and asks for a restart', async t => {
+  const { terminal, folder } = startInstalled(t, 'first-swarm')
+  await terminal.waitForScreen(/\bI +create/i)
+  rmSync(folder, { recursive: true })
+  await terminal.waitForScreen(RESTART)
+  terminal.press('I')
+  await terminal.waitForScreen('First manager')
+  terminal.press('enter')
+  await terminal.waitForScreen('y init')
+  terminal.press('y')
+  await terminal.waitForScreen('manager1 created a swarm')
+  await terminal.waitForScreen(/● live/)
+  await terminal.waitForScreen(RESTART)
+  terminal.press('ctrl+c')
+  assert.equal((await terminal.exited).exitCode, 0)
+})
+
+test('after an upgrade, the running version plans a drain with its own code', async t => {
+  const { terminal, folder } = startInstalled(t, STILL_SWARM)
+  await terminal.waitForScreen(/● live/)
+  rmSync(folder, { recursive: true })
+  cpSync(BUILT, folder, { recursive: true })
+  for (const file of ['cli.js', 'plan-worker.js']) appendFileSync(join(folder, file), '\nthrow new Error("newer")')
+  await terminal.waitForScreen(RESTART)
+  terminal.press('2 d')
+  await terminal.waitForScreen('Takes about')
+})

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict'
+import { setImmediate } from 'node:timers/promises'
+import { render } from 'ink-testing-library'
+import type { Program } from '../../../source/dashboard/runtime/program.ts'
+import { createExternalPrograms } from '../../../source/dashboard/terminal/external-program.ts'
+import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
+import { LiveDashboard } from '../../../source/dashboard/terminal/live-dashboard.tsx'
+import { atEnd, type TestScope } from '../process/at-end.ts'
+import { startSimulatedProgram } from '../simulated-program.ts'
+import { driveSwarm } from '../simulated-swarm.ts'
+
+export const ENTER = '\r'
+export const ESC = '\u001b'
+
+/** Renders the live dashboard on a built-in scenario, with virtual time. Keys go through Ink's `stdin`. */
+export async function renderSimulatedDashboard(test: TestScope, scenario: string) {
+  // The terminal of ink-testing-library has 100 columns.
+  const simulated = await startSimulatedProgram(test, scenario, { columns: 100, preferences: { hasMouse: false } })
+  let keyHandled = Promise.withResolvers<void>()
+  const program: Program = { ...simulated.loop, dispatch: event => keyHandled.resolve(simulated.dispatch(event)) }
+  const frames = drawOnChange({
+    program,
+    clock: simulated.clock,
+    output: { bytesWritten: 0, writableNeedDrain: false },
+    limits: { minGapMs: 1000, bytesPerSecond: null },
+    onDrawn: () => {},
+  })
+  // While another program has the terminal, the dashboard does not clear the real screen at its end.
+  const externalPrograms = { ...createExternalPrograms(), isOpen: () => true }
+  const { stdin, lastFrame, unmount } = render(
+    <LiveDashboard {...{ program, frames, externalPrograms }} onResized={() => {}} />,
+  )
+  atEnd(test, () => {
+    frames.stop()
+    unmount()
+  })
+  const frame = () => lastFrame() ?? ''
+  const pass = async (ms: number) => {
+    await simulated.pass(ms)
+    await setImmediate()
+  }
+  return {
+    swarm: driveSwarm(simulated.simulator),
+    frame,
+    pass,
+    /** Writes each character on its own. Then a second passes, because a new question ignores keys at first. */
+    press: async (characters: string) => {
+      for (const character of characters) {
+        keyHandled = Promise.withResolvers()
+        stdin.write(character)
+        await keyHandled.promise
+      }
+      await pass(1000)
+    },
+    /** Lets simulated time pass until the frame matches. Fails after two minutes of it. */
+    passUntil: async (pattern: RegExp) => {
+      for (let seconds = 0; seconds < 120 && !pattern.test(frame()); seconds += 1) await pass(1000)
+      assert.match(frame(), pattern)
+    },
+  }
+}

@@ -1,0 +1,99 @@
+import assert from 'node:assert/strict'
+import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
+import { guardOperations } from '../../../source/operations/guard-operation.ts'
+import { OPERATIONS, type Operation } from '../../../source/operations/operation.ts'
+import { findRemedies } from '../../../source/operations/remedies/find-remedies.ts'
+import { diagnoseWithMaintenance } from '../../../source/operations/remedies/judge-cluster.ts'
+import { formatRemedy } from '../../../source/operations/remedies/remedy.ts'
+import type { Cluster } from '../../../source/swarm/cluster/cluster.ts'
+import { findNodeLocalMounts, formatMountName } from '../../../source/swarm/cluster/local-data.ts'
+import { EMPTY_CONTEXT } from '../../../source/swarm/doctor/diagnose.ts'
+import { reportAdvice } from '../builders/cluster.ts'
+import { readDockerCommand } from './read-docker-command.ts'
+
+/** Commands that match none of swarmtop's operations, and the reason why they do no harm in any swarm. */
+const HARMLESS: readonly (readonly [command: RegExp, reason: string])[] = [
+  [/^sudo timedatectl set-ntp true$/, 'sets only the clock'],
+  [/^docker service (ps|logs) /, 'only shows something'],
+  [/^docker node ps /, 'only shows something'],
+  [/^docker swarm join-token (?:manager|worker)$/, 'only shows the command for another machine'],
+  [
+    /^docker swarm ca --rotate$/,
+    'nodes keep their old certificates until they have new ones; waits for nodes that are Down',
+  ],
+  [/^docker stop \w+$/, 'stops a container that Swarm has told to stop'],
+  [/^docker inspect /, 'only shows something'],
+  [/^docker service update --update-order stop-first (--update-parallelism 0 )?\S+$/, 'continues an update that waits'],
+  [/^docker service update --restart-condition any \S+$/, 'starts a service that is down'],
+  [/^(?:journalctl|docker network (?:ls|inspect))\b/, 'only shows something'],
+  [/^docker service update --limit-memory \d+M \S+$/, 'replaces tasks that are killed at the old limit'],
+  [/^docker plugin (?:ls|install \S+)$/, 'changes no service'],
+  [/^docker volume update --availability active \S+$/, 'tasks that run keep running'],
+  [
+    /^docker service update --(?:reserve-cpu|reserve-memory|generic-resource-rm|log-driver|constraint-rm) .+$/,
+    'lets a pending task start; its instruction warns of local data',
+  ],
+  [/^docker system df$/, 'only shows something'],
+  [/^docker pull \S+$/, 'changes no service'],
+  [/^docker service update --with-registry-auth \S+$/, 'replaces no task, unless it resumes an update'],
+  [/^docker service update --restart-window 1h \S+$/, 'starts a service that is down'],
+  [
+    /^docker service update --constraint-add node\.(?:hostname|id)==\S+ \S+$/,
+    'brings a service back to its data, on a node that takes tasks',
+  ],
+  [/^docker service update --replicas-max-per-node \d+ \S+$/, 'a higher limit replaces no task'],
+]
+
+/** Problems that are over need no remedy. */
+const PAST_KINDS = ['recovered', 'agent-was-stuck']
+
+const KEYS = new Set(KEY_ACTIONS.map(({ name }) => name))
+
+/** Checks that the swarm would accept each command that the doctor and `status` advise. */
+export function checkAdvice(moment: string, cluster: Cluster): void {
+  for (const finding of diagnoseWithMaintenance(cluster, EMPTY_CONTEXT)) {
+    for (const subject of finding.subjects) {
+      const remedies = findRemedies(finding, subject, cluster)
+      const where = `${moment}: ${finding.kind} ${subject.name}`
+      assert.ok(remedies.length > 0 || PAST_KINDS.includes(finding.kind), `${where}: nothing helps`)
+      for (const remedy of remedies) {
+        const { keyAction, command, changes } = remedy
+        const instruction = formatRemedy(remedy)
+        const operations = changes.flatMap(change => change.operations ?? (change.kind in OPERATIONS ? change : []))
+        assert.ok(keyAction === null || KEYS.has(keyAction), `${where}: no key is called ${keyAction}`)
+        assert.equal(refusalOf(operations, cluster), null, `${where}: ${instruction}`)
+        for (const operation of operations) checkData(`${where}: ${instruction}`, operation, instruction, cluster)
+        checkCommand(where, command, cluster)
+      }
+    }
+  }
+  for (const { kind, commands } of reportAdvice(cluster)) {
+    for (const command of commands) checkCommand(`${moment}: status, ${kind}`, command, cluster)
+  }
+}
+
+export const refusalOf = (operations: readonly Operation[], cluster: Cluster) =>
+  guardOperations(operations, cluster, { isReadOnly: false })
+
+/** Reads the command itself. The operation that the product stores next to it is not used. */
+function checkCommand(where: string, command: string, cluster: Cluster): void {
+  if (command === '' || HARMLESS.some(([pattern]) => pattern.test(command))) return
+  const operations = readDockerCommand(command, cluster)
+  assert.ok(operations !== null, `${where}: ${command} is neither an operation nor known to be harmless`)
+  assert.equal(refusalOf(operations, cluster), null, `${where}: ${command}`)
+}
+
+const MOVES_TASKS: readonly Operation['kind'][] = [
+  'scale',
+  'force-update',
+  'change-image',
+  'roll-back',
+  'resume-update',
+]
+
+function checkData(where: string, operation: Operation, words: string, cluster: Cluster): void {
+  const service = 'serviceId' in operation ? cluster.serviceById.get(operation.serviceId)?.service : undefined
+  if (service === undefined || !MOVES_TASKS.includes(operation.kind)) return
+  for (const mount of findNodeLocalMounts(service))
+    assert.ok(words.includes(formatMountName(mount)), `${where} leaves data behind`)
+}

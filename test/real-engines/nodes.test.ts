@@ -1,0 +1,142 @@
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { after, before, describe, type TestContext, test } from 'node:test'
+import { openProgram } from '../helpers/built-program.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { confirmQuestion } from '../helpers/terminal/answer-question.ts'
+import { allShown, pointedAt, type Shown } from '../helpers/terminal/dashboard-screen.ts'
+import type { Terminal } from '../helpers/terminal/terminal.ts'
+import type { Lab } from './lab/lab.ts'
+import { newSwarm } from './lab/process-lab.ts'
+import { type SshServers, startSshServers } from './lab/ssh-servers.ts'
+import { waitFor } from './lab/wait-for.ts'
+
+/** Five real engines, each with its own sshd and a task of `agent`. The key of node4 has changed; node5 has no sshd. */
+let lab: Lab
+let ssh: SshServers
+const directory = mkdtempSync(join(tmpdir(), 'swarmtop-lab-ssh-'))
+
+before(async () => {
+  lab = await newSwarm({ managers: 1 })
+  // Containers of earlier tests would keep their images.
+  await lab.docker('node3', 'container', 'prune', '--force')
+  const create = ['service', 'create', '--no-resolve-image', '--detach', '--name']
+  await lab.docker('node1', ...create, 'agent', '--mode', 'global', '--limit-memory', '64M', 'swarmtop-lab:1')
+  await lab.docker('node1', ...create, 'idle', '--replicas', '0', 'swarmtop-lab:2')
+  await lab.docker(
+    'node1',
+    'service',
+    'update',
+    '--no-resolve-image',
+    '--detach',
+    '--image',
+    'swarmtop-lab:done',
+    'idle',
+  )
+  ssh = await startSshServers(lab.machines, directory)
+  ssh.setKnownKey('node4', 'other')
+  ssh.stop('node5')
+  await waitFor('five tasks', async () => (await lab.docker('node1', 'service', 'ls')).includes('5/5'))
+})
+
+after(async () => {
+  ssh.stopAll()
+  // Other test files need the images that were pruned.
+  const archive = join(directory, 'images.tar')
+  await lab.docker('node1', 'save', '--output', archive, 'swarmtop-lab')
+  await lab.docker('node3', 'load', '--input', archive)
+  rmSync(directory, { recursive: true })
+})
+
+describe('through the manager, without rules', () => {
+  test('tasks are measured over one connection to each node, and the overview opens none', async t => {
+    const dashboard = await open(t, 'ssh://root@node1')
+    assert.ok(ssh.listCommands().every(command => !command.includes('ssh -W') && !command.includes('sh -c')))
+    dashboard.press('4')
+    await shows(dashboard, ...['node1', 'node2', 'node3'].map(measured), unmeasured('node4'), unmeasured('node5'))
+    await run(dashboard, 'node node2', /disk +.*free of/, /images +\d unused images/, /clock +within/)
+    assert.deepEqual(['node1', 'node2', 'node3', 'node4'].map(ssh.countLogins), [1, 1, 1, 0])
+
+    await run(dashboard, 'node node4', 'The host key of node4 has changed', /ssh-keygen -f \S+ -R 10\./)
+    await run(dashboard, 'node node5', 'node5 refuses ssh connections', /ssh -J root@node1 root@10\./)
+  })
+
+  test('x opens a shell on another node', async t => {
+    await useShell(await open(t, 'ssh://root@node1'), 'node2')
+  })
+
+  test('a shell on the manager uses the login of the dashboard', async t => {
+    const before = ssh.countLogins('node1')
+    await useShell(await open(t, 'ssh://root@node1'), 'node1')
+    assert.equal(ssh.countLogins('node1'), before + 1)
+  })
+
+  test(':leave shows a command with the jump host', async t => {
+    await run(await open(t, 'ssh://root@node1'), 'leave node3', /ssh -J root@node1 root@10\.\S+ docker swarm leave/)
+  })
+
+  test(':prune keeps the images of current and previous specs', async t => {
+    const dashboard = await open(t, 'ssh://root@node1')
+    await run(dashboard, 'prune node3', 'Delete 3 images on node3?', 'Type "node3"')
+    dashboard.press('?')
+    await shows(dashboard, 'swarmtop-lab:crash')
+    await confirmQuestion(dashboard, () => dashboard.type('\u0015node3\r'))
+    await shows(dashboard, '3 images deleted')
+    const tags = await lab.docker('node3', 'image', 'ls', 'swarmtop-lab', '--format', '{{.Tag}}')
+    assert.deepEqual(tags.split('\n').toSorted(), ['1', '2', 'done'])
+  })
+})
+
+describe('with rules', () => {
+  test('each node is reached in its own way, and a wrong engine is not used', async t => {
+    const rules = { node2: `unix://${lab.socket('node2')}`, node4: 'ssh://root@node2', '*': 'ssh://root@{hostname}' }
+    const dashboard = await open(t, `unix://${lab.socket('node1')}`, rules)
+    dashboard.press('4')
+    await shows(dashboard, ...['node1', 'node2', 'node3'].map(measured), unmeasured('node4'))
+    await useShell(dashboard, 'node2')
+    await run(dashboard, 'node node4', 'ssh://root@node2 is not the engine of node4')
+  })
+})
+
+async function open(t: TestContext, host: string, nodes = {}): Promise<Terminal> {
+  const folder = temporaryFolder(t)
+  mkdirSync(join(folder, 'swarmtop'))
+  writeFileSync(join(folder, 'swarmtop', 'config.yaml'), JSON.stringify({ nodes }))
+  const env = { PATH: ssh.path, XDG_CONFIG_HOME: folder }
+  const dashboard = openProgram(t, ['--host', host], { columns: 160, rows: 48, env })
+  await shows(dashboard, '● live', '5/5 tasks')
+  return dashboard
+}
+
+const shows = (dashboard: Terminal, ...wanted: readonly Shown[]) => dashboard.waitForScreen(allShown(...wanted))
+
+function run(dashboard: Terminal, command: string, ...wanted: readonly Shown[]) {
+  dashboard.type(`:${command}\r`)
+  return shows(dashboard, ...wanted)
+}
+
+const measured = (node: string) => new RegExp(`agent\\.${node} .* [\\d.]+[KM]/64M`)
+const unmeasured = (node: string) => new RegExp(`agent\\.${node} .* \\? +\\?/64M`)
+
+async function useShell(dashboard: Terminal, node: string): Promise<void> {
+  dashboard.press('4')
+  await shows(dashboard, pointedAt('agent\\.node1'))
+  if (node !== 'node1') dashboard.press('down')
+  await shows(dashboard, pointedAt(`agent\\.${node}`))
+  dashboard.press('x')
+  await shows(dashboard, `ash in agent.${node} of the service agent on ${node}`, '/ #')
+  dashboard.type('until stty size | grep -q "^3[01] 100"; do sleep 0.1; done; echo re"sized"; sleep 600\r')
+  // The docker CLI on the node misses a change of size in the moment after it has attached.
+  let tries = 0
+  await waitFor('the new size in the container', async () => {
+    tries += 1
+    dashboard.resize(100, 30 + (tries % 2))
+    return dashboard.screen().includes('resized')
+  })
+  dashboard.press('ctrl+c')
+  await shows(dashboard, /\^C\s+\/ #/)
+  dashboard.type('exit\r')
+  await shows(dashboard, '● live', pointedAt(`agent\\.${node}`), `opened a shell in agent.${node} on ${node}`)
+}

@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict'
+import { before, type TestContext, test } from 'node:test'
+import { type Dashboard, openDashboard } from '../helpers/terminal/dashboard-keys.ts'
+import { row } from '../helpers/terminal/dashboard-screen.ts'
+import type { Lab } from './lab/lab.ts'
+import { newSwarm } from './lab/process-lab.ts'
+import { nodeStates } from './lab/swarm.ts'
+import { waitFor } from './lab/wait-for.ts'
+import { leaderOf, MANAGERS } from './lab/whole-swarm.ts'
+
+/** The steps of the walkthroughs that are keys of the dashboard, on five real engines: each goes on from the one before. */
+let lab: Lab
+
+before(async () => {
+  lab = await newSwarm()
+  const pace = ['--update-parallelism', '2', '--update-monitor', '1s', '--replicas', '5']
+  const create = ['service', 'create', '--no-resolve-image', '--detach', '--name', 'web', ...pace, 'swarmtop-lab:1']
+  await lab.docker('node1', ...create)
+})
+
+test('d and a: a node comes back empty, and B says what to renew until all carry alike', async t => {
+  const { terminal, shows, onNode, agree } = open(t)
+  await shows('● live', row('web', '5/5'))
+  await onNode('node5', 'd')
+  await agree('Drain node5?', 'docker node update --availability drain node5')
+  await shows('drain node5: ')
+  await onNode('node5', 'a')
+  await agree('Activate node5?')
+  await shows('activate node5: ')
+  assert.equal((await placesOf('web')).includes('node5'), false)
+  terminal.press('B')
+  await shows(/Force update web \(5 tasks\): node\d has 2 tasks, node5 has 0/)
+  terminal.press('enter')
+  await agree('Rebalance web?', 'docker service update --force web', 'Replaces 5 tasks')
+  await shows('rebalance web: done in', 'Already balanced: 1 task on each node')
+  assert.deepEqual(await placesOf('web'), ['node1', 'node2', 'node3', 'node4', 'node5'])
+})
+
+test('what the recovery card prints works when it is pasted, and what remains ticks itself', async t => {
+  const leader = await leaderOf(lab, 'node1')
+  const [survivor = '', other = ''] = MANAGERS.filter(name => name !== leader)
+  const { terminal, shows, onNode, agree, agreeByName, overview } = open(t, survivor)
+  await shows('● live', '3 of 3 managers')
+  await Promise.all([lab.kill(leader), lab.kill(other)])
+  const screen = await shows('no quorum', `Last resort, on ${survivor} only`, '$ docker swarm init --force-new-cluster')
+  assert.equal(screen.includes('This is a simulation'), false)
+  const [, words = ''] = /\$ docker (swarm init --force-new-cluster --advertise-addr \S+)/.exec(screen) ?? []
+  assert.match(await lab.docker(survivor, ...words.split(' ')), /is now a manager/)
+  await shows('● live', `New cluster on ${survivor}`, `[x] ${survivor} is the leader`, '[ ] 1 manager')
+  await shows(`[ ] ${leader} is down`, `[ ] ${other} is down`)
+
+  const [back = '', gone = ''] = [leader, other].toSorted()
+  terminal.press('esc')
+  await onNode(gone, 'ctrl+d')
+  await agreeByName(gone, `Remove ${gone} from the swarm?`, `docker node rm ${gone}`)
+  terminal.press(':')
+  terminal.type('recovery')
+  terminal.press('enter')
+  await shows(`[x] ${gone} is removed`, `[ ] ${back} is down`)
+  const left = (await nodeStates(lab, survivor)).map(({ name }) => name)
+  assert.deepEqual([left.includes(gone), left.includes(back)], [false, true])
+
+  await lab.start(back)
+  const proposal = /\[ \] 2 managers, can lose 0: promote (node[45])/
+  const [, worker = ''] = proposal.exec(await shows(`[x] ${back} is a manager again`, proposal)) ?? []
+  terminal.press('esc')
+  await onNode(worker, 'p')
+  await agree(`Promote ${worker} to manager?`, `docker node promote ${worker}`)
+  overview()
+  await shows('3 of 3 managers', row('web', '5/5'))
+})
+
+function open(t: TestContext, ...machines: readonly string[]): Dashboard {
+  const own = machines.length === 0 ? ['node1'] : machines
+  return openDashboard(t, ...own.map(lab.socket))
+}
+
+/** The nodes of a service's running tasks, one for each, by name. */
+async function placesOf(service: string): Promise<readonly string[]> {
+  return (await runningOf(service)).map(([node = '']) => node).toSorted()
+}
+
+function runningOf(service: string): Promise<readonly (readonly string[])[]> {
+  const format = '{{.Node}}|{{.Image}}|{{.CurrentState}}'
+  const look = async () => {
+    const filter = ['--filter', 'desired-state=running', '--format', format]
+    const lines = (await lab.docker('node1', 'service', 'ps', service, ...filter)).split('\n')
+    return lines.map(line => line.split('|'))
+  }
+  return waitFor('every task to run', look, {
+    until: rows => rows.every(([, , state = '']) => state.startsWith('Running')),
+  })
+}

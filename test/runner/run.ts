@@ -1,0 +1,146 @@
+import { execFile } from 'node:child_process'
+import { setMaxListeners } from 'node:events'
+import { realpathSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parseArgs, promisify } from 'node:util'
+import { describeEngine } from '../real-engines/lab/engine.ts'
+import { removeAbandonedLabs } from '../real-engines/lab/remove.ts'
+import { findTests } from './find-tests.ts'
+import { formatCommand } from './format-failures.ts'
+import { KINDS, kindOf, needsEngines, needsProgram } from './kinds.ts'
+import { findObstacles } from './left-out.ts'
+import { Output } from './output.ts'
+import { planPhases } from './plan-batches.ts'
+import { runBatch, type Settings } from './run-batch.ts'
+
+const HELP = `npm test                 runs the fast tests, which need no internet, docker, browser or root
+npm test -- PATH…        runs all tests in these files and folders; a path in source/ stands for its tests
+npm run test:all         runs all tests, with whole sweeps
+
+  --kind KIND     runs only the files of one kind: ${KINDS.join(', ')}
+  --name NAME     runs only the tests and suites with this name
+  --times         ends with the files and the tests that took longest`
+
+/*
+ * With `SWARMTOP_LAB=required`, a run fails if this machine cannot start one of its files.
+ *
+ * Node runs this file as it is, so it may only import files from which Node can strip the types.
+ */
+process.chdir(join(import.meta.dirname, '../..'))
+settleEnvironment()
+process.exitCode = await main()
+
+async function main(): Promise<number> {
+  const { values, positionals: paths } = readArguments()
+  if (values.help) return end(HELP, 0)
+  const kind = values.kind ?? (values.all || paths.length > 0 ? null : 'fast')
+  if (kind !== null && !KINDS.some(known => known === kind)) {
+    return end(`There is no --kind ${kind}. Use one of these: ${KINDS.join(', ')}.`, 2)
+  }
+  const found = findTests(paths)
+  if (!found.ok) return end(found.text, 2)
+  // The command that repeats a failure has a name, and must find every case of a sweep.
+  if (values.all || values.name !== undefined) process.env.EVERY_EXIT = '1'
+
+  const selected = found.files.filter(file => kind === null || kindOf(file) === kind)
+  const obstacles = findObstacles(selected)
+  const files = selected.filter(file => !obstacles.some(obstacle => obstacle.files.includes(file)))
+  const output = new Output(process.stdout, {
+    fileCount: files.length,
+    isVerbose: paths.length > 0,
+    hasTimes: values.times,
+  })
+  for (const { reason, files } of obstacles) {
+    if (process.env.SWARMTOP_LAB !== 'required' || files.length === 0) continue
+    output.onFailure({ title: 'required tests', reason: `Can't run ${reason}.`, command: formatCommand(files) })
+  }
+  const signal = abortOnSignals()
+  if (await prepareProgram(files, output)) await runFiles(files, { name: values.name, signal, output })
+
+  const hasPassed = output.close([
+    ...(files.some(needsEngines) ? [describeEngine()] : []),
+    ...(signal.aborted ? ['The run was interrupted.'] : []),
+    ...(values.name === undefined ? [] : [`Left out the tests and suites whose whole name is not "${values.name}".`]),
+    ...obstacles.map(({ reason }) => `Left out ${reason}.`),
+    ...explainOtherKinds(found.files.length - selected.length, kind === 'fast'),
+  ])
+  return hasPassed && !signal.aborted ? 0 : 1
+}
+
+async function runFiles(files: readonly string[], settings: Settings): Promise<void> {
+  for (const { batches, processes } of planPhases(files, availableParallelism())) {
+    const queue = batches.values()
+    const work = async (): Promise<void> => {
+      for (const batch of queue) {
+        await runBatch(batch, settings)
+        // Engines have process groups of their own, and outlive a batch that was killed.
+        if (batch.some(needsEngines)) removeAbandonedLabs()
+      }
+    }
+    await Promise.all(Array.from({ length: processes }, work))
+  }
+}
+
+function explainOtherKinds(count: number, isFastRun: boolean): readonly string[] {
+  const which = isFastRun ? 'that are slow or need docker, ssh, a browser or root' : 'of other kinds'
+  return count === 0 ? [] : [`Left out ${count} files ${which}. To run them too: npm run test:all`]
+}
+
+function end(text: string, code: number): number {
+  console.log(text)
+  return code
+}
+
+function readArguments() {
+  const options = {
+    all: { type: 'boolean', default: false },
+    kind: { type: 'string' },
+    name: { type: 'string' },
+    times: { type: 'boolean', default: false },
+    help: { type: 'boolean', default: false },
+  } as const
+  try {
+    return parseArgs({ options, allowPositionals: true })
+  } catch (error) {
+    process.exit(end(`${(error as Error).message}\n\n${HELP}`, 2))
+  }
+}
+
+/**
+ * Removes settings of a CI server or a shell with which programs behave differently. React is used as in the built program.
+ * All tests share one compile cache, also those that set HOME.
+ */
+function settleEnvironment(): void {
+  const names = ['CI', 'NO_COLOR', 'FORCE_COLOR', 'COLUMNS', 'LINES', 'DOCKER_HOST', 'DOCKER_CONTEXT', 'DOCKER_CONFIG']
+  for (const name of names) delete process.env[name]
+  // Tests put sockets into folders of their own, for which the temporary folder of macOS leaves no room.
+  if (tmpdir().length > 20) process.env.TMPDIR = realpathSync('/tmp')
+  // Some files set this zone for their whole process. No result may depend on the other files of a batch.
+  process.env.TZ = 'UTC'
+  process.env.NODE_ENV = 'production'
+  // tsx applies the setting for JSX only to the files that its configuration includes.
+  process.env.TSX_TSCONFIG_PATH = join(import.meta.dirname, '../tsconfig.json')
+  process.env.SWARMTOP_COMPILE_CACHE = join(process.cwd(), 'node_modules/.cache/swarmtop')
+}
+
+/** Ctrl+C does not reach the process groups of the batches. It can arrive twice: from the terminal and from npm. */
+function abortOnSignals(): AbortSignal {
+  const stop = new AbortController()
+  setMaxListeners(0, stop.signal)
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(name, () => stop.abort())
+  process.stdout.on('error', () => stop.abort())
+  return stop.signal
+}
+
+/** Applies the patches, and builds the program if a test needs it. */
+async function prepareProgram(files: readonly string[], output: Output): Promise<boolean> {
+  const hook = files.some(needsProgram) ? 'build' : 'patch'
+  try {
+    await promisify(execFile)(process.execPath, ['source/build/package-hooks.js', hook])
+    return true
+  } catch (error) {
+    output.onFailure({ title: 'the build', reason: (error as Error).message, command: 'npm run build' })
+    return false
+  }
+}
