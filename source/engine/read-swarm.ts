@@ -99,12 +99,19 @@ async function sendQueries<Result>(
   while (step.done !== true) {
     const query = step.value
     const answer = await (query.name === 'info'
-      ? calls.readInfo(options.signal)
+      ? readInfo(calls, options)
       : calls.readList(query.name, options, query.filters))
     if (!answer.ok) return answer
     step = queries.next(answer.value)
   }
   return okResult(step.value)
+}
+
+/** Without progress here, a slow engine would be silent for two calls in a row, and its reading would count as late. */
+async function readInfo(calls: SwarmCalls, { signal, onProgress }: CallOptions): Promise<EngineResult<ApiInfo>> {
+  const info = await calls.readInfo(signal)
+  if (info.ok && hasLeader(info.value)) onProgress()
+  return info
 }
 
 /**
