@@ -271,3 +271,32 @@ function findCircle(graph: ReadonlyMap<string, readonly string[]>): readonly str
   }
   return []
 }
+
+/** Benchmarks also start other builds and other programs. */
+function findTestCode(pattern: RegExp): readonly string[] {
+  const cwd = import.meta.dirname
+  return globSync('*/**/*.{ts,tsx}', { cwd, exclude: ['bench/**'] })
+    .filter(file => pattern.test(readFileSync(join(cwd, file), 'utf8')))
+    .toSorted()
+}
+
+test('tests start the dashboard with startDashboard, apart from the unit tests of the loop and its frames', () => {
+  assert.deepEqual(findTestCode(/\bstart(Program|ProgramOnSimulator|VirtualTimeProgram)\(/), [
+    'dashboard/runtime/program.test.ts',
+    'dashboard/terminal/frames.test.ts',
+    'helpers/start-dashboard.ts',
+  ])
+})
+
+test('tests start the built program with swarmtop', () => {
+  assert.deepEqual(findTestCode(/^(?=.*process\.execPath)(?=.*\bcli\.js)/s), ['helpers/built-program.ts'])
+})
+
+test('a test that renders a component is a .tsx file, so that it gets the warnings of React', () => {
+  const files = findTestCode(/'ink-testing-library'|\/render-(component|screen|live)\.tsx'/)
+  assert.ok(files.length > 0)
+  assert.deepEqual(
+    files.filter(file => !file.endsWith('.tsx')),
+    [],
+  )
+})

@@ -1,5 +1,5 @@
+import { waitFor } from '../helpers/process/wait-for.ts'
 import type { Terminal } from '../helpers/terminal/terminal.ts'
-import { waitFor } from '../real-engines/lab/wait-for.ts'
 import type { Report } from './figures.ts'
 import { besideOtherBuild, withBuilds } from './other-build.ts'
 import { lookAt, memoryMb, pause } from './processes.ts'

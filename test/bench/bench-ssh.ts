@@ -4,7 +4,8 @@ import type { TestContext } from 'node:test'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
 import { findPeriodMs } from '../../source/swarm/connection/reading-periods.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
-import { callSocket, newFolder } from '../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { callSocket } from '../helpers/servers/served-world.ts'
 import { findSshServerObstacle, startSshServer } from '../helpers/servers/ssh-server.ts'
 import { openTerminal, type Terminal } from '../helpers/terminal/terminal.ts'
 import { labObstacle } from '../real-engines/lab/obstacle.ts'
@@ -58,7 +59,7 @@ export async function benchSsh(report: Report): Promise<void> {
       stageOf(await startRealSwarm(scope, SMALL)),
       stageOf(await startSimulatedSwarm(scope, LARGE)),
     ]
-    const record = ['--record', join(await newFolder(scope), 'night.jsonl')]
+    const record = ['--record', join(temporaryFolder(scope), 'night.jsonl')]
 
     const [{ kilobytes }] = await Promise.all([measureRest(large), benchRest(small, record)])
     await benchSlowLink(small)

@@ -7,7 +7,7 @@ import {
   openFlightRecorder,
 } from '../../source/dashboard/features/history/recorder/flight-recorder.ts'
 import { readRecording } from '../../source/recording/read-recording.ts'
-import { RecordedApp } from '../helpers/dashboard/recorded-app.ts'
+import { recordedApp } from '../helpers/dashboard/app.ts'
 import { readingOf } from '../helpers/planning-builders.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 import type { RecordedSize, RecordingFigures } from './bench-recording.ts'
@@ -33,7 +33,7 @@ async function measureFile(file: string, name: string, size: RecordedSize) {
   if (!opened.ok) throw new Error(opened.text)
   const { recorder } = opened
   const swarm = fill(size)
-  const app = new RecordedApp((event, before, after) => recorder.observe(event, before, after))
+  const app = recordedApp((event, before, after) => recorder.observe(event, before, after))
   app.readNext(readingOf(swarm))
   await recorder.whenWritten()
   const fullBytes = statSync(file).size

@@ -1,7 +1,7 @@
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { describeEngine } from '../real-engines/lab/engine.ts'
 import { type Lab, startLab } from '../real-engines/lab/lab.ts'
 import { labObstacle } from '../real-engines/lab/obstacle.ts'
-import { waitFor } from '../real-engines/lab/wait-for.ts'
 import { pause } from './processes.ts'
 import { serviceNames } from './simulation.ts'
 import type { Watched } from './watched.ts'

@@ -3,11 +3,11 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { loadConfiguration } from '../../source/cli/load-configuration.ts'
-import { newFolder } from '../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 
 /** Creates a folder for configuration files. `load` removes its path from the result. */
 async function newHome(context: TestContext) {
-  const home = await newFolder(context)
+  const home = temporaryFolder(context)
   const folder = join(home, 'swarmtop')
   mkdirSync(folder)
   const load = async () => {

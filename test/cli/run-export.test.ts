@@ -10,7 +10,8 @@ import { readRootCertificates } from '../../source/swarm/snapshot/swarm-settings
 import { facts, full, header, recordedSwarm } from '../helpers/builders/recorded.ts'
 import { openRecording } from '../helpers/builders/recording.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
-import { newFolder, servedWorld } from '../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { servedWorld } from '../helpers/servers/served-world.ts'
 import { EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../helpers/simulated-swarm.ts'
 
 function shop(): SimulatedSwarm {
@@ -64,7 +65,7 @@ async function exportFrom(
 
 test('a snapshot is a recording with one reading, and only its owner can open it', async context => {
   const { pathOf } = await servedWorld(context, shop().simulator)
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   for (const [name, isScrubbed] of [
     ['plain.jsonl', false],
     ['scrubbed.jsonl', true],
@@ -96,7 +97,7 @@ test('a snapshot is a recording with one reading, and only its owner can open it
 
 test('a snapshot names the host that it was read from', async context => {
   const { pathOf } = await servedWorld(context, shop().simulator)
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   const output = join(folder, 'plain.jsonl')
   const host = `unix://${pathOf('node1')}`
   assert.equal(await exportFrom([`unix://${folder}/none.sock`, host], false, output), 0)
@@ -111,7 +112,7 @@ test('a completed job has no missing tasks in a snapshot', async context => {
   swarm.create({ ...serviceSpec('migrate', { image: 'job', restart: { Condition: 'none' } }), Mode })
   swarm.pass(60_000)
   const { pathOf } = await servedWorld(context, swarm.simulator)
-  const output = join(await newFolder(context), 'job.jsonl')
+  const output = join(temporaryFolder(context), 'job.jsonl')
   assert.equal(await exportFrom(`unix://${pathOf('node1')}`, false, output), 0)
   const opened = await openRecording(output)
   const full = opened.ok ? opened.lines[1] : undefined
@@ -125,7 +126,7 @@ test('a snapshot contains no passwords from labels, errors and host names', asyn
   swarm.create({ ...serviceSpec('broken', { replicas: 1, image: 'broken' }), Labels: labels })
   swarm.pass(60_000)
   const { pathOf } = await servedWorld(context, swarm.simulator)
-  const output = join(await newFolder(context), 'words.jsonl')
+  const output = join(temporaryFolder(context), 'words.jsonl')
   assert.equal(await exportFrom(`unix://${pathOf('node1')}`, false, output, 'https://hunter2@m1'), 0)
   const text = readFileSync(output, 'utf8')
   assert.ok(!text.includes('hunter2'))
@@ -134,7 +135,7 @@ test('a snapshot contains no passwords from labels, errors and host names', asyn
 
 test('a failed export overwrites no file and creates none', async context => {
   const { pathOf } = await servedWorld(context, shop().simulator)
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   const output = join(folder, 'there.jsonl')
   writeFileSync(output, 'mine')
   const host = `unix://${pathOf('node1')}`
@@ -161,7 +162,7 @@ test('a failed export overwrites no file and creates none', async context => {
 })
 
 test('a scrubbed recording keeps all lines, and the expiry date of the root certificate', async context => {
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   const [file, output] = [join(folder, 'night.jsonl'), join(folder, 'copy.jsonl')]
   const state = recordedSwarm(shop())
   const lines = [

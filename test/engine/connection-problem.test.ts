@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import type { Endpoint } from '../../source/engine/endpoint.ts'
 import { setEnvironment } from '../helpers/process/environment.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { openForTest, startFakeEngine, startFakeTcpEngine } from '../helpers/servers/fake-engine.ts'
-import { newFolder } from '../helpers/servers/served-world.ts'
 
 const NOBODY_UID = 65_534
 
@@ -18,19 +18,19 @@ async function ping(context: TestContext, endpoint: Endpoint) {
 const socketAt = (path: string): Endpoint => ({ kind: 'unix', name: `unix://${path}`, context: '', path })
 
 test('A missing socket', async context => {
-  const path = join(await newFolder(context), 'docker.sock')
+  const path = join(temporaryFolder(context), 'docker.sock')
   assert.deepEqual(await ping(context, socketAt(path)), { kind: 'no-socket', path })
 })
 
 test('A path through a file', async context => {
-  const directory = await newFolder(context)
+  const directory = temporaryFolder(context)
   await writeFile(join(directory, 'file'), '')
   const path = join(directory, 'file', 'docker.sock')
   assert.deepEqual(await ping(context, socketAt(path)), { kind: 'no-socket', path })
 })
 
 test('A socket without a server', async context => {
-  const path = join(await newFolder(context), 'file')
+  const path = join(temporaryFolder(context), 'file')
   await writeFile(path, '')
   assert.deepEqual(await ping(context, socketAt(path)), { kind: 'refused', address: path })
 })

@@ -5,7 +5,8 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { openControl } from '../../source/engine/open-control.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
-import { callSocket, newFolder, servedWorld } from '../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { callSocket, servedWorld } from '../helpers/servers/served-world.ts'
 
 const { signal } = new AbortController()
 
@@ -96,7 +97,7 @@ describe('the control of a simulation', () => {
   })
 
   test('explains a missing socket, and a socket of another program', async context => {
-    const directory = await newFolder(context)
+    const directory = temporaryFolder(context)
     const path = join(directory, 'control.sock')
     const textOf = async () => {
       const state = await openControl(path).readState(signal)

@@ -8,7 +8,7 @@ import fc from 'fast-check'
 import { OutputTail } from '../../source/engine/program-output.ts'
 import { runProgram } from '../../source/engine/run-program.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
-import { waitFor } from '../real-engines/lab/wait-for.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 
 const KEPT_BYTES = 256 * 1024
 

@@ -1,7 +1,7 @@
-import type { Clock } from '../../source/basics/clock.ts'
+import type { VirtualClock } from '../../source/demo/virtual-clock.ts'
 
 /** A clock that only `advance` moves. It then runs the calls that are due, in order. */
-export class HeldClock implements Clock {
+export class HeldClock implements VirtualClock {
   #now: number
   #pausedMs = 0
   #calls: { at: number; call: () => void }[] = []
@@ -33,13 +33,26 @@ export class HeldClock implements Clock {
 
   advance(ms: number): void {
     const until = this.#now + ms
-    for (;;) {
-      const next = this.#calls.filter(({ at }) => at <= until).toSorted((one, other) => one.at - other.at)[0]
-      if (next === undefined) break
-      this.#calls = this.#calls.filter(other => other !== next)
-      this.#now = Math.max(this.#now, next.at)
-      next.call()
-    }
+    while ((this.#findNext()?.at ?? Number.POSITIVE_INFINITY) <= until) this.runNextTimer()
     this.#now = until
+  }
+
+  advanceTo = (at: number) => this.advance(Math.max(0, at - this.now()))
+
+  nextTimerAt = () => {
+    const next = this.#findNext()
+    return next === undefined ? null : next.at + this.#pausedMs
+  }
+
+  runNextTimer = () => {
+    const next = this.#findNext()
+    if (next === undefined) return
+    this.#calls = this.#calls.filter(other => other !== next)
+    this.#now = Math.max(this.#now, next.at)
+    next.call()
+  }
+
+  #findNext() {
+    return this.#calls.toSorted((one, other) => one.at - other.at)[0]
   }
 }

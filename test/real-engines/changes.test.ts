@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { openForTest } from '../helpers/servers/fake-engine.ts'
 import { startLab } from './lab/lab.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /** The options of each service, and the state of its only task after the first one has exited with code 0. */
 const SERVICES = [

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { before, beforeEach, type TestContext, test } from 'node:test'
-import { onSockets, openProgram, runProgram } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { allShown, isDrawnAsOld, row, type Shown } from '../helpers/terminal/dashboard-screen.ts'
 import type { Terminal } from '../helpers/terminal/terminal.ts'
 import type { Lab } from './lab/lab.ts'
@@ -58,7 +58,7 @@ test('when two of three die the loss is told, keys answer, and starting one mend
     `Last resort, on ${survivor} only`,
     lastResort,
   )
-  const status = await runProgram('status', ...onSockets(...[survivor, follower, leader].map(lab.socket)))
+  const status = await swarmtop(['status', ...onSockets(...[survivor, follower, leader].map(lab.socket))]).run()
   assert.equal(status.code, 2, status.error)
 
   dashboard.press('esc')
@@ -94,12 +94,12 @@ async function answersKeysWhileSwarmHangs(dashboard: Terminal, survivor: string)
 }
 
 function open(t: TestContext, ...machines: readonly string[]): Terminal {
-  return openProgram(t, onSockets(...machines.map(lab.socket)), { columns: 140, rows: 50 })
+  return swarmtop(onSockets(...machines.map(lab.socket)), { columns: 140, rows: 50 }).open(t)
 }
 
 /** How `swarmtop status` on a machine ended, and what it printed. */
 function runStatus(machine: string) {
-  return runProgram('status', ...onSockets(lab.socket(machine)))
+  return swarmtop(['status', ...onSockets(lab.socket(machine))]).run()
 }
 
 /** The screen on which all of it is to be seen at once. */

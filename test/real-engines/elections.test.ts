@@ -2,22 +2,15 @@ import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
 import { visibleRecoveryCard } from '../../source/dashboard/features/recovery/recovery.ts'
-import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
-import { openEngines } from '../../source/dashboard/runtime/engines.ts'
-import { findSource } from '../../source/dashboard/runtime/find-source.ts'
-import { createPerform } from '../../source/dashboard/runtime/perform.ts'
-import { type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
-import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
-import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
+import type { Program } from '../../source/dashboard/runtime/program.ts'
 import { MAX_ELECTION_MS } from '../../source/dashboard/state/lost-quorum.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
-import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
-import { onSockets, runProgram } from '../helpers/built-program.ts'
-import { atEnd } from '../helpers/process/at-end.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { frameOf } from '../helpers/rendering/frame.tsx'
+import { enginesAt, startDashboard } from '../helpers/start-dashboard.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
-import { waitFor } from './lab/wait-for.ts'
 import { createService, leaderOf, MANAGERS } from './lab/whole-swarm.ts'
 
 test('a manager whose link is cut for 20 s is never taken for a lost quorum, through whichever manager', async t => {
@@ -46,29 +39,22 @@ type Watched = { readonly name: string; readonly program: Program; readonly wron
 
 /** The program without a terminal. `wrong`: what it showed that only a lost quorum may show. */
 async function watch(t: TestContext, lab: Lab, name: string): Promise<Watched> {
-  const found = await findSource({ kind: 'engine', hosts: [`unix://${lab.socket(name)}`], context: null })
-  assert.ok(found.ok)
-  const engines = openEngines(found.source)
-  const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
+  const source = enginesAt([lab.socket(name)])
   const wrong: string[] = []
   let ledAt = SYSTEM_CLOCK.now()
   let isLong = false
-  const program = startProgram({
-    logic: DASHBOARD_LOGIC,
-    state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
-    clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
-    observe: (_, before, after) => {
-      if (after.swarm.polling.link.kind === 'live' && after.swarm.reading?.cluster.quorum.hasQuorum === true)
-        ledAt = after.now
-      isLong ||= isTooLong(ledAt, after.now)
-      if (!isLong) wrong.push(...alarmsIn(before, after))
+  const { loop: program } = await startDashboard(
+    t,
+    { source },
+    {
+      observe: (_, before, after) => {
+        if (after.swarm.polling.link.kind === 'live' && after.swarm.reading?.cluster.quorum.hasQuorum === true)
+          ledAt = after.now
+        isLong ||= isTooLong(ledAt, after.now)
+        if (!isLong) wrong.push(...alarmsIn(before, after))
+      },
     },
-  })
-  atEnd(t, async () => {
-    program.stop()
-    await engines.close()
-  })
+  )
   await shows(program, 'a whole swarm', isWhole)
   return { name, program, wrong }
 }
@@ -76,7 +62,7 @@ async function watch(t: TestContext, lab: Lab, name: string): Promise<Watched> {
 /** What `status` says through this manager, if it takes an election for a lost quorum. */
 async function earlyAlarm(lab: Lab, name: string): Promise<readonly string[]> {
   const startedAt = Date.now()
-  const { code, out } = await runProgram('status', ...onSockets(lab.socket(name)))
+  const { code, out } = await swarmtop(['status', ...onSockets(lab.socket(name))]).run()
   return code === 2 && !isTooLong(startedAt, Date.now()) ? [out] : []
 }
 

@@ -4,14 +4,14 @@ import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import type { CommandPlan } from '../../source/operations/commands/command-plan.ts'
 import type { ApiTask } from '../../source/swarm/api/task.ts'
-import { onSockets, runProgramIn } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { ENGINE_CASES, formatCase } from '../helpers/docker-cli/engine-cases.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { callSocket } from '../helpers/servers/served-world.ts'
 import { COMMAND_ENV } from './lab/commands.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /** Plans each command, runs it on a real engine, and expects the same outcome and error from both. */
 let lab: Lab
@@ -105,7 +105,7 @@ function create(stack: string, flags: readonly string[]): readonly string[] {
 
 async function plan(words: readonly string[]): Promise<CommandPlan & { readonly code: number }> {
   const args = ['plan', '--json', ...onSockets(lab.socket('node1')), '--', 'docker', ...words]
-  const { code, out, error } = await runProgramIn({ PATH: COMMAND_ENV.PATH }, ...args)
+  const { code, out, error } = await swarmtop(args, { env: { PATH: COMMAND_ENV.PATH } }).run()
   assert.notEqual(out, '', error)
   return { ...JSON.parse(out), code }
 }

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { answer, openDashboard } from '../helpers/terminal/dashboard-keys.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
+import { answer, controlByKeys, ROOM_FOR_DETAILS } from '../helpers/terminal/dashboard-keys.ts'
 import { newSwarm } from './lab/process-lab.ts'
 
 test('by keys: leave, init, a join command that works, and a running service', async t => {
   const lab = await newSwarm({ nodes: 1, managers: 1 })
-  const { terminal, shows } = openDashboard(t, lab.socket('node1'))
+  const { terminal, shows } = controlByKeys(swarmtop(onSockets(lab.socket('node1')), ROOM_FOR_DETAILS).open(t))
   const enter = (text: string) => {
     terminal.type(text)
     terminal.press('enter')

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { before, type TestContext, test } from 'node:test'
-import { onSockets, openProgram } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { allShown, focusOn, pointedAt, type Shown } from '../helpers/terminal/dashboard-screen.ts'
 import type { Terminal } from '../helpers/terminal/terminal.ts'
 import type { Lab } from './lab/lab.ts'
@@ -98,7 +98,7 @@ function create(name: string, options: readonly string[], image: string, ...comm
 }
 
 function open(t: TestContext): Terminal {
-  return openProgram(t, onSockets(lab.socket('node1')), { columns: 140, rows: 50 })
+  return swarmtop(onSockets(lab.socket('node1')), { columns: 140, rows: 50 }).open(t)
 }
 
 function shows(dashboard: Terminal, ...wanted: readonly Shown[]): Promise<string> {

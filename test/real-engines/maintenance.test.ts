@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { request } from 'node:http'
 import { before, type TestContext, test } from 'node:test'
-import { onSockets, openProgram } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { allShown, type Shown } from '../helpers/terminal/dashboard-screen.ts'
 import { pressUntilShown } from '../helpers/terminal/maintenance-keys.ts'
 import type { Terminal } from '../helpers/terminal/terminal.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 import { nodeStates } from './lab/swarm.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /** A whole rolling maintenance of five real engines, by keys, while a service must not lose a single task. */
 let lab: Lab
@@ -78,7 +78,7 @@ test('no task is missed, and the quorum is never lost, while each node is draine
 })
 
 function open(t: TestContext, env: Readonly<Record<string, string>>): Terminal {
-  return openProgram(t, onSockets(...MANAGERS.map(lab.socket)), { columns: 140, rows: 40, env })
+  return swarmtop(onSockets(...MANAGERS.map(lab.socket)), { columns: 140, rows: 40, env }).open(t)
 }
 
 function shows(dashboard: Terminal, ...wanted: readonly Shown[]): Promise<string> {

@@ -3,15 +3,15 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
-import { openProgram } from '../helpers/built-program.ts'
+import { swarmtop } from '../helpers/built-program.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { confirmQuestion } from '../helpers/terminal/answer-question.ts'
 import { allShown, pointedAt, type Shown } from '../helpers/terminal/dashboard-screen.ts'
 import type { Terminal } from '../helpers/terminal/terminal.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 import { type SshServers, startSshServers } from './lab/ssh-servers.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /** Five real engines, each with its own sshd and a task of `agent`. The key of node4 has changed; node5 has no sshd. */
 let lab: Lab
@@ -105,7 +105,7 @@ async function open(t: TestContext, host: string, nodes = {}): Promise<Terminal>
   mkdirSync(join(folder, 'swarmtop'))
   writeFileSync(join(folder, 'swarmtop', 'config.yaml'), JSON.stringify({ nodes }))
   const env = { PATH: ssh.path, XDG_CONFIG_HOME: folder }
-  const dashboard = openProgram(t, ['--host', host], { columns: 160, rows: 48, env })
+  const dashboard = swarmtop(['--host', host], { columns: 160, rows: 48, env }).open(t)
   await shows(dashboard, '● live', '5/5 tasks')
   return dashboard
 }

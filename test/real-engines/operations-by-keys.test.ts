@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { before, type TestContext, test } from 'node:test'
-import { type Dashboard, openDashboard } from '../helpers/terminal/dashboard-keys.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
+import { controlByKeys, type Dashboard, ROOM_FOR_DETAILS } from '../helpers/terminal/dashboard-keys.ts'
 import { row } from '../helpers/terminal/dashboard-screen.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 import { nodeStates } from './lab/swarm.ts'
-import { waitFor } from './lab/wait-for.ts'
 import { leaderOf, MANAGERS } from './lab/whole-swarm.ts'
 
 /** The steps of the walkthroughs that are keys of the dashboard, on five real engines: each goes on from the one before. */
@@ -72,7 +73,7 @@ test('what the recovery card prints works when it is pasted, and what remains ti
 
 function open(t: TestContext, ...machines: readonly string[]): Dashboard {
   const own = machines.length === 0 ? ['node1'] : machines
-  return openDashboard(t, ...own.map(lab.socket))
+  return controlByKeys(swarmtop(onSockets(...own.map(lab.socket)), ROOM_FOR_DETAILS).open(t))
 }
 
 /** The nodes of a service's running tasks, one for each, by name. */

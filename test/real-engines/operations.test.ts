@@ -14,10 +14,10 @@ import type { Cluster } from '../../source/swarm/cluster/cluster.ts'
 import { readSnapshot } from '../../source/swarm/snapshot/snapshot.ts'
 import { reportAdvice } from '../helpers/builders/cluster.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { type ProxiedRequest, startSocketProxy } from '../helpers/servers/socket-proxy.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /** Every operation once on real engines, followed to its end, and then looked at with the docker CLI. */
 let lab: Lab

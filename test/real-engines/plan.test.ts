@@ -3,14 +3,14 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
 import type { CommandPlan } from '../../source/operations/commands/command-plan.ts'
-import { onSockets, runProgram } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { confirmQuestion } from '../helpers/terminal/answer-question.ts'
-import { openDashboard } from '../helpers/terminal/dashboard-keys.ts'
+import { controlByKeys, ROOM_FOR_DETAILS } from '../helpers/terminal/dashboard-keys.ts'
 import { planAndRun, waitUntilSettled } from './compare-plans/plan-and-run.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /**
  * Plans docker commands and then runs them on five real engines. `planAndRun` compares objects, fields, tasks and
@@ -178,7 +178,7 @@ test('a port in use', async () => {
 })
 
 test(':deploy names the first failure, and Z rolls back what the deploy changed', async t => {
-  const { terminal, shows } = openDashboard(t, lab.socket('node1'))
+  const { terminal, shows } = controlByKeys(swarmtop(onSockets(lab.socket('node1')), ROOM_FOR_DETAILS).open(t))
   await shows('● live')
   terminal.press(':')
   await shows('Enter run')
@@ -211,14 +211,14 @@ test('a service with a missing image is advice, in its own plan and in others', 
     [deployAgain, 0, ['ignored-key', 'existing-problem']],
     [['node', 'update', '--label-add', 'a=b', 'node1'], 2, ['existing-problem']],
   ] as const) {
-    const { code, out } = await runProgram(
+    const { code, out } = await swarmtop([
       'plan',
       '--json',
       ...onSockets(lab.socket('node1')),
       '--',
       'docker',
       ...words,
-    )
+    ]).run()
     const advice = JSON.parse(out).advice.filter(({ services }) => services.includes('broken_app'))
     assert.deepEqual([code, advice.map(({ kind }) => kind)], [expected, kinds], out)
     assert.match(advice.at(-1).text, /No such image/)

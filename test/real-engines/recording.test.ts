@@ -3,25 +3,19 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
 import { runReport } from '../../source/cli/run-report.ts'
 import { loadTimeline } from '../../source/dashboard/features/history/replay/load-timeline.ts'
-import { KEY_ACTIONS } from '../../source/dashboard/input/key-actions.ts'
-import { openEngines } from '../../source/dashboard/runtime/engines.ts'
-import { findSource } from '../../source/dashboard/runtime/find-source.ts'
-import { createPerform } from '../../source/dashboard/runtime/perform.ts'
-import { type Observe, type Program, startProgram } from '../../source/dashboard/runtime/program.ts'
-import { NO_TERMINAL } from '../../source/dashboard/runtime/terminal-port.ts'
-import { createInitialState } from '../../source/dashboard/state/initial-state.ts'
+import type { Observe, Program } from '../../source/dashboard/runtime/program.ts'
 import type { ScreenRef } from '../../source/dashboard/state/screen.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
-import { DASHBOARD_LOGIC } from '../../source/dashboard/update.ts'
 import { hasFailedOrWasLost } from '../../source/swarm/life/outcome.ts'
 import { openRecorder } from '../helpers/dashboard/open-recorder.ts'
 import { compareWithReplay, type WatchedFrame, watchFrames } from '../helpers/dashboard/watched-frames.ts'
+import { atEnd, withScope } from '../helpers/process/at-end.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
+import { enginesAt, startDashboard } from '../helpers/start-dashboard.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 /** One run on three managers, recorded: a service fails, the leader is killed, another one leads. What is made of it below. */
 let lab: Lab
@@ -91,31 +85,19 @@ async function plant(): Promise<void> {
   )
 }
 
-/** The whole program with its recorder, but for the terminal: what it would show is kept. Watched is node2, and node1 leads. */
+/** Records the dashboard on node2, while node1 leads, and keeps its frames. */
 async function record(file: string): Promise<typeof recording> {
-  const found = await findSource({ kind: 'engine', hosts: [`unix://${lab.socket('node2')}`], context: null })
-  assert.ok(found.ok)
+  const source = enginesAt([lab.socket('node2')])
   const recorder = await openRecorder(file)
-  const engines = openEngines(found.source)
-  const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
   const steps: Parameters<Observe>[] = []
-  const program = startProgram({
-    logic: DASHBOARD_LOGIC,
-    state: createInitialState({ settings, now: SYSTEM_CLOCK.now(), columns: 120, rows: 36 }),
-    clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
-    observe: (event, was, is) => {
-      steps.push([event, was, is])
-      recorder.observe(event, was, is)
-    },
-  })
-  try {
-    await happen(program)
-  } finally {
-    program.stop()
-    await recorder.close()
-    await engines.close()
+  const observe: Observe = (...step) => {
+    steps.push(step)
+    recorder.observe(...step)
   }
+  await withScope(async scope => {
+    atEnd(scope, () => recorder.close())
+    await happen((await startDashboard(scope, { source }, { observe })).loop)
+  })
   // Drawing all screens takes seconds on a busy machine. During the run it would delay the ping that shows a missing leader.
   const watch = watchFrames(screensOf)
   for (const step of steps) watch.observe(...step)

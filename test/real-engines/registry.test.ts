@@ -4,12 +4,12 @@ import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { LOGIN, openBothClients } from '../helpers/docker-cli/compare-image-changes.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { answer } from '../helpers/terminal/dashboard-keys.ts'
 import { findCommand } from './lab/commands.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 import { REGISTRY_ADDRESS, registryObstacle } from './lab/registry.ts'
-import { waitFor } from './lab/wait-for.ts'
 
 const API = `${REGISTRY_ADDRESS}/shop/api`
 const imageOf = spec => spec.TaskTemplate.ContainerSpec.Image

@@ -5,15 +5,15 @@ import type { NodeSwitch, Operation } from '../../source/operations/operation.ts
 import type { ApiReading } from '../../source/swarm/api/info.ts'
 import { isAtRest } from './compare-plans/at-rest.ts'
 import { type Performance, type Piece, rehearseAndDo } from './compare-plans/rehearse-and-do.ts'
-import { engineOf, readNow, watchSwarm } from './compare-plans/sights.ts'
 import { sayPerformance } from './compare-plans/table.ts'
+import { engineOf, readNow, watchSwarm } from './compare-plans/watch-swarm.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 
 /**
  * Compares plans with what five real engines then do, slot by slot. Each test takes the swarm as the one before has left it.
  * Moves, places, the scheduler's reasons and the ends of updates have to be as planned. The times are printed only, also to the
- * file that `SWARMTOP_REHEARSALS` names; `npm run twins -- plans` compares them.
+ * file that `SWARMTOP_REHEARSALS` names; `npm run compare -- plans` compares them.
  */
 let lab: Lab
 /** To look up by what nodes and services are called. */

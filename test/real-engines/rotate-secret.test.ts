@@ -5,7 +5,7 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../source/basics/clock.ts'
-import { onSockets, openProgram, runProgram } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { temporaryFolder } from '../helpers/process/temporary-folder.ts'
 import { startFaultProxy } from '../helpers/servers/fault-proxy.ts'
 import { QUESTION_WITH_PLAN } from '../helpers/terminal/answer-question.ts'
@@ -56,10 +56,10 @@ test('a rotation fails and is undone, another continues after a lost answer, and
   await deploy(`file: ${old}`)
   const proxy = await startFaultProxy(socket, () => connect(lab.socket('node1')), SYSTEM_CLOCK)
   t.after(proxy.close)
-  const terminal = openProgram(t, [...onSockets(socket), '--record', recording, '--cast', cast], {
+  const terminal = swarmtop([...onSockets(socket), '--record', recording, '--cast', cast], {
     columns: 80,
     rows: 24,
-  })
+  }).open(t)
   const see = pattern => terminal.waitForScreen(pattern, { limitMs: 90_000 })
   const enter = async (text, shown) => {
     terminal.type(text)
@@ -118,8 +118,11 @@ test('a rotation fails and is undone, another continues after a lost answer, and
   const stored = readFileSync(cast, 'utf8') + readFileSync(recording, 'utf8')
   for (const text of ['horse', 'staple', btoa('battery-staple'), CONTENT.toString('base64')])
     assert.ok(!stored.includes(text), text)
-  assert.match((await runProgram('report', recording)).out, /--secret-add source=shop_wildcard_v3,target=wildcard/)
-  await runProgram('export', recording, '--scrub', '--output', scrubbed)
+  assert.match(
+    (await swarmtop(['report', recording]).run()).out,
+    /--secret-add source=shop_wildcard_v3,target=wildcard/,
+  )
+  await swarmtop(['export', recording, '--scrub', '--output', scrubbed]).run()
   assert.match(readFileSync(scrubbed, 'utf8'), /"rotate-secret"/)
   assert.doesNotMatch(readFileSync(scrubbed, 'utf8'), /wildcard|shop|next\.pem/)
 })

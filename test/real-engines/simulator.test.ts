@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { compare } from './compare-simulator/compare.ts'
+import { formatDifferences } from './compare-simulator/format-differences.ts'
 import { playBoth } from './compare-simulator/play-both.ts'
 import type { Script } from './compare-simulator/script.ts'
 import { readScripts } from './compare-simulator/scripts.ts'
-import { tell } from './compare-simulator/tell.ts'
 import type { Lab } from './lab/lab.ts'
 import { labObstacle } from './lab/obstacle.ts'
 import { newSwarm } from './lab/process-lab.ts'
@@ -24,7 +24,7 @@ describe('the simulator does what real engines do', { skip }, () => {
   /** What differs once may have been a race between Swarm's own parts; what differs twice is a difference. */
   const playAndCompare = async (script: Script): Promise<string> => {
     const [ofLab, ofSimulator] = await playBoth(script, lab)
-    return tell(compare(script, ofLab, ofSimulator))
+    return formatDifferences(compare(script, ofLab, ofSimulator))
   }
 
   for (const script of readScripts().filter(({ isEveryday }) => isEveryday)) {

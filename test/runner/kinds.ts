@@ -64,6 +64,9 @@ export const needsEngines = (file: string): boolean => /^test\/real-engines\/[^/
 export const needsProgram = (file: string): boolean =>
   needsEngines(file) || /^test\/(end-to-end|docs\/pictures)\//.test(file)
 
+/** These run on React's development build, which has the warnings. The others use the faster build of the program. */
+export const testsComponent = (file: string): boolean => file.endsWith('.tsx')
+
 export type Limits = {
   /** For one wait of a test, for a screen or another condition. */
   readonly waitMs: number

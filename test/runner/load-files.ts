@@ -1,6 +1,7 @@
-import { beforeEach, describe } from 'node:test'
+import { after, afterEach, beforeEach, describe } from 'node:test'
 import { pathToFileURL } from 'node:url'
 import { ALWAYS_SELECTED, sendMessage } from './messages.ts'
+import { collectReactWarnings } from './react-warnings.ts'
 
 /*
  * Runs the test files of its arguments in one process, each as a suite: loading React, Ink and the source takes longer than
@@ -12,6 +13,8 @@ Object.assign(process.stdout, { columns: 80, rows: 24 })
 
 /** Ends what the tests have started, which a signal alone would leave running. */
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => process.exit(1))
+
+const throwReactWarnings = collectReactWarnings()
 
 /** Copied before a test can mock it. */
 const { setImmediate } = globalThis
@@ -45,6 +48,8 @@ function runFile(file: string): Promise<void> {
         await flushResults()
         sendMessage({ kind: 'test-began', name })
       })
+      afterEach(throwReactWarnings)
+      after(throwReactWarnings)
       return import(pathToFileURL(file).href).finally(loaded.resolve)
     })
     return loaded.promise.then(flushResults)

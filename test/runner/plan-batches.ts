@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { kindOf, needsEngines } from './kinds.ts'
+import { kindOf, needsEngines, testsComponent } from './kinds.ts'
 import type { Batch } from './run-batch.ts'
 
 /** Batches of which `processes` run at a time. */
@@ -23,7 +23,11 @@ export function planPhases(files: readonly string[], processors: number): readon
 
 /** Loading the source takes as long as the tests of about eight files. */
 function planFast(files: readonly string[], processors: number): readonly Batch[] {
-  return dealOut(files, Math.min(processors * 3, Math.ceil(files.length / 8)))
+  const deal = (some: readonly string[], most: number) => dealOut(some, Math.min(most, Math.ceil(some.length / 8)))
+  const { components = [], others = [] } = Object.groupBy(files, file =>
+    testsComponent(file) ? 'components' : 'others',
+  )
+  return [...deal(others, processors + 1), ...deal(components, processors)]
 }
 
 /** These take longest, mostly waiting, and begin first. Those in `test/end-to-end/long-runs` also count what their process has open. */
@@ -41,7 +45,7 @@ function dealOut(files: readonly string[], count: number): readonly Batch[] {
 
 /** The files of a row share the engines of a process. A row takes about as long as the others; the last one has all other files. */
 const ENGINE_ROWS = [
-  ['simulator', 'operating', 'journeys', 'nodes'],
+  ['simulator', 'interrupted-operations', 'journeys', 'nodes'],
   ['operations-by-keys', 'elections'],
   ['dashboard', 'start-lab', 'plan'],
 ]

@@ -13,11 +13,12 @@ import { KILL_DELAY_MS, runBatch } from './run-batch.ts'
 const PASSES = "test('passes', () => {})"
 
 /** Runs each code as a test file, with the runner's clock held. The files are `0.mjs`, `1.mjs` and so on. */
-function start(t: TestContext, codes: readonly string[], name?: string) {
+function start(t: TestContext, codes: readonly string[], name?: string, extension = 'mjs') {
   t.mock.timers.enable({ apis: ['setTimeout', 'setInterval'] })
   const folder = temporaryFolder(t)
+  writeFileSync(join(folder, 'package.json'), '{"type":"module"}')
   const files = codes.map((code, index) => {
-    const file = join(folder, `${index}.mjs`)
+    const file = join(folder, `${index}.${extension}`)
     writeFileSync(file, `import { before, describe, test } from 'node:test'\n${code}`)
     return file
   })
@@ -90,6 +91,17 @@ for (const [what, code, reason] of [
     assert.deepEqual([hasPassed, counts], [false, '2 passed, 1 failed, 0 skipped'], text)
   })
 }
+
+test('a warning of React fails the test of a component that causes it', async t => {
+  const code = `import { createElement } from '${import.meta.resolve('react')}'
+    import { Box, renderToString } from '${import.meta.resolve('ink')}'
+    const render = keys => void renderToString(createElement(Box, null, keys.map(key => createElement(Box, { key }))))
+    test('repeats a key', () => render(['a', 'a']))
+    test('has unique keys', () => render(['a', 'b']))`
+  const { text, counts } = await start(t, [code], undefined, 'tsx').ended
+  assert.match(text, /repeats a key\n.*React warns: Encountered two children with the same key/)
+  assert.equal(counts, '1 passed, 1 failed, 0 skipped')
+})
 
 test('the name of its suite selects one of two tests with the same name', async t => {
   const code = `for (const name of ['keys', 'other keys']) describe(name, () => test('work', () => console.log(name)))`

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { releaseProcess, signalGroup } from '../../source/engine/stop-process.ts'
 import { type FailedTest, formatCommand, listFailures } from './format-failures.ts'
-import { type Limits, limitsOf } from './kinds.ts'
+import { type Limits, limitsOf, testsComponent } from './kinds.ts'
 import { ALWAYS_SELECTED, MESSAGE_DESCRIPTOR, type Message, readMessages } from './messages.ts'
 import type { Output } from './output.ts'
 
@@ -56,7 +56,11 @@ async function runProcess(
   // Node also matches a name after the names of all its suites. The first two suites have the name of the file.
   const only = names.map(selected => `--test-name-pattern=^(?:(\\S+) \\1 )?${RegExp.escape(selected)}$`)
   const child = spawn(process.execPath, ['--import', 'tsx', `--test-reporter=${REPORTER}`, ...only, LOADER, ...batch], {
-    env: { ...process.env, SWARMTOP_TEST_WAIT_MS: String(waitMs) },
+    env: {
+      ...process.env,
+      SWARMTOP_TEST_WAIT_MS: String(waitMs),
+      ...(batch.some(testsComponent) && { NODE_ENV: 'development' }),
+    },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     detached: true,
   })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { createDescriptorWriter } from '../../../source/cli/watch/descriptor-writer.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 
 function openPipe(t: TestContext) {
   const path = join(temporaryFolder(t), 'pipe')

@@ -8,13 +8,13 @@ import { test } from 'node:test'
 import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
 import { runShellCommand } from '../../../source/cli/watch/run-command.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
-import { newFolder } from '../../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 const run = (command: string, input = '{}\n', clock = new HeldClock(), onOutput = (_: Buffer) => {}) =>
   runShellCommand({ command, input, environment: { ...process.env, SWARMTOP_EVENT: 'begin' }, onOutput }, clock)
 
 test('a command can read the alert from /dev/stdin', async context => {
-  const file = join(await newFolder(context), 'read')
+  const file = join(temporaryFolder(context), 'read')
   assert.equal(await run(`{ echo "$SWARMTOP_EVENT"; cat /dev/stdin; } > '${file}'`, '{"id":"1"}\n'), null)
   assert.equal(await readFile(file, 'utf8'), 'begin\n{"id":"1"}\n')
 })
@@ -33,7 +33,7 @@ test('the end of a command is explained', async () => {
 })
 
 test('a command that hangs is stopped after a minute, with all its child processes', async context => {
-  const pipe = join(await newFolder(context), 'pipe')
+  const pipe = join(temporaryFolder(context), 'pipe')
   execFileSync('mkfifo', [pipe])
   const clock = new HeldClock()
   const result = run(`exec 3>'${pipe}'; trap '' TERM; sleep 1000 & echo started >&3; sleep 1000`, '', clock)

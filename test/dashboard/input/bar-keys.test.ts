@@ -11,7 +11,7 @@ import type { State } from '../../../source/dashboard/state/state.ts'
 import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
 import { hasEffect } from '../../helpers/dashboard/key-effect.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const SIZE = { columns: 80, rows: 24 }
 
@@ -76,7 +76,7 @@ describe('the key bar has only keys that do something, and a right side that nev
     ['in the past', 'stuck-update', 5, ', ,', false],
   ] as const) {
     test(what, async t => {
-      const program = await startSimulatedProgram(t, scenario, { ...SIZE, isReadOnly })
+      const program = await startDashboard(t, scenario, { ...SIZE, isReadOnly })
       await program.pass(seconds * 1000)
       for (const key of keys.split(' ').filter(Boolean)) await program.press(key)
       assert.equal(visibleRecoveryCard(program.state()), null)
@@ -88,7 +88,7 @@ describe('the key bar has only keys that do something, and a right side that nev
   }
 
   test('in logs, in YAML, in a maintenance and in the help', async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    const program = await startDashboard(t, 'quiet-day', SIZE)
     for (const keys of ['3 l', '/ a enter', 'q i', 'q 2 M', 'enter']) {
       await program.press(keys)
       checkKeys(program.state())
@@ -100,7 +100,7 @@ describe('the key bar has only keys that do something, and a right side that nev
 
 describe('the key bar', () => {
   test('offers what fits the state of a node', async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    const program = await startDashboard(t, 'quiet-day', SIZE)
     await program.press('2')
     assert.match(barOf(program.state()), /^ d drain {2}m demote {2}M maintain .* Esc back /)
     await program.press('G')
@@ -112,7 +112,7 @@ describe('the key bar', () => {
   })
 
   test('begins with the ways out of a paused update', async t => {
-    const program = await startSimulatedProgram(t, 'stuck-update', SIZE)
+    const program = await startDashboard(t, 'stuck-update', SIZE)
     await program.pass(20_000)
     await program.press('3')
     await program.enter('/web')
@@ -120,7 +120,7 @@ describe('the key bar', () => {
   })
 
   test('begins with the key that resumes a paused simulation, after the pinned keys of the overview', async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    const program = await startDashboard(t, 'quiet-day', SIZE)
     assert.doesNotMatch(barOf(program.state()), /time|Esc/)
     await program.press('\\ j')
     assert.match(barOf(program.state()), /^ d drain {2}p promote {2}f force update {2}\\ resume time /)
@@ -129,7 +129,7 @@ describe('the key bar', () => {
   })
 
   test('keeps its right side beside a short notice', async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', SIZE)
+    const program = await startDashboard(t, 'quiet-day', SIZE)
     await program.press('!')
     assert.match(barOf(program.state()), /^ ! does nothing here.* {2}\/ filter {2}: command {2}\? help$/)
   })

@@ -8,7 +8,7 @@ import { formatKey } from '../../../source/dashboard/state/key-groups.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 import { hasEffect } from '../../helpers/dashboard/key-effect.ts'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 describe('a key of k9s, lazygit or htop', () => {
   for (const [foreign, own] of [
@@ -29,7 +29,7 @@ describe('a key of k9s, lazygit or htop', () => {
   }
 
   test('names the right key in one line of 80 columns', async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', { columns: 80, rows: 24 })
+    const program = await startDashboard(t, 'quiet-day', { columns: 80, rows: 24 })
     for (const [place, key, notice] of [
       ['3', 'delete', 'Delete does nothing here. Ctrl+D removes the service.'],
       ['3', 'd', 'd only works on a node. Here, Ctrl+D removes the service, i shows the YAML.'],
@@ -57,7 +57,7 @@ describe('a key of k9s, lazygit or htop', () => {
   })
 
   test('s names the key for a shell above its prompt, until the user types', async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', { columns: 80, rows: 24 })
+    const program = await startDashboard(t, 'quiet-day', { columns: 80, rows: 24 })
     await program.press('3 s')
     assert.match(program.screen(), /Wrong key\? Esc cancels, x opens a shell\. *\n Replicas of /)
     await program.press('2')
@@ -93,7 +93,7 @@ describe('a key of k9s, lazygit or htop', () => {
 })
 
 test('the first o changes the order, although the rows are sorted by name', async t => {
-  const program = await startSimulatedProgram(t, 'quiet-day')
+  const program = await startDashboard(t, 'quiet-day')
   for (const panel of ['nodes', 'services', 'tasks']) {
     await program.enter(`:${panel}`)
     assert.notDeepEqual(rowIds(pressKey(program.state(), 'o').state, panel), rowIds(program.state(), panel), panel)

@@ -6,7 +6,7 @@ import { pressKey } from '../../../source/dashboard/input/key-press.ts'
 import { currentView } from '../../../source/dashboard/state/screen.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const NOTICE = 'Your keyboard layout is not Latin. Switch it, then press the key again.'
 const SIZE = { columns: 80, rows: 24 }
@@ -49,7 +49,7 @@ for (const [layer, scenario, seconds, keys, isShown] of [
   ['a name to confirm', 'quiet-day', 0, '5 ctrl+d', false],
 ] as const) {
   test(`${layer} ${isShown ? 'shows the whole notice in 80 columns' : 'takes the letter as text'}`, async t => {
-    const program = await startSimulatedProgram(t, scenario, SIZE)
+    const program = await startDashboard(t, scenario, SIZE)
     await program.pass(seconds * 1000)
     await program.press(keys)
     await program.pass(2000)

@@ -13,7 +13,7 @@ import type { State } from '../../../source/dashboard/state/state.ts'
 import { EVERY_KEY } from '../../helpers/dashboard/every-screen.ts'
 import { hasEffect } from '../../helpers/dashboard/key-effect.ts'
 import { openPlace, PLACES } from '../../helpers/dashboard/places.ts'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const noticeAfter = (state: State, key: string): string => pressKey(state, key).state.ui.navigation.notice?.text ?? ''
 const barOf = (state: State): readonly string[] => listBarKeys(state).map(({ hint }) => hint.join(' '))
@@ -82,7 +82,7 @@ describe('w why', () => {
   })
 
   test('is in the key bar of a service that crashes', async t => {
-    const program = await startSimulatedProgram(t, 'crash-loop')
+    const program = await startDashboard(t, 'crash-loop')
     await program.pass(60_000)
     const broken = program
       .state()
@@ -96,7 +96,7 @@ describe('in the maintenance of a simulated node', () => {
   const machineKeysOf = (state: State) => barOf(state).filter(hint => /^[PSKX] /.test(hint))
 
   test('P shuts the selected node down at your turn, and S starts it', async t => {
-    const program = await startSimulatedProgram(t, 'maintenance')
+    const program = await startDashboard(t, 'maintenance')
     await program.press('2 G M')
     assert.deepEqual(machineKeysOf(program.state()), [])
     await program.press('enter')

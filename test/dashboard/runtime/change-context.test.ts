@@ -1,20 +1,13 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
-import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
-import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
-import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
 import { findEngines } from '../../../source/dashboard/runtime/find-source.ts'
-import { createPerform } from '../../../source/dashboard/runtime/perform.ts'
-import { type Program, startProgram } from '../../../source/dashboard/runtime/program.ts'
-import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
-import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
+import type { Program } from '../../../source/dashboard/runtime/program.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import { contextFiles, dockerConfig } from '../../helpers/docker-cli/docker-config.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
 import { setEnvironment } from '../../helpers/process/environment.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 /** Starts two swarms with a docker context for each, and the program on the first. The context `odd` is unsupported. */
 async function startWithContexts(context: TestContext) {
@@ -32,19 +25,7 @@ async function startWithContexts(context: TestContext) {
   setEnvironment(context, { DOCKER_CONFIG: folder, DOCKER_HOST: undefined, DOCKER_CONTEXT: undefined })
   const found = await findEngines({ kind: 'engine', hosts: [], context: null })
   assert.ok(found.ok)
-  const engines = openEngines(found.source)
-  const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
-  const program = startProgram({
-    logic: DASHBOARD_LOGIC,
-    state: createInitialState({ settings, now: Date.now(), columns: 120, rows: 36 }),
-    clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
-  })
-  atEnd(context, async () => {
-    program.stop()
-    await engines.close()
-  })
-  return program
+  return (await startDashboard(context, { source: found.source })).loop
 }
 
 function waitForState(program: Program, isExpected: (state: State) => boolean): Promise<State> {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { NOW } from '../../helpers/builders/api.ts'
-import { statusOn } from '../../helpers/dashboard/program-on-engines.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { MANAGER, type Reply, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
+import { statusOn } from './run-status.ts'
 
 const HANGS: Readonly<Record<string, Reply>> = {
   'never answers': () => {},

@@ -9,7 +9,7 @@ import { findOpenProblems } from '../../../source/cli/watch/find-open-problems.t
 import { openCast } from '../../../source/demo/cast-recorder.ts'
 import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const LINE = /importer gives up|column "sku"/
 
@@ -17,7 +17,7 @@ test('the log lines that explain a failure reach no recording, export, report, c
   const folder = temporaryFolder(context)
   const [file, copy, cast] = [join(folder, 'night.jsonl'), join(folder, 'copy.jsonl'), join(folder, 'night.cast')]
   const recorder = await openRecorder(file)
-  const program = await startSimulatedProgram(context, 'crash-loop', {
+  const program = await startDashboard(context, 'crash-loop', {
     isRecorded: true,
     observe: (event, before, after) => recorder.observe(event, before, after),
   })

@@ -25,10 +25,9 @@ import { explainEngineProblem } from '../../../source/swarm/connection/engine-pr
 import { maskMessage } from '../../../source/swarm/masking/mask-message.ts'
 import { maskTextStrictly } from '../../../source/swarm/masking/mask-text.ts'
 import { apiManager, apiNode, apiService, apiTask, timeAgo } from '../../helpers/builders/api.ts'
-import { appWith } from '../../helpers/dashboard/app.ts'
+import { appWith, recordedApp } from '../../helpers/dashboard/app.ts'
 import { everyPlace, openScreenAt } from '../../helpers/dashboard/every-screen.ts'
 import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
-import { RecordedApp } from '../../helpers/dashboard/recorded-app.ts'
 import { planRequests, printPlan, withContainer } from '../../helpers/operations/command-plans.ts'
 import { captureOutput } from '../../helpers/process/capture-output.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
@@ -156,7 +155,7 @@ async function recordPasswords(context: TestContext, secret: string, from: numbe
   const folder = temporaryFolder(context)
   const file = join(folder, 'night.jsonl')
   const recorder = await openRecorder(file)
-  const app = new RecordedApp((event, before, after) => recorder.observe(event, before, after))
+  const app = recordedApp((event, before, after) => recorder.observe(event, before, after))
   const fill = (kind: keyof typeof TEXT_FIELDS) => fillTexts(kind, path => KEPT[`${kind} ${path}`] ?? write())
   app.readNext(readingWith(write, 1, true)).pass(1)
   app.fetched({

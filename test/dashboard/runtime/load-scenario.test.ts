@@ -10,7 +10,7 @@ import type { RecordedLine } from '../../../source/recording/line.ts'
 import { readScenarioText } from '../../../source/simulator/scenarios/built-in/read-text.ts'
 import { SCENARIO_NAMES } from '../../../source/simulator/scenarios/names.ts'
 import { facts, full, header, recordedSwarm } from '../../helpers/builders/recorded.ts'
-import { newFolder } from '../../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { driveSwarm, EPOCH_MS, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const LATER_MS = EPOCH_MS + 86_400_000
@@ -25,7 +25,7 @@ function recordSwarm(): readonly RecordedLine[] {
 const textOf = (lines: readonly RecordedLine[]) => lines.map(line => `${JSON.stringify(line)}\n`).join('')
 
 test('a simulation starts in the last state of a recording, whatever the file name', async context => {
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   const lines = recordSwarm()
   const [, first] = lines
   assert.ok(first?.kind === 'full')
@@ -56,7 +56,7 @@ test('a simulation starts in the last state of a recording, whatever the file na
 })
 
 test('a recording or a scenario can be read from a pipe', async context => {
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   for (const [name, content] of [
     ['recording', gzipSync(textOf(recordSwarm()))],
     ['scenario', 'machines:\n  - name: alone\n    role: manager\n'],
@@ -69,7 +69,7 @@ test('a recording or a scenario can be read from a pipe', async context => {
 })
 
 test('a simulation starts without a quorum if the recording ends without one', async context => {
-  const file = join(await newFolder(context), 'lost.jsonl')
+  const file = join(temporaryFolder(context), 'lost.jsonl')
   const lost: RecordedLine = {
     kind: 'link',
     at: EPOCH_MS,
@@ -84,7 +84,7 @@ test('a simulation starts without a quorum if the recording ends without one', a
 })
 
 test('a scenario is loaded by its name or from a file', async context => {
-  const file = join(await newFolder(context), 'mine.yaml')
+  const file = join(temporaryFolder(context), 'mine.yaml')
   writeFileSync(file, 'machines:\n  - name: alone\n    role: manager\n')
   for (const [given, machine] of [
     ['one-machine', 'server-01'],
@@ -97,7 +97,7 @@ test('a scenario is loaded by its name or from a file', async context => {
 })
 
 test('a copy of a built-in scenario file gives the same scenario', async context => {
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   for (const name of SCENARIO_NAMES) {
     const file = join(folder, `${name}.yaml`)
     writeFileSync(file, readScenarioText(name))
@@ -106,7 +106,7 @@ test('a copy of a built-in scenario file gives the same scenario', async context
 })
 
 test('the services of a scenario exist from the start, and already run unless `history` is 0', async context => {
-  const file = join(await newFolder(context), 'shop.yaml')
+  const file = join(temporaryFolder(context), 'shop.yaml')
   const text = 'machines: [{ name: node1, role: manager }]\nservices: { web: { image: nginx }, db: { image: redis } }\n'
   for (const [history, running] of [
     ['', 2],
@@ -137,7 +137,7 @@ test('a misspelled scenario name gets a suggestion', async () => {
 })
 
 test('a file that cannot be simulated is refused with the reason', async context => {
-  const folder = await newFolder(context)
+  const folder = temporaryFolder(context)
   const failToLoad = async (name: string, content?: string | Buffer) => {
     const file = join(folder, name)
     if (content !== undefined) writeFileSync(file, content)

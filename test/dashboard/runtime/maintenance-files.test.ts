@@ -11,7 +11,7 @@ import {
 import { proposeMaintenance } from '../../../source/operations/maintenance/maintenance.ts'
 import { formatMaintenanceFile } from '../../../source/operations/maintenance/maintenance-file.ts'
 import { clusterOf, wellReading } from '../../helpers/builders/cluster.ts'
-import { newFolder } from '../../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 const maintenance = proposeMaintenance(clusterOf(wellReading).nodes, {
   clusterId: 'cluster',
@@ -20,7 +20,7 @@ const maintenance = proposeMaintenance(clusterOf(wellReading).nodes, {
   manner: 'plain',
 })
 
-const fileIn = async (t: TestContext) => join(await newFolder(t), 'state', 'swarmtop', 'maintenance-cluster.json')
+const fileIn = async (t: TestContext) => join(temporaryFolder(t), 'state', 'swarmtop', 'maintenance-cluster.json')
 const modeOf = async (path: string) => ((await stat(path)).mode & 0o777).toString(8)
 
 describe('a saved maintenance', () => {

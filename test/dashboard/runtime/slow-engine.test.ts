@@ -3,9 +3,10 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { type TestContext, test } from 'node:test'
 import { apiReading, NOW } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
-import { advanceSecond, startOnEngines, statusOn } from '../../helpers/dashboard/program-on-engines.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { type Replies, type Reply, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
+import { enginesAt, startDashboard } from '../../helpers/start-dashboard.ts'
+import { statusOn } from './run-status.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
@@ -107,13 +108,14 @@ for (const [name, hosts, maxSeconds] of [
 for (const hosts of [[3], [12], [5, 5]]) {
   test(`the dashboard stays connected to these hosts: ${describeHosts(hosts)}`, async context => {
     const clock = new HeldClock(NOW)
-    const { program } = startOnEngines(context, await startSlowEngines(context, clock, hosts), clock)
-    for (let second = 0; second < 40; second += 1) await advanceSecond(clock)
+    const source = enginesAt(await startSlowEngines(context, clock, hosts))
+    const program = await startDashboard(context, { source, clock })
+    await program.pass(40_000)
     const links = new Set<string>()
     const readings = new Set<unknown>()
     // A reading of changes makes up to five calls, one after the other.
     for (let second = 0; second < 150; second += 1) {
-      await advanceSecond(clock)
+      await program.pass(1000)
       const { polling, reading } = program.state().swarm
       links.add(polling.link.kind)
       readings.add(reading)

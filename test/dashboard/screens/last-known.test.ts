@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { wellReading } from '../../helpers/builders/cluster.ts'
 import { App } from '../../helpers/dashboard/app.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const RUNNING_NOW = /Running \d+ (s|min|h|days?)\b|is running on/
 
 test('without a leader, tasks are last known, and unknown on a machine that is off', async context => {
-  const program = await startSimulatedProgram(context, 'lost-quorum')
+  const program = await startDashboard(context, 'lost-quorum')
   await program.pass(70_000)
   await program.press('escape')
   for (const [command, texts] of [

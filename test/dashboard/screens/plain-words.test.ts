@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 for (const [columns, rows, headings] of [
   [80, 24, /TASKS +CPU USED +MEM USED/],
@@ -8,7 +8,7 @@ for (const [columns, rows, headings] of [
 ] as const) {
   test(`the words for resources, times, jobs and roles have one meaning at ${columns}x${rows}`, async t => {
     const options = { columns, rows, preferences: { timeZone: 'utc' } } as const
-    const { press, enter, screen } = await startSimulatedProgram(t, 'real-stacks', options)
+    const { press, enter, screen } = await startDashboard(t, 'real-stacks', options)
     await press('2')
     assert.match(screen(), headings)
     assert.match(screen(), /CPU reserved 20%.* memory reserved 16%/)

@@ -12,7 +12,7 @@ import { stateOf } from '../../helpers/builders/state.ts'
 import { App, appWith } from '../../helpers/dashboard/app.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { readPanel } from '../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
@@ -138,7 +138,7 @@ for (const [scenario, seconds, expected] of [
   ['full-disk', 150, [/^node4 2 min\+ low on disk: 1.9 GiB free/]],
 ] as const) {
   test(`${scenario} after ${seconds} s: the first screen has each problem with its age and cause`, async t => {
-    const program = await startSimulatedProgram(t, scenario, SMALL)
+    const program = await startDashboard(t, scenario, SMALL)
     await program.pass((seconds - 1) * SECOND)
     assertProblems(program.state(), expected)
   })
@@ -187,7 +187,7 @@ test('a node that is down is shown among many broken services', () => {
 })
 
 test('a crash loop stays listed from its first failure on, and its age only grows', async t => {
-  const program = await startSimulatedProgram(t, 'crash-loop', SMALL)
+  const program = await startDashboard(t, 'crash-loop', SMALL)
   const ages: number[] = []
   for (let second = 0; second < 60; second += 1) {
     await program.pass(SECOND)
@@ -276,7 +276,7 @@ for (const scenario of ['maintenance', 'high-availability']) {
   test(`${scenario}: a healthy swarm has no warning, no bold row and no block`, async t => {
     const loud = (['warning', 'danger'] as const).map(role => `38;5;${THEMES.safe[role][256].colour}m`)
     for (const size of [SMALL, { columns: 120, rows: 36 }]) {
-      const state = (await startSimulatedProgram(t, scenario, size)).state()
+      const state = (await startDashboard(t, scenario, size)).state()
       const rows = frameOf(state, { depth: 256 })
         .split('\n')
         .filter(line => /[│┃]/.test(line))

@@ -14,13 +14,13 @@ import { expectFrame } from '../../helpers/rendering/expect-frame.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { questionLines } from '../../helpers/rendering/question-card.ts'
 import { readPanel, readRows } from '../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
 for (const size of [SMALL, { columns: 120, rows: 36 }]) {
   test(`the frames of 60 services in real stacks at ${size.columns}x${size.rows}`, async t => {
-    const program = await startSimulatedProgram(t, 'real-stacks', { ...size, preferences: { timeZone: 'utc' } })
+    const program = await startDashboard(t, 'real-stacks', { ...size, preferences: { timeZone: 'utc' } })
     await program.pass(30_000)
     await program.press('\\')
     assert.equal(program.state().swarm.reading?.cluster.services.length, 60)
@@ -86,7 +86,7 @@ test('at 120 columns, the services have their ports on all pages, and a finished
 })
 
 test('the columns of the tasks stay in place while their CPU and memory change', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', MEDIUM)
+  const program = await startDashboard(t, 'real-stacks', MEDIUM)
   await program.press('4')
   const headings = new Set<string | undefined>()
   for (let reading = 0; reading < 4; reading++) {
@@ -98,7 +98,7 @@ test('the columns of the tasks stay in place while their CPU and memory change',
 })
 
 test('errors take room from names only while one is in sight', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', SMALL)
+  const program = await startDashboard(t, 'real-stacks', SMALL)
   await program.press('4')
   assert.match(program.screen(), /billing-staging_migrate-database\.0 /)
   await program.enter(':scale shop_elasticsearch 9')
@@ -201,7 +201,7 @@ describe('a filter', () => {
 
 describe('the node with nine databases', () => {
   test('has a question that begins with them at 80x24, and names all in its details', async t => {
-    const program = await startSimulatedProgram(t, 'real-stacks', SMALL)
+    const program = await startDashboard(t, 'real-stacks', SMALL)
     await program.enter(':drain prod-db-fsn1-01')
     assert.match(questionLines(program.state())[1], /^▲ 9 services stay down: /)
     await program.press('?')
@@ -210,7 +210,7 @@ describe('the node with nine databases', () => {
   })
 
   test('is not called ready for a maintenance', async t => {
-    const program = await startSimulatedProgram(t, 'real-stacks', SMALL)
+    const program = await startDashboard(t, 'real-stacks', SMALL)
     await program.enter(':maintenance prod-db-fsn1-01')
     assert.match(frameOf(program.state()), /│ 2 checks failed\..*9 services stay down.*Only this node can run them/s)
   })

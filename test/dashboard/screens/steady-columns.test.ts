@@ -7,7 +7,7 @@ import { stateOf } from '../../helpers/builders/state.ts'
 import { appWith } from '../../helpers/dashboard/app.ts'
 import { everyPlace } from '../../helpers/dashboard/every-screen.ts'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
-import { startSimulatedProgram } from '../../helpers/simulated-program.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 const SIZES = [
   [80, 24],
@@ -71,7 +71,7 @@ for (const [columns, rows] of SIZES) {
   })
 
   test(`no name and no image of an ordinary swarm is cut, at ${columns}x${rows}`, async t => {
-    const program = await startSimulatedProgram(t, 'quiet-day', { columns, rows })
+    const program = await startDashboard(t, 'quiet-day', { columns, rows })
     await program.pass(4 * SECOND)
     for (const keys of ['1', '2', '3', 'enter']) {
       await program.press(keys)

@@ -1,44 +1,33 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import packageJson from '../../../package.json' with { type: 'json' }
-import { loadScenario } from '../../../source/dashboard/runtime/load-scenario.ts'
-import { startProgramOnSimulator } from '../../../source/demo/program-on-simulator.ts'
 import { DEFAULT_TAPE_SETTINGS } from '../../../source/demo/tape/tape.ts'
 import { DEFAULT_TAPE_SIZE } from '../../../source/demo/tape/tape-size.ts'
 import { openRecorder } from '../../helpers/dashboard/open-recorder.ts'
+import { withScope } from '../../helpers/process/at-end.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 import { DEMOS } from './tapes.ts'
 
-/** What the demo of a replay replays. */
+/** The recording in the demo of a replay. */
 export const INCIDENT = 'incident.jsonl'
 
 const LASTS_MS = 290_000
 
 /** The first minutes of the shop of the demos as --record would have written them, the same each time. */
-export async function recordIncident(): Promise<string> {
-  const loaded = await loadScenario(join(DEMOS, 'shop.yaml'))
-  if (!loaded.ok) throw new Error(loaded.text)
-  const directory = await mkdtemp(join(tmpdir(), 'incident-'))
-  try {
-    const file = join(directory, 'incident.jsonl')
+export const recordIncident = (): Promise<string> =>
+  withScope(async scope => {
+    const file = join(temporaryFolder(scope), INCIDENT)
     const recorder = await openRecorder(file, { tool: packageJson.version })
     const { seed, speed, startAt } = DEFAULT_TAPE_SETTINGS
-    const watched = { scenario: loaded.scenario, seed, speed, startAt, ...DEFAULT_TAPE_SIZE, preferences: {} }
-    const program = await startProgramOnSimulator({
-      ...watched,
+    const dashboard = await startDashboard(scope, join(DEMOS, 'shop.yaml'), {
+      ...{ seed, speed, startAt, ...DEFAULT_TAPE_SIZE },
       isRecorded: true,
       observe: recorder.observe.bind(recorder),
+      // The recorder would merge readings that arrive while it writes.
+      afterStep: () => recorder.whenWritten(),
     })
-    // What comes while something is written is taken together: here each reading is written before the next.
-    const write = async () => {
-      await recorder.whenWritten()
-      return false
-    }
-    await program.advanceTo(startAt + LASTS_MS, write)
+    await dashboard.pass(startAt + LASTS_MS - dashboard.now())
     await recorder.close()
-    await program.close()
-    return await readFile(file, 'utf8')
-  } finally {
-    await rm(directory, { recursive: true })
-  }
-}
+    return readFile(file, 'utf8')
+  })

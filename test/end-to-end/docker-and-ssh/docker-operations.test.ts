@@ -12,9 +12,9 @@ import { buildCluster } from '../../../source/swarm/cluster/build-cluster.ts'
 import { readSnapshot } from '../../../source/swarm/snapshot/snapshot.ts'
 import { dockerClis, runDocker } from '../../helpers/docker-cli/docker-clis.ts'
 import { carryOut } from '../../helpers/operations/carry-out.ts'
+import { WAIT_LIMIT_MS } from '../../helpers/process/wait-for.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
-import { WAIT_LIMIT_MS } from '../../real-engines/lab/wait-for.ts'
 
 /** The command that a question shows does what the operation does: it is run by a shell on a twin of the swarm. */
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { onSockets, runProgram } from '../../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../../helpers/built-program.ts'
 import { dockerClis } from '../../helpers/docker-cli/docker-clis.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { startSocketProxy } from '../../helpers/servers/socket-proxy.ts'
@@ -19,7 +19,7 @@ async function serveWeb(t: TestContext, engine: string): Promise<string> {
 
 test('swarmtop calls Engine 29.0 only in its own API version', async t => {
   const { directory, asked } = await startSocketProxy(t, [await serveWeb(t, '29.0.0')])
-  const { out } = await runProgram('status', ...onSockets(join(directory, 'node1.sock')))
+  const { out } = await swarmtop(['status', ...onSockets(join(directory, 'node1.sock'))]).run()
   assert.match(out, /1\/1 tasks?, Engine 29\.0\.0/)
   assert.deepEqual(new Set(asked.map(({ path }) => path.split('/')[1])), new Set(['_ping', 'v1.52']))
 })
@@ -36,7 +36,7 @@ for (const cli of dockerClis()) {
     const skip = major >= 29 && engine === '20.10.24' && 'this CLI may refuse API 1.41'
     test(`docker ${cli.version}: a plan follows the rules of Engine ${engine}`, { skip }, async t => {
       const command = [cli.path, 'service', 'scale', '--detach', 'web=2']
-      const { out, error } = await runProgram('plan', ...onSockets(await serveWeb(t, engine)), '--', ...command)
+      const { out, error } = await swarmtop(['plan', ...onSockets(await serveWeb(t, engine)), '--', ...command]).run()
       assert.match(out + error, expected)
     })
   }

@@ -3,14 +3,14 @@ import { once } from 'node:events'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
-import { onSockets, runProgram, spawnProgram, spawnProgramInto } from '../../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../../helpers/built-program.ts'
 import { dockerClis, runDocker } from '../../helpers/docker-cli/docker-clis.ts'
 import { withContainer } from '../../helpers/operations/command-plans.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { startSocketProxy } from '../../helpers/servers/socket-proxy.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 const DIGEST = `sha256:${'ab'.repeat(32)}`
 
@@ -29,7 +29,7 @@ async function serveShop(t: TestContext) {
   const socket = join(proxy.directory, 'node1.sock')
   // On a busy machine, any command can take some seconds.
   const plan = async (...words: readonly string[]) => {
-    const ended = await runProgram('plan', ...onSockets(socket), ...words)
+    const ended = await swarmtop(['plan', ...onSockets(socket), ...words]).run()
     return { ...ended, error: ended.error.replace(STILL_RUNS, '') }
   }
   return { swarm, pathOf, directory, proxy, socket, plan }
@@ -129,7 +129,14 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
       ['node4', /is a worker; connect to a manager/],
       ['node6', /is not in a swarm; run docker swarm init/],
     ] as const) {
-      const { code, out, error } = await runProgram('plan', ...onSockets(pathOf(machine)), '--', 'docker', 'node', 'ls')
+      const { code, out, error } = await swarmtop([
+        'plan',
+        ...onSockets(pathOf(machine)),
+        '--',
+        'docker',
+        'node',
+        'ls',
+      ]).run()
       assert.deepEqual([code, out], [3, ''])
       assert.match(error, sentence)
     }
@@ -182,8 +189,7 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     const untilTestEnds = `while [ -d ${folder} ]; do sleep 0.1; done`
     const leave = `child_process.spawn('sh', ['-c', '${untilTestEnds}'], { detached: true, stdio: 'inherit' }).unref()`
     const script = `docker node ls; '${process.execPath}' -e "${leave}"; until [ -e ${folder}/go ]; do sleep 0.1; done`
-    const child = spawnProgramInto(join(folder, 'out'), 'plan', ...onSockets(socket), '--', 'sh', '-c', script)
-    t.after(() => child.kill())
+    const child = swarmtop(['plan', ...onSockets(socket), '--', 'sh', '-c', script]).spawn(t, join(folder, 'out'))
     assert.match(String(await once(child.stderr, 'data')), STILL_RUNS)
     writeFileSync(join(folder, 'go'), '')
     assert.deepEqual(await once(child, 'exit'), [0, null])
@@ -194,7 +200,7 @@ describe('swarmtop plan', { skip: clis.length === 0 && 'there is no docker CLI h
     const { socket } = await serveShop(t)
     const note = join(temporaryFolder(t), 'note')
     const script = `echo $$ $DOCKER_HOST >${note}.new; mv ${note}.new ${note}; exec sleep 600`
-    const child = spawnProgram('plan', ...onSockets(socket), '--', 'sh', '-c', script)
+    const child = swarmtop(['plan', ...onSockets(socket), '--', 'sh', '-c', script]).spawn(t)
     const exited = once(child, 'exit')
     const [pid = '', host = ''] = (await waitFor('the command', () => readFileSync(note, 'utf8'))).trim().split(' ')
     const folder = dirname(host.replace('unix://', ''))

@@ -5,14 +5,14 @@ import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { LIMITS } from '../../../source/basics/limits.ts'
 import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
-import { runProgram, spawnProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { HeldClock } from '../../helpers/held-clock.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { SSH_ENDPOINT } from '../../helpers/servers/fake-ssh.ts'
 import { findSshServerObstacle, startSshServer } from '../../helpers/servers/ssh-server.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 const IGNORE = () => {}
 
@@ -183,7 +183,7 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
 
   test('ends with status', async t => {
     const { ssh, name, findSocket, waitForOpenLogins } = await start(t)
-    await runProgram('status', '--host', name)
+    await swarmtop(['status', '--host', name]).run()
     assert.equal(existsSync(dirname(findSocket())), false)
     assert.equal(ssh.count().logins, 1)
     await waitForOpenLogins(0)
@@ -191,8 +191,7 @@ describe('the shared login', { skip: findSshServerObstacle() }, () => {
 
   test('ends after kill -9 although it hangs, and so does the login of an idle stream', async t => {
     const { fake, name, findSocket, waitForOpenLogins } = await start(t, ['MaxSessions 1'])
-    const program = spawnProgram('watch', '--host', name)
-    atEnd(t, () => program.kill())
+    const program = swarmtop(['watch', '--host', name]).spawn(t)
     await waitFor('the event stream', () => fake.requests.some(request => request.includes('/events')))
     const socket = findSocket()
     suspendMaster(t, socket)
@@ -208,7 +207,7 @@ describe("the user's master", { skip: findSshServerObstacle() }, () => {
     const socket = configureSharing()
     const master = spawn('ssh', ['-N', '-p', String(ssh.port), '127.0.0.1'], { stdio: 'ignore' })
     await waitFor('the master', () => existsSync(socket))
-    await runProgram('status', '--host', name)
+    await swarmtop(['status', '--host', name]).run()
     assert(ssh.started().some(line => line.endsWith('dial-stdio')))
     assert.deepEqual([ssh.count().logins, findMasterPid(socket)], [1, master.pid])
   })

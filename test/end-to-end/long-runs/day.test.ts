@@ -6,8 +6,6 @@ import { loadScenario } from '../../../source/dashboard/runtime/load-scenario.ts
 import type { Event } from '../../../source/dashboard/runtime/program.ts'
 import { liveStateOf } from '../../../source/dashboard/state/live-state.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { startProgramOnSimulator } from '../../../source/demo/program-on-simulator.ts'
-import type { VirtualTimeProgram } from '../../../source/demo/virtual-time-program.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
 import { createSimulator } from '../../../source/simulator/simulator.ts'
 import type { Scenario } from '../../../source/simulator/state/scenario.ts'
@@ -18,12 +16,14 @@ import { clickTargetsOf } from '../../helpers/rendering/click-targets.tsx'
 import { frameOf } from '../../helpers/rendering/frame.tsx'
 import { findFrameFault } from '../../helpers/rendering/frame-fault.ts'
 import { driveSwarm } from '../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../helpers/start-dashboard.ts'
 
 /** `MONKEY_SEED=7 npm test -- test/end-to-end/long-runs/day.test.ts` has another one; `npm run bench -- day` sets it on the whole program. */
 const SEED = Number(process.env.MONKEY_SEED ?? 1)
 const START = Date.UTC(2026, 0, 5, 12)
 const MINUTE_MS = 60_000
 const HOME = ['esc', 'esc', 'esc', 'end', '1', 'esc']
+const DAY = fileURLToPath(new URL('../../bench/day.yaml', import.meta.url))
 
 describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
   test('a day leaves every frame whole, and nothing in the state that grows on after its first half', async () => {
@@ -54,15 +54,11 @@ describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
     }
   })
 
-  test('hours leave nobody behind who listens to what is long over', async () => {
+  test('the number of listeners does not grow over hours', async t => {
     const countListeners = trackListeners()
-    const program = await startProgramOnSimulator({
-      scenario: await dayScenario(),
+    const program = await startDashboard(t, DAY, {
       seed: SEED,
       speed: 60,
-      startAt: START,
-      columns: 120,
-      rows: 36,
       // An overview that measures keeps its connections to the nodes open.
       preferences: { isMeasuring: false },
     })
@@ -71,17 +67,16 @@ describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
     for (let round = 0; round < 6; round += 1) {
       for (let deed = 0; deed < 25; deed += 1) {
         for (const event of eventsOf(deeds.next().value, program.state())) await program.dispatch(event)
-        await pass(program, 300)
+        await program.pass(300)
       }
       for (const key of HOME) await program.dispatch({ kind: 'key-pressed', key })
       // Connections to nodes close after three idle minutes.
       const isCounted = round % 3 === 2
-      await pass(program, isCounted ? 190_000 : 10_000)
+      await program.pass(isCounted ? 190_000 : 10_000)
       const { all, ofOne } = countListeners()
       assert.ok(ofOne <= 5, `one has ${ofOne} listeners`)
       if (isCounted) counts.push(all)
     }
-    await program.close()
     // How many there are depends on the managers that have a connection. A listener that stays after each reading makes hundreds more.
     const [first, second] = counts as [number, number]
     assert.ok(second < first + 50, `${counts.join(', ')} listeners`)
@@ -91,11 +86,8 @@ describe(`with a monkey at the keys, MONKEY_SEED=${SEED}`, () => {
 /** With these, time would stand still, or go on at another pace. */
 const KEYS_OF_TIME = ['\\', '[', ']', '.']
 
-const pass = (program: VirtualTimeProgram, ms: number): Promise<void> =>
-  program.advanceTo(program.now() + ms, async () => false)
-
 async function dayScenario(): Promise<Scenario> {
-  const loaded = await loadScenario(fileURLToPath(new URL('../../bench/day.yaml', import.meta.url)))
+  const loaded = await loadScenario(DAY)
   assert.ok(loaded.ok)
   return loaded.scenario
 }

@@ -1,16 +1,9 @@
 import assert from 'node:assert/strict'
 import { connect, createServer, type Socket } from 'node:net'
 import { type TestContext, test } from 'node:test'
-import { SYSTEM_CLOCK } from '../../../source/basics/clock.ts'
-import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
-import { openEngines } from '../../../source/dashboard/runtime/engines.ts'
-import { findSource, type Source } from '../../../source/dashboard/runtime/find-source.ts'
-import { createPerform } from '../../../source/dashboard/runtime/perform.ts'
-import { type Program, startProgram } from '../../../source/dashboard/runtime/program.ts'
-import { NO_TERMINAL } from '../../../source/dashboard/runtime/terminal-port.ts'
-import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
+import { findSource } from '../../../source/dashboard/runtime/find-source.ts'
+import type { Program } from '../../../source/dashboard/runtime/program.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
-import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
 import type { Endpoint } from '../../../source/engine/endpoint.ts'
 import { openControl } from '../../../source/engine/open-control.ts'
 import { buildWorld } from '../../../source/simulator/scenarios/build-world.ts'
@@ -18,29 +11,10 @@ import { createSimulator } from '../../../source/simulator/simulator.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { callSocket, type ServedWorld, servedWorld } from '../../helpers/servers/served-world.ts'
 import { driveSwarm, emptyScenario, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { enginesAt, startDashboard } from '../../helpers/start-dashboard.ts'
 
 /** Elections pass quickly, and a machine that is busy with other tests has time enough. */
 const SPEED = 10
-
-function startOn(context: TestContext, source: Source): Program {
-  const engines = openEngines(source)
-  const program = startProgram({
-    logic: DASHBOARD_LOGIC,
-    state: createInitialState({
-      settings: { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 200, isReadOnly: false },
-      now: Date.now(),
-      columns: 120,
-      rows: 36,
-    }),
-    clock: SYSTEM_CLOCK,
-    perform: createPerform(engines, { ...NO_TERMINAL, quit: () => {} }),
-  })
-  atEnd(context, async () => {
-    program.stop()
-    await engines.close()
-  })
-  return program
-}
 
 function when(program: Program, is: (state: State) => boolean): Promise<State> {
   return new Promise(resolve => {
@@ -80,17 +54,10 @@ const kill = async (control: string, machine: string): Promise<void> => {
   assert.ok((await openControl(control).changeMachine(machine, 'kill', new AbortController().signal)).ok)
 }
 
-const engineAt = (endpoint: Endpoint): Source => ({
-  kind: 'engine',
-  name: endpoint.name,
-  endpoints: [endpoint],
-  close: async () => {},
-})
-
 test('the first leader of a simulation dies, and those that were promoted go on', async context => {
   const found = await findSource({ kind: 'simulator', scenario: 'high-availability', seed: 1, speed: SPEED })
   assert.ok(found.ok)
-  const program = startOn(context, found.source)
+  const { loop: program } = await startDashboard(context, { source: found.source }, { intervalMs: 200 })
   const { settings } = await when(program, isLive)
   const [socket = ''] = settings.hosts.map(host => host.slice('unix://'.length))
   await changeRole(socket, 'aws-node2', 'manager')
@@ -104,7 +71,7 @@ test('the first leader of a simulation dies, and those that were promoted go on'
 test('a manager of a simulation beside is demoted, and the others are asked', async context => {
   const world = await servedWorld(context, simulatedSwarm({ epochMs: Date.now() }).simulator, SPEED)
   const path = world.pathOf('node2')
-  const program = startOn(context, engineAt({ kind: 'unix', name: `unix://${path}`, context: '', path }))
+  const { loop: program } = await startDashboard(context, { source: enginesAt([path]) }, { intervalMs: 200 })
   await when(program, state => hasManagers(3)(state) && state.settings.hosts.length === 3)
   await changeRole(world.pathOf('node1'), 'node2', 'worker')
   const after = await when(program, state => hasManagers(2)(state) && state.swarm.polling.host > 0)
@@ -156,7 +123,7 @@ async function forward(context: TestContext, path: string, host: string, port: n
 
 test('the only named host dies, and another manager is found at its address until it is back', async context => {
   const { world, endpoint } = await onTcp(context)
-  const program = startOn(context, engineAt(endpoint))
+  const { loop: program } = await startDashboard(context, { source: enginesAt([endpoint]) }, { intervalMs: 200 })
   await when(program, state => isLedBy('node1')(state) && state.settings.hosts.length === 3)
   await kill(world.control, 'node1')
   const after = await when(program, isLedBy('node2', 'node3'))

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { openFlightRecorder } from '../../../source/dashboard/features/history/recorder/flight-recorder.ts'
 import { apiService, apiTask, NOW } from '../../helpers/builders/api.ts'
-import { RecordedApp } from '../../helpers/dashboard/recorded-app.ts'
+import { recordedApp } from '../../helpers/dashboard/app.ts'
 
 /** Records to all the files at once, and says of each which reading was written last, until somebody kills it. */
 async function recordTo(file: string, index: number, first: number): Promise<never> {
@@ -9,7 +9,7 @@ async function recordTo(file: string, index: number, first: number): Promise<nev
   assert.ok(opened.ok, opened.ok ? '' : opened.text)
   const { recorder } = opened
   void recorder.whenStopped.then(text => assert.fail(text))
-  const app = new RecordedApp((event, before, after) => recorder.observe(event, before, after))
+  const app = recordedApp((event, before, after) => recorder.observe(event, before, after))
   for (let number = first; ; number += 1) {
     app.readNext(readingNumbered(number))
     await recorder.whenWritten()

@@ -4,115 +4,29 @@ import { runReport } from '../../../source/cli/run-report.ts'
 import { createLineBuilder } from '../../../source/dashboard/features/history/recorder/line-builder.ts'
 import { observeStep } from '../../../source/dashboard/features/history/recorder/observe-step.ts'
 import { loadTimeline } from '../../../source/dashboard/features/history/replay/load-timeline.ts'
-import { KEY_ACTIONS } from '../../../source/dashboard/input/key-actions.ts'
-import { type Observe, type Perform, startProgram } from '../../../source/dashboard/runtime/program.ts'
-import { createInitialState } from '../../../source/dashboard/state/initial-state.ts'
+import type { Observe } from '../../../source/dashboard/runtime/program.ts'
 import type { ScreenRef } from '../../../source/dashboard/state/screen.ts'
-import type { Settings, State } from '../../../source/dashboard/state/state.ts'
-import { DASHBOARD_LOGIC } from '../../../source/dashboard/update.ts'
+import type { State } from '../../../source/dashboard/state/state.ts'
+import { createVirtualClock } from '../../../source/demo/virtual-clock.ts'
 import type { RecordedLine } from '../../../source/recording/line.ts'
-import type { ApiReading } from '../../../source/swarm/api/info.ts'
-import type { EngineProblem } from '../../../source/swarm/connection/engine-problem.ts'
+import { createMemorySockets } from '../../../source/simulator/server/memory-sockets.ts'
+import { serveWorld } from '../../../source/simulator/server/serve.ts'
 import { folderWith, textOf } from '../../helpers/builders/recording.ts'
 import { compareWithReplay, watchFrames } from '../../helpers/dashboard/watched-frames.ts'
-import { HeldClock } from '../../helpers/held-clock.ts'
-import { carryOut } from '../../helpers/operations/carry-out.ts'
-import {
-  driveSwarm,
-  EPOCH_MS,
-  type SimulatedSwarm,
-  serviceSpec,
-  simulatedSwarm,
-} from '../../helpers/simulated-swarm.ts'
+import { EPOCH_MS, type SimulatedSwarm, serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
+import { enginesAt, type RunningDashboard, startDashboard } from '../../helpers/start-dashboard.ts'
 
 process.env.TZ = 'UTC'
 
-const SETTINGS: Settings = {
-  source: { kind: 'engine', name: 'prod-eu' },
-  hosts: ['unix:///node2.sock', 'unix:///node3.sock'],
-  bindings: KEY_ACTIONS,
-  intervalMs: 1000,
-  isReadOnly: false,
-}
-const MACHINES = ['node2', 'node3']
-
-/** A swarm and a program that looks at it, both in a time that goes by when it is told to. */
-function watched(
-  swarm: SimulatedSwarm,
-  observe: Observe,
-  size: { readonly columns: number; readonly rows: number },
-  settle: () => Promise<void>,
-) {
-  const clock = new HeldClock(EPOCH_MS + swarm.simulator.world.now)
-  const program = startProgram({
-    logic: DASHBOARD_LOGIC,
-    state: createInitialState({ settings: SETTINGS, now: clock.now(), ...size }),
-    clock,
-    perform: performOn(swarm),
-    observe,
-  })
-  const pass = async (seconds: number) => {
-    for (let step = 0; step < seconds * 4; step++) {
-      swarm.pass(250)
-      clock.advance(250)
-      await settle()
-    }
-  }
-  return { program, pass }
-}
-
-/** What is asked of a swarm without a leader hangs or fails, but its engines answer a ping; a machine that is off does not. */
-function performOn(swarm: SimulatedSwarm): Perform {
-  const hosts = MACHINES.map(machine => driveSwarm(swarm.simulator, machine))
-  return async (effect, dispatch) => {
-    if (!('host' in effect)) return
-    const { host } = effect
-    const machine = MACHINES[host] ?? ''
-    const isOn = swarm.simulator.world.machines[machine]?.power === 'on'
-    const asked = hosts[host]
-    if (asked === undefined) return
-    switch (effect.kind) {
-      case 'read': {
-        const { requestId } = effect
-        const fail = (problem: EngineProblem) => dispatch({ kind: 'reading-failed', requestId, host, problem })
-        if (!isOn) return fail({ kind: 'refused', address: machine })
-        const read = readingOf(asked)
-        if (read === null) return
-        if (typeof read === 'string') return fail({ kind: 'no-leader', how: 'quorum', detail: read })
-        return dispatch({ kind: 'reading-received', requestId, host, reading: read, roundTripMs: 7 })
-      }
-      case 'ping':
-        if (isOn) dispatch({ kind: 'ping-answered', requestId: effect.requestId })
-        return
-      case 'operate': {
-        const { requestId, operation } = effect
-        dispatch({ kind: 'operation-answered', requestId, operation, outcome: carryOut(asked, operation).outcome })
-        return
-      }
-      default:
-    }
-  }
-}
-
-/** Null where the call hangs; where it fails, what it says. */
-function readingOf(swarm: SimulatedSwarm): ApiReading | string | null {
-  const read = (path: string) => swarm.begin('GET', path)()
-  const [info, version, nodes, services, tasks] = [
-    '/info',
-    '/version',
-    '/nodes',
-    '/services?status=true',
-    '/tasks',
-  ].map(read)
-  if (nodes == null || services == null || tasks == null) return null
-  if (nodes.status !== 200) return nodes.body
-  return {
-    info: info?.value as ApiReading['info'],
-    version: version?.value as ApiReading['version'],
-    nodes: nodes.value as ApiReading['nodes'],
-    services: services.value as ApiReading['services'],
-    tasks: tasks.value as ApiReading['tasks'],
-  }
+/** The dashboard on node2 and node3, which stay up when the leader dies. */
+async function watchSwarm(t: TestContext, swarm: SimulatedSwarm, options: Parameters<typeof startDashboard>[2]) {
+  const clock = createVirtualClock(EPOCH_MS + swarm.simulator.world.now)
+  const { backend, connect, activityCount } = createMemorySockets()
+  const { close } = await serveWorld(swarm.simulator, { speed: 1, directory: '/swarm', clock, sockets: backend })
+  // Like real engines, these have no control socket. It would report the power of machines, which is not recorded.
+  for (const machine of Object.values(swarm.simulator.world.machines)) machine.engineLabels = {}
+  const source = { ...enginesAt(['/swarm/node2.sock', '/swarm/node3.sock'], 'prod-eu'), close }
+  return startDashboard(t, { source, clock, connect, activityCount }, options)
 }
 
 const LISTS: readonly ScreenRef[] = ['overview', 'nodes', 'services', 'events', 'matrix', 'trends'].map(
@@ -134,35 +48,30 @@ function screensOf({ swarm: { reading } }: State): readonly ScreenRef[] {
 const IMAGES = { crash: { exit: { chance: 1, afterMs: [4000, 6000], code: 3 } } } as const
 
 /** Services come, one of them crashes again and again, the leader dies and comes back, and a person scales. */
-async function happen(swarm: SimulatedSwarm, { program, pass }: ReturnType<typeof watched>): Promise<void> {
-  const type = (text: string) => {
-    for (const key of text) program.dispatch({ kind: 'key-pressed', key: key === ' ' ? 'space' : key })
-  }
+async function happen(swarm: SimulatedSwarm, { enter, press, pass }: RunningDashboard): Promise<void> {
   swarm.create(serviceSpec('web', { replicas: 3 }))
   swarm.create(serviceSpec('agent', { replicas: 'global' }))
-  await pass(5)
+  await pass(5_000)
   swarm.create(serviceSpec('loop', { image: 'crash' }))
-  await pass(20)
+  await pass(20_000)
   swarm.strike('node1', 'kill')
-  await pass(40)
-  type(':scale web 5')
-  program.dispatch({ kind: 'key-pressed', key: 'enter' })
-  await pass(2)
-  program.dispatch({ kind: 'key-pressed', key: 'enter' })
-  await pass(10)
+  await pass(40_000)
+  await enter(':scale web 5')
+  await press('y')
+  await pass(10_000)
   swarm.strike('node1', 'start')
-  await pass(20)
+  await pass(20_000)
 }
 
 /** Two of three managers die, and one of them comes back. */
-async function collapse(swarm: SimulatedSwarm, { pass }: ReturnType<typeof watched>): Promise<void> {
+async function collapse(swarm: SimulatedSwarm, { pass }: RunningDashboard): Promise<void> {
   swarm.create(serviceSpec('web', { replicas: 3 }))
-  await pass(5)
+  await pass(5_000)
   swarm.strike('node1', 'kill')
   swarm.strike('node3', 'kill')
-  await pass(120)
+  await pass(120_000)
   swarm.strike('node1', 'start')
-  await pass(20)
+  await pass(20_000)
 }
 
 suite('a recording replays to the frames that were drawn', () => {
@@ -184,7 +93,7 @@ suite('a recording replays to the frames that were drawn', () => {
       const observation = observeStep(event, was, is)
       if (observation !== null) maker.add(observation)
     }
-    await story(swarm, watched(swarm, observe, size, maker.whenDone))
+    await story(swarm, await watchSwarm(context, swarm, { ...size, observe, afterStep: maker.whenDone }))
     const file = folderWith(context, { story: textOf(lines) })('story')
     return { file, frames: watch.frames() }
   }

@@ -1,16 +1,14 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import { apiNode, apiReading } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'
+import { onSockets, swarmtop } from '../../helpers/built-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
-import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import type { Terminal } from '../../helpers/terminal/terminal.ts'
 
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
 const LABEL_BYTES = 50 * 2 ** 20
 
 /** The dashboard on an engine whose answers the test controls. */
@@ -47,7 +45,7 @@ const BAD_ANSWERS: readonly { readonly name: string; readonly answer: Answer; re
 
 for (const { name, answer, message } of BAD_ANSWERS) {
   test(`the dashboard reports ${name}, and recovers`, async t => {
-    const { terminal, setAnswer } = await openDashboard(t)
+    const { terminal, setAnswer } = await openOnBadEngine(t)
     await terminal.waitForScreen(/● live/)
     setAnswer(answer)
     const screen = await terminal.waitForScreen(message)
@@ -62,13 +60,13 @@ for (const { name, answer, message } of BAD_ANSWERS) {
 }
 
 test('the dashboard accepts nodes with missing fields', async t => {
-  const { terminal, setAnswer } = await openDashboard(t)
+  const { terminal, setAnswer } = await openOnBadEngine(t)
   setAnswer(response => response.end('[{"ID":"a"},{"ID":"b","Spec":null,"Description":{"Hostname":7}}]'))
   await terminal.waitForScreen(screen => /● live/.test(screen) && /Nodes 2/.test(screen))
 })
 
 test('the dashboard shows a node with a label of 50 MB', async t => {
-  const { terminal, setAnswer } = await openDashboard(t)
+  const { terminal, setAnswer } = await openOnBadEngine(t)
   await terminal.waitForScreen(/● live/)
   const nodes = JSON.stringify([apiNode({ name: 'heavy', labels: { big: 'x'.repeat(LABEL_BYTES) } })])
   setAnswer(response => response.end(nodes))
@@ -76,7 +74,7 @@ test('the dashboard shows a node with a label of 50 MB', async t => {
 })
 
 test('names with escape sequences do not control the terminal', async t => {
-  const { terminal, setAnswer } = await openDashboard(t)
+  const { terminal, setAnswer } = await openOnBadEngine(t)
   const names = ['evil\u001b]0;owned\u0007\u001b[2J', '数据库', 'app🚀', 'right\u202eleft', 'c1\u009b31m']
   setAnswer(response => response.end(JSON.stringify(names.map(name => apiNode({ name })))))
   const screen = await terminal.waitForScreen('数据库')
@@ -85,8 +83,8 @@ test('names with escape sequences do not control the terminal', async t => {
   assert.equal(borders.length, 3)
 })
 
-async function openDashboard(t: TestContext): Promise<Session> {
-  const directory = mkdtempSync(join(tmpdir(), 'swarmtop-bad-'))
+async function openOnBadEngine(t: TestContext): Promise<Session> {
+  const directory = temporaryFolder(t)
   const socket = join(directory, 'engine.sock')
   let answer = sendNodes
   const answers = apiReading(wellReading)
@@ -101,14 +99,11 @@ async function openDashboard(t: TestContext): Promise<Session> {
     else response.end('OK')
   })
   await new Promise<void>(resolve => server.listen(socket, resolve))
-  const command = [process.execPath, PROGRAM, '--host', `unix://${socket}`]
-  const terminal = openTerminal({ command, columns: 120, rows: 36, env: { HOME: directory } })
-  atEnd(t, async () => {
-    await terminal.close()
+  atEnd(t, () => {
     server.closeAllConnections()
     server.close()
-    rmSync(directory, { recursive: true })
   })
+  const terminal = swarmtop(onSockets(socket)).open(t)
   return {
     terminal,
     setAnswer: next => {

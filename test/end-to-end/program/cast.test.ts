@@ -3,15 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { request } from 'node:http'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import { createHeadlessScreen } from '../../../source/demo/cast/headless-screen.ts'
-import { onSockets, openProgram, runProgram, simulate } from '../../helpers/built-program.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { openTerminal } from '../../helpers/terminal/terminal.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
-
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
+import { waitFor } from '../../helpers/process/wait-for.ts'
 
 /** Sends a request to an engine, and returns its answer. */
 function requestEngine(socketPath: string, method: string, path: string, body?: object): Promise<unknown> {
@@ -64,7 +59,7 @@ describe('a cast of the dashboard', () => {
     const swarm = (await requestEngine(socket, 'GET', '/swarm')) as { JoinTokens: { Worker: string; Manager: string } }
     const { Worker, Manager } = swarm.JoinTokens
     const file = join(temporaryFolder(t), 'a.cast')
-    const terminal = openProgram(t, [...onSockets(socket), '--cast', file])
+    const terminal = swarmtop([...onSockets(socket), '--cast', file]).open(t)
     const openScreen = async (where: string, wanted: string | RegExp) => {
       terminal.press(':')
       await terminal.waitForScreen('Enter run')
@@ -117,7 +112,7 @@ describe('a cast of the dashboard', () => {
 
   test('has only complete lines after the program was killed', async t => {
     const file = join(temporaryFolder(t), 'a.cast')
-    const terminal = openProgram(t, ['--simulate', '--cast', file])
+    const terminal = swarmtop(['--simulate', '--cast', file]).open(t)
     await terminal.waitForScreen('● live')
     terminal.press('2')
     await terminal.waitForScreen(/Nodes 5 ━/)
@@ -132,14 +127,14 @@ describe('a cast of the dashboard', () => {
   test('can be converted to a picture with its keys, and ends with the whole screen', async t => {
     const home = temporaryFolder(t)
     const [file, svg, text] = ['a.cast', 'a.svg', 'a.txt'].map(name => join(home, name))
-    const terminal = openProgram(t, ['--simulate', '--cast', file])
+    const terminal = swarmtop(['--simulate', '--cast', file]).open(t)
     await terminal.waitForScreen('● live')
     terminal.press('pagedown')
     terminal.press('2')
     await terminal.waitForScreen(/Nodes 5 ━/)
     terminal.press('ctrl+c')
     await terminal.exited
-    const { code, error } = await runProgram('render', file, '--show-keys', '--output', svg, '--output', text)
+    const { code, error } = await swarmtop(['render', file, '--show-keys', '--output', svg, '--output', text]).run()
     assert.deepEqual([code, error], [0, ''])
     assert.match(readFileSync(svg, 'utf8'), />PgDn</)
     assert.match(readFileSync(text, 'utf8'), /^ swarmtop .*\n.*Nodes 5/)
@@ -148,7 +143,7 @@ describe('a cast of the dashboard', () => {
   test('does not overwrite an existing file', async t => {
     const file = join(temporaryFolder(t), 'mine')
     writeFileSync(file, 'mine')
-    const terminal = openProgram(t, ['--simulate', '--cast', file])
+    const terminal = swarmtop(['--simulate', '--cast', file]).open(t)
     const { exitCode } = await terminal.exited
     assert.equal(exitCode, 66)
     assert.match(terminal.screen(), /already exists: choose another file/)
@@ -157,7 +152,7 @@ describe('a cast of the dashboard', () => {
 
   test('does not suppress the message about a recording when the dashboard quits', async t => {
     const home = temporaryFolder(t)
-    const terminal = openProgram(t, ['--simulate', '--record', join(home, 'a.jsonl'), '--cast', join(home, 'a.cast')])
+    const terminal = swarmtop(['--simulate', '--record', join(home, 'a.jsonl'), '--cast', join(home, 'a.cast')]).open(t)
     await terminal.waitForScreen('● rec')
     terminal.press('q')
     await terminal.exited
@@ -167,15 +162,9 @@ describe('a cast of the dashboard', () => {
   test('stops with a notice at the largest file size, and the dashboard continues', async t => {
     const home = temporaryFolder(t)
     const file = join(home, 'a.cast')
-    const program = ['node', PROGRAM, '--simulate', '--cast', file].map(word => `'${word}'`).join(' ')
     // 16 blocks of 1024 bytes have room for the first frame and a few seconds.
-    const terminal = openTerminal({
-      columns: 120,
-      rows: 36,
-      command: ['bash', '-c', `ulimit -f 16; exec ${program}`],
-      env: { HOME: home, TMPDIR: home, PATH: process.env.PATH ?? '' },
-    })
-    atEnd(t, terminal.close)
+    const wrapper = ['bash', '-c', 'ulimit -f 16; exec "$@"', 'bash']
+    const terminal = swarmtop(['--simulate', '--cast', file], { wrapper, env: { HOME: home } }).open(t)
     await terminal.waitForScreen('● live')
     // Another key would remove the notice.
     terminal.press('2')

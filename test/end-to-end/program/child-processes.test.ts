@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { wellReading } from '../../helpers/builders/cluster.ts'
-import { openProgram, runProgramIn } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 
@@ -32,14 +32,14 @@ exec '${process.execPath}' -e "${BRIDGE}" '${endpoint.path}'`
 
 test('status ends while a process that ssh has left behind still runs', { timeout: 120_000 }, async t => {
   const { env, assertLeftBehind } = await createSsh(t)
-  const { out } = await runProgramIn(env, 'status', '--json', '--host', 'ssh://ops@m1')
+  const { out } = await swarmtop(['status', '--json', '--host', 'ssh://ops@m1'], { env }).run()
   assert.equal(JSON.parse(out).source.name, 'ssh://ops@m1')
   assertLeftBehind()
 })
 
 test('the dashboard ends at Ctrl+C while such a process still runs', { timeout: 120_000 }, async t => {
   const { env, assertLeftBehind } = await createSsh(t)
-  const terminal = openProgram(t, ['--host', 'ssh://ops@m1'], { env })
+  const terminal = swarmtop(['--host', 'ssh://ops@m1'], { env }).open(t)
   await terminal.waitForScreen('★ Leader')
   terminal.press('ctrl+c')
   assert.equal((await terminal.exited).exitCode, 0)
@@ -48,7 +48,7 @@ test('the dashboard ends at Ctrl+C while such a process still runs', { timeout: 
 
 test('the dashboard ends at SIGTERM although its pager ignores that signal', { timeout: 120_000 }, async t => {
   const env = { PAGER: "trap '' TERM; echo in the pager; exec sleep 3000 #" }
-  const terminal = openProgram(t, ['--simulate'], { env })
+  const terminal = swarmtop(['--simulate'], { env }).open(t)
   await terminal.waitForScreen('★ Leader')
   terminal.type(':inspect node1\r')
   await terminal.waitForScreen('CreatedAt')

@@ -13,11 +13,11 @@ import {
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { openCacheFolder } from '../../../source/cli/cache-folder.ts'
-import { openProgram, runProgramIn } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 const OTHER_USER = 65534
 const asRoot = process.getuid?.() === 0 ? {} : { skip: 'only root can make a folder of another user' }
@@ -38,7 +38,9 @@ function makeFolder(path: string, mode: number, owner = process.getuid?.() ?? 0)
 
 /** Checks that the program prints only its version. Returns the number of compiled files. */
 async function countCompiledFiles(folder: string, environment: Readonly<Record<string, string>>): Promise<number> {
-  const { code, out, error } = await runProgramIn({ SWARMTOP_COMPILE_CACHE: '', ...environment }, '--version')
+  const { code, out, error } = await swarmtop(['--version'], {
+    env: { SWARMTOP_COMPILE_CACHE: '', ...environment },
+  }).run()
   assert.deepEqual([code, out.trim().split('.').length, error], [0, 3, ''])
   return readdirSync(folder, { recursive: true, withFileTypes: true }).filter(entry => entry.isFile()).length
 }
@@ -59,7 +61,7 @@ const findMainCache = (folder: string) =>
 
 async function startDashboard(t: TestContext, SWARMTOP_COMPILE_CACHE: string) {
   const { endpoint } = await startFakeEngine(t)
-  const terminal = openProgram(t, ['--host', endpoint.name], { env: { SWARMTOP_COMPILE_CACHE } })
+  const terminal = swarmtop(['--host', endpoint.name], { env: { SWARMTOP_COMPILE_CACHE } }).open(t)
   await terminal.waitForScreen('live')
   return terminal
 }

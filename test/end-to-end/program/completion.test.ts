@@ -4,16 +4,13 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
 import { SHELLS, type Shell } from '../../../source/cli/commands.ts'
-import { runProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { contextFiles, dockerConfig } from '../../helpers/docker-cli/docker-config.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
 import { findCommand } from '../../real-engines/lab/commands.ts'
-
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
 
 /** The line before and after Tab. A space at the end shows that the word is complete. */
 const TABLE: readonly (readonly [typed: string, completed: string])[] = [
@@ -148,7 +145,7 @@ for (const shell of SHELLS) {
   test(`Tab loads the completions in ${shell}`, { skip: skip || cannotLoad }, async t => {
     const home = await makeHome(t)
     const { file, startup } = LOADED_FILES[shell]
-    const script = await runProgram('completion', shell)
+    const script = await swarmtop(['completion', shell]).run()
     assert.equal(script.error, '')
     mkdirSync(dirname(join(home, file)), { recursive: true })
     writeFileSync(join(home, file), script.out)
@@ -221,7 +218,7 @@ async function makeHome(t: TestContext): Promise<string> {
   const home = temporaryFolder(t)
   for (const folder of ['bin', 'sockets', 'old nights', 'swarm', '.config/fish'])
     mkdirSync(join(home, folder), { recursive: true })
-  writeFileSync(join(home, 'bin', 'swarmtop'), `#!/bin/sh\nexec '${process.execPath}' '${PROGRAM}' "$@"\n`, {
+  writeFileSync(join(home, 'bin', 'swarmtop'), `#!/bin/sh\nexec ${swarmtop([]).commandLine} "$@"\n`, {
     mode: 0o755,
   })
   for (const file of ['own.yaml', 'own.txt', 'night.jsonl', 'night.txt', 'demo.tape', 'demo.svg', 'old nights/a b.gz'])

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
-import { openProgram, runProgramIn } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 /** Writes a configuration file. Returns its path and the environment that selects it. */
@@ -20,7 +20,7 @@ describe('the configuration', () => {
       t,
       'interval: 2s\ntheme: light\ntime: utc\nbell: true\ncolumns: { nodes: [hostname] }\nkeys: { drain: x }\n',
     )
-    const { code, out, error } = await runProgramIn(env, '--simulate', '--print-config')
+    const { code, out, error } = await swarmtop(['--simulate', '--print-config'], { env }).run()
     assert.deepEqual([code, error], [0, ''])
     assert.deepEqual(JSON.parse(out), {
       file,
@@ -47,7 +47,9 @@ describe('the configuration', () => {
   test('has a lower priority than the command line and NO_COLOR, and a higher one than the locale', async t => {
     const { env } = writeConfiguration(t, 'interval: 5s\nascii: false\ncolor: true\n')
     const environment = { ...env, LANG: 'C', NO_COLOR: '1', SSH_CONNECTION: '10.0.0.1 1 10.0.0.2 22' }
-    const { out } = await runProgramIn(environment, '--simulate', '--print-config', '--interval', '3', '--read-only')
+    const { out } = await swarmtop(['--simulate', '--print-config', '--interval', '3', '--read-only'], {
+      env: environment,
+    }).run()
     const { interval, readOnly, ascii, color, mouse } = JSON.parse(out)
     assert.deepEqual([interval, readOnly, ascii, color, mouse], [3, true, false, false, false])
   })
@@ -55,7 +57,7 @@ describe('the configuration', () => {
   test('with an error stops every command, and the message names its place', async t => {
     const { file, env } = writeConfiguration(t, 'theme: lihgt\nkeys: { drian: x }\n')
     for (const args of [[], ['status'], ['--print-config']]) {
-      const { code, out, error } = await runProgramIn(env, '--simulate', ...args)
+      const { code, out, error } = await swarmtop(['--simulate', ...args], { env }).run()
       assert.deepEqual([code, out], [66, ''])
       assert.equal(
         error,
@@ -67,7 +69,7 @@ describe('the configuration', () => {
   test('is reported if it is not a file', async t => {
     const home = temporaryFolder(t)
     mkdirSync(join(home, 'swarmtop', 'config.yaml'), { recursive: true })
-    const { code, error } = await runProgramIn({ XDG_CONFIG_HOME: home }, '--print-config')
+    const { code, error } = await swarmtop(['--print-config'], { env: { XDG_CONFIG_HOME: home } }).run()
     assert.equal(code, 66)
     assert.match(error, /config\.yaml is not a file: remove it, or replace it with a file\n$/)
   })
@@ -77,7 +79,7 @@ describe('the configuration', () => {
       t,
       'screen: nodes\ncolumns: { nodes: [hostname, status] }\nkeys: { kill: D, services: Z }\n',
     )
-    const terminal = openProgram(t, ['--simulate'], { env })
+    const terminal = swarmtop(['--simulate'], { env }).open(t)
     const screen = await terminal.waitForScreen(/node5 +Ready/)
     assert.match(screen, /HOSTNAME +STATUS +┃/)
     assert.match(screen, / D kill /)

@@ -1,34 +1,14 @@
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { describe, type TestContext, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
-import { STILL_SWARM } from '../../helpers/built-program.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
+import { describe, test } from 'node:test'
+import { STILL_SWARM, swarmtop } from '../../helpers/built-program.ts'
 import { confirmQuestion, QUESTION_WITH_PLAN } from '../../helpers/terminal/answer-question.ts'
 import { allShown } from '../../helpers/terminal/dashboard-screen.ts'
-import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
 
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
 const LIVE = /● live/
-
-/** Opens the dashboard on the simulator, in a terminal that closes after the test. */
-function open(t: TestContext, options: Partial<Parameters<typeof openTerminal>[0]> = {}, ...args: string[]): Terminal {
-  const home = mkdtempSync(join(tmpdir(), 'swarmtop-test-'))
-  const env = { HOME: home, TMPDIR: home, ...options.env }
-  const command = [process.execPath, PROGRAM, '--simulate', ...args]
-  const terminal = openTerminal({ columns: 120, rows: 36, ...options, command, env })
-  atEnd(t, async () => {
-    await terminal.close()
-    rmSync(home, { recursive: true })
-  })
-  return terminal
-}
 
 describe('the dashboard on the simulator', () => {
   test('shows five nodes, the quorum and the events of a simulation', async t => {
-    const terminal = open(t, {}, '--speed', '10')
+    const terminal = swarmtop(['--simulate', '--speed', '10']).open(t)
     const screen = await terminal.waitForScreen(LIVE)
     for (const word of ['SIMULATION', 'node1', 'node5', '★ Leader', '3 of 3 managers'])
       assert.ok(screen.includes(word), word)
@@ -36,7 +16,7 @@ describe('the dashboard on the simulator', () => {
   })
 
   test('drains a node, and lists the operation on the events screen', async t => {
-    const terminal = open(t, {}, STILL_SWARM, '--speed', '10')
+    const terminal = swarmtop(['--simulate', STILL_SWARM, '--speed', '10']).open(t)
     await terminal.waitForScreen(LIVE)
     terminal.press('2 G d')
     await terminal.waitForScreen(allShown(...QUESTION_WITH_PLAN))
@@ -47,7 +27,7 @@ describe('the dashboard on the simulator', () => {
   })
 
   test('fits every terminal size, and shows the smallest size that it needs', async t => {
-    const terminal = open(t)
+    const terminal = swarmtop(['--simulate']).open(t)
     await terminal.waitForScreen(LIVE)
     for (const [columns, rows] of [
       [80, 24],
@@ -73,7 +53,7 @@ describe('the dashboard on the simulator', () => {
   })
 
   test('responds to keys even if every frame exceeds the byte limit', async t => {
-    const terminal = open(t, {}, '--max-bytes-per-second', '10')
+    const terminal = swarmtop(['--simulate', '--max-bytes-per-second', '10']).open(t)
     await terminal.waitForScreen(LIVE)
     for (const [key, wanted] of [
       ['?', /Everywhere/],
@@ -86,7 +66,7 @@ describe('the dashboard on the simulator', () => {
   })
 
   test('sends no colours with --no-color, and only ASCII with --ascii', async t => {
-    const terminal = open(t, {}, '--no-color', '--ascii')
+    const terminal = swarmtop(['--simulate', '--no-color', '--ascii']).open(t)
     await terminal.waitForScreen(/live/)
     assert.doesNotMatch(terminal.rawOutput(), /\u001b\[(3|4|9|10)\dm|\u001b\[[34]8;/)
     assert.match(terminal.rawOutput(), /^[\0-\x7f]*$/)

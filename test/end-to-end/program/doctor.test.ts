@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { onSockets, openProgram, runProgram, simulate } from '../../helpers/built-program.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { allShown } from '../../helpers/terminal/dashboard-screen.ts'
 
@@ -20,7 +20,7 @@ test('advice from the doctor is printed by status, included in its JSON, and app
   const { directory } = await simulate(t, file)
   const sockets = onSockets(`${directory}/m1.sock`)
 
-  const printed = await runProgram('status', ...sockets)
+  const printed = await swarmtop(['status', ...sockets]).run()
   assert.equal(printed.code, 0, 'advice changes no exit code')
   assert.match(
     printed.out,
@@ -28,7 +28,7 @@ test('advice from the doctor is printed by status, included in its JSON, and app
   )
   for (const line of printed.out.slice(printed.out.indexOf('TIPS')).split('\n')) assert.ok(line.length <= 80, line)
 
-  const { code, out } = await runProgram('status', '--json', ...sockets)
+  const { code, out } = await swarmtop(['status', '--json', ...sockets]).run()
   assert.equal(code, 0)
   const { verdict, advice } = JSON.parse(out)
   assert.equal(verdict, 'healthy')
@@ -40,7 +40,7 @@ test('advice from the doctor is printed by status, included in its JSON, and app
   assert.deepEqual(Object.keys(drained), ['kind', 'severity', 'subjects', 'text', 'why', 'helps', 'commands'])
   assert.deepEqual(drained.commands, ['docker node update --availability active w1'])
 
-  const terminal = openProgram(t, sockets)
+  const terminal = swarmtop(sockets).open(t)
   await terminal.waitForScreen(/3 tips in :doctor/)
   terminal.press(': d o c t o r enter G')
   await terminal.waitForScreen(/› · {2}w1 is drained .* a activate/)

@@ -5,19 +5,16 @@ import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
-import { onSockets, simulate } from '../../helpers/built-program.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 /*
  * After the program ends, the terminal has its old modes, and no process or temporary file is left. Each place is tested
  * with the most important ways to end it. `EVERY_EXIT=1`, which `test:all` sets, tests all ways in all places.
  */
-
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
 
 type Session = {
   readonly terminal: Terminal
@@ -227,7 +224,7 @@ async function openAsJob(t: TestContext): Promise<Session> {
   })
   atEnd(t, terminal.close)
   await terminal.waitForScreen('shell')
-  terminal.type(`'${process.execPath}' '${PROGRAM}' --simulate\r`)
+  terminal.type(`${swarmtop(['--simulate']).commandLine}\r`)
   await terminal.waitForScreen('● live')
   // A program that responds to a key also handles signals.
   terminal.press('2')
@@ -321,14 +318,11 @@ async function open(
 ): Promise<Session> {
   const home = temporaryFolder(t)
   mkdirSync(join(home, 'tmp'))
-  const program = [...before, process.execPath, '--import', FAIL_ON_SIGNAL, PROGRAM, ...(await args(home, t))]
-  const terminal = openTerminal({
-    columns: 120,
-    rows: 36,
-    command: ['sh', '-c', SHELL, 'sh', ...program],
+  const terminal = swarmtop(await args(home, t), {
+    wrapper: ['sh', '-c', SHELL, 'sh', ...before],
+    preload: FAIL_ON_SIGNAL,
     env: { HOME: home, TMPDIR: join(home, 'tmp'), PATH: `${home}:${process.env.PATH}`, ...env(home) },
-  })
-  atEnd(t, terminal.close)
+  }).open(t)
   return { terminal, home }
 }
 

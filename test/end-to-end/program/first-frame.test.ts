@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict'
-import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import packageJson from '../../../package.json' with { type: 'json' }
-import { openProgram, runProgramIn } from '../../helpers/built-program.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
+import { copyBuild, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
-import { openTerminal } from '../../helpers/terminal/terminal.ts'
 
 /** Writes the name of each file of the program to `LOG` when it is compiled, and `frame` for each frame. */
 const LOG_START = `
@@ -40,7 +38,7 @@ function logStart(context) {
 test('the first frame needs only the code of the start and of Ink, and no answer from the engine', async context => {
   const { env, readSteps } = logStart(context)
   const { endpoint } = await startFakeEngine(context, { '/info': () => {} })
-  await openProgram(context, ['--host', endpoint.name], { env }).waitForScreen('connecting')
+  await swarmtop(['--host', endpoint.name], { env }).open(context).waitForScreen('connecting')
   const steps = readSteps()
   assert.deepEqual(steps.slice(0, steps.indexOf('frame')), ['main', 'connection', 'text', 'dashboard'])
 })
@@ -60,7 +58,7 @@ for (const [words, exitCode, files] of [
       join(folder, 'swarmtop/config.yaml'),
       'screen: nodes\ncolumns:\n  nodes: hostname\nkeys:\n  drain: f9',
     )
-    const { code } = await runProgramIn({ ...env, XDG_CONFIG_HOME: folder }, ...words.split(' '))
+    const { code } = await swarmtop(words.split(' '), { env: { ...env, XDG_CONFIG_HOME: folder } }).run()
     assert.equal(code, exitCode)
     assert.equal(['main', 'connection', 'dashboard'].filter(name => readSteps().includes(name)).join(', '), files)
   })
@@ -81,7 +79,7 @@ test('the code that status loads has neither Ink nor yoga', () => {
 
 test('the screen is opened and erased once', async context => {
   const { endpoint } = await startFakeEngine(context)
-  const terminal = openProgram(context, ['--host', endpoint.name])
+  const terminal = swarmtop(['--host', endpoint.name]).open(context)
   await terminal.waitForScreen('live')
   terminal.press('?')
   await terminal.waitForScreen('Help')
@@ -90,12 +88,10 @@ test('the screen is opened and erased once', async context => {
 })
 
 test('the terminal stays as it is if the installation lacks Ink', async context => {
-  const dist = join(temporaryFolder(context), 'dist')
-  cpSync(new URL('../../../dist', import.meta.url), dist, { recursive: true })
+  const dist = copyBuild(context)
   for (const chunk of globSync('dashboard-*.js', { cwd: dist })) rmSync(join(dist, chunk))
   const { endpoint } = await startFakeEngine(context)
-  const terminal = openTerminal({ command: [process.execPath, join(dist, 'cli.js'), '--host', endpoint.name] })
-  atEnd(context, terminal.close)
+  const terminal = swarmtop(['--host', endpoint.name], { build: dist }).open(context)
   assert.equal((await terminal.exited).exitCode, 70)
   assert.match(terminal.rawOutput(), /is missing: install swarmtop again/)
   const modes = [terminal.isAlternateScreen(), terminal.isBracketedPaste(), terminal.isCursorVisible()]
@@ -123,10 +119,10 @@ for (const [where, method, text, key] of CRASHES) {
     )
     if (key === '') writeFileSync(trigger, '')
     const { endpoint } = await startFakeEngine(context)
-    const terminal = openProgram(context, ['--host', endpoint.name], {
+    const terminal = swarmtop(['--host', endpoint.name], {
       columns: 200,
       env: { NODE_OPTIONS: `--require ${hook}` },
-    })
+    }).open(context)
     if (key !== '') {
       await terminal.waitForScreen('live')
       writeFileSync(trigger, '')
@@ -142,7 +138,7 @@ for (const [where, method, text, key] of CRASHES) {
 
 test('a terminal that is too small from the start says so once', async context => {
   const { endpoint } = await startFakeEngine(context)
-  const terminal = openProgram(context, ['--host', endpoint.name], { columns: 50, rows: 12 })
+  const terminal = swarmtop(['--host', endpoint.name], { columns: 50, rows: 12 }).open(context)
   await terminal.waitForScreen('too small')
   terminal.press('q')
   await terminal.exited

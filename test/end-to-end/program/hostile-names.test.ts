@@ -12,7 +12,7 @@ import {
   timeAgo,
 } from '../../helpers/builders/api.ts'
 import { logFrame } from '../../helpers/builders/log-frame.ts'
-import { openProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { allShown, type Shown } from '../../helpers/terminal/dashboard-screen.ts'
 
@@ -110,7 +110,7 @@ test('names, labels, errors and log lines do not control the terminal on any scr
     [`/services/${encodeURIComponent(service?.ID ?? '')}`]: { ...service, PreviousSpec: { Name: NAME } },
     [`/services/${encodeURIComponent(service?.ID ?? '')}/logs`]: writeLog,
   })
-  const terminal = openProgram(t, ['--host', engine.endpoint.name], { columns: 120, rows: 36 })
+  const terminal = swarmtop(['--host', engine.endpoint.name], { columns: 120, rows: 36 }).open(t)
   await terminal.waitForScreen(/● live/)
   for (const [keys, shown] of SCREENS) {
     terminal.press(keys)

@@ -2,25 +2,16 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
-import { atEnd } from '../../helpers/process/at-end.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
-
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
+import type { Terminal } from '../../helpers/terminal/terminal.ts'
 
 type Opened = { readonly terminal: Terminal; readonly home: string }
 
 /** Opens the dashboard on the simulator, and inspects a node. */
 async function inspectNode(t: TestContext, env: (home: string) => Readonly<Record<string, string>>): Promise<Opened> {
   const home = temporaryFolder(t)
-  const terminal = openTerminal({
-    columns: 120,
-    rows: 36,
-    command: [process.execPath, PROGRAM, '--simulate'],
-    env: { HOME: home, TMPDIR: home, ...env(home) },
-  })
-  atEnd(t, terminal.close)
+  const terminal = swarmtop(['--simulate'], { env: { HOME: home, ...env(home) } }).open(t)
   await terminal.waitForScreen(/● live/)
   terminal.press('2 i')
   await terminal.waitForScreen(/YAML of node node1(?:.*\n)*.*EngineVersion/)

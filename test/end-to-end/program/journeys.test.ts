@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
-import { openProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { allShown, pointedAt, type Shown } from '../../helpers/terminal/dashboard-screen.ts'
 import type { Terminal } from '../../helpers/terminal/terminal.ts'
@@ -89,7 +89,7 @@ images:
 async function open(t: TestContext, scenario: string): Promise<Terminal> {
   const file = join(temporaryFolder(t), 'journey.yaml')
   writeFileSync(file, `history: 1m\n${scenario}`)
-  const terminal = openProgram(t, ['--simulate', file, '--speed', '2'], { columns: 140, rows: 40 })
+  const terminal = swarmtop(['--simulate', file, '--speed', '2'], { columns: 140, rows: 40 }).open(t)
   await waitForAll(terminal, '● live')
   return terminal
 }

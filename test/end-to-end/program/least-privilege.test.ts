@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { READ_ONLY } from '../../../source/operations/guard-operation.ts'
-import { onSockets, openProgram, runProgram, simulate } from '../../helpers/built-program.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { EVERY_KEY } from '../../helpers/dashboard/every-screen.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import {
@@ -49,7 +49,7 @@ async function openScreen(terminal: Terminal, name: string, shown: string | RegE
 describe('access to the Docker API', () => {
   test('is limited by --read-only to GET requests for the documented endpoints', async t => {
     const { asked, hosts, simulation } = await startBehindProxy(t)
-    const terminal = openProgram(t, ['--read-only', ...hosts])
+    const terminal = swarmtop(['--read-only', ...hosts]).open(t)
     await terminal.waitForScreen(/● live/)
     terminal.press('2 d')
     await terminal.waitForScreen(READ_ONLY)
@@ -63,7 +63,7 @@ describe('access to the Docker API', () => {
     await openScreen(terminal, 'node node1', /memory reserved \S+, used [<\d]/)
     await focusOn(terminal, 'Details')
     await terminal.waitForScreen(/unused images/)
-    for (const machine of ['node2', 'node3']) await runProgram('machine', 'kill', machine, '--listen', simulation)
+    for (const machine of ['node2', 'node3']) await swarmtop(['machine', 'kill', machine, '--listen', simulation]).run()
     await terminal.waitForScreen(/no quorum/i)
     terminal.press('enter y c j enter y esc')
     await openScreen(terminal, 'help', /Help: menu/)
@@ -77,9 +77,9 @@ describe('access to the Docker API', () => {
 
   test('is limited to GET requests in status and export', async t => {
     const { asked, hosts } = await startBehindProxy(t, ({ method }) => method === 'GET')
-    assert.equal((await runProgram('status', ...hosts)).error, '')
+    assert.equal((await swarmtop(['status', ...hosts]).run()).error, '')
     const output = join(temporaryFolder(t), 'told.jsonl')
-    assert.deepEqual(await runProgram('export', '--scrub', '--output', output, ...hosts), {
+    assert.deepEqual(await swarmtop(['export', '--scrub', '--output', output, ...hosts]).run(), {
       code: 0,
       out: '',
       error: '',
@@ -95,7 +95,7 @@ describe('access to the Docker API', () => {
       t,
       request => request.method === 'GET' && REQUIRED_ENDPOINTS.includes(endpointOf(request)),
     )
-    const terminal = openProgram(t, hosts)
+    const terminal = swarmtop(hosts).open(t)
     await terminal.waitForScreen(/● live/)
     for (const [name, , refused] of SCREENS) await openScreen(terminal, name, `blocks ${refused}`)
   })

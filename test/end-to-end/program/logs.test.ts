@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { onSockets, openProgram, runProgram, simulate } from '../../helpers/built-program.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 /** Every third log line goes to stderr, and contains escape sequences. */
@@ -25,7 +25,7 @@ describe('a log on a simulation', () => {
     const file = join(folder, 'counter.yaml')
     writeFileSync(file, SCENARIO)
     const { directory } = await simulate(t, file)
-    const terminal = openProgram(t, onSockets(`${directory}/node1.sock`))
+    const terminal = swarmtop(onSockets(`${directory}/node1.sock`)).open(t)
     await terminal.waitForScreen(/counter +4\/4/)
     terminal.press('l')
     await terminal.waitForScreen(screen => /following/.test(screen) && /counter\.1@\S+ +\| counted \d+/.test(screen))
@@ -59,15 +59,15 @@ describe('a log on a simulation', () => {
     const folder = temporaryFolder(t)
     writeFileSync(join(folder, 'counter.yaml'), SCENARIO)
     const { directory } = await simulate(t, join(folder, 'counter.yaml'), '--speed', '10')
-    const terminal = openProgram(t, onSockets(`${directory}/node1.sock`))
+    const terminal = swarmtop(onSockets(`${directory}/node1.sock`)).open(t)
     await terminal.waitForScreen(/counter +4\/4/)
     terminal.press('l')
     await terminal.waitForScreen(/counter\.\d@node4/)
-    const killed = await runProgram('machine', 'kill', 'node4', '--listen', directory)
+    const killed = await swarmtop(['machine', 'kill', 'node4', '--listen', directory]).run()
     assert.equal(killed.code, 0, killed.error)
     const without = await terminal.waitForScreen(/No lines from node4: it is down/)
     assert.match(without, /following/)
-    await runProgram('machine', 'start', 'node4', '--listen', directory)
+    await swarmtop(['machine', 'start', 'node4', '--listen', directory]).run()
     await terminal.waitForScreen(screen => !/No lines from/.test(screen) && /counter\.\d@node4/.test(screen))
     assert.ok(readdirSync(directory).includes('node4.sock'))
   })

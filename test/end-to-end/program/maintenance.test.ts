@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
-import { onSockets, openProgram, runProgram, simulate } from '../../helpers/built-program.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { allShown, pointedAt, type Shown } from '../../helpers/terminal/dashboard-screen.ts'
 import { pressUntilShown } from '../../helpers/terminal/maintenance-keys.ts'
 import type { Terminal } from '../../helpers/terminal/terminal.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 const SCENARIO = `
 machines:
@@ -27,11 +27,11 @@ async function startSwarm(t: TestContext) {
   const { directory } = await simulate(t, scenario)
   const env = { XDG_STATE_HOME: folder }
   const open = (...more: readonly string[]) =>
-    openProgram(t, [...onSockets(`${directory}/node1.sock`, `${directory}/node2.sock`), ...more], {
+    swarmtop([...onSockets(`${directory}/node1.sock`, `${directory}/node2.sock`), ...more], {
       columns: 80,
       rows: 24,
       env,
-    })
+    }).open(t)
   // SIGKILL can interrupt a write and leave its temporary file.
   const maintenanceFiles = () => readdirSync(join(folder, 'swarmtop')).filter(name => /^maintenance-/.test(name))
   return { directory, open, maintenanceFiles, folder: join(folder, 'swarmtop') }
@@ -92,7 +92,7 @@ describe('the next session continues a maintenance', () => {
       const screen = await pressUntilShown(second, 'W', /Now unbalanced|Finished: 1 node/)
       if (!screen.includes('Finished')) await pressUntilShown(second, 'enter', 'Finished: 1 node')
       await waitFor('the file to be gone', () => maintenanceFiles().length === 0)
-      const { out } = await runProgram('status', '--json', ...onSockets(`${directory}/node1.sock`))
+      const { out } = await swarmtop(['status', '--json', ...onSockets(`${directory}/node1.sock`)]).run()
       assert.doesNotMatch(out, /swarmtop\.maintenance|"drain"/)
     })
   }
@@ -122,7 +122,7 @@ test('a second operator sees that the node is in maintenance, and a read-only se
   await waitForAll(watcher, 'Another session here', 'is running this maintenance')
   watcher.press('T')
   await waitForAll(watcher, 'Nothing can be changed')
-  const other = openProgram(t, onSockets(`${swarm.directory}/node2.sock`), { columns: 80, rows: 24 })
+  const other = swarmtop(onSockets(`${swarm.directory}/node2.sock`), { columns: 80, rows: 24 }).open(t)
   await selectNode5(other)
   other.press('d')
   await waitForAll(other, /node5 is already drained|in maintenance by/)

@@ -1,20 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { fileURLToPath } from 'node:url'
-import { atEnd } from '../../helpers/process/at-end.ts'
-import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
+import type { Terminal } from '../../helpers/terminal/terminal.ts'
 
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
 const LIVE = /● live/
-
-function open(t: Parameters<typeof temporaryFolder>[0], env: Readonly<Record<string, string>> = {}): Terminal {
-  const home = temporaryFolder(t)
-  const command = [process.execPath, PROGRAM, '--simulate']
-  const terminal = openTerminal({ columns: 120, rows: 36, command, env: { HOME: home, TMPDIR: home, ...env } })
-  atEnd(t, terminal.close)
-  return terminal
-}
 
 const clickOn = (terminal: Terminal, text: string): void => terminal.type(bytesOfClick(terminal, text))
 
@@ -33,7 +22,7 @@ async function quit(terminal: Terminal): Promise<void> {
 }
 
 test('clicks select a node, open it and go back, and quitting releases the mouse', async t => {
-  const terminal = open(t)
+  const terminal = swarmtop(['--simulate']).open(t)
   await terminal.waitForScreen(LIVE)
   terminal.type(':mouse on\r')
   await terminal.waitForScreen('Mouse on')
@@ -48,7 +37,7 @@ test('clicks select a node, open it and go back, and quitting releases the mouse
 })
 
 test('keys and a click that arrive together act in their order, each on the screen that the last one left', async t => {
-  const terminal = open(t)
+  const terminal = swarmtop(['--simulate']).open(t)
   await terminal.waitForScreen(LIVE)
   terminal.press('2')
   await terminal.waitForScreen(/^┏━ Nodes 5/m)
@@ -62,7 +51,7 @@ test('keys and a click that arrive together act in their order, each on the scre
 })
 
 test(':mouse off releases the mouse', async t => {
-  const terminal = open(t)
+  const terminal = swarmtop(['--simulate']).open(t)
   await terminal.waitForScreen(LIVE)
   terminal.type(':mouse on\r')
   await terminal.waitForScreen('Mouse on')
@@ -73,7 +62,7 @@ test(':mouse off releases the mouse', async t => {
 })
 
 test('the dashboard does not use the mouse over SSH', async t => {
-  const terminal = open(t, { SSH_CONNECTION: '10.0.0.1 50000 10.0.0.2 22' })
+  const terminal = swarmtop(['--simulate'], { env: { SSH_CONNECTION: '10.0.0.1 50000 10.0.0.2 22' } }).open(t)
   await terminal.waitForScreen(LIVE)
   await quit(terminal)
   assert.doesNotMatch(terminal.rawOutput(), /\u001b\[\?10(00|02|03|06)/)

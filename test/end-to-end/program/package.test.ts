@@ -5,7 +5,7 @@ import { describe, test } from 'node:test'
 import packageJson from '../../../package.json' with { type: 'json' }
 import lock from '../../../package-lock.json' with { type: 'json' }
 import { listPackage } from '../../docs/list-package.ts'
-import { runProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 
 const ROOT = join(import.meta.dirname, '../../..')
 const PACKAGES: Readonly<
@@ -77,8 +77,8 @@ describe('the package', () => {
   })
 
   test('has a program that finds its manual', async () => {
-    assert.match((await runProgram('manual')).out, /^ +troubleshooting /m)
+    assert.match((await swarmtop(['manual']).run()).out, /^ +troubleshooting /m)
     const out = readFileSync(join(ROOT, 'media/docs/troubleshooting.md'), 'utf8')
-    assert.deepEqual(await runProgram('manual', 'troubleshooting'), { code: 0, out, error: '' })
+    assert.deepEqual(await swarmtop(['manual', 'troubleshooting']).run(), { code: 0, out, error: '' })
   })
 })

@@ -4,10 +4,10 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { openProgram, runProgram, runProgramIn, spawnProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { type RenderedFile, renderInMemory } from '../../helpers/render-in-memory.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 /** A tape with many features: a plan, charts, a log, an inspected object and a killed machine. */
 const createTape = (folder: string): string => `
@@ -107,8 +107,8 @@ describe('a rendered tape', () => {
 
   test('has the same bytes in any environment, and contains no data of the user', async () => {
     const output = join(folder, 'there.cast')
-    const there = await runProgramIn(
-      {
+    const there = await swarmtop(['render', file, '--output', output], {
+      env: {
         HOME: folder,
         USER: 'mallory',
         TZ: 'Asia/Tokyo',
@@ -119,11 +119,7 @@ describe('a rendered tape', () => {
         COLUMNS: '60',
         DOCKER_HOST: 'tcp://nowhere:1',
       },
-      'render',
-      file,
-      '--output',
-      output,
-    )
+    }).run()
     assert.equal(there.error, '')
     const bytes = readFileSync(output, 'utf8')
     assert.match(there.out, /^\S+there\.cast \d+\.\d KiB\n\S+plan\.txt \d+\.\d KiB\n$/)
@@ -278,7 +274,7 @@ describe('swarmtop render', () => {
     test(`reports a tape that ${what}, and writes nothing`, async () => {
       const file = write('faulty.tape', text)
       const before = readdirSync(folder)
-      const ended = await runProgram('render', file)
+      const ended = await swarmtop(['render', file]).run()
       assert.equal(ended.code, code)
       assert.match(ended.error, message)
       assert.equal(ended.out, '')
@@ -287,12 +283,12 @@ describe('swarmtop render', () => {
   }
 
   test('reports a missing tape and an unsupported output format', async () => {
-    const missing = await runProgram('render', join(folder, 'missing.tape'))
+    const missing = await swarmtop(['render', join(folder, 'missing.tape')]).run()
     assert.deepEqual(
       [missing.code, missing.error.replace(folder, '')],
       [66, "swarmtop: Can't read /missing.tape: no such file\n"],
     )
-    const jpeg = await runProgram('render', write('some.tape', 'Sleep 1'), '--output', 'demo.jpg')
+    const jpeg = await swarmtop(['render', write('some.tape', 'Sleep 1'), '--output', 'demo.jpg']).run()
     assert.deepEqual(
       [jpeg.code, jpeg.error],
       [64, 'swarmtop: --output must end in .gif, .png, .svg, .cast or .txt, as in --output demo.gif, not "demo.jpg"\n'],
@@ -302,7 +298,7 @@ describe('swarmtop render', () => {
   test('writes the same GIF and PNG as the source, privately and without other programs, and creates their folder', async () => {
     const [gif, png] = ['a.gif', 'a.png'].map(name => join(folder, 'new', name))
     const file = write('pixels.tape', `Set Columns 80\nSet Rows 24\nOutput "${gif}"\nSleep 2s\nScreenshot "${png}"`)
-    const ended = await runProgramIn({ PATH: '/nowhere' }, 'render', file)
+    const ended = await swarmtop(['render', file], { env: { PATH: '/nowhere' } }).run()
     assert.deepEqual([ended.code, ended.error], [0, ''])
     for (const { file: name, bytes } of await renderFiles(file)) {
       assert.ok(readFileSync(name).equals(bytes), name)
@@ -314,7 +310,7 @@ describe('swarmtop render', () => {
     const home = temporaryFolder(t)
     const frames = Array.from({ length: 3000 }, (_, second) => `[${second},"o","\\u001b[4${second % 2}m\\u001b[2J"]`)
     const cast = write('long.cast', ['{"version":2,"width":200,"height":50}', ...frames].join('\n'))
-    const child = spawnProgram('render', cast, '--output', join(home, 'a.gif'))
+    const child = swarmtop(['render', cast, '--output', join(home, 'a.gif')]).spawn(t)
     await waitFor('the draft', async () => readdirSync(home).length > 0)
     child.kill('SIGINT')
     await once(child, 'exit')
@@ -333,14 +329,14 @@ describe('swarmtop render', () => {
       [[write('3.tape', `Output "${missing}" Output "${taken}" ${failing}`)], `${taken}: it is a folder`],
       [[write('4.tape', `${failing} Screenshot "${taken}"`), '--output', good], `${taken}: it is a folder`],
     ]) {
-      const { code, error } = await runProgram('render', ...args)
+      const { code, error } = await swarmtop(['render', ...args]).run()
       assert.deepEqual([code, error, readdirSync(home)], [66, `swarmtop: Can't write ${reason}\n`, ['taken.png']])
     }
   })
 
   test('shows its progress on a terminal, and leaves only its messages', async t => {
     const tape = write('short.tape', 'Set Shell bash\nSleep 2s')
-    const terminal = openProgram(t, ['render', tape, '--output', join(folder, 'short.svg')])
+    const terminal = swarmtop(['render', tape, '--output', join(folder, 'short.svg')]).open(t)
     await terminal.exited
     assert.match(terminal.rawOutput(), /Running the tape.*Writing short\.svg/s)
     assert.match(terminal.screen(), /^swarmtop: \S+ Ignored these settings: Shell\n\S+short\.svg \S+ KiB$/)
@@ -348,7 +344,7 @@ describe('swarmtop render', () => {
 
   test('erases its progress when it is interrupted, also in a narrow terminal', async t => {
     const tape = write('long.tape', 'Sleep 50m\n'.repeat(10))
-    const terminal = openProgram(t, ['render', tape, '--output', join(folder, 'long.gif')], { columns: 26 })
+    const terminal = swarmtop(['render', tape, '--output', join(folder, 'long.gif')], { columns: 26 }).open(t)
     await terminal.waitForScreen(/^Running the tape: [1-9]/)
     terminal.press('ctrl+c')
     await terminal.exited

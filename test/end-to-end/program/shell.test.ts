@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
-import { onSockets, openProgram, runProgram, simulate } from '../../helpers/built-program.ts'
+import { onSockets, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { allShown, pointedAt } from '../../helpers/terminal/dashboard-screen.ts'
 
 async function openShell(t: TestContext) {
   const { directory } = await simulate(t, 'full-disk')
-  const terminal = openProgram(t, onSockets(join(directory, 'node1.sock')))
+  const terminal = swarmtop(onSockets(join(directory, 'node1.sock'))).open(t)
   await terminal.waitForScreen('● live')
   terminal.press('4 down down x')
   const [, node = ''] = /api\.2 of the service api on (\w+)/.exec(await terminal.waitForScreen('/ #')) ?? []
-  return { terminal, kill: () => runProgram('machine', 'kill', node, '--listen', directory) }
+  return { terminal, kill: () => swarmtop(['machine', 'kill', node, '--listen', directory]).run() }
 }
 
 describe('a shell', () => {

@@ -2,15 +2,9 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { describe, test } from 'node:test'
-import {
-  onSockets,
-  openProgram,
-  runProgram,
-  runWithClosedOutput,
-  STILL_SWARM,
-  simulate,
-} from '../../helpers/built-program.ts'
+import { onSockets, STILL_SWARM, simulate, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { confirmQuestion } from '../../helpers/terminal/answer-question.ts'
 
@@ -31,10 +25,10 @@ describe('swarmtop simulate', () => {
 
   test('reports a scenario that is unknown, missing or invalid', async t => {
     const directory = temporaryFolder(t)
-    const unknown = await runProgram('simulate', 'nope', '--listen', directory)
+    const unknown = await swarmtop(['simulate', 'nope', '--listen', directory]).run()
     assert.equal(unknown.code, 64)
     assert.match(unknown.error, /^swarmtop: There is no scenario "nope": use quiet-day, /)
-    const missing = await runProgram('simulate', './nope.yaml', '--listen', directory)
+    const missing = await swarmtop(['simulate', './nope.yaml', '--listen', directory]).run()
     assert.deepEqual(missing, {
       code: 66,
       out: '',
@@ -42,7 +36,7 @@ describe('swarmtop simulate', () => {
     })
     const file = join(directory, 'own.yaml')
     writeFileSync(file, 'machines: 1\n"no\\epe": 2\n')
-    const { error } = await runProgram('simulate', file, '--listen', directory)
+    const { error } = await swarmtop(['simulate', file, '--listen', directory]).run()
     const [first = '', second = '', ...rest] = error.split('\n')
     assert.ok(first.startsWith(`swarmtop: ${file}:1:1: `), error)
     assert.ok(second.startsWith(`${file}:2:1: Unknown key "no\\u001bpe"`), error)
@@ -51,11 +45,11 @@ describe('swarmtop simulate', () => {
 
   test('refuses a folder that another simulation uses or other users can open', async t => {
     const { directory } = await simulate(t)
-    const second = await runProgram('simulate', '--listen', directory)
+    const second = await swarmtop(['simulate', '--listen', directory]).run()
     assert.equal(second.code, 66)
     assert.match(second.error, /^swarmtop: A simulation is already running in /)
     assert.match(
-      (await runProgram('simulate', '--listen', '/usr')).error,
+      (await swarmtop(['simulate', '--listen', '/usr']).run()).error,
       /^swarmtop: (Other users can open|\/usr belongs)/,
     )
   })
@@ -70,14 +64,16 @@ test('a closed output pipe is not an error', async t => {
     ['status', ...onSockets(socket)],
     ['machine', 'list', '--listen', directory],
   ]) {
-    const ended = await runWithClosedOutput(...args)
-    assert.deepEqual(ended, { code: 0, error: '' }, args.join(' '))
+    const child = swarmtop(args).spawn(t)
+    child.stdout.destroy()
+    const [error, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')])
+    assert.deepEqual({ code, error }, { code: 0, error: '' }, args.join(' '))
   }
 })
 
 test('swarmtop machine kills, cuts off and lists machines, and reports errors', async t => {
   const { directory } = await simulate(t)
-  const machine = (...args: readonly string[]) => runProgram('machine', ...args, '--listen', directory)
+  const machine = (...args: readonly string[]) => swarmtop(['machine', ...args, '--listen', directory]).run()
   assert.deepEqual(await machine('kill', 'node5'), { code: 0, out: 'node5\n', error: '' })
   assert.deepEqual(await machine('kill', 'node5'), { code: 1, out: '', error: 'swarmtop: node5 is already off\n' })
   assert.deepEqual(await machine('cut', 'node4'), { code: 0, out: 'node4\n', error: '' })
@@ -86,13 +82,13 @@ test('swarmtop machine kills, cuts off and lists machines, and reports errors', 
   const rows = out.split('\n').map(line => line.split(/ +/).slice(2).join(' '))
   assert.deepEqual(rows.slice(0, 2), ['POWER NETWORK SWARM ROLE', 'on connected active manager'])
   assert.deepEqual(rows.slice(4, 6), ['on cut active worker', 'off connected active worker'])
-  assert.equal((await runProgram('machine', 'list', '--listen', join(directory, 'nowhere'))).code, 66)
+  assert.equal((await swarmtop(['machine', 'list', '--listen', join(directory, 'nowhere')]).run()).code, 66)
 })
 
 describe('the dashboard on a simulation', () => {
   test('recognizes a simulation behind its host, and controls its time', async t => {
     const { directory } = await simulate(t)
-    const terminal = openProgram(t, onSockets(`${directory}/node1.sock`), { columns: 160 })
+    const terminal = swarmtop(onSockets(`${directory}/node1.sock`), { columns: 160 }).open(t)
     // The clock shows that the control socket has answered.
     await terminal.waitForScreen(/SIMULATION {2}\d\d:.*● live/)
     terminal.press('\\')
@@ -104,7 +100,7 @@ describe('the dashboard on a simulation', () => {
   })
 
   test('kills a worker, shows it as Down, and starts it again', async t => {
-    const terminal = openProgram(t, ['--simulate', STILL_SWARM, '--speed', '20'])
+    const terminal = swarmtop(['--simulate', STILL_SWARM, '--speed', '20']).open(t)
     await terminal.waitForScreen(/SIMULATION ×20 .*● live/)
     terminal.press('2 G K')
     await terminal.waitForScreen(/node5 \(off\)/)
@@ -114,7 +110,7 @@ describe('the dashboard on a simulation', () => {
   })
 
   test('connects to another manager when the current one is killed', async t => {
-    const terminal = openProgram(t, ['--simulate', STILL_SWARM, '--speed', '20'])
+    const terminal = swarmtop(['--simulate', STILL_SWARM, '--speed', '20']).open(t)
     await terminal.waitForScreen(/SIMULATION ×20 .*● live/)
     terminal.press('2 K')
     await terminal.waitForScreen(screen => /node1 \(off\)/.test(screen) && LIVE.test(screen))
@@ -122,7 +118,7 @@ describe('the dashboard on a simulation', () => {
   })
 
   test('asks before a kill that loses the quorum, and restores the quorum with a key', async t => {
-    const terminal = openProgram(t, ['--simulate', STILL_SWARM, '--speed', '20'])
+    const terminal = swarmtop(['--simulate', STILL_SWARM, '--speed', '20']).open(t)
     await terminal.waitForScreen(/SIMULATION ×20 .*● live/)
     terminal.press('2 j K')
     await terminal.waitForScreen(/node2 \(off\) .*Unreachable/)

@@ -2,15 +2,15 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { openProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import type { Terminal } from '../../helpers/terminal/terminal.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 
 test('the dashboard continues to record while the terminal is blocked, and responds to keys afterwards', async t => {
   const file = join(temporaryFolder(t), 'night.jsonl')
   const size = { columns: 300, rows: 90 }
-  const terminal = openProgram(t, ['--simulate', 'crash-loop', '--speed', '20', '--record', file], size)
+  const terminal = swarmtop(['--simulate', 'crash-loop', '--speed', '20', '--record', file], size).open(t)
   await terminal.waitForScreen(/● live/)
   const unblock = terminal.stall()
   await fillTerminalBuffer(terminal)
@@ -27,7 +27,7 @@ test('the dashboard continues to record while the terminal is blocked, and respo
 
 test('the program ends on SIGTERM while the terminal is blocked, and its recording is complete', async t => {
   const file = join(temporaryFolder(t), 'night.jsonl')
-  const terminal = openProgram(t, ['--simulate', 'quiet-day', '--record', file], { columns: 300, rows: 90 })
+  const terminal = swarmtop(['--simulate', 'quiet-day', '--record', file], { columns: 300, rows: 90 }).open(t)
   await terminal.waitForScreen(/● live/)
   terminal.stall()
   await fillTerminalBuffer(terminal)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { runProgram, spawnProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { MANAGER, type Reply, refusal, startFakeEngine } from '../../helpers/servers/fake-engine.ts'
 import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
@@ -27,7 +27,7 @@ function answersDuringElection(times: number): Readonly<Record<string, Reply>> {
 
 test('status waits for a leader during an election, and prints a notice', async context => {
   const { endpoint } = await startFakeEngine(context, answersDuringElection(1))
-  const { code, out, error } = await runProgram('status', '--host', endpoint.name)
+  const { code, out, error } = await swarmtop(['status', '--host', endpoint.name]).run()
   assert.equal(
     error,
     'swarmtop: The swarm has no leader; waiting up to 90 s for an election (--wait SECONDS to wait less)\n',
@@ -38,14 +38,14 @@ test('status waits for a leader during an election, and prints a notice', async 
 
 test('status with --wait 0 has exit code 3 during an election', async context => {
   const { endpoint } = await startFakeEngine(context, answersDuringElection(Number.POSITIVE_INFINITY))
-  const { code, out } = await runProgram('status', '--json', '--wait', '0', '--host', endpoint.name)
+  const { code, out } = await swarmtop(['status', '--json', '--wait', '0', '--host', endpoint.name]).run()
   assert.deepEqual([code, out], [3, ''])
 })
 
 test('status names the host that it was read from', async context => {
   const { endpoint } = await startFakeEngine(context)
   const hosts = ['--host', `${endpoint.name}.none`, '--host', endpoint.name]
-  const { out } = await runProgram('status', '--json', ...hosts)
+  const { out } = await swarmtop(['status', '--json', ...hosts]).run()
   assert.deepEqual(JSON.parse(out).source, { kind: 'engine', name: endpoint.name })
 })
 
@@ -55,7 +55,7 @@ test('a signal ends status while it waits for a leader', async context => {
     ['SIGTERM', 143],
     ['SIGINT', 130],
   ] as const) {
-    const status = spawnProgram('status', '--host', endpoint.name)
+    const status = swarmtop(['status', '--host', endpoint.name]).spawn(context)
     status.stderr.once('data', () => status.kill(signal))
     assert.equal(await new Promise(resolve => status.once('exit', resolve)), code)
   }
@@ -67,7 +67,7 @@ test('status on a simulated swarm without a majority does not wait', async conte
   for (const machine of ['node2', 'node3']) swarm.strike(machine, 'kill')
   swarm.pass(60_000)
   const { pathOf } = await servedWorld(context, swarm.simulator)
-  const { code, out, error } = await runProgram('status', '--host', `unix://${pathOf('node1')}`)
+  const { code, out, error } = await swarmtop(['status', '--host', `unix://${pathOf('node1')}`]).run()
   assert.deepEqual([code, error], [2, ''])
   assert.match(out, /2 of its 3 managers must be up and connected/)
 })

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { openProgram } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import type { Terminal } from '../../helpers/terminal/terminal.ts'
 
 const READY = /node5 +Ready/
@@ -15,19 +15,19 @@ const beyondAscii = (text: string): readonly string[] => text.match(/[^\x00-\x7f
 
 describe('the dashboard', () => {
   test('uses 256 colours if the terminal has them', async t => {
-    const terminal = openProgram(t, ['--simulate'], { env: { TERM: 'screen-256color' } })
+    const terminal = swarmtop(['--simulate'], { env: { TERM: 'screen-256color' } }).open(t)
     await terminal.waitForScreen(READY)
     assert.ok(coloursOf(terminal).some(codes => codes.includes('38;5;')))
   })
 
   test('uses no colours with NO_COLOR', async t => {
-    const terminal = openProgram(t, ['--simulate'], { env: { TERM: 'xterm-256color', NO_COLOR: '1' } })
+    const terminal = swarmtop(['--simulate'], { env: { TERM: 'xterm-256color', NO_COLOR: '1' } }).open(t)
     await terminal.waitForScreen(READY)
     assert.deepEqual(coloursOf(terminal), [])
   })
 
   test('uses only ASCII on all numbered screens if the locale is not UTF-8', async t => {
-    const terminal = openProgram(t, ['--simulate'], { env: { LANG: 'de_DE.UTF-8', LC_ALL: 'POSIX' } })
+    const terminal = swarmtop(['--simulate'], { env: { LANG: 'de_DE.UTF-8', LC_ALL: 'POSIX' } }).open(t)
     await terminal.waitForScreen(READY)
     for (const key of ['2', '3', '4', '5', '6', '7', '8', '9', '?']) {
       const before = terminal.screen()
@@ -38,7 +38,7 @@ describe('the dashboard', () => {
   })
 
   test('uses 16 colours and the characters of the console font on a Linux console', async t => {
-    const terminal = openProgram(t, ['--simulate'], { env: { TERM: 'linux' } })
+    const terminal = swarmtop(['--simulate'], { env: { TERM: 'linux' } }).open(t)
     await terminal.waitForScreen(READY)
     assert.ok(coloursOf(terminal).length > 0)
     assert.deepEqual(
@@ -51,7 +51,7 @@ describe('the dashboard', () => {
   })
 
   test('prints the status once with TERM=dumb, and explains why', async t => {
-    const terminal = openProgram(t, ['--simulate'], { env: { TERM: 'dumb' }, columns: 160 })
+    const terminal = swarmtop(['--simulate'], { env: { TERM: 'dumb' }, columns: 160 }).open(t)
     const { exitCode } = await terminal.exited
     assert.ok([0, 1].includes(exitCode), String(exitCode))
     assert.match(
@@ -63,7 +63,7 @@ describe('the dashboard', () => {
   })
 
   test('is complete after many resizes, also below the smallest size', async t => {
-    const terminal = openProgram(t, ['--simulate', '--speed', '0.01'])
+    const terminal = swarmtop(['--simulate', '--speed', '0.01']).open(t)
     await terminal.waitForScreen(READY)
     terminal.press('\\')
     await terminal.waitForScreen(/paused/)
@@ -83,7 +83,7 @@ describe('the dashboard', () => {
   })
 
   test('is complete after the terminal was resized and restored while the program was stopped', async t => {
-    const terminal = openProgram(t, ['--simulate'])
+    const terminal = swarmtop(['--simulate']).open(t)
     await terminal.waitForScreen(READY)
     terminal.kill('SIGSTOP')
     terminal.resize(70, 20)

@@ -1,19 +1,17 @@
 import assert from 'node:assert/strict'
-import { cpSync, existsSync, globSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
-import { openProgram } from '../../helpers/built-program.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
+import { copyBuild, swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { openTerminal, type Terminal } from '../../helpers/terminal/terminal.ts'
+import type { Terminal } from '../../helpers/terminal/terminal.ts'
 
 const LIVE = /● live/
 const CHARTS = /CPU used: [\s\S]*[\u2801-\u28ff]/
 
 describe('the trends screen', () => {
   test('does not change the modes of the terminal at any size', async t => {
-    const terminal = openProgram(t, ['--simulate', 'crash-loop'])
+    const terminal = swarmtop(['--simulate', 'crash-loop']).open(t)
     // The mouse and bracketed paste are enabled after the first frame.
     await terminal.waitForScreen(
       screen => LIVE.test(screen) && terminal.mouseTracking() !== 'none' && terminal.isBracketedPaste(),
@@ -49,13 +47,9 @@ describe('the trends screen', () => {
 })
 
 test('the dashboard reports charts that an update has deleted, and continues', async t => {
-  const home = temporaryFolder(t)
-  const dist = join(home, 'dist')
-  cpSync(join(ROOT, 'dist'), dist, { recursive: true })
+  const dist = copyBuild(t)
   for (const chunk of globSync('blessed-charts-*.js', { cwd: dist })) rmSync(join(dist, chunk))
-  const command = [process.execPath, join(dist, 'cli.js'), '--simulate']
-  const terminal = openTerminal({ columns: 120, rows: 36, command, env: { HOME: home, TMPDIR: home } })
-  atEnd(t, terminal.close)
+  const terminal = swarmtop(['--simulate'], { build: dist }).open(t)
   await terminal.waitForScreen(LIVE)
   terminal.press('9')
   await terminal.waitForScreen("Can't load the charts: ")
@@ -64,14 +58,11 @@ test('the dashboard reports charts that an update has deleted, and continues', a
 })
 
 test('blessed is loaded only when a chart is shown', async t => {
-  const home = temporaryFolder(t)
-  const [dist, marker] = [join(home, 'dist'), join(home, 'loaded')]
-  cpSync(join(ROOT, 'dist'), dist, { recursive: true })
+  const dist = copyBuild(t)
+  const marker = join(temporaryFolder(t), 'loaded')
   const spy = `process.getBuiltinModule('node:fs').writeFileSync('${marker}', ''); throw new Error('a spy')`
   for (const chunk of globSync('blessed-charts-*.js', { cwd: dist })) writeFileSync(join(dist, chunk), spy)
-  const command = [process.execPath, join(dist, 'cli.js'), '--simulate', 'tutorial']
-  const terminal = openTerminal({ columns: 200, rows: 50, command, env: { HOME: home, TMPDIR: home } })
-  atEnd(t, terminal.close)
+  const terminal = swarmtop(['--simulate', 'tutorial'], { build: dist, columns: 200, rows: 50 }).open(t)
   await terminal.waitForScreen(/CPU used[\s\S]*Events/)
   assert.equal(existsSync(marker), false)
   terminal.press('9')
@@ -91,5 +82,3 @@ const modesOf = (terminal: Terminal) => ({
 
 /** The last line is the key bar. */
 const isComplete = (screen: string, rows: number): boolean => screen.split('\n').length === rows
-
-const ROOT = fileURLToPath(new URL('../../..', import.meta.url))

@@ -1,12 +1,6 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { fileURLToPath } from 'node:url'
-import { openProgram } from '../../helpers/built-program.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
-import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { openTerminal } from '../../helpers/terminal/terminal.ts'
-
-const PROGRAM = fileURLToPath(new URL('../../../dist/cli.js', import.meta.url))
+import { swarmtop } from '../../helpers/built-program.ts'
 
 /** Makes Node write an invisible sequence when it enables raw mode. */
 const REPORT_RAW_MODE = `data:text/javascript,${encodeURIComponent(`
@@ -21,10 +15,7 @@ const REPORT_RAW_MODE = `data:text/javascript,${encodeURIComponent(`
 
 describe('keys that are pressed before the first frame', () => {
   test('are not echoed, because raw mode is enabled before it', async t => {
-    const home = temporaryFolder(t)
-    const command = [process.execPath, '--import', REPORT_RAW_MODE, PROGRAM, '--simulate']
-    const terminal = openTerminal({ command, columns: 120, rows: 36, env: { HOME: home, TMPDIR: home } })
-    atEnd(t, terminal.close)
+    const terminal = swarmtop(['--simulate'], { preload: REPORT_RAW_MODE }).open(t)
     await terminal.waitForScreen('● live')
     const output = terminal.rawOutput()
     const raw = output.indexOf('\u001b]7777;raw')
@@ -32,7 +23,7 @@ describe('keys that are pressed before the first frame', () => {
   })
 
   test('do not shift it, and take effect after the first reading', async t => {
-    const terminal = openProgram(t, ['--simulate'])
+    const terminal = swarmtop(['--simulate']).open(t)
     terminal.type('2\rjj')
     // Enter opens a node only if the first reading was there before the key.
     const screen = await terminal.waitForScreen(/● live\n[┌┏]. Nodes? /)

@@ -1,22 +1,14 @@
 import assert from 'node:assert/strict'
-import { appendFileSync, cpSync, rmSync } from 'node:fs'
+import { appendFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { STILL_SWARM } from '../../helpers/built-program.ts'
-import { atEnd } from '../../helpers/process/at-end.ts'
-import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
-import { openTerminal } from '../../helpers/terminal/terminal.ts'
+import { copyBuild, STILL_SWARM, swarmtop } from '../../helpers/built-program.ts'
 
-const BUILT = join(import.meta.dirname, '../../../dist')
 const RESTART = 'swarmtop was replaced: restart it'
 
 function startInstalled(t, scenario) {
-  const home = temporaryFolder(t)
-  const folder = join(home, 'dist')
-  cpSync(BUILT, folder, { recursive: true })
-  const command = [process.execPath, join(folder, 'cli.js'), '--simulate', scenario]
-  const terminal = openTerminal({ command, columns: 120, rows: 36, env: { HOME: home, TMPDIR: home } })
-  atEnd(t, terminal.close)
+  const folder = copyBuild(t)
+  const terminal = swarmtop(['--simulate', scenario], { build: folder }).open(t)
   return { terminal, folder }
 }
 
@@ -41,7 +33,7 @@ test('after an upgrade, the running version plans a drain with its own code', as
   const { terminal, folder } = startInstalled(t, STILL_SWARM)
   await terminal.waitForScreen(/● live/)
   rmSync(folder, { recursive: true })
-  cpSync(BUILT, folder, { recursive: true })
+  copyBuild(t, folder)
   for (const file of ['cli.js', 'plan-worker.js']) appendFileSync(join(folder, file), '\nthrow new Error("newer")')
   await terminal.waitForScreen(RESTART)
   terminal.press('2 d')

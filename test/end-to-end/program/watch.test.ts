@@ -3,13 +3,13 @@ import { once } from 'node:events'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { test } from 'node:test'
-import { openProgram, spawnProgramInto } from '../../helpers/built-program.ts'
+import { swarmtop } from '../../helpers/built-program.ts'
 import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 
 test('watch runs the command for a missing engine, also with a full disk, and stops it on SIGTERM', async context => {
   const host = `unix://${join(temporaryFolder(context), 'docker.sock')}`
   const command = `cat; trap '' TERM; sleep 1000`
-  const watch = spawnProgramInto('/dev/full', 'watch', '--host', host, '--for', '0', '--on-trouble', command)
+  const watch = swarmtop(['watch', '--host', host, '--for', '0', '--on-trouble', command]).spawn(context, '/dev/full')
   const lines: string[] = []
   // The output of the command is open until all of its processes have ended.
   for await (const line of createInterface({ input: watch.stderr })) {
@@ -27,8 +27,8 @@ test('watch runs the command for a missing engine, also with a full disk, and st
 test('the command gets the environment of the user', async context => {
   const host = `unix://${join(temporaryFolder(context), 'docker.sock')}`
   const command = 'echo "seen: $DEBUG,$NODE_ENV."'
-  const terminal = openProgram(context, ['watch', '--host', host, '--for', '0', '--on-trouble', command], {
+  const terminal = swarmtop(['watch', '--host', host, '--for', '0', '--on-trouble', command], {
     env: { DEBUG: '*' },
-  })
+  }).open(context)
   await terminal.waitForScreen('seen: *,.')
 })

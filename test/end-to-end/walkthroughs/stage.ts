@@ -5,10 +5,10 @@ import type { TestContext } from 'node:test'
 import { inspect, isDeepStrictEqual } from 'node:util'
 import { openControl } from '../../../source/engine/open-control.ts'
 import type { ApiClockChange, ApiSimulation, MachineAction } from '../../../source/swarm/api/simulation.ts'
-import { runProgram, simulate } from '../../helpers/built-program.ts'
+import { simulate, swarmtop } from '../../helpers/built-program.ts'
 import { type CommandResult, type DockerCli, runDocker } from '../../helpers/docker-cli/docker-clis.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { callSocket } from '../../helpers/servers/served-world.ts'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 import { readTable, sayRows } from './table.ts'
 
 /** What a person has who plays a story: a shell on each machine, and the switches of the machines. */
@@ -65,7 +65,7 @@ export async function openStage(t: TestContext, cli: DockerCli, scenario: string
     nodes: async machine => sayNodes(await docker(machine, 'node ls')),
     tasks: async (machine, service) => sayTasks(await docker(machine, `service ps ${service}`)),
     machine: async (action, name) => {
-      const done = await runProgram('machine', action, name, '--listen', directory)
+      const done = await swarmtop(['machine', action, name, '--listen', directory]).run()
       assert.deepEqual(done, { code: 0, out: `${name}\n`, error: '' })
     },
     clock,

@@ -23,7 +23,7 @@ type WithoutNow<T> = T extends unknown ? Omit<T, 'now'> : never
 /** The initial state, apart from the settings. `screen`: the name of a list. */
 type Begin = { readonly preferences?: Preferences; readonly screen?: string }
 
-/** The state loop of the program with a clock that the test controls. Events go in and effects come out. */
+/** Calls `update` for the unit tests of decisions: events go in, and effects come out as data. Nothing runs. */
 export class App {
   state: State
   now = NOW
@@ -59,7 +59,7 @@ export class App {
     const before = this.state
     const step = this.logic.update(before, happened)
     this.state = step.state
-    this.observe(happened, before, step.state)
+    this.observe(happened, liveStateOf(before), liveStateOf(step.state))
     for (const effect of step.effects) {
       if (effect.kind === 'read-usage' || effect.kind === 'read-health') this.nodeReads.push(effect)
       else this.effects.push(effect)
@@ -122,6 +122,16 @@ export class App {
     const requestId = inFlight?.requestId ?? -1
     this.#lastAnswer = fields
     return this.happen({ kind: 'reading-received', requestId, host, reading: apiReading(fields), roundTripMs: 12 })
+  }
+
+  /** Answers the pending requests apart from the reading. */
+  fetched(answers: Readonly<Record<string, unknown>>): this {
+    for (const [key, { requestId }] of Object.entries(this.state.swarm.resources)) {
+      if (requestId !== null && Object.hasOwn(answers, key)) {
+        this.happen({ kind: 'fetched', key, requestId, value: answers[key] })
+      }
+    }
+    return this
   }
 
   fail(problem: EngineProblem): this {
@@ -190,7 +200,13 @@ export const placeOfContext = (context: string): Required<ConnectionSettings> =>
   controlSockets: [null],
 })
 
-/** A program that has received its first reading. */
+/** A state in which a recording is being made. */
+export function recordedApp(observe: Observe): App {
+  const app = new App({ recording: { file: 'night.jsonl', startedAt: null, stopReason: null, stoppedAt: null } })
+  return Object.assign(app, { observe })
+}
+
+/** A state that has received its first reading. */
 export function appWith(fields: Partial<ApiReading>, settings: Partial<Settings> = {}, begin: Begin = {}): App {
   const app = new App(settings, begin).pass(0).answer(fields)
   app.effects = []

@@ -3,7 +3,7 @@ import {
   type FlightRecorder,
   openFlightRecorder,
 } from '../../../source/dashboard/features/history/recorder/flight-recorder.ts'
-import { WAIT_LIMIT_MS } from '../../real-engines/lab/wait-for.ts'
+import { WAIT_LIMIT_MS } from '../process/wait-for.ts'
 
 type Options = Partial<Parameters<typeof openFlightRecorder>[0]>
 

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { TestContext } from 'node:test'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
-import { onSockets, openProgram, runProgram } from '../built-program.ts'
+import { onSockets, swarmtop } from '../built-program.ts'
 import { temporaryFolder } from '../process/temporary-folder.ts'
+import { waitFor } from '../process/wait-for.ts'
 import { QUESTION_WITH_PLAN } from '../terminal/answer-question.ts'
 import { answer } from '../terminal/dashboard-keys.ts'
 import { allShown } from '../terminal/dashboard-screen.ts'
@@ -62,11 +62,11 @@ export async function compareEdits(t: TestContext, socket: string, docker: Docke
     )
 
   const env = { EDITOR: editor, VISUAL: '', EDITOR_LOG: log }
-  const terminal = openProgram(t, [...onSockets(socket), '--record', recording, '--cast', cast], {
+  const terminal = swarmtop([...onSockets(socket), '--record', recording, '--cast', cast], {
     columns: 80,
     rows: 24,
     env,
-  })
+  }).open(t)
   const run = (command: string) => {
     terminal.type(`:${command}`)
     terminal.press('enter')
@@ -120,7 +120,7 @@ export async function compareEdits(t: TestContext, socket: string, docker: Docke
   const stored = readFileSync(cast, 'utf8') + readFileSync(recording, 'utf8')
   assert.match(stored, /"edit-service"/)
   assert.doesNotMatch(stored, /horse|staple/)
-  const report = await runProgram('report', recording)
+  const report = await swarmtop(['report', recording]).run()
   assert.match(report.out, /edited spec of ours/)
   await docker('service', 'rm', 'ours', 'theirs')
 }

@@ -3,9 +3,9 @@ import { execFile } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { WAIT_LIMIT_MS, waitFor } from '../../real-engines/lab/wait-for.ts'
-import { onSockets, openProgram, program } from '../built-program.ts'
+import { onSockets, swarmtop } from '../built-program.ts'
 import { temporaryFolder } from '../process/temporary-folder.ts'
+import { WAIT_LIMIT_MS, waitFor } from '../process/wait-for.ts'
 import { answer } from '../terminal/dashboard-keys.ts'
 
 /** The built dashboard and the docker CLI on one engine, with the logins in the folder `config`. */
@@ -18,7 +18,7 @@ export async function openBothClients(t, { socket, config, cli = 'docker' }) {
   const recording = join(home, 'swarm.jsonl')
   const options = [...onSockets(socket), '--record', recording, '--cast', join(home, 'screen.cast')]
   // At this width, nothing stands beside the wrapped lines of a question.
-  const terminal = openProgram(t, options, { env, columns: 80, rows: 60 })
+  const terminal = swarmtop(options, { env, columns: 80, rows: 60 }).open(t)
   const shows = pattern => terminal.waitForScreen(screen => pattern.test(screen.replace(/[\s┃]+/g, ' ')))
   await shows(/● live/)
 
@@ -39,7 +39,9 @@ export async function openBothClients(t, { socket, config, cli = 'docker' }) {
     const decoded = texts.flatMap(text => text.match(/[\w+/-]{12,}/g) ?? []).map(word => Buffer.from(word, 'base64'))
     assert.ok(files.length >= 2)
     assert.ok([...texts, ...decoded].every(text => !text.includes(password)))
-    return run(...program('report', recording))
+    const { code, out, error } = await swarmtop(['report', recording]).run()
+    assert.equal(code, 0, error)
+    return out
   }
 
   /** Gives two equal services the image `to`, one by keys and one with the docker CLI. Returns their common spec. */

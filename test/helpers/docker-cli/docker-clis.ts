@@ -2,7 +2,7 @@ import { execFile, spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
-import { WAIT_LIMIT_MS } from '../../real-engines/lab/wait-for.ts'
+import { WAIT_LIMIT_MS } from '../process/wait-for.ts'
 
 export type DockerCli = { readonly path: string; readonly version: string }
 

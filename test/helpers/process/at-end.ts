@@ -20,6 +20,16 @@ export function atEnd(test: TestScope, cleanUp: CleanUp): void {
   test.after(() => runAll(steps))
 }
 
+/** For code outside a test: the scope ends with `work`. */
+export async function withScope<T>(work: (scope: TestScope) => Promise<T>): Promise<T> {
+  const steps: CleanUp[] = []
+  try {
+    return await work({ after: step => void steps.push(step) })
+  } finally {
+    await runAll(steps)
+  }
+}
+
 async function runAll(steps: CleanUp[]): Promise<void> {
   const failures: unknown[] = []
   for (let step = steps.pop(); step !== undefined; step = steps.pop()) {

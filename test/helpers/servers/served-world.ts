@@ -1,12 +1,11 @@
-import { mkdtemp, rm } from 'node:fs/promises'
 import { request } from 'node:http'
 import { connect } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { type Simulation, serveWorld } from '../../../source/simulator/server/serve.ts'
 import type { Simulator } from '../../../source/simulator/simulator.ts'
 import { atEnd } from '../process/at-end.ts'
+import { temporaryFolder } from '../process/temporary-folder.ts'
 import { simulatedSwarm } from '../simulated-swarm.ts'
 
 export type ServedWorld = Simulation & {
@@ -23,16 +22,10 @@ export async function servedWorld(
   simulator: Simulator = simulatedSwarm().simulator,
   speed = 0.01,
 ): Promise<ServedWorld> {
-  const directory = await newFolder(context)
+  const directory = temporaryFolder(context)
   const simulation = await serveWorld(simulator, { speed, directory, seed: 7 })
   atEnd(context, simulation.close)
   return { ...simulation, directory, pathOf: machine => join(directory, `${machine}.sock`) }
-}
-
-export async function newFolder(context: TestContext): Promise<string> {
-  const directory = await mkdtemp(join(tmpdir(), 'sim-'))
-  atEnd(context, () => rm(directory, { recursive: true, force: true }))
-  return directory
 }
 
 /**

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse, request as sen
 import { basename, join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { atEnd } from '../process/at-end.ts'
-import { newFolder } from './served-world.ts'
+import { temporaryFolder } from '../process/temporary-folder.ts'
 
 export type ProxiedRequest = { readonly method: string; readonly path: string }
 
@@ -23,7 +23,7 @@ export async function startSocketProxy(
   sockets: readonly string[],
   decide: (asked: ProxiedRequest) => boolean | object = () => true,
 ): Promise<SocketProxy> {
-  const directory = await newFolder(test)
+  const directory = temporaryFolder(test)
   const asked: ProxiedRequest[] = []
   for (const socket of sockets) {
     const server = createServer((request, response) => {

@@ -13,8 +13,8 @@ import { createServer } from 'node:net'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import type { TestContext } from 'node:test'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
 import { atEnd } from '../process/at-end.ts'
+import { waitFor } from '../process/wait-for.ts'
 
 type SshServer = {
   readonly user: string

@@ -1,5 +1,3 @@
-import type { TestContext } from 'node:test'
-import { onSockets, openProgram } from '../built-program.ts'
 import { confirmQuestion, QUESTION_WITH_PLAN } from './answer-question.ts'
 import { allShown, type Shown } from './dashboard-screen.ts'
 import type { Terminal } from './terminal.ts'
@@ -19,12 +17,10 @@ export type Dashboard = {
   readonly overview: () => void
 }
 
-/**
- * Opens the dashboard on these sockets. All machines are managers or can become managers, so that the dashboard can
- * switch to another one.
- */
-export function openDashboard(t: TestContext, ...sockets: readonly string[]): Dashboard {
-  const terminal = openProgram(t, onSockets(...sockets), { columns: 140, rows: 50 })
+/** A terminal that shows all details of a question without scrolling. */
+export const ROOM_FOR_DETAILS = { columns: 140, rows: 50 }
+
+export function controlByKeys(terminal: Terminal): Dashboard {
   const shows = (...wanted: readonly Shown[]) => terminal.waitForScreen(allShown(...wanted))
   const showsInDetails = async (...wanted: readonly Shown[]) => {
     await shows('? details')

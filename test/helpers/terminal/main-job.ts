@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import Docker from 'dockerode'
-import { waitFor } from '../../real-engines/lab/wait-for.ts'
-import { onSockets, runProgram } from '../built-program.ts'
-import { type Dashboard, openDashboard } from './dashboard-keys.ts'
+import { onSockets, swarmtop } from '../built-program.ts'
+import { waitFor } from '../process/wait-for.ts'
+import { controlByKeys, type Dashboard, ROOM_FOR_DETAILS } from './dashboard-keys.ts'
 import { pointedAt, row } from './dashboard-screen.ts'
 
 const NODES = ['node1', 'node2', 'node3', 'node4', 'node5']
@@ -17,9 +17,9 @@ const SLOTS = [1, 2, 3, 4, 5]
  */
 export async function doMainJob(t: TestContext, socketPath: string): Promise<void> {
   const engine = new Docker({ socketPath })
-  const dashboard = openDashboard(t, socketPath)
+  const dashboard = controlByKeys(swarmtop(onSockets(socketPath), ROOM_FOR_DETAILS).open(t))
   await watch(dashboard, engine)
-  assert.equal((await runProgram('status', ...onSockets(socketPath))).code, 0)
+  assert.equal((await swarmtop(['status', ...onSockets(socketPath)]).run()).code, 0)
   await forceUpdate(dashboard, engine)
   await drainAndActivate(dashboard, engine)
   await promote(dashboard, engine)

@@ -1,6 +1,6 @@
 import { type IPty, spawn } from '@lydell/node-pty'
 import xterm, { type Terminal as Screen } from '@xterm/headless'
-import { WAIT_LIMIT_MS } from '../../real-engines/lab/wait-for.ts'
+import { WAIT_LIMIT_MS } from '../process/wait-for.ts'
 import { bytesOfKey } from './keys.ts'
 import { type CellStyle, type Place, placeOf, screenLines, styleAt } from './screen.ts'
 
@@ -140,7 +140,7 @@ function closeMaster(pty: IPty): void {
 /**
  * The variables of a login shell and the compile cache of the tests. The user's own settings would change the results.
  */
-function plainEnvironment(): Record<string, string> {
+export function plainEnvironment(): Record<string, string> {
   const { PATH = '', HOME = '/', SWARMTOP_COMPILE_CACHE } = process.env
   const cache = SWARMTOP_COMPILE_CACHE === undefined ? {} : { SWARMTOP_COMPILE_CACHE }
   return { PATH, HOME, LANG: 'C.UTF-8', ...cache }

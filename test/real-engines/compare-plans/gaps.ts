@@ -1,8 +1,8 @@
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import { isTerminal } from '../../../source/swarm/rules/task-states.ts'
-import type { Sight } from './sights.ts'
 import { isRunning, isWanted } from './task-state.ts'
+import type { Sight } from './watch-swarm.ts'
 
 /** `durationMs`: how long fewer slots ran than before and than desired, in all; null where too few run in the end. */
 export type SeenGap = {

@@ -4,8 +4,8 @@ import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { NodeIdentity } from '../../../source/swarm/cluster/cluster.ts'
 import { gapsOf, type SeenGap } from './gaps.ts'
-import type { Sight } from './sights.ts'
 import { isRunning, isWanted } from './task-state.ts'
+import type { Sight } from './watch-swarm.ts'
 
 /** What was seen to happen, in the shape of a plan, so that the two can be laid side by side. */
 export type Outcome = {

@@ -4,10 +4,10 @@ import { listChangedFields } from '../../../source/planning/commands/compare-obj
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { isSameSpec } from '../../../source/swarm/rules/same-spec.ts'
-import { onSockets, runProgram } from '../../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../../helpers/built-program.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { callSocket } from '../../helpers/servers/served-world.ts'
 import type { Lab } from '../lab/lab.ts'
-import { waitFor } from '../lab/wait-for.ts'
 import { isAtRest } from './at-rest.ts'
 import { isWanted } from './task-state.ts'
 
@@ -19,7 +19,7 @@ export type PlanAndRun = { readonly plan: CommandPlan; readonly code: number; re
 /** Plans a docker command with the built program, runs it on the real swarm, and fails if the two differ. */
 export async function planAndRun(lab: Lab, ...words: readonly string[]): Promise<PlanAndRun> {
   const before = await readSwarm(lab)
-  const planned = await runProgram('plan', '--json', ...onSockets(lab.socket(MACHINE)), '--', 'docker', ...words)
+  const planned = await swarmtop(['plan', '--json', ...onSockets(lab.socket(MACHINE)), '--', 'docker', ...words]).run()
   assert.notEqual(planned.out, '', planned.error)
   const plan: CommandPlan = JSON.parse(planned.out)
   assert.deepEqual(listObjects(await readSwarm(lab)), listObjects(before), 'the plan has changed the swarm')

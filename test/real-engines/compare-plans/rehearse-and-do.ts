@@ -9,7 +9,7 @@ import type { Lab } from '../lab/lab.ts'
 import { isAtRest } from './at-rest.ts'
 import { type Comparison, comparePlan } from './compare.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
-import { engineOf, type Watch, watchSwarm } from './sights.ts'
+import { engineOf, type Watch, watchSwarm } from './watch-swarm.ts'
 
 export type Performance = {
   readonly name: string

@@ -1,4 +1,4 @@
-import type { Deviation } from './differ.ts'
+import type { Deviation } from './compare-values.ts'
 import type { Passed, TaskHistory } from './watch.ts'
 
 /** All tasks that one slot ever had, in their order. */

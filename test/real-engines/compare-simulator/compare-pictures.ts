@@ -1,4 +1,4 @@
-import { type Deviation, differ } from './differ.ts'
+import { type Deviation, differ } from './compare-values.ts'
 import type { NodePicture, Picture, SlotPicture, TaskPicture } from './picture.ts'
 import type { Chance } from './script.ts'
 

@@ -1,9 +1,9 @@
 import { assertNever } from '../../../source/basics/assert-never.ts'
 import { compareHistories } from './compare-histories.ts'
 import { comparePictures } from './compare-pictures.ts'
-import { type Deviation, differ } from './differ.ts'
+import { type Deviation, differ } from './compare-values.ts'
+import { settlePrinted } from './normalise-output.ts'
 import type { PlayedStep, Recording } from './play.ts'
-import { settlePrinted } from './printed.ts'
 import type { Chance, Script } from './script.ts'
 
 export type Difference = Deviation & {

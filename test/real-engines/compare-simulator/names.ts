@@ -1,6 +1,6 @@
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
 import type { Reading } from './reading.ts'
-import type { Twin } from './twin.ts'
+import type { Target } from './target.ts'
 
 /** What the identifiers of a swarm stand for, so that two swarms can be compared. */
 export type Names = {
@@ -13,7 +13,7 @@ export type Names = {
   readonly say: (text: string) => string
 }
 
-export function newNames({ machines }: Pick<Twin, 'machines'>, wordsOfTheScript: string): Names {
+export function newNames({ machines }: Pick<Target, 'machines'>, wordsOfTheScript: string): Names {
   const known = new Map<string, string>()
   const services = new Map<string, string>()
   const globals = new Set<string>()

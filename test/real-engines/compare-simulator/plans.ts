@@ -2,7 +2,7 @@ import type { Operation } from '../../../source/operations/operation.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { isAtRest } from '../compare-plans/at-rest.ts'
 import { rehearseAndDo } from '../compare-plans/rehearse-and-do.ts'
-import { engineOf, readNow, watchSwarm } from '../compare-plans/sights.ts'
+import { engineOf, readNow, watchSwarm } from '../compare-plans/watch-swarm.ts'
 import type { Lab } from '../lab/lab.ts'
 
 const MANAGER = 'node3'

@@ -1,11 +1,11 @@
 import type { Lab } from '../lab/lab.ts'
-import { gather } from './gather.ts'
-import { labTwin } from './lab-twin.ts'
+import { createSwarm } from './create-swarm.ts'
+import { labTarget } from './lab-target.ts'
 import { play, type Recording } from './play.ts'
-import { reset } from './reset.ts'
+import { reset } from './reset-swarm.ts'
 import type { Script } from './script.ts'
 
-import { startSimulatorTwin } from './simulator-twin.ts'
+import { startSimulatorTarget } from './simulator-target.ts'
 
 /** Plays a script on the lab and on a simulator at once. */
 export async function playBoth(script: Script, lab: Lab): Promise<readonly [lab: Recording, simulator: Recording]> {
@@ -14,17 +14,17 @@ export async function playBoth(script: Script, lab: Lab): Promise<readonly [lab:
 
 /** Leaves the lab as the script has left it. */
 export async function playOnLab(script: Script, lab: Lab): Promise<Recording> {
-  const twin = labTwin(lab)
-  await reset(twin, script.start)
-  return play(script, twin)
+  const target = labTarget(lab)
+  await reset(target, script.start)
+  return play(script, target)
 }
 
 export async function playOnSimulator(script: Script): Promise<Recording> {
-  const twin = await startSimulatorTwin()
+  const target = await startSimulatorTarget()
   try {
-    await gather(twin, script.start)
-    return await play(script, twin)
+    await createSwarm(target, script.start)
+    return await play(script, target)
   } finally {
-    await twin.close()
+    await target.close()
   }
 }

@@ -2,18 +2,18 @@ import { isDeepStrictEqual } from 'node:util'
 import { assertNever } from '../../../source/basics/assert-never.ts'
 import { holdMs, isMet } from './condition.ts'
 import { runDocker } from './docker.ts'
-import { fillIn } from './fill-in.ts'
+import { fillIn } from './fill-placeholders.ts'
 import { type Names, newNames } from './names.ts'
 import { type Picture, takePicture } from './picture.ts'
 import { type Reading, readSwarm } from './reading.ts'
 import type { Condition, Script, Step } from './script.ts'
-import { findMachine, type Twin, type TwinMachine } from './twin.ts'
+import { findMachine, type Target, type TargetMachine } from './target.ts'
 import { type TaskHistory, watchTasks } from './watch.ts'
 
-/** What became of a script on one of the twins. */
+/** What became of a script on one of the targets. */
 export type Recording = {
   readonly script: string
-  readonly twin: Twin['name']
+  readonly target: Target['name']
   /** One for each step of the script, but for what came after one that did not end. */
   readonly steps: readonly PlayedStep[]
   readonly histories: readonly TaskHistory[]
@@ -31,47 +31,52 @@ export type PlayedStep = {
 }
 
 type Stage = {
-  readonly twin: Twin
+  readonly target: Target
   readonly names: Names
   /** Machines that can be asked about the swarm, those first that are likelier to know. */
-  readonly whomToAsk: () => readonly TwinMachine[]
+  readonly whomToAsk: () => readonly TargetMachine[]
   readonly cut: Set<string>
 }
 
 /** Plays a script on a swarm that stands as the script wants it. */
-export async function play(script: Script, twin: Twin): Promise<Recording> {
+export async function play(script: Script, target: Target): Promise<Recording> {
   const words = script.steps.map(({ text }) => text).join('\n')
   const cut = new Set<string>()
-  const stage: Stage = { twin, names: newNames(twin, words), whomToAsk: () => managersFirst(script, twin, cut), cut }
-  const watch = watchTasks(twin, stage.names, stage.whomToAsk)
-  const startedAt = twin.now()
+  const stage: Stage = {
+    target,
+    names: newNames(target, words),
+    whomToAsk: () => managersFirst(script, target, cut),
+    cut,
+  }
+  const watch = watchTasks(target, stage.names, stage.whomToAsk)
+  const startedAt = target.now()
   const steps: PlayedStep[] = []
   for (const step of script.steps) {
     const outcome = await playStep(step, stage).catch(failure)
-    steps.push({ text: step.text, atSeconds: Math.round(twin.now() - startedAt) / 1000, outcome })
+    steps.push({ text: step.text, atSeconds: Math.round(target.now() - startedAt) / 1000, outcome })
     if (outcome.kind === 'failed') break
   }
   await watch.stop()
-  return { script: script.name, twin: twin.name, steps, histories: watch.histories() }
+  return { script: script.name, target: target.name, steps, histories: watch.histories() }
 }
 
 function failure(error: unknown): PlayedStep['outcome'] {
   return { kind: 'failed', text: error instanceof Error ? error.message : String(error) }
 }
 
-function managersFirst({ start }: Script, twin: Twin, cut: ReadonlySet<string>): readonly TwinMachine[] {
-  const isManager = ({ name }: TwinMachine): boolean => start.managers.includes(name)
-  const within = twin.machines.filter(({ name }) => twin.isRunning(name) && !cut.has(name))
+function managersFirst({ start }: Script, target: Target, cut: ReadonlySet<string>): readonly TargetMachine[] {
+  const isManager = ({ name }: TargetMachine): boolean => start.managers.includes(name)
+  const within = target.machines.filter(({ name }) => target.isRunning(name) && !cut.has(name))
   return [...within.filter(isManager), ...within.filter(machine => !isManager(machine))]
 }
 
 async function playStep(step: Step, stage: Stage): Promise<PlayedStep['outcome']> {
-  const { twin, names } = stage
+  const { target, names } = stage
   switch (step.kind) {
     case 'docker': {
       const outcome = await runDocker(
-        findMachine(twin, step.machine),
-        await fillIn(step.words, twin, stage.whomToAsk()),
+        findMachine(target, step.machine),
+        await fillIn(step.words, target, stage.whomToAsk()),
       )
       names.learn(await readSwarm(stage.whomToAsk()).catch(() => EMPTY))
       const { exitCode, stdout, stderr } = outcome
@@ -79,7 +84,7 @@ async function playStep(step: Step, stage: Stage): Promise<PlayedStep['outcome']
     }
     case 'strike': {
       const { action, machine } = step
-      await twin.strike(action, machine)
+      await target.strike(action, machine)
       if (action === 'cut') stage.cut.add(machine)
       if (action === 'heal' || action === 'start') stage.cut.delete(machine)
       return { kind: 'done' }
@@ -88,7 +93,7 @@ async function playStep(step: Step, stage: Stage): Promise<PlayedStep['outcome']
       await until(step.condition, step.text, stage)
       return { kind: 'done' }
     case 'pass':
-      await twin.pass(step.seconds * 1000)
+      await target.pass(step.seconds * 1000)
       return { kind: 'done' }
     case 'look':
       return { kind: 'saw', picture: await lookTwice(stage) }
@@ -102,28 +107,28 @@ const EMPTY: Reading = { nodes: [], services: [], tasks: [] }
 /** A worker that has lost two of three managers may try those two for a minute before it tries the third. */
 const LIMIT_SECONDS = 120
 
-async function until(condition: Condition, text: string, { twin, whomToAsk, names }: Stage): Promise<void> {
-  const asked = condition.kind === 'answers' ? () => [findMachine(twin, condition.machine)] : whomToAsk
-  const deadline = twin.now() + LIMIT_SECONDS * 1000
+async function until(condition: Condition, text: string, { target, whomToAsk, names }: Stage): Promise<void> {
+  const asked = condition.kind === 'answers' ? () => [findMachine(target, condition.machine)] : whomToAsk
+  const deadline = target.now() + LIMIT_SECONDS * 1000
   let metSince: number | null = null
   let last: Reading | null = null
-  while (twin.now() < deadline) {
+  while (target.now() < deadline) {
     const reading = await readSwarm(asked()).catch(() => null)
     if (reading !== null) {
       names.learn(reading)
       last = reading
     }
-    const now = twin.now()
+    const now = target.now()
     metSince = reading !== null && isMet(condition, reading) ? (metSince ?? now) : null
     if (metSince !== null && now - metSince >= holdMs(condition)) return
-    await twin.pass(400)
+    await target.pass(400)
   }
   const seen = last === null ? 'nobody answered' : JSON.stringify(takePicture(last, names))
   throw new Error(`never came: ${text}; last seen: ${seen}`)
 }
 
 /** Looks until two looks half a second apart are the same, so that no step of clearing up is caught on its way. */
-async function lookTwice({ twin, whomToAsk, names }: Stage): Promise<Picture> {
+async function lookTwice({ target, whomToAsk, names }: Stage): Promise<Picture> {
   const look = async (): Promise<Picture> => {
     const reading = await readSwarm(whomToAsk())
     names.learn(reading)
@@ -131,7 +136,7 @@ async function lookTwice({ twin, whomToAsk, names }: Stage): Promise<Picture> {
   }
   let picture = await look()
   for (let again = 0; again < 20; again++) {
-    await twin.pass(500)
+    await target.pass(500)
     const next = await look()
     if (isDeepStrictEqual(picture, next)) break
     picture = next

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import type { Chance, Condition, Script, Step } from './script.ts'
-import { ACTIONS } from './twin.ts'
+import { ACTIONS } from './target.ts'
 
 /**
  * Reads a script. Its lines, after a comment that tells the story:

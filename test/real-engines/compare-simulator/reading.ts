@@ -1,8 +1,8 @@
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
 import type { ApiService } from '../../../source/swarm/api/service.ts'
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { askAny } from './ask.ts'
-import type { TwinMachine } from './twin.ts'
+import { askAny } from './read-api.ts'
+import type { TargetMachine } from './target.ts'
 
 /** The swarm as one of its managers sees it. */
 export type Reading = {
@@ -12,7 +12,7 @@ export type Reading = {
 }
 
 /** Asks the machines in turn; the first one that manages, and knows a leader, answers. */
-export async function readSwarm(machines: readonly TwinMachine[]): Promise<Reading> {
+export async function readSwarm(machines: readonly TargetMachine[]): Promise<Reading> {
   const nodes = await askAny<readonly ApiNode[]>(machines, '/nodes')
   const services = await askAny<readonly ApiService[]>(machines, '/services?status=true')
   const tasks = await askAny<readonly ApiTask[]>(machines, '/tasks')

@@ -5,15 +5,15 @@ import { describeEngine } from '../lab/engine.ts'
 import { type Lab, startLab } from '../lab/lab.ts'
 import { labObstacle } from '../lab/obstacle.ts'
 import { compare } from './compare.ts'
+import { formatDifferences } from './format-differences.ts'
 import { playPlans } from './plans.ts'
 import type { Recording } from './play.ts'
 import { playBoth, playOnLab, playOnSimulator } from './play-both.ts'
 import type { Script } from './script.ts'
 import { lanesOf, readScripts } from './scripts.ts'
-import { tell } from './tell.ts'
 
-const HELP = `npm run twins -- [OPTIONS] [SCRIPT…]     plays scripts on real engines and on the simulator, and compares
-npm run twins -- plans                     does operations on real engines, and prints predicted and real times;
+const HELP = `npm run compare -- [OPTIONS] [SCRIPT…]    plays scripts on real engines and on the simulator, and compares
+npm run compare -- plans                   does operations on real engines, and prints predicted and real times;
                                            without arguments this comes after the scripts
 
   --record DIR      keeps what was seen, as DIR/SCRIPT.lab.json and DIR/SCRIPT.simulator.json
@@ -87,7 +87,8 @@ async function runOne(script: Script, lab: Lab | null): Promise<boolean> {
   const holds = found.length === 0 && stops.length === 0
   const took = `${Math.round((performance.now() - startedAt) / 1000)} s`
   console.log(`${holds ? 'holds' : 'FAILS'}  ${script.name} (${took})`)
-  for (const line of [...stops, ...(found.length > 0 ? [tell(found)] : [])]) console.log(line.replace(/^/gm, '       '))
+  for (const line of [...stops, ...(found.length > 0 ? [formatDifferences(found)] : [])])
+    console.log(line.replace(/^/gm, '       '))
   return holds
 }
 
@@ -96,21 +97,21 @@ async function playOne(script: Script, lab: Lab | null): Promise<readonly Record
   return values.only === 'lab' ? [await playOnLab(script, lab)] : playBoth(script, lab)
 }
 
-function sayStop({ twin, steps }: Recording): readonly string[] {
+function sayStop({ target, steps }: Recording): readonly string[] {
   const last = steps.at(-1)
-  return last?.outcome.kind === 'failed' ? [`the ${twin} stopped at "${last.text}": ${last.outcome.text}`] : []
+  return last?.outcome.kind === 'failed' ? [`the ${target} stopped at "${last.text}": ${last.outcome.text}`] : []
 }
 
 function keep(recording: Recording): void {
   if (values.record === undefined) return
   mkdirSync(values.record, { recursive: true })
-  writeFileSync(pathOf(values.record, recording.script, recording.twin), `${JSON.stringify(recording, null, 1)}\n`)
+  writeFileSync(pathOf(values.record, recording.script, recording.target), `${JSON.stringify(recording, null, 1)}\n`)
 }
 
 function readRecording(directory: string, script: string): Recording {
   return JSON.parse(readFileSync(pathOf(directory, script, 'lab'), 'utf8')) as Recording
 }
 
-function pathOf(directory: string, script: string, twin: Recording['twin']): string {
-  return join(directory, `${script}.${twin}.json`)
+function pathOf(directory: string, script: string, target: Recording['target']): string {
+  return join(directory, `${script}.${target}.json`)
 }

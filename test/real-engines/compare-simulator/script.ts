@@ -1,4 +1,4 @@
-import type { Action } from './twin.ts'
+import type { Action } from './target.ts'
 
 /**
  * A story that is played on two swarms and must end the same way on both. It is read from a file of `scripts/`, whose

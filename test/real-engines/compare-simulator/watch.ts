@@ -1,8 +1,8 @@
 import type { ApiTask } from '../../../source/swarm/api/task.ts'
-import { askAny } from './ask.ts'
 import type { Names } from './names.ts'
+import { askAny } from './read-api.ts'
 import { readSwarm } from './reading.ts'
-import type { Twin, TwinMachine } from './twin.ts'
+import type { Target, TargetMachine } from './target.ts'
 
 /** What a task went through, as often as we looked. */
 export type TaskHistory = {
@@ -22,12 +22,12 @@ export type Watch = { readonly histories: () => readonly TaskHistory[]; readonly
 type Spell = { readonly as: string; readonly since: number; until: number }
 
 /** Looks at the tasks beside everything else that goes on. `whomToAsk` may change from look to look. */
-export function watchTasks(twin: Twin, names: Names, whomToAsk: () => readonly TwinMachine[]): Watch {
+export function watchTasks(target: Target, names: Names, whomToAsk: () => readonly TargetMachine[]): Watch {
   const seen = new Map<string, { readonly task: ApiTask; readonly passed: Spell[] }>()
 
   const look = async (): Promise<void> => {
     const tasks = await askAny<readonly ApiTask[]>(whomToAsk(), '/tasks')
-    const now = twin.now()
+    const now = target.now()
     if (tasks.some(({ ServiceID, ID }) => ServiceID !== undefined && !seen.has(ID))) {
       names.learn(await readSwarm(whomToAsk()))
     }
@@ -40,7 +40,7 @@ export function watchTasks(twin: Twin, names: Names, whomToAsk: () => readonly T
       seen.set(task.ID, { task, passed })
     }
   }
-  const { stop } = twin.watch(() => look().catch(() => {}))
+  const { stop } = target.watch(() => look().catch(() => {}))
 
   return {
     stop,

@@ -1,8 +1,8 @@
 import { execFile, execFileSync } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
 import { join } from 'node:path'
+import { WAIT_LIMIT_MS } from '../../helpers/process/wait-for.ts'
 import { FETCHED_FOLDER, usesFetchedEngine } from './fetched-engine.ts'
-import { WAIT_LIMIT_MS } from './wait-for.ts'
 
 /** The system's tools live in sbin, which is not on every PATH. */
 const SYSTEM_PATH = `${process.env.PATH ?? ''}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin`

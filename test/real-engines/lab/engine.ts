@@ -3,13 +3,13 @@ import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync
 import { request } from 'node:http'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { WAIT_LIMIT_MS, waitFor } from '../../helpers/process/wait-for.ts'
 import { COMMAND_ENV, findCommand } from './commands.ts'
 import { groupMembers, killGroup, makeGroup, readProcessName } from './control-group.ts'
 import { FETCH_COMMAND, FETCHED_FOLDER, readEngineVersion, usesFetchedEngine } from './fetched-engine.ts'
 import type { Machine } from './machine.ts'
 import type { LabRecord } from './record.ts'
 import { REGISTRY_ADDRESS } from './registry.ts'
-import { WAIT_LIMIT_MS, waitFor } from './wait-for.ts'
 
 /**
  * Runs inside the machine's network namespace and becomes its engine. `/run` is the machine's own and empty, as after a

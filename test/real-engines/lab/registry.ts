@@ -1,12 +1,12 @@
 import { spawn } from 'node:child_process'
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { COMMAND_ENV, findCommand } from './commands.ts'
 import { killGroup, makeGroup } from './control-group.ts'
 import { FETCH_COMMAND, FETCHED_FOLDER } from './fetched-engine.ts'
 import { GATEWAY, switchOf } from './network.ts'
 import { type LabRecord, labDirectory } from './record.ts'
-import { waitFor } from './wait-for.ts'
 
 /** A private registry that only the lab's engines can reach. It is down until it is started. */
 export type Registry = {

@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { request } from 'node:http'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import type { Lab } from './lab.ts'
-import { waitFor } from './wait-for.ts'
 
 export type SwarmOptions = {
   readonly managers: number

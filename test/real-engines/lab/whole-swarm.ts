@@ -1,6 +1,6 @@
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import type { Lab } from './lab.ts'
 import { type NodeState, nodeStates } from './swarm.ts'
-import { waitFor } from './wait-for.ts'
 
 export const MANAGERS: readonly string[] = ['node1', 'node2', 'node3']
 

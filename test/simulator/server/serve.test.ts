@@ -9,11 +9,12 @@ import { findBuiltInScenario } from '../../../source/simulator/scenarios/parse.t
 import { type Simulation, serveSimulation, serveWorld } from '../../../source/simulator/server/serve.ts'
 import type { ApiServiceSpec } from '../../../source/swarm/api/service.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
-import { newFolder, servedWorld } from '../../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
+import { servedWorld } from '../../helpers/servers/served-world.ts'
 import { serviceSpec, simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 test('a simulation has one socket per machine, for its owner only, and removes them at its end', async context => {
-  const directory = await newFolder(context)
+  const directory = temporaryFolder(context)
   const simulation = await serveQuietDay(join(directory, 'sockets'))
   atEnd(context, simulation.close)
 
@@ -30,7 +31,7 @@ test('a simulation has one socket per machine, for its owner only, and removes t
 })
 
 test('the error names a directory that cannot be created, and a long path creates nothing', async context => {
-  const directory = await newFolder(context)
+  const directory = temporaryFolder(context)
   await writeFile(join(directory, 'file'), '')
   await assert.rejects(serveQuietDay('/proc/nobody/makes/this'), /^Error: Can't create .*: ENOENT/)
   await assert.rejects(serveQuietDay(join(directory, 'file')), /is not a folder/)
@@ -48,7 +49,7 @@ test('a folder serves one simulation at a time', async context => {
 })
 
 test('all services of the default scenario run from the beginning', async context => {
-  const simulation = await serveQuietDay(await newFolder(context))
+  const simulation = await serveQuietDay(temporaryFolder(context))
   atEnd(context, simulation.close)
   const docker = connect(simulation)
   const services = await docker.listServices({ status: true })
@@ -62,7 +63,7 @@ test('all services of the default scenario run from the beginning', async contex
 })
 
 test('dockerode creates a service, drains a node and receives the event, as with an engine', async context => {
-  const simulation = await serveWorld(simulatedSwarm().simulator, { speed: 100, directory: await newFolder(context) })
+  const simulation = await serveWorld(simulatedSwarm().simulator, { speed: 100, directory: temporaryFolder(context) })
   atEnd(context, simulation.close)
   const docker = connect(simulation)
   const events = await docker.getEvents({ filters: { scope: ['swarm'], type: ['node'] } })
@@ -88,7 +89,7 @@ test('dockerode creates a service, drains a node and receives the event, as with
 })
 
 test('long URLs are accepted, because dockerode sends specs in them', async context => {
-  const simulation = await serveWorld(simulatedSwarm().simulator, { speed: 1, directory: await newFolder(context) })
+  const simulation = await serveWorld(simulatedSwarm().simulator, { speed: 1, directory: temporaryFolder(context) })
   atEnd(context, simulation.close)
   const docker = connect(simulation)
   const spec = { ...serviceSpec('web'), Labels: { note: 'x'.repeat(50_000) } }
@@ -97,7 +98,7 @@ test('long URLs are accepted, because dockerode sends specs in them', async cont
 })
 
 test('only a socket that no process uses is replaced', async context => {
-  const directory = await newFolder(context)
+  const directory = temporaryFolder(context)
   const { simulator } = simulatedSwarm({ managers: 1, workers: 0 })
   const path = join(directory, 'node1.sock')
 

@@ -8,7 +8,7 @@ import { describe, type TestContext, test } from 'node:test'
 import { serveWorld } from '../../../source/simulator/server/serve.ts'
 import { UNIX_SOCKETS } from '../../../source/simulator/server/unix-sockets.ts'
 import { atEnd } from '../../helpers/process/at-end.ts'
-import { newFolder } from '../../helpers/servers/served-world.ts'
+import { temporaryFolder } from '../../helpers/process/temporary-folder.ts'
 import { simulatedSwarm } from '../../helpers/simulated-swarm.ts'
 
 const NOBODY = 65534
@@ -53,7 +53,7 @@ async function connectAsNobody(path: string): Promise<void> {
 describe('the sockets of a simulation', () => {
   test('are for their owner only, with any umask, in a folder that was created for its owner only', async context => {
     openUmask(context)
-    const directory = join(await newFolder(context), 'made', 'sockets')
+    const directory = join(temporaryFolder(context), 'made', 'sockets')
     const { paths, folderModes } = await serveIn(context, directory)
     assert.deepEqual(paths.map(modeOf), ['600', '600', '600'])
     assert.deepEqual(folderModes, ['700', '700', '700'])
@@ -61,7 +61,7 @@ describe('the sockets of a simulation', () => {
 
   test('refuse another user, even if the folder is opened later', asRoot, async context => {
     openUmask(context)
-    const directory = await newFolder(context)
+    const directory = temporaryFolder(context)
     const { paths } = await serveIn(context, directory)
     for (const path of paths) await assert.rejects(connectAsNobody(path), { code: 'EACCES' })
     chmodSync(directory, 0o755)
@@ -69,7 +69,7 @@ describe('the sockets of a simulation', () => {
   })
 
   test('are not created in a folder that other users can open', async context => {
-    const directory = await newFolder(context)
+    const directory = temporaryFolder(context)
     for (const mode of [0o755, 0o770, 0o701]) {
       chmodSync(directory, mode)
       await assert.rejects(serveIn(context, directory), /^Error: Other users can open .*: run chmod 700 on it, or use /)
@@ -77,7 +77,7 @@ describe('the sockets of a simulation', () => {
   })
 
   test("are not created in another user's folder, or behind another user's link", asRoot, async context => {
-    const folder = await newFolder(context)
+    const folder = temporaryFolder(context)
     const [foreign, own, link] = ['theirs', 'ours', 'link'].map(name => join(folder, name)) as [string, string, string]
     for (const directory of [foreign, own]) mkdirSync(directory, { mode: 0o700 })
     chownSync(foreign, NOBODY, NOBODY)
@@ -89,7 +89,7 @@ describe('the sockets of a simulation', () => {
 })
 
 test('a simulation that needs more open files than the limit is refused in one sentence', async context => {
-  const directory = await newFolder(context)
+  const directory = temporaryFolder(context)
   const script = `
     import { UNIX_SOCKETS } from '${join(import.meta.dirname, '../../../source/simulator/server/unix-sockets.ts')}'
     const paths = Array.from({ length: 301 }, (_, index) => '${directory}/m' + index)

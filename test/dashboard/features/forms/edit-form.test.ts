@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { drawFrame } from '../../../../source/demo/draw-frame.tsx'
 import { redactState } from '../../../../source/demo/redact-state.ts'
 import { readPath } from '../../../../source/operations/service-edit/merge-specs.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import { PASSWORD, startEditSession } from './edit-session.ts'
 
 const REPLICAS = 'Mode.Replicated.Replicas'
@@ -161,7 +161,7 @@ test('--read-only refuses each way', async () => {
 })
 
 test('the question counts the tasks, measures their memory, and names the stack', async t => {
-  const { enter, press, pass, screen } = await startSimulatedProgram(t, 'real-stacks', SMALL)
+  const { enter, press, pass, screen } = await startDashboard(t, 'real-stacks', SMALL)
   const ask = async (flags: string) => {
     await press('esc')
     await enter(`:update shop_checkout ${flags}`)
@@ -179,7 +179,7 @@ test('the question counts the tasks, measures their memory, and names the stack'
 })
 
 test('a global service has no replicas, and a job no update settings', async t => {
-  const { enter, press, screen } = await startSimulatedProgram(t, 'real-stacks', SMALL)
+  const { enter, press, screen } = await startDashboard(t, 'real-stacks', SMALL)
   await enter(':update monitoring_promtail --replicas 2')
   assert.match(screen(), /--replicas can't be used with the mode of this service/)
   await enter(':update shop_reindex')

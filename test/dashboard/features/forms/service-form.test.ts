@@ -3,12 +3,12 @@ import { test } from 'node:test'
 import { observeStep } from '../../../../source/dashboard/features/history/recorder/observe-step.ts'
 import { findCommands } from '../../../../source/dashboard/input/commands.ts'
 import { findShownService } from '../../../../source/dashboard/screens/shown-service.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const SMALL = { columns: 80, rows: 24 }
 
 test('the form shows its command while the user types, copies it, and selects the new service', async t => {
-  const { press, enter, pass, screen, state, clipboard } = await startSimulatedProgram(t, 'maintenance', SMALL)
+  const { press, enter, pass, screen, state, clipboard } = await startDashboard(t, 'maintenance', SMALL)
   await press('n r e d i s tab z o o tab 2')
   assert.match(screen(), /\$ docker service create --name zoo --replicas 2 redis /)
   await press('ctrl+y')
@@ -24,7 +24,7 @@ test('the form shows its command while the user types, copies it, and selects th
 })
 
 test('a wrong value keeps the form open, with the focus on its field', async t => {
-  const { press, enter, screen } = await startSimulatedProgram(t, 'maintenance', SMALL)
+  const { press, enter, screen } = await startDashboard(t, 'maintenance', SMALL)
   await press('n tab w e b tab x tab 8 0 : 8 0 tab')
   const steps: readonly (readonly [correction: string, field: string, error: string])[] = [
     ['', 'Replicas', 'Replicas needs a whole number, not "x"'],
@@ -40,7 +40,7 @@ test('a wrong value keeps the form open, with the focus on its field', async t =
 })
 
 test('after a no, the form has its values again; Esc drops them', async t => {
-  const { press, enter, screen } = await startSimulatedProgram(t, 'lifecycle', SMALL)
+  const { press, enter, screen } = await startDashboard(t, 'lifecycle', SMALL)
   await press('n')
   await enter('redis')
   await press('n')
@@ -52,7 +52,7 @@ test('after a no, the form has its values again; Esc drops them', async t => {
 
 test('a pasted command of several lines creates the service, and its secrets are not recorded', async t => {
   const recorded: unknown[] = []
-  const { press, dispatch, pass, screen, state } = await startSimulatedProgram(t, 'lifecycle', {
+  const { press, dispatch, pass, screen, state } = await startDashboard(t, 'lifecycle', {
     observe: (...step) => void recorded.push(...(observeStep(...step)?.entries ?? [])),
   })
   await press(':')
@@ -71,7 +71,7 @@ test('a pasted command of several lines creates the service, and its secrets are
 })
 
 test('a service whose task fails ends the operation with the reason', async t => {
-  const { press, enter, pass, screen } = await startSimulatedProgram(t, 'lifecycle')
+  const { press, enter, pass, screen } = await startDashboard(t, 'lifecycle')
   await enter(':create --name bad -l swarmtop.sim.missing=true nginx')
   await press('y')
   await pass(5000)
@@ -80,12 +80,12 @@ test('a service whose task fails ends the operation with the reason', async t =>
 })
 
 test('nothing is created in a read-only session, and in the past n goes to the next hit', async t => {
-  const readOnly = await startSimulatedProgram(t, 'lifecycle', { isReadOnly: true })
+  const readOnly = await startDashboard(t, 'lifecycle', { isReadOnly: true })
   for (const ask of [() => readOnly.press('n'), () => readOnly.enter(':create nginx')]) {
     await ask()
     assert.match(readOnly.screen(), /--read-only/)
   }
-  const { press, enter, screen } = await startSimulatedProgram(t, 'lifecycle')
+  const { press, enter, screen } = await startDashboard(t, 'lifecycle')
   await press(', n')
   assert.match(screen(), /No search yet/)
   await enter(':create nginx')

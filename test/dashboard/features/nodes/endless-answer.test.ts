@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { apiManager, apiService, apiTask, NOW, nodeIdOf } from '../../../helpers/builders/api.ts'
-import { advanceSecond, startOnEngines } from '../../../helpers/dashboard/program-on-engines.ts'
 import { HeldClock } from '../../../helpers/held-clock.ts'
-import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { waitFor } from '../../../helpers/process/wait-for.ts'
 import { endlessReply, MANAGER, startFakeEngine } from '../../../helpers/servers/fake-engine.ts'
-import { waitFor } from '../../../real-engines/lab/wait-for.ts'
+import { enginesAt, startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const containerId = (slot: number) => String(slot).padStart(2, '0').padEnd(64, 'c')
 
@@ -25,17 +24,17 @@ test('statistics without an end give ? and a notice, even if other containers an
     ),
   })
   const clock = new HeldClock(NOW)
-  const { program } = startOnEngines(t, [endpoint], clock)
-  await waitFor('a reading', () => advanceSecond(clock).then(() => program.state().swarm.reading))
-  program.dispatch({ kind: 'key-pressed', key: '4' })
+  const program = await startDashboard(t, { source: enginesAt([endpoint]), clock }, { columns: 80, rows: 24 })
+  await waitFor('a reading', () => program.pass(1000).then(() => program.state().swarm.reading))
+  await program.dispatch({ kind: 'key-pressed', key: '4' })
   await waitFor('the answer', () => program.state().swarm.nodeRequests.byNode.get(nodeIdOf('m1'))?.usage)
 
-  const frame = frameOf(program.state())
+  const frame = program.screen()
   assert.match(frame, /api\.1 .* \? +\? /)
   assert.match(
     frame.replace(/[\s┃]+/g, ' '),
     /Can't read m1: The answer to \/containers\/\d\dc{10}\/stats is larger than 1 MiB/,
   )
-  for (let second = 0; second < 30; second += 1) await advanceSecond(clock)
+  await program.pass(30_000)
   assert.equal(requests.filter(request => request.includes('/stats')).length, 16)
 })

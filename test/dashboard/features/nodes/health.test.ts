@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { describe, test } from 'node:test'
 import { READ_ONLY } from '../../../../source/operations/guard-operation.ts'
 import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 describe('disk, images and clock', () => {
   test('are on the page of a node', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':node node4')
     await program.press('tab')
     assert.match(program.screen(), /disk +low: 1\.9 GiB free of 40 GiB \(5%\)/)
@@ -23,7 +23,7 @@ describe('disk, images and clock', () => {
       file,
       JSON.stringify({ machines, images: { api: { cpu: 0 } }, services: { api: { image: 'api:1' } } }),
     )
-    const program = await startSimulatedProgram(t, file)
+    const program = await startDashboard(t, file)
     await program.enter(':node m1')
     await program.press('tab')
     assert.match(program.screen(), /disk +.* free of .* \(80%\)/)
@@ -31,7 +31,7 @@ describe('disk, images and clock', () => {
   })
 
   test('are findings of the doctor', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':doctor')
     assert.match(program.screen(), /▲ +node4 is low on disk: 1\.9 GiB free/)
     assert.match(program.screen(), /node5 has a clock that is 42 s ahead/)
@@ -40,14 +40,14 @@ describe('disk, images and clock', () => {
   })
 
   test('are checks of a maintenance, which include the nodes that get the tasks', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':maintenance node5')
     assert.match(program.screen(), /▲ disk +node4 may get tasks and is low on disk/)
     assert.match(program.screen(), /▲ clock +The clock of node5 is 42 s ahead of the connected manager/)
   })
 
   test('do not count in a maintenance after the node has stopped answering', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':doctor')
     await program.press('2 end up K y')
     await program.enter(':maintenance node4')
@@ -60,7 +60,7 @@ describe(':prune', () => {
   const listImages = (screen: string) => Array.from(screen.matchAll(/GiB +(shop\/\S+)/g), ([, name]) => name)
 
   test('lists the images without those of the current and the previous spec, and deletes them', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':doctor')
     await program.press('1')
     await program.enter(':prune node4')
@@ -77,7 +77,7 @@ describe(':prune', () => {
   })
 
   test('keeps an image that only a previous spec names', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':scale api 0')
     await program.press('y')
     await program.pass(20_000)
@@ -94,12 +94,12 @@ describe(':prune', () => {
   })
 
   test('deletes nothing without the name of the node, or with --read-only', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':prune node4')
     await program.press('y enter esc')
     await program.enter(':prune node4')
     assert.match(program.screen(), /Deletes 5 /)
-    const reader = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
+    const reader = await startDashboard(t, 'full-disk', { isReadOnly: true })
     await reader.enter(':prune node4')
     assert.ok(reader.screen().includes(READ_ONLY))
   })

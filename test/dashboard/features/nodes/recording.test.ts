@@ -8,13 +8,13 @@ import { loadTimeline } from '../../../../source/dashboard/features/history/repl
 import { openRecorder } from '../../../helpers/dashboard/open-recorder.ts'
 import { compareWithReplay, watchFrames } from '../../../helpers/dashboard/watched-frames.ts'
 import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 test('a recording has the numbers of the nodes and says that a shell was opened, but not what was typed', async t => {
   const file = join(temporaryFolder(t), 'night.jsonl')
   const recorder = await openRecorder(file)
   const watch = watchFrames(() => [{ kind: 'tasks' }, { kind: 'nodes' }])
-  const program = await startSimulatedProgram(t, 'full-disk', {
+  const program = await startDashboard(t, 'full-disk', {
     isRecorded: true,
     observe: (...step) => {
       watch.observe(...step)

@@ -3,12 +3,12 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, type TestContext, test } from 'node:test'
 import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import { pointedAt } from '../../../helpers/terminal/dashboard-screen.ts'
 
 describe('x', () => {
   test('opens a shell in the selected task, and returns to the same row', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.press('4 down down x')
     assert.equal(program.screen(), 'bash in api.2 of the service api on node2; exit returns to swarmtop\n/ # ')
     await program.enter('echo typed-in-private')
@@ -20,22 +20,22 @@ describe('x', () => {
   })
 
   test('on a service chooses a running task, and sh if there is no bash', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.press('3 end x')
     assert.match(program.screen(), /^sh in search\.1 of the service search on node1;/)
   })
 
   test('on a stopped task says so', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.press('4 down x')
     assert.match(program.screen(), /This task of api\.1 is not running \(shutdown\): choose one that runs/)
   })
 
   test('is refused with --read-only and in the past', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
+    const program = await startDashboard(t, 'full-disk', { isReadOnly: true })
     await program.press('4 x')
     assert.match(program.screen(), /A shell can change anything, and swarmtop was started with --read-only/)
-    const other = await startSimulatedProgram(t, 'full-disk')
+    const other = await startDashboard(t, 'full-disk')
     await other.pass(20_000)
     await other.press('4 , x')
     assert.equal(other.drawShell(), null)
@@ -45,7 +45,7 @@ describe('x', () => {
 
 describe(':exec', () => {
   test('runs a command, and keeps its output until a key is pressed', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk')
+    const program = await startDashboard(t, 'full-disk')
     await program.enter(':exec api.3 -- echo typed-in-private; false')
     assert.match(program.screen(), /^Command in api\.3 of the service api on node4\ntyped-in-private\n+Exit code 1\./)
     await program.press('q')
@@ -54,13 +54,13 @@ describe(':exec', () => {
   })
 
   test("shows the engine's error for a program that does not exist", async t => {
-    const program = await startSimulatedProgram(t, 'full-disk', { columns: 160 })
+    const program = await startDashboard(t, 'full-disk', { columns: 160 })
     await program.enter(':exec api.1 -- nosuch')
     assert.match(program.screen(), /"nosuch": executable file not found.*\n+Exit code 126\./)
   })
 
   test('answers each mistake with one sentence', async t => {
-    const program = await startSimulatedProgram(t, 'full-disk', { columns: 160 })
+    const program = await startDashboard(t, 'full-disk', { columns: 160 })
     const table = [
       [':exec edge.1', 'edge.1 has no bash, ash or sh: run a program with :exec edge.1 -- PROGRAM'],
       [':exec apj.1', 'There is no task "apj.1": '],
@@ -76,7 +76,7 @@ describe(':exec', () => {
 })
 
 test('C copies the whole command line, with --read-only too', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk', { isReadOnly: true })
+  const program = await startDashboard(t, 'full-disk', { isReadOnly: true })
   await program.press('4 C')
   assert.match(program.clipboard(), /^docker --host unix:\/\/\/swarm\/node3\.sock exec -it [0-9a-f]{12} sh$/)
 })
@@ -93,7 +93,7 @@ describe('in a swarm with a Windows node', () => {
       web: { image: 'shop/web:1', constraints: ['node.platform.os==linux'] },
     }
     writeFileSync(path, JSON.stringify({ history: '5m', machines, services }))
-    return startSimulatedProgram(t, path)
+    return startDashboard(t, path)
   }
 
   test("C copies the shell of the task's node", async t => {

@@ -3,17 +3,17 @@ import { test } from 'node:test'
 import { DEFAULT_PREFERENCES } from '../../../../source/dashboard/state/initial-state.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { type App, appWith } from '../../../helpers/dashboard/app.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import { row } from '../../../helpers/terminal/dashboard-screen.ts'
 
 /** The nodes that were asked for CPU and memory. */
-const listAsked = (program: Awaited<ReturnType<typeof startSimulatedProgram>>) =>
+const listAsked = (program: Awaited<ReturnType<typeof startDashboard>>) =>
   [...program.state().swarm.nodeRequests.byNode].flatMap(([id, { usage }]) => (usage === undefined ? [] : [id]))
 
 const takeUsageReads = ({ nodeReads }: App) => nodeReads.splice(0).filter(({ kind }) => kind === 'read-usage')
 
 test('a task shows its use beside its limit, and a mark near the limit', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.press('4')
   assert.match(program.screen(), /api\.1 .* \d\d%\/100% +! 2[34]\dM\/256M/)
   assert.match(program.screen(), /search\.1 .* [\d.]+% +3\d\dM /)
@@ -21,7 +21,7 @@ test('a task shows its use beside its limit, and a mark near the limit', async t
 })
 
 test('a node shows its use beside its reservations', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.press('2')
   assert.match(program.screen(), row('node1', 'Ready', 'Active', 'Leader', '2', '63% / 78%', '\\d\\d%', '15%'))
   assert.match(program.screen(), /CPU reserved +\S+ +63% .*\n.*CPU used +\S+ +\d\d% /)
@@ -29,7 +29,7 @@ test('a node shows its use beside its reservations', async t => {
 })
 
 test('tasks are sorted by their use, and tasks without a number come last', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.press('4')
   await program.enter(':sort mem desc')
   const services = Array.from(program.screen().matchAll(/^┃[ ›]+(\\_|\w+)[. ]/gm), ([, name]) => name)
@@ -37,7 +37,7 @@ test('tasks are sorted by their use, and tasks without a number come last', asyn
 })
 
 test(':sort c means the current state, and :sort cp the CPU', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.press('4')
   await program.enter(':sort c')
   assert.match(program.screen(), /CURRENT STATE↑/)
@@ -46,14 +46,14 @@ test(':sort c means the current state, and :sort cp the CPU', async t => {
 })
 
 test('the selected task has a trend after a few measurements', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.press('4')
   await program.pass(30_000)
   assert.match(program.screen(), /CPU used [▁-█]{3,4} peak \d+% +MEM used [▁-█]{3,4} peak 2\d\dM/)
 })
 
 test('a node that stops answering shows a question mark and the reason, not zero or its last numbers', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.press('2 end K y')
   await program.pass(10_000)
   assert.match(program.screen(), /node5 .* \? +\? +28\.2\.2/)
@@ -61,7 +61,7 @@ test('a node that stops answering shows a question mark and the reason, not zero
 })
 
 test('no node is asked while no screen shows these numbers', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { isMeasuring: false } })
+  const program = await startDashboard(t, 'full-disk', { preferences: { isMeasuring: false } })
   for (const screen of '135678') await program.press(screen)
   await program.pass(30_000)
   assert.deepEqual(listAsked(program), [])
@@ -91,7 +91,7 @@ test('the overview of a real swarm asks the nodes from the start if the configur
 })
 
 test('the overview of a simulation measures until % is pressed, and again after the next %', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   const readTimes = () => [...program.state().swarm.nodeRequests.byNode.values()].map(({ usage }) => usage)
   assert.match(program.screen(), /Nodes 5 .* used /)
   await program.press('%')
@@ -105,19 +105,19 @@ test('the overview of a simulation measures until % is pressed, and again after 
 
 test('no node is asked if the configuration leaves the columns out', async t => {
   const columns = { nodes: ['hostname', 'status'], tasks: ['name', 'node'] }
-  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { columns, isMeasuring: false } })
+  const program = await startDashboard(t, 'full-disk', { preferences: { columns, isMeasuring: false } })
   for (const screen of '24') await program.press(screen)
   assert.deepEqual(listAsked(program), [])
 })
 
 test('only the nodes of the rows on the screen are asked', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk', { preferences: { isMeasuring: false } })
+  const program = await startDashboard(t, 'full-disk', { preferences: { isMeasuring: false } })
   await program.enter(':node node4')
   assert.equal(listAsked(program).length, 1)
 })
 
 test('the past shows the numbers of its time', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   const readCpu = () => /api\.1 .* (\d+)%\/100%/.exec(program.screen())?.[1]
   await program.press('4')
   await program.pass(14_000)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { listBarKeys } from '../../../../source/dashboard/input/bar-keys.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 test('the key bar offers the faults that fit the state of a machine', async t => {
-  const program = await startSimulatedProgram(t, 'quiet-day')
+  const program = await startDashboard(t, 'quiet-day')
   for (const [keys, labels] of [
     ['2 G', ['kill', 'cut']],
     ['X', ['heal', 'kill']],

@@ -4,10 +4,10 @@ import { maskUserSecrets } from '../../../../source/demo/redact-state.ts'
 import { apiManager, apiNode } from '../../../helpers/builders/api.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 test('an address that the engine refuses can be corrected', async t => {
-  const { press, enter, pass, screen } = await startSimulatedProgram(t, 'first-swarm')
+  const { press, enter, pass, screen } = await startDashboard(t, 'first-swarm')
   await press('I tab right tab')
   await enter('wlan9')
   await press('y')
@@ -22,7 +22,7 @@ test('an address that the engine refuses can be corrected', async t => {
 })
 
 test('the last manager leaves, and the dashboard offers a new swarm', async t => {
-  const { press, enter, pass, screen, state } = await startSimulatedProgram(t, 'lifecycle')
+  const { press, enter, pass, screen, state } = await startDashboard(t, 'lifecycle')
   const clusterId = () => state().swarm.reading?.cluster.snapshot.clusterId
   const oldId = clusterId()
   await enter(':leave')
@@ -38,7 +38,7 @@ test('the last manager leaves, and the dashboard offers a new swarm', async t =>
 })
 
 test('the question about a manager says when the quorum is lost', async t => {
-  const { press, enter, pass, screen } = await startSimulatedProgram(t, 'maintenance')
+  const { press, enter, pass, screen } = await startDashboard(t, 'maintenance')
   await enter(':leave node2')
   assert.match(screen(), /node2 still counts as a manager[\s\S]*node2\.sock swarm leave --force/)
   await enter('node2')
@@ -61,7 +61,7 @@ test('a manager that leaves while no leader answers may take the last copy of th
 })
 
 test('quitting warns about a leave that is still running', async t => {
-  const { press, enter, screen } = await startSimulatedProgram(t, 'maintenance')
+  const { press, enter, screen } = await startDashboard(t, 'maintenance')
   await enter(':leave node2')
   await enter('node2')
   await press('ctrl+c')
@@ -76,7 +76,7 @@ test('a cast has no value of a variable that is typed', () => {
 })
 
 test('a worker leaves and joins again as a manager', async t => {
-  const { press, enter, pass, screen, state } = await startSimulatedProgram(t, 'lifecycle')
+  const { press, enter, pass, screen, state } = await startDashboard(t, 'lifecycle')
   await press('2 G E')
   await enter('dev02')
   await pass(20_000)
@@ -92,7 +92,7 @@ test('a worker leaves and joins again as a manager', async t => {
 })
 
 test('the join token is in the state only while its form is open, and never in a cast', async t => {
-  const { press, screen, state, clipboard } = await startSimulatedProgram(t, 'maintenance')
+  const { press, screen, state, clipboard } = await startDashboard(t, 'maintenance')
   await press('+')
   assert.match(screen(), /SWMTKN/)
   assert.doesNotMatch(frameOf(maskUserSecrets(state())), /SWMTKN/)
@@ -103,11 +103,11 @@ test('the join token is in the state only while its form is open, and never in a
 })
 
 test('a read-only session changes no membership', async t => {
-  const blank = await startSimulatedProgram(t, 'first-swarm', { isReadOnly: true })
+  const blank = await startDashboard(t, 'first-swarm', { isReadOnly: true })
   assert.doesNotMatch(blank.screen(), /I create a swarm/)
   await blank.press('I')
   assert.match(blank.screen(), /--read-only/)
-  const { press, enter, pass, screen, state } = await startSimulatedProgram(t, 'lifecycle', { isReadOnly: true })
+  const { press, enter, pass, screen, state } = await startDashboard(t, 'lifecycle', { isReadOnly: true })
   await enter(':leave dev02')
   assert.match(screen(), /--read-only/)
   await press('+')

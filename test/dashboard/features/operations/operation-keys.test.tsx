@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
 import type { ApiTask } from '../../../../source/swarm/api/task.ts'
-import { ESC, renderSimulatedDashboard } from '../../../helpers/dashboard/simulated-dashboard.tsx'
+import { ESC, renderLive, TEST_TERMINAL } from '../../../helpers/rendering/render-live.tsx'
 import type { SimulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 /** node1 to node3 are managers, node4 and node5 workers. The services ping and web have five tasks each. */
 const SCENARIO = 'maintenance'
@@ -14,7 +15,7 @@ const listRunning = (tasks: readonly ApiTask[]) => tasks.filter(task => task.Sta
 const listRunningIds = (swarm: SimulatedSwarm, service: string) => listRunning(swarm.tasks(service)).map(({ ID }) => ID)
 
 test('d and y drain the selected node, and its tasks move', async t => {
-  const { swarm, press, frame, passUntil } = await renderSimulatedDashboard(t, SCENARIO)
+  const { swarm, press, frame, passUntil } = renderLive(t, await startDashboard(t, SCENARIO, TEST_TERMINAL))
   const nodeId = node5Of(swarm)?.ID
   const countOnNode = () => listRunning(swarm.tasks()).filter(({ NodeID }) => NodeID === nodeId).length
   await press(`${SELECT_NODE5}d`)
@@ -33,7 +34,7 @@ test('d and y drain the selected node, and its tasks move', async t => {
 })
 
 test('p and y promote the selected node', async t => {
-  const { swarm, press, frame, passUntil } = await renderSimulatedDashboard(t, SCENARIO)
+  const { swarm, press, frame, passUntil } = renderLive(t, await startDashboard(t, SCENARIO, TEST_TERMINAL))
   await press(`${SELECT_NODE5}p`)
   assert.match(frame(), /Promote node5 to manager\?/)
   assert.match(frame(), /4 managers are no safer than 3/)
@@ -48,7 +49,7 @@ test('p and y promote the selected node', async t => {
 })
 
 test('f and y replace all tasks of the selected service, and no others', async t => {
-  const { swarm, press, frame, passUntil } = await renderSimulatedDashboard(t, SCENARIO)
+  const { swarm, press, frame, passUntil } = renderLive(t, await startDashboard(t, SCENARIO, TEST_TERMINAL))
   const before = { web: listRunningIds(swarm, 'web'), ping: listRunningIds(swarm, 'ping') }
   await press(`${SELECT_WEB}f`)
   assert.match(frame(), /Force update web\?/)
@@ -70,7 +71,7 @@ describe('Esc and n close the question and change nothing', () => {
     [SELECT_WEB, 'f', 'Force update web?'],
   ] as const) {
     test(title, async t => {
-      const { swarm, press, frame } = await renderSimulatedDashboard(t, SCENARIO)
+      const { swarm, press, frame } = renderLive(t, await startDashboard(t, SCENARIO, TEST_TERMINAL))
       const readSwarm = () => [swarm.nodes(), swarm.services(), swarm.tasks()]
       const before = readSwarm()
       await press(select)

@@ -8,8 +8,8 @@ import { carryOut } from '../../../helpers/operations/carry-out.ts'
 import { planRequests } from '../../../helpers/operations/command-plans.ts'
 import { changeImage, readingOf, rehearseOn } from '../../../helpers/planning-builders.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const API = 'registry.example.com:5000/finance/billing/api'
 const [OLD, NEW] = ['a1', 'b2'].map(digits => `sha256:${digits.repeat(32)}`)
@@ -134,7 +134,7 @@ describe('a new image', () => {
   })
 
   test('keeps a digest on the simulator', async t => {
-    const { enter, press, pass, state } = await startSimulatedProgram(t, 'real-stacks')
+    const { enter, press, pass, state } = await startDashboard(t, 'real-stacks')
     await enter(':image shop_image-resizer :v3.28')
     await press('y')
     await pass(2000)

@@ -3,14 +3,14 @@ import { type TestContext, test } from 'node:test'
 import type { OpenQuestion } from '../../../../source/dashboard/state/operations.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { questionLines } from '../../../helpers/rendering/question-card.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 async function start(context: TestContext, scenario: string, afterMs = 0) {
   let first: OpenQuestion | null = null
   const observe = (_event: unknown, before: State, after: State) => {
     if (before.swarm.operations.question === null) first = after.swarm.operations.question
   }
-  const program = await startSimulatedProgram(context, scenario, { columns: 80, rows: 24, observe })
+  const program = await startDashboard(context, scenario, { columns: 80, rows: 24, observe })
   await program.pass(afterMs)
   return { ...program, card: () => questionLines(program.state()), firstQuestion: () => first }
 }

@@ -6,7 +6,7 @@ import { pressKey } from '../../../../source/dashboard/input/key-press.ts'
 import type { State } from '../../../../source/dashboard/state/state.ts'
 import { wellReading } from '../../../helpers/builders/cluster.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 /** The names in the question or the prompt that a key opens. */
 function listTargets(before: State, key: string): readonly string[] {
@@ -27,7 +27,7 @@ describe('on a task', () => {
     ['the history', [':time web'], 'frseuUL'],
   ] as const) {
     test(`service keys act on its service in ${where}`, async t => {
-      const program = await startSimulatedProgram(t, 'stuck-update')
+      const program = await startDashboard(t, 'stuck-update')
       await program.pass(20_000)
       for (const line of lines) await program.enter(line)
       for (const key of keys) assert.deepEqual(listTargets(program.state(), key), ['web'], key)
@@ -35,7 +35,7 @@ describe('on a task', () => {
   }
 
   test('service keys act once on each service of the marked tasks', async t => {
-    const program = await startSimulatedProgram(t, 'stuck-update')
+    const program = await startDashboard(t, 'stuck-update')
     await program.press(`4${' space'.repeat(9)}`)
     assert.deepEqual(listTargets(program.state(), 'r').toSorted(), ['api', 'web'])
   })

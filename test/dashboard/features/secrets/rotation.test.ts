@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { describe, test } from 'node:test'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 import { setImageBehaviour } from '../../../helpers/simulator/ending-services.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import { startSecretSession, TLS_FILE } from './secret-session.ts'
 
 const ROTATE = 'rotate cert ~/new.pem'
@@ -81,7 +81,7 @@ describe('a rotation', () => {
   })
 
   test('has a plan from a copy of real stacks', async t => {
-    const { enter, screen } = await startSimulatedProgram(t, 'real-stacks')
+    const { enter, screen } = await startDashboard(t, 'real-stacks')
     await enter(':rotate shop_postgres_password')
     await enter('what is in shop_postgres_password')
     assert.match(screen(), /Nothing to do/)

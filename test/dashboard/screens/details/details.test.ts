@@ -8,7 +8,7 @@ import { appWith } from '../../../helpers/dashboard/app.ts'
 import { openPlace } from '../../../helpers/dashboard/places.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readPanels, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const listTitles = (frame: string) => readPanels(frame).map(({ heading }) => heading)
 
@@ -117,7 +117,7 @@ test('arguments of a container, which can be passwords, are only on the Details 
 })
 
 test('a service opens on its progress while it is updating, and on its tasks afterwards', async t => {
-  const program = await startSimulatedProgram(t, 'quiet-day', { columns: 80, rows: 24 })
+  const program = await startDashboard(t, 'quiet-day', { columns: 80, rows: 24 })
   await program.pass(5000)
   await program.press('3 G')
   assert.match(program.screen(), /Slots of storefront/)

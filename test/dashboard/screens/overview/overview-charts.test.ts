@@ -9,7 +9,7 @@ import { stateOf } from '../../../helpers/builders/state.ts'
 import { eventfulTrends, journalOf, trendsWithCpu } from '../../../helpers/builders/trend.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readPanels } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const withPreferences = (state, change) => withUi(state, { preferences: { ...state.ui.preferences, ...change } })
 
@@ -25,7 +25,7 @@ function listCharts(state) {
 }
 
 test('a swarm whose numbers have not changed has no charts, and its events are whole', async t => {
-  const program = await startSimulatedProgram(t, 'full-disk')
+  const program = await startDashboard(t, 'full-disk')
   await program.pass(12_000)
   assert.deepEqual(listCharts(program.state()), [])
   assert.doesNotMatch(readPanel(program.screen(), 'Events').rows.join(), /…/)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { withSwarm } from '../../../../source/dashboard/state/change-state.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const measureMeters = screen =>
   screen
@@ -12,7 +12,7 @@ const measureMeters = screen =>
 
 for (const columns of [80, 100, 110, 120, 200]) {
   test(`the meters keep their width in ${columns} columns while a machine goes off and its tasks move`, async t => {
-    const program = await startSimulatedProgram(t, 'lost-leader', { columns })
+    const program = await startDashboard(t, 'lost-leader', { columns })
     await program.pass(1000)
     const before = measureMeters(program.screen())
     assert.equal(before.length, 2)
@@ -25,7 +25,7 @@ for (const columns of [80, 100, 110, 120, 200]) {
 }
 
 test('an unreachable manager leaves both meters their bars', async t => {
-  const program = await startSimulatedProgram(t, 'lost-quorum')
+  const program = await startDashboard(t, 'lost-quorum')
   await program.pass(51_000)
   const frame = frameOf(withSwarm(program.state(), { simulation: null }))
   assert.match(frame, /node\d +Unreachable /)

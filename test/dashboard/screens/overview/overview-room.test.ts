@@ -8,13 +8,13 @@ import { appWith } from '../../../helpers/dashboard/app.ts'
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readPanels, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const drawAt = (state: State, columns: number, rows: number) => frameOf(withUi(state, { size: { columns, rows } }))
 
 test('a quiet day has all five parts at 80x24', async t => {
-  const program = await startSimulatedProgram(t, 'quiet-day', { columns: 200, rows: 50 })
+  const program = await startDashboard(t, 'quiet-day', { columns: 200, rows: 50 })
   // The start, a crash in an update, more replicas, and a start-first update.
   for (const seconds of [0, 7, 35, 55]) {
     await program.pass(seconds * SECOND)

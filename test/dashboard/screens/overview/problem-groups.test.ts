@@ -5,8 +5,8 @@ import { SECOND } from '../../../helpers/builders/api.ts'
 import { AppOnSwarm } from '../../../helpers/dashboard/app-on-swarm.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
 import { serviceSpec, simulatedSwarm } from '../../../helpers/simulated-swarm.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const DATABASES = [
   'authentik_postgresql',
@@ -21,7 +21,7 @@ const DATABASES = [
 ]
 
 test('after a drain, one look tells what is down, why, and which key undoes it', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 80, rows: 24 })
+  const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   const drawLarge = () => frameOf(withUi(program.state(), { size: { columns: 120, rows: 36 } }))
   const { place } = readPanel(drawLarge(), 'Services')
   await program.enter(':drain prod-db-fsn1-01')

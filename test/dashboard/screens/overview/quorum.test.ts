@@ -7,7 +7,7 @@ import { stateOf } from '../../../helpers/builders/state.ts'
 import { appWith } from '../../../helpers/dashboard/app.ts'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const managers = (count, unreachable = 0, prefix = 'm') => ({
   nodes: Array.from({ length: count }, (_, index) =>
@@ -25,7 +25,7 @@ const readQuorum = ({ state }) => {
 }
 
 test('a lost quorum is inverse on the faded screen, and its hint is whole', async context => {
-  const { pass, press, state } = await startSimulatedProgram(context, 'lost-quorum')
+  const { pass, press, state } = await startDashboard(context, 'lost-quorum')
   await pass(70_000)
   await press('esc')
   for (const columns of [60, 80, 110, 120]) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const SCENARIO = new URL('./one-replica.yaml', import.meta.url).pathname
 const SIZE = { columns: 80, rows: 24 }
@@ -14,7 +14,7 @@ for (const [service, hasFailures] of [
   ['start-first', false],
 ] as const) {
   test(`a ${service} update of one replica shows ${hasFailures ? '' : 'no '}failed requests`, async context => {
-    const program = await startSimulatedProgram(context, SCENARIO, SIZE)
+    const program = await startDashboard(context, SCENARIO, SIZE)
     await program.enter(`:service ${service}`)
     await program.pass(2000)
     assert.equal(loadOf(program.screen()), 'requests 100/s · 100/s per task · none failed')
@@ -37,7 +37,7 @@ for (const [service, hasFailures] of [
 }
 
 test('the tasks share the requests, and a service without a load shows none', async context => {
-  const program = await startSimulatedProgram(context, 'two-zones', SIZE)
+  const program = await startDashboard(context, 'two-zones', SIZE)
   await program.enter(':service web')
   await program.pass(2000)
   assert.match(loadOf(program.screen()), /^requests 80\/s · 10\/s per task · /)

@@ -5,7 +5,7 @@ import { apiService, apiTask, HOUR, MINUTE, timeAgo } from '../../../helpers/bui
 import { serviceNamed, wellReading } from '../../../helpers/builders/cluster.ts'
 import { stateOf } from '../../../helpers/builders/state.ts'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 type Fields = { readonly agoMs?: number; readonly brokenSlot?: number; readonly isUpdating?: boolean }
 
@@ -72,7 +72,7 @@ const readLabels = (screen: string) =>
   readRows(screen, 'Slots').map(row => row.replace(/^› | (node\d|[\d.]{3,}) .*/g, ''))
 
 test('at 80x24 an update gets the rows of unchanged slots, and every slot is accounted for', async t => {
-  const program = await startSimulatedProgram(t, 'quiet-day', { columns: 80, rows: 24 })
+  const program = await startDashboard(t, 'quiet-day', { columns: 80, rows: 24 })
   await program.pass(10_000)
   assert.match(readPanel(program.screen(), 'Slots').heading, /^Slots of checkout and 2 other services /)
   assert.match(
@@ -88,7 +88,7 @@ test('at 80x24 an update gets the rows of unchanged slots, and every slot is acc
 })
 
 test('jobs that ended before the time span get no rows', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 200, rows: 50 })
+  const program = await startDashboard(t, 'real-stacks', { columns: 200, rows: 50 })
   const slots = readRows(program.screen(), 'Slots').join('\n')
   assert.match(slots, /^shop_checkout 3 slots /m)
   assert.doesNotMatch(slots, /Completed/)

@@ -9,7 +9,7 @@ import type { State } from '../../../../source/dashboard/state/state.ts'
 import type { Usage } from '../../../../source/swarm/nodes/usage.ts'
 import { openPlace } from '../../../helpers/dashboard/places.ts'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 const listUse = (state: State, resource: keyof Usage) =>
   listRows(state, TASKS).map(({ task }) => findTaskUsage(state, task)[resource] ?? -1)
@@ -27,7 +27,7 @@ function expectLargestFirst(state: State, resource: keyof Usage): void {
 }
 
 test(':top lists the running tasks by CPU, and m switches to memory and back', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 100, rows: 24 })
+  const program = await startDashboard(t, 'real-stacks', { columns: 100, rows: 24 })
   await program.enter(':top')
   assert.equal(listRows(program.state(), TASKS).length, program.state().swarm.reading?.cluster.running)
   for (const [title, resource, key] of [
@@ -44,14 +44,14 @@ test(':top lists the running tasks by CPU, and m switches to memory and back', a
 })
 
 test('a bar shows the share of the limit, or of the node for a task without a limit', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks')
+  const program = await startDashboard(t, 'real-stacks')
   await program.enter(':top')
   assert.match(program.screen(), /CPU↓ +OF LIMIT +MEM +OF LIMIT/)
   assert.match(program.screen(), /shop_postgres\.1 .* \d+% +■·{9} +[\d.]+G\/12G +■{6}·{4} /)
 })
 
 test('the first row stays selected while the order changes, until the user selects a task', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks')
+  const program = await startDashboard(t, 'real-stacks')
   await program.enter(':top')
   await program.pass(40_000)
   assert.equal(selectedId(program.state(), 'tasks'), rowIds(program.state(), 'tasks')[0])
@@ -71,7 +71,7 @@ test('the keys of tasks work, and the list of all tasks keeps its own order', as
 })
 
 test('tasks on a node that is down are left out', async t => {
-  const program = await startSimulatedProgram(t, 'quiet-day')
+  const program = await startDashboard(t, 'quiet-day')
   await program.pass(270_000)
   await program.enter(':top')
   assert.doesNotMatch(readRows(program.screen(), 'Top').join(), /node5/)

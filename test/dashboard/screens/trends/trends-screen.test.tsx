@@ -9,7 +9,7 @@ import { clickTargetsOf } from '../../../helpers/rendering/click-targets.tsx'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readPanels, readRows } from '../../../helpers/rendering/read-panels.ts'
 import { renderScreen, type StateFields, stateOn } from '../../../helpers/rendering/render-screen.tsx'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 process.env.TZ = 'UTC'
 
@@ -94,7 +94,7 @@ for (const [focus, id, signs] of [
 }
 
 test('each repeated failure has a mark, only on its own service', async t => {
-  const program = await startSimulatedProgram(t, 'crash-loop')
+  const program = await startDashboard(t, 'crash-loop')
   const readMarks = () => readPanels(program.screen())[0].rows[1].replace(/[^✗]/g, '')
   await program.press('9')
   await program.pass(70_000)
@@ -107,7 +107,7 @@ test('each repeated failure has a mark, only on its own service', async t => {
 })
 
 test('a lost leader has its failure and the election marked, and old numbers are not called the last', async t => {
-  const program = await startSimulatedProgram(t, 'lost-leader')
+  const program = await startDashboard(t, 'lost-leader')
   await program.press('9')
   await program.pass(9000)
   assert.equal(readPanel(program.screen(), 'node1').heading, 'node1 7 s to 12:00:07')
@@ -173,7 +173,7 @@ test('of a thousand nodes, those around the selection are measured', () => {
 })
 
 test('the lists take turns in a small terminal, and their rows can be sorted and opened', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 80, rows: 24 })
+  const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   await program.enter(':charts')
   await program.pass(3000)
   await program.press('j')
@@ -197,7 +197,7 @@ test('the lists take turns in a small terminal, and their rows can be sorted and
 })
 
 test('all six nodes are visible beside sixty services, which begin with the largest', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks')
+  const program = await startDashboard(t, 'real-stacks')
   await program.press('9')
   await program.pass(12_000)
   assert.equal(readRows(program.screen(), 'Nodes').filter(row => row.includes('prod-')).length, 6)

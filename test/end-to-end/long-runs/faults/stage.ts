@@ -3,21 +3,14 @@ import { join } from 'node:path'
 import type { TestContext } from 'node:test'
 import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { bannerRow, linkRow } from '../../../../source/dashboard/frame/connection-text.ts'
-import { KEY_ACTIONS } from '../../../../source/dashboard/input/key-actions.ts'
-import { openEngines } from '../../../../source/dashboard/runtime/engines.ts'
-import { createPerform } from '../../../../source/dashboard/runtime/perform.ts'
-import { createInitialState } from '../../../../source/dashboard/state/initial-state.ts'
-import { createSynchronousPlanWorker } from '../../../../source/demo/program-on-simulator.ts'
 import { createVirtualClock } from '../../../../source/demo/virtual-clock.ts'
-import { startVirtualTimeProgram, type VirtualTimeProgram } from '../../../../source/demo/virtual-time-program.ts'
 import { buildWorld } from '../../../../source/simulator/scenarios/build-world.ts'
 import { createMemorySockets } from '../../../../source/simulator/server/memory-sockets.ts'
 import { serveWorld } from '../../../../source/simulator/server/serve.ts'
 import { createSimulator } from '../../../../source/simulator/simulator.ts'
 import { atEnd } from '../../../helpers/process/at-end.ts'
-import { frameOf } from '../../../helpers/rendering/frame.tsx'
+import { temporaryFolder } from '../../../helpers/process/temporary-folder.ts'
 import { type FaultProxy, startFaultProxy } from '../../../helpers/servers/fault-proxy.ts'
-import { newFolder } from '../../../helpers/servers/served-world.ts'
 import {
   driveSwarm,
   EPOCH_MS,
@@ -25,13 +18,14 @@ import {
   type SimulatedSwarm,
   serviceSpec,
 } from '../../../helpers/simulated-swarm.ts'
+import { enginesAt, type RunningDashboard, startDashboard } from '../../../helpers/start-dashboard.ts'
 
 /**
  * The dashboard and a swarm of three managers and two workers, with a proxy on a unix socket before each manager that is
  * asked. All are in one time, which goes on when it is told to: half a minute of waiting takes none.
  */
 export type Stage = {
-  readonly program: VirtualTimeProgram
+  readonly program: RunningDashboard
   readonly swarm: SimulatedSwarm
   readonly proxies: readonly FaultProxy[]
   readonly proxy: FaultProxy
@@ -56,26 +50,25 @@ export async function openStage(test: TestContext, hosts = 1): Promise<Stage> {
   swarm.create(serviceSpec('api', { replicas: 3 }))
   swarm.create(serviceSpec('db'))
   const simulation = await serveWorld(simulator, { speed: 1, directory: '/swarm', clock, sockets: sockets.backend })
-  const folder = await newFolder(test)
+  const folder = temporaryFolder(test)
   const proxies = await Promise.all(
     ['node1', 'node2', 'node3'].slice(0, hosts).map(name => {
       const connect = () => sockets.connect(`/swarm/${name}.sock`)
       return startFaultProxy(join(folder, `${name}.sock`), connect, clock)
     }),
   )
-  const endpoints = proxies.map(({ path }) => ({ kind: 'unix', name: `unix://${path}`, context: '', path }) as const)
-  const engines = openEngines({ kind: 'engine', name: 'shop', endpoints, close: simulation.close }, { clock })
-  const settings = { ...engines.connectionSettings(), bindings: KEY_ACTIONS, intervalMs: 1000, isReadOnly: false }
-  const program = startVirtualTimeProgram({
-    clock,
-    state: createInitialState({ settings, now: EPOCH_MS, columns: 160, rows: 30 }),
-    perform: terminal => createPerform(engines, terminal, { clock, startPlanWorker: createSynchronousPlanWorker }),
-    activityCount: () => proxies.reduce((sum, proxy) => sum + proxy.activity(), sockets.activityCount()),
-    close: engines.close,
-  })
+  const source = {
+    ...enginesAt(
+      proxies.map(({ path }) => path),
+      'shop',
+    ),
+    close: simulation.close,
+  }
+  const activityCount = () => proxies.reduce((sum, proxy) => sum + proxy.activity(), sockets.activityCount())
+  const program = await startDashboard(test, { source, clock, activityCount }, { columns: 160, rows: 30 })
   const [proxy] = proxies
   if (proxy === undefined) throw new Error('There is no host')
-  const pass = (ms: number) => program.advanceTo(program.now() + ms, async () => false)
+  const { pass, screen } = program
   const standing = () => {
     const state = program.state()
     const roundTripMs = Math.max(1, Number(state.swarm.reading?.roundTripMs.toPrecision(1)))
@@ -98,7 +91,7 @@ export async function openStage(test: TestContext, hosts = 1): Promise<Stage> {
       for (let second = 0; second < mostSeconds && !wanted.test(standing()); second += 1) await pass(1000)
       assert.match(standing(), wanted)
     },
-    screen: () => frameOf(program.state()),
+    screen,
     press: async (...keys) => {
       for (const key of keys) await program.dispatch({ kind: 'key-pressed', key })
     },

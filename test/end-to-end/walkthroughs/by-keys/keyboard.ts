@@ -3,7 +3,7 @@ import { basename } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import type { TerminalSize } from '../../../../source/dashboard/state/terminal-size.ts'
 import type { ClusterService } from '../../../../source/swarm/cluster/cluster.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 import type { Section } from '../walkthrough.ts'
 
 const SIZES = [
@@ -41,7 +41,7 @@ type Shown = string | RegExp
 const MAX_WAIT_MS = 300_000
 
 export async function openKeyboard(t: TestContext, scenario: string, size: TerminalSize) {
-  const { press, enter, pass, screen, state, clipboard, dispatch, now } = await startSimulatedProgram(t, scenario, size)
+  const { press, enter, pass, screen, state, clipboard, dispatch, now } = await startDashboard(t, scenario, size)
   const cluster = () => state().swarm.reading?.cluster ?? assert.fail(`no reading:\n${screen()}`)
   const findService = (name: string) => cluster().services.find(({ service }) => service.name === name)
   const service = (name: string): ClusterService => findService(name) ?? assert.fail(`no ${name}:\n${screen()}`)

@@ -34,17 +34,17 @@ import { NOT_RECORDED } from '../../../../../source/swarm/masking/masking.ts'
 import { apiReading, apiService, apiTask, NOW } from '../../../../helpers/builders/api.ts'
 import { largeReading, troubledReading } from '../../../../helpers/builders/readings.ts'
 import { folderWith, headerLine, openRecording, textOf } from '../../../../helpers/builders/recording.ts'
+import { recordedApp } from '../../../../helpers/dashboard/app.ts'
 import { openRecorder } from '../../../../helpers/dashboard/open-recorder.ts'
-import { RecordedApp } from '../../../../helpers/dashboard/recorded-app.ts'
 import { atEnd } from '../../../../helpers/process/at-end.ts'
+import { waitFor } from '../../../../helpers/process/wait-for.ts'
 import { everySecretReading, everySecretResources, PLANTS, SECRETS } from '../../../../helpers/texts/every-secret.ts'
-import { waitFor } from '../../../../real-engines/lab/wait-for.ts'
 
 const MIB = 2 ** 20
 
 async function recordTo(file: string, options: { readonly sizeBytes?: number; readonly openFile?: OpenFile } = {}) {
   const recorder = await openRecorder(file, options)
-  const app = new RecordedApp((event, before, after) => recorder.observe(event, before, after))
+  const app = recordedApp((event, before, after) => recorder.observe(event, before, after))
   return { recorder, app }
 }
 

@@ -4,7 +4,7 @@ import { createLineBuilder } from '../../../../../source/dashboard/features/hist
 import { observeStep } from '../../../../../source/dashboard/features/history/recorder/observe-step.ts'
 import type { RecordedLine, RecordedState } from '../../../../../source/recording/line.ts'
 import { apiTask } from '../../../../helpers/builders/api.ts'
-import { RecordedApp } from '../../../../helpers/dashboard/recorded-app.ts'
+import { recordedApp } from '../../../../helpers/dashboard/app.ts'
 import { everySecretResources } from '../../../../helpers/texts/every-secret.ts'
 
 test('two line builders share the recorded objects', async () => {
@@ -16,7 +16,7 @@ test('two line builders share the recorded objects', async () => {
       onError: assert.ifError,
     }),
   )
-  const app = new RecordedApp((event, before, after) => {
+  const app = recordedApp((event, before, after) => {
     for (const builder of builders) {
       const observation = observeStep(event, before, after)
       if (observation !== null) builder.add(observation)
@@ -42,7 +42,7 @@ test('lines from before the first reading are written after it, because only the
     onLines: made => void lines.push(...made.lines),
     onError: assert.ifError,
   })
-  const app = new RecordedApp((event, before, after) => {
+  const app = recordedApp((event, before, after) => {
     const observation = observeStep(event, before, after)
     if (observation !== null) builder.add(observation)
   })

@@ -8,7 +8,7 @@ import { screenOf } from '../../../../../source/dashboard/state/screen.ts'
 import { openRecorder } from '../../../../helpers/dashboard/open-recorder.ts'
 import { compareWithReplay, watchFrames } from '../../../../helpers/dashboard/watched-frames.ts'
 import { temporaryFolder } from '../../../../helpers/process/temporary-folder.ts'
-import { startSimulatedProgram } from '../../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../../helpers/start-dashboard.ts'
 
 test('a replay shows the same requests as the live dashboard, and scrubbing replaces their services', async t => {
   const file = join(temporaryFolder(t), 'load.jsonl')
@@ -17,7 +17,7 @@ test('a replay shows the same requests as the live dashboard, and scrubbing repl
     { kind: 'trends' },
     screenOf({ kind: 'service', id: reading?.cluster.services.at(-1)?.service.id ?? '' }),
   ])
-  const program = await startSimulatedProgram(t, 'two-zones', {
+  const program = await startDashboard(t, 'two-zones', {
     isRecorded: true,
     observe: (...step) => {
       watch.observe(...step)

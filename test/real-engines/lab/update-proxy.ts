@@ -16,7 +16,7 @@ export type Meddling = {
  * Stands between a client and the engine of a machine, on a socket of its own, and does something at the moments that
  * nobody can hit from outside. Where the engine is gone the client is told as much as it would be by itself: nothing.
  */
-export async function standBetween(t: TestContext, lab: Lab, machine: string, meddling: Meddling): Promise<string> {
+export async function startUpdateProxy(t: TestContext, lab: Lab, machine: string, meddling: Meddling): Promise<string> {
   const engine = lab.socket(machine)
   const path = join(engine, '..', `between-${++count}.sock`)
   const server = createServer((asked, answer) => {

@@ -1,7 +1,7 @@
 /** A swarm that a script is played on: the lab of real engines, or the simulator. */
-export type Twin = {
+export type Target = {
   readonly name: 'lab' | 'simulator'
-  readonly machines: readonly TwinMachine[]
+  readonly machines: readonly TargetMachine[]
   /** Comes back when it is done: a machine that was stopped is off then, one that was started answers. */
   readonly strike: (action: Action, machine: string) => Promise<void>
   readonly isRunning: (machine: string) => boolean
@@ -13,7 +13,7 @@ export type Twin = {
   readonly watch: (look: () => Promise<void>) => { readonly stop: () => Promise<void> }
 }
 
-export type TwinMachine = {
+export type TargetMachine = {
   readonly name: string
   /** `10.93.0.1` */
   readonly address: string
@@ -24,9 +24,9 @@ export type TwinMachine = {
 export const ACTIONS = ['kill', 'poweroff', 'stop', 'start', 'cut', 'heal'] as const
 export type Action = (typeof ACTIONS)[number]
 
-export function findMachine(twin: Twin, name: string): TwinMachine {
-  const machine = twin.machines.find(candidate => candidate.name === name)
+export function findMachine(target: Target, name: string): TargetMachine {
+  const machine = target.machines.find(candidate => candidate.name === name)
   if (machine === undefined)
-    throw new Error(`no machine ${name}; there are ${twin.machines.map(m => m.name).join(', ')}`)
+    throw new Error(`no machine ${name}; there are ${target.machines.map(m => m.name).join(', ')}`)
   return machine
 }

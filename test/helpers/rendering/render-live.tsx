@@ -6,16 +6,17 @@ import { createExternalPrograms } from '../../../source/dashboard/terminal/exter
 import { drawOnChange } from '../../../source/dashboard/terminal/frames.ts'
 import { LiveDashboard } from '../../../source/dashboard/terminal/live-dashboard.tsx'
 import { atEnd, type TestScope } from '../process/at-end.ts'
-import { startSimulatedProgram } from '../simulated-program.ts'
 import { driveSwarm } from '../simulated-swarm.ts'
+import type { RunningDashboard } from '../start-dashboard.ts'
 
 export const ENTER = '\r'
 export const ESC = '\u001b'
 
-/** Renders the live dashboard on a built-in scenario, with virtual time. Keys go through Ink's `stdin`. */
-export async function renderSimulatedDashboard(test: TestScope, scenario: string) {
-  // The terminal of ink-testing-library has 100 columns.
-  const simulated = await startSimulatedProgram(test, scenario, { columns: 100, preferences: { hasMouse: false } })
+/** The terminal of ink-testing-library has 100 columns and no mouse. */
+export const TEST_TERMINAL = { columns: 100, preferences: { hasMouse: false } }
+
+/** Renders `<LiveDashboard>` for a dashboard that was started with `TEST_TERMINAL`. Keys go through Ink's `stdin`. */
+export function renderLive(test: TestScope, simulated: RunningDashboard) {
   let keyHandled = Promise.withResolvers<void>()
   const program: Program = { ...simulated.loop, dispatch: event => keyHandled.resolve(simulated.dispatch(event)) }
   const frames = drawOnChange({

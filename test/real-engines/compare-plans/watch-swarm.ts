@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Engine } from '../../../source/engine/engine.ts'
 import { openEngine } from '../../../source/engine/open-engine.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import type { Lab } from '../lab/lab.ts'
-import { waitFor } from '../lab/wait-for.ts'
 
 /** The swarm at a moment. `atMs`: as `Date.now()`, which is also the clock of the lab's engines. */
 export type Sight = { readonly atMs: number; readonly reading: ApiReading }

@@ -6,7 +6,7 @@ import type { State } from '../../../../source/dashboard/state/state.ts'
 import { clickTargetsOf } from '../../../helpers/rendering/click-targets.tsx'
 import { frameOf } from '../../../helpers/rendering/frame.tsx'
 import { readPanel, readRows } from '../../../helpers/rendering/read-panels.ts'
-import { startSimulatedProgram } from '../../../helpers/simulated-program.ts'
+import { startDashboard } from '../../../helpers/start-dashboard.ts'
 
 /** Selects each service, and reads its name as a user does: an indented name belongs to the heading above it. */
 function readEachService(first: State) {
@@ -25,7 +25,7 @@ function readEachService(first: State) {
 }
 
 test('at 120x36, the stack and the name of every service can be read, also beside the slots', async t => {
-  const services = readEachService((await startSimulatedProgram(t, 'real-stacks')).state())
+  const services = readEachService((await startDashboard(t, 'real-stacks')).state())
   assert.equal(services.length, 60)
   for (const { name, shown, frame } of services) {
     assert.equal(shown, name)
@@ -34,14 +34,14 @@ test('at 120x36, the stack and the name of every service can be read, also besid
 })
 
 test('at 80x24, no two services look alike', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 80, rows: 24 })
+  const program = await startDashboard(t, 'real-stacks', { columns: 80, rows: 24 })
   const names = readEachService(program.state()).map(({ shown }) => shown)
   assert.equal(new Set(names).size, 60)
   for (const name of names) assert.doesNotMatch(name, /….*…/)
 })
 
 test('a click selects the service in its line, or the first one below a heading', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks')
+  const program = await startDashboard(t, 'real-stacks')
   for (const [label, name] of [
     ['redis', 'authentik_redis'],
     ['billing-staging', 'billing-staging_api'],
@@ -56,7 +56,7 @@ test('a click selects the service in its line, or the first one below a heading'
 })
 
 test('whole names need no headings, and a finished job counts its completions', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks', { columns: 200, rows: 50 })
+  const program = await startDashboard(t, 'real-stacks', { columns: 200, rows: 50 })
   assert.ok(
     readRows(program.screen(), 'Services').includes('billing_migrate-database 1/1 √ job done'),
     program.screen(),
@@ -64,7 +64,7 @@ test('whole names need no headings, and a finished job counts its completions', 
 })
 
 test('a list that fits has no headings', async t => {
-  const program = await startSimulatedProgram(t, 'real-stacks')
+  const program = await startDashboard(t, 'real-stacks')
   await program.enter('/stack:customer-analytics')
   const names = readRows(program.screen(), 'Services')
     .slice(1)

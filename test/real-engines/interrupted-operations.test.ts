@@ -4,15 +4,15 @@ import type { Engine } from '../../source/engine/engine.ts'
 import { openEngine } from '../../source/engine/open-engine.ts'
 import type { Operation } from '../../source/operations/operation.ts'
 import { formatResultDetail } from '../../source/operations/progress/result-detail.ts'
-import { onSockets, openProgram } from '../helpers/built-program.ts'
+import { onSockets, swarmtop } from '../helpers/built-program.ts'
 import { atEnd } from '../helpers/process/at-end.ts'
+import { waitFor } from '../helpers/process/wait-for.ts'
 import { confirmQuestion, QUESTION_WITH_PLAN } from '../helpers/terminal/answer-question.ts'
 import { allShown, pointedAt, type Shown } from '../helpers/terminal/dashboard-screen.ts'
-import { type Meddling, standBetween } from './lab/go-between.ts'
 import type { Lab } from './lab/lab.ts'
 import { newSwarm } from './lab/process-lab.ts'
 import { nodeState } from './lab/swarm.ts'
-import { waitFor } from './lab/wait-for.ts'
+import { type Meddling, startUpdateProxy } from './lab/update-proxy.ts'
 
 /** What becomes of an operation when the swarm does not hold still meanwhile, on four engines, three of them managers. */
 let lab: Lab
@@ -101,13 +101,13 @@ test('the manager is dead when it is asked: it was refused, since nothing was se
 test('the manager dies before it has answered: the dashboard says so, asks the next, and does it once', async t => {
   const renewals = await renewalsOfWeb()
   const dies = once(() => lab.kill('node2'))
-  const between = await standBetween(t, lab, 'node2', {
+  const between = await startUpdateProxy(t, lab, 'node2', {
     after: async () => {
       await dies()
       throw new Error('who is dead hands nothing on')
     },
   })
-  const dashboard = openProgram(t, onSockets(between, lab.socket('node1')), { columns: 140, rows: 50 })
+  const dashboard = swarmtop(onSockets(between, lab.socket('node1')), { columns: 140, rows: 50 }).open(t)
   const shows = (...wanted: readonly Shown[]) => dashboard.waitForScreen(allShown(...wanted))
   await shows('● live', 'node2 * ', pointedAt('web'))
   dashboard.press('f')
@@ -142,7 +142,7 @@ test('a node that was replaced by one of the same name: the operation finds the 
 })
 
 async function engineBetween(t: TestContext, machine: string, meddling: Meddling): Promise<Engine> {
-  const path = await standBetween(t, lab, machine, meddling)
+  const path = await startUpdateProxy(t, lab, machine, meddling)
   const engine = openEngine({ kind: 'unix', name: `unix://${path}`, context: '', path })
   atEnd(t, engine.close)
   return engine

@@ -1,30 +1,30 @@
 import type { ApiInfo } from '../../../source/swarm/api/info.ts'
 import type { ApiNetwork } from '../../../source/swarm/api/network.ts'
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
-import { waitFor } from '../lab/wait-for.ts'
-import { ask } from './ask.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
+import { createSwarm } from './create-swarm.ts'
 import { docker, runDocker } from './docker.ts'
-import { gather } from './gather.ts'
+import { ask } from './read-api.ts'
 import { type Reading, readSwarm } from './reading.ts'
 import type { Start } from './script.ts'
-import { findMachine, type Twin, type TwinMachine } from './twin.ts'
+import { findMachine, type Target, type TargetMachine } from './target.ts'
 
 /** Makes a swarm that has been played with as the next script wants it: mended when that is enough, else made anew. */
-export async function reset(twin: Twin, start: Start): Promise<void> {
-  await Promise.all(twin.machines.map(({ name }) => twin.strike('heal', name)))
+export async function reset(target: Target, start: Start): Promise<void> {
+  await Promise.all(target.machines.map(({ name }) => target.strike('heal', name)))
   await Promise.all(
-    twin.machines.filter(({ name }) => !twin.isRunning(name)).map(({ name }) => twin.strike('start', name)),
+    target.machines.filter(({ name }) => !target.isRunning(name)).map(({ name }) => target.strike('start', name)),
   )
   const first = start.managers[0]
-  const isMended = first !== undefined && (await isMendable(twin, start)) && (await mend(findMachine(twin, first)))
+  const isMended = first !== undefined && (await isMendable(target, start)) && (await mend(findMachine(target, first)))
   if (isMended) return
-  await Promise.all(twin.machines.map(leave))
-  await gather(twin, start)
+  await Promise.all(target.machines.map(leave))
+  await createSwarm(target, start)
 }
 
 /** The same nodes in the same roles, all well, led by whom a new swarm would be led by, and without published ports. */
-async function isMendable(twin: Twin, { managers, workers }: Start): Promise<boolean> {
-  const first = findMachine(twin, managers[0] ?? '')
+async function isMendable(target: Target, { managers, workers }: Start): Promise<boolean> {
+  const first = findMachine(target, managers[0] ?? '')
   const nodes = await ask<readonly ApiNode[]>(first, '/nodes').catch(() => [])
   const networks = await ask<readonly ApiNetwork[]>(first, '/networks').catch(() => [])
   if (networks.some(({ Ingress }) => Ingress)) return false
@@ -37,7 +37,7 @@ async function isMendable(twin: Twin, { managers, workers }: Start): Promise<boo
 }
 
 /** Tasks of a job that was removed may stay for ever; then only a new swarm is a clean one. */
-async function mend(manager: TwinMachine): Promise<boolean> {
+async function mend(manager: TargetMachine): Promise<boolean> {
   const { nodes, services } = await readSwarm([manager])
   if (services.length > 0) await docker(manager, 'service', 'rm', ...services.map(({ ID }) => ID))
   for (const { ID, Spec } of nodes) {
@@ -56,7 +56,7 @@ async function mend(manager: TwinMachine): Promise<boolean> {
 }
 
 /** The networks of the swarm itself, and of each engine, stay. */
-async function removeObjects(manager: TwinMachine): Promise<void> {
+async function removeObjects(manager: TargetMachine): Promise<void> {
   for (const kind of ['secret', 'config', 'network'] as const) {
     const filter = kind === 'network' ? ['--filter', 'driver=overlay', '--filter', 'type=custom'] : []
     const names = (await docker(manager, kind, 'ls', ...filter, '--format', '{{.Name}}')).split('\n')
@@ -70,7 +70,7 @@ function hasNoTasks({ tasks }: Reading): boolean {
 }
 
 /** An engine may fail to leave at first. It keeps networks, whose addresses the next swarm would use again. */
-async function leave(machine: TwinMachine): Promise<void> {
+async function leave(machine: TargetMachine): Promise<void> {
   await waitFor(`${machine.name} to be in no swarm`, async () => {
     await runDocker(machine, ['swarm', 'leave', '--force'])
     const { Swarm } = await ask<ApiInfo>(machine, '/info')

@@ -1,9 +1,9 @@
 import { request } from 'node:http'
 import { text } from 'node:stream/consumers'
-import type { TwinMachine } from './twin.ts'
+import type { TargetMachine } from './target.ts'
 
 /** Reads something of the Engine API. Fails for every answer but 200, and when there is none within `limitMs`. */
-export function ask<T>({ name, socket }: TwinMachine, path: string, limitMs = 2_000): Promise<T> {
+export function ask<T>({ name, socket }: TargetMachine, path: string, limitMs = 2_000): Promise<T> {
   return new Promise((resolve, reject) => {
     const call = request({ socketPath: socket, path, agent: false, timeout: limitMs }, response => {
       text(response).then(body => {
@@ -18,7 +18,7 @@ export function ask<T>({ name, socket }: TwinMachine, path: string, limitMs = 2_
 }
 
 /** Asks one machine after the other and gives the first answer: who manages, and knows a leader, has one. */
-export async function askAny<T>(machines: readonly TwinMachine[], path: string): Promise<T> {
+export async function askAny<T>(machines: readonly TargetMachine[], path: string): Promise<T> {
   let failure = new Error('there is nobody to ask')
   for (const machine of machines) {
     try {

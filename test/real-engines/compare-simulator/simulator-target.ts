@@ -7,9 +7,9 @@ import type { ControlResult } from '../../../source/engine/simulation-control.ts
 import { parseScenario } from '../../../source/simulator/scenarios/parse.ts'
 import { serveSimulation } from '../../../source/simulator/server/serve.ts'
 import type { ApiMachine } from '../../../source/swarm/api/simulation.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { isAnswering } from '../lab/engine.ts'
-import { waitFor } from '../lab/wait-for.ts'
-import type { Twin } from './twin.ts'
+import type { Target } from './target.ts'
 
 /** Five machines in no swarm, as the lab has them, and a name that no registry knows. */
 const SCENARIO = `
@@ -25,16 +25,16 @@ const STEP_MS = 250
 /** Time goes ten times as fast as ours at most, so that what is asked of it from outside is not asked too late. */
 const STEP_TAKES_MS = 25
 
-export type SimulatorTwin = Twin & { readonly close: () => Promise<void> }
+export type SimulatorTarget = Target & { readonly close: () => Promise<void> }
 
 /**
  * A simulation of its own. Its time is held and goes on step by step, with a look after each, so that no look comes too
  * late on a machine that is busy.
  */
-export async function startSimulatorTwin(seed = 1): Promise<SimulatorTwin> {
+export async function startSimulatorTarget(seed = 1): Promise<SimulatorTarget> {
   const parsed = parseScenario(SCENARIO, 'five-blank.yaml')
   if (!parsed.ok) throw new Error(parsed.error)
-  const directory = mkdtempSync(join(tmpdir(), 'swarmtop-twin-'))
+  const directory = mkdtempSync(join(tmpdir(), 'swarmtop-target-'))
   const options = { scenario: parsed.scenario, seed, speed: 1, directory, epochMs: Date.now() }
   const simulation = await serveSimulation(options)
   const control = openControl(simulation.control)

@@ -1,5 +1,5 @@
 import { docker } from './docker.ts'
-import { findMachine, type Twin, type TwinMachine } from './twin.ts'
+import { findMachine, type Target, type TargetMachine } from './target.ts'
 
 /**
  * The words of a command with what only its own swarm knows: `<node1>` for an address, `<worker token>` or
@@ -8,23 +8,23 @@ import { findMachine, type Twin, type TwinMachine } from './twin.ts'
  */
 export async function fillIn(
   words: readonly string[],
-  twin: Twin,
-  managers: readonly TwinMachine[],
+  target: Target,
+  managers: readonly TargetMachine[],
 ): Promise<readonly string[]> {
-  const filled = await Promise.all(words.map(word => fillInOne(word, twin, managers)))
+  const filled = await Promise.all(words.map(word => fillInOne(word, target, managers)))
   const [object = '', verb = '', ...rest] = filled
   const namesImage = object === 'service' && (verb === 'create' || (verb === 'update' && rest.includes('--image')))
   return namesImage ? [object, verb, '--no-resolve-image', ...rest] : filled
 }
 
-async function fillInOne(word: string, twin: Twin, [manager]: readonly TwinMachine[]): Promise<string> {
+async function fillInOne(word: string, target: Target, [manager]: readonly TargetMachine[]): Promise<string> {
   const [container, service] = /<container of ([\w-]+)>/.exec(word) ?? []
   if (container !== undefined && manager !== undefined) {
     const filter = `label=com.docker.swarm.service.name=${service}`
     return word.replace(container, await docker(manager, 'ps', '--latest', '--quiet', '--no-trunc', '--filter', filter))
   }
   const [, subject, role] = /^<(?:(\w+)|(\w+) token)>$/.exec(word) ?? []
-  if (subject !== undefined) return findMachine(twin, subject).address
+  if (subject !== undefined) return findMachine(target, subject).address
   if (role === undefined || manager === undefined) return word
   return docker(manager, 'swarm', 'join-token', '--quiet', role)
 }

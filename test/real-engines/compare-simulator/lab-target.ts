@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Lab } from '../lab/lab.ts'
-import type { Twin } from './twin.ts'
+import type { Target } from './target.ts'
 
 /** Only states that last for seconds are compared, and each look keeps all engines busy. */
 const BETWEEN_LOOKS_MS = 500
 
-export function labTwin(lab: Lab): Twin {
+export function labTarget(lab: Lab): Target {
   // The lab itself would read all its control groups for each question.
   const running = new Set(lab.machines.map(({ name }) => name).filter(lab.isRunning))
   return {

@@ -2,7 +2,7 @@ import { inspect } from 'node:util'
 import type { Difference } from './compare.ts'
 
 /** The differences as a person reads them, those of one step together. */
-export function tell(differences: readonly Difference[]): string {
+export function formatDifferences(differences: readonly Difference[]): string {
   const steps = Map.groupBy(differences, ({ where }) => where)
   return [...steps].map(([where, found]) => [where, ...found.map(tellOne)].join('\n')).join('\n')
 }

@@ -1,14 +1,14 @@
 import type { ApiNode } from '../../../source/swarm/api/node.ts'
+import { waitFor } from '../../helpers/process/wait-for.ts'
 import { removeIngress } from '../lab/swarm.ts'
-import { waitFor } from '../lab/wait-for.ts'
-import { ask } from './ask.ts'
 import { docker } from './docker.ts'
+import { ask } from './read-api.ts'
 import type { Start } from './script.ts'
-import { findMachine, type Twin } from './twin.ts'
+import { findMachine, type Target } from './target.ts'
 
 /** Makes a swarm of machines that are in none. */
-export async function gather(twin: Twin, { managers, workers }: Start): Promise<void> {
-  const [first, ...others] = managers.map(name => findMachine(twin, name))
+export async function createSwarm(target: Target, { managers, workers }: Start): Promise<void> {
+  const [first, ...others] = managers.map(name => findMachine(target, name))
   if (first === undefined) return
   await docker(first, 'swarm', 'init', '--advertise-addr', first.address)
   await removeIngress(first.socket)
@@ -16,7 +16,7 @@ export async function gather(twin: Twin, { managers, workers }: Start): Promise<
     const token = await docker(first, 'swarm', 'join-token', '--quiet', role)
     return docker(machine, 'swarm', 'join', '--token', token, first.address)
   }
-  await Promise.all(workers.map(name => join(findMachine(twin, name), 'worker')))
+  await Promise.all(workers.map(name => join(findMachine(target, name), 'worker')))
   for (const machine of others) await join(machine, 'manager')
   await waitFor('every node to be ready', () => ask<readonly ApiNode[]>(first, '/nodes'), {
     until: nodes =>
