@@ -12,6 +12,32 @@ export type FieldRecorder = {
   readonly isRecordOf: (recorded: unknown, value: unknown) => boolean
 }
 
+export function recorderOf(field: Field): FieldRecorder {
+  switch (field.type) {
+    case 'text':
+      if (field.content === 'constraint') return recordConstraint
+      if (field.content === 'label') return recordLabelText
+      return field.content === 'storage ID' ? recordHiddenText : recordText
+    case 'base64':
+      return recordHiddenText
+    case 'flag':
+      return recordFlag
+    case 'number':
+      return recordNumber
+    case 'command':
+    case 'variables':
+      return recordHiddenList
+    case 'map':
+      return field.content === 'subnets' ? entriesOf(recorderOf(field.item)) : recordSettings
+    case 'list':
+      return listOf(recorderOf(field.item))
+    case 'struct': {
+      const recorded = Object.entries(field.fields).filter(([, part]) => !part.isUnrecorded && !part.isRecordedApart)
+      return fieldsOf(Object.fromEntries(recorded.map(([name, part]) => [name, recorderOf(part)])))
+    }
+  }
+}
+
 const leaf = (record: (value: unknown) => Json | undefined): FieldRecorder => ({
   record,
   // Most values are equal to their record, and need no search for passwords.
@@ -24,11 +50,11 @@ const MAX_TEXT_LENGTH = 65_536
 const isText = (value: unknown): value is string => typeof value === 'string' && value.length <= MAX_TEXT_LENGTH
 
 /** Any text, with masked passwords: users write them even into names. */
-export const recordText = leaf(value => (isText(value) ? maskTextStrictly(value) : undefined))
-export const recordNumber = leaf(value =>
+const recordText = leaf(value => (isText(value) ? maskTextStrictly(value) : undefined))
+const recordNumber = leaf(value =>
   typeof value === 'bigint' || (typeof value === 'number' && Number.isFinite(value)) ? value : undefined,
 )
-export const recordFlag = leaf(value => (typeof value === 'boolean' ? value : undefined))
+const recordFlag = leaf(value => (typeof value === 'boolean' ? value : undefined))
 
 /** Masks the values of secret labels, like `recordSettings`. */
 const recordConstraint = leaf(value => (isText(value) ? maskConstraint(value) : undefined))
@@ -41,7 +67,7 @@ function maskConstraint(value: string): string {
 }
 
 /** `name=value`, as an engine lists its labels. */
-export const recordLabelText = leaf(value => {
+const recordLabelText = leaf(value => {
   if (!isText(value)) return undefined
   // A connection string may contain a `=`, too.
   const masked = maskTextStrictly(value)
@@ -51,7 +77,7 @@ export const recordLabelText = leaf(value => {
 })
 
 /** Records only that there is a text. */
-export const recordHiddenText = leaf(value => (typeof value === 'string' && value !== '' ? NOT_RECORDED : undefined))
+const recordHiddenText = leaf(value => (typeof value === 'string' && value !== '' ? NOT_RECORDED : undefined))
 
 /** Records only that there are items. */
 const recordHiddenList: FieldRecorder = {
@@ -60,7 +86,7 @@ const recordHiddenList: FieldRecorder = {
 }
 
 /** Labels or options. Masks passwords, and the values whose name shows that they are secret. */
-export const recordSettings: FieldRecorder = {
+const recordSettings: FieldRecorder = {
   record: value => {
     if (!isJsonObject(value)) return undefined
     const recorded: Record<string, string> = {}
@@ -86,7 +112,7 @@ export const recordSettings: FieldRecorder = {
   },
 }
 
-export function listOf(element: FieldRecorder): FieldRecorder {
+function listOf(element: FieldRecorder): FieldRecorder {
   return {
     record: value =>
       Array.isArray(value)
@@ -105,7 +131,7 @@ export function listOf(element: FieldRecorder): FieldRecorder {
 }
 
 /** An object whose field names are data, such as subnets. All its values have the same type. */
-export function entriesOf(element: FieldRecorder): FieldRecorder {
+function entriesOf(element: FieldRecorder): FieldRecorder {
   const record = (value: unknown): Json | undefined => {
     if (!isJsonObject(value)) return undefined
     const recorded: Record<string, Json> = {}
@@ -119,7 +145,7 @@ export function entriesOf(element: FieldRecorder): FieldRecorder {
 }
 
 /** An object with these fields. */
-export function fieldsOf(allowed: Readonly<Record<string, FieldRecorder>>): FieldRecorder {
+function fieldsOf(allowed: Readonly<Record<string, FieldRecorder>>): FieldRecorder {
   const recorders = Object.entries(allowed)
   return {
     record: value => {
@@ -141,30 +167,5 @@ export function fieldsOf(allowed: Readonly<Record<string, FieldRecorder>>): Fiel
       }
       return true
     },
-  }
-}
-
-/** Records a field of a service's spec. */
-export function recorderOf(field: Field): FieldRecorder {
-  switch (field.type) {
-    case 'text':
-      return field.content === 'constraint' ? recordConstraint : recordText
-    case 'base64':
-      return recordHiddenText
-    case 'flag':
-      return recordFlag
-    case 'number':
-      return recordNumber
-    case 'command':
-    case 'variables':
-      return recordHiddenList
-    case 'map':
-      return recordSettings
-    case 'list':
-      return listOf(recorderOf(field.item))
-    case 'struct': {
-      const recorded = Object.entries(field.fields).filter(([, part]) => !part.isUnrecorded)
-      return fieldsOf(Object.fromEntries(recorded.map(([name, part]) => [name, recorderOf(part)])))
-    }
   }
 }

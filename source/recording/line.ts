@@ -77,7 +77,7 @@ export type ReadingFacts = {
 }
 
 /**
- * The recorded part of a swarm at one moment, with the fields of the Engine API that `allowed-fields.ts` lists. The
+ * The recorded part of a swarm at one moment, with the fields of the Engine API that `swarm/api/` lists. The
  * keys of a collection are IDs, or names for volumes, so that a patch names the objects that it changes.
  */
 export type RecordedState = {

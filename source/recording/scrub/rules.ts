@@ -37,7 +37,7 @@ export const keepWord =
     words.find(known => known === value)
 
 export const replaceText =
-  (replace: (text: string) => string): Rule =>
+  (replace: (text: string) => string | undefined): Rule =>
   value =>
     typeof value === 'string' ? replace(value) : undefined
 

@@ -1,23 +1,20 @@
 import { isJsonObject } from '../../basics/objects.ts'
 import { compareNaturally } from '../../basics/text.ts'
+import { INFO_FIELDS, SWARM_FIELDS, VERSION_FIELDS } from '../../swarm/api/info.ts'
+import { NETWORK_FIELDS } from '../../swarm/api/network.ts'
+import { NODE_FIELDS } from '../../swarm/api/node.ts'
+import { CONFIG_FIELDS, SECRET_FIELDS } from '../../swarm/api/secret.ts'
+import { SERVICE_FIELDS } from '../../swarm/api/service.ts'
+import { TASK_SPEC } from '../../swarm/api/service-spec.ts'
+import { TASK_FIELDS } from '../../swarm/api/task.ts'
+import { VOLUME_FIELDS } from '../../swarm/api/volume.ts'
 import { STACK_LABEL } from '../../swarm/snapshot/service.ts'
 import type { Collection, RecordedState } from '../line.ts'
 import type { Json } from '../patch.ts'
+import { createFieldRules } from './field-rules.ts'
 import type { IdKind } from './names.ts'
 import { createNumberedNames } from './numbered.ts'
-import {
-  clusterRule,
-  infoRule,
-  networkRule,
-  nodeRule,
-  secretRule,
-  serviceRule,
-  taskRule,
-  versionRule,
-  volumeRule,
-} from './object-rules.ts'
 import type { Replacers, Rule } from './rules.ts'
-import { taskSpecRule } from './spec-rules.ts'
 
 export type StateScrubber = {
   /** The state may have only some of its objects. */
@@ -45,19 +42,23 @@ export type CollectionName = (typeof COLLECTION_NAMES)[number]
 export function createStateScrubber(replacers: Replacers): StateScrubber {
   const { names } = replacers
   const specKeys = createNumberedNames(number => `spec-${number}`)
-  const withSpecKeys = { ...replacers, specKey: specKeys.replace }
-  const [info, version, swarm] = [infoRule(replacers), versionRule(replacers), clusterRule(replacers)]
+  const ruleOf = createFieldRules(replacers, specKeys.replace)
+  const info = ruleOf(INFO_FIELDS.fields)
+  const version = ruleOf(VERSION_FIELDS.fields)
+  const swarm = ruleOf(SWARM_FIELDS.fields)
+  // In a scrubbed copy, a network begins with its name.
+  const { Name, ...network } = NETWORK_FIELDS.fields
   const collections: Readonly<
     Record<CollectionName, { readonly replaceKey: (key: string) => string; readonly rule: Rule }>
   > = {
-    nodes: { replaceKey: id => names.ids.replace('node', id), rule: nodeRule(replacers) },
-    services: { replaceKey: id => names.ids.replace('serv', id), rule: serviceRule(withSpecKeys) },
-    tasks: { replaceKey: id => names.ids.replace('task', id), rule: taskRule(withSpecKeys) },
-    specs: { replaceKey: specKeys.replace, rule: taskSpecRule(names) },
-    networks: { replaceKey: id => names.ids.replace('netw', id), rule: networkRule(replacers) },
-    volumes: { replaceKey: name => names.replaceName('volume', name), rule: volumeRule(replacers) },
-    secrets: { replaceKey: id => names.ids.replace('secr', id), rule: secretRule(replacers, 'secret') },
-    configs: { replaceKey: id => names.ids.replace('conf', id), rule: secretRule(replacers, 'config') },
+    nodes: { replaceKey: id => names.ids.replace('node', id), rule: ruleOf(NODE_FIELDS.fields) },
+    services: { replaceKey: id => names.ids.replace('serv', id), rule: ruleOf(SERVICE_FIELDS.fields) },
+    tasks: { replaceKey: id => names.ids.replace('task', id), rule: ruleOf(TASK_FIELDS.fields) },
+    specs: { replaceKey: specKeys.replace, rule: ruleOf(TASK_SPEC.fields) },
+    networks: { replaceKey: id => names.ids.replace('netw', id), rule: ruleOf({ Name, ...network }) },
+    volumes: { replaceKey: name => names.replaceName('volume', name), rule: ruleOf(VOLUME_FIELDS.fields) },
+    secrets: { replaceKey: id => names.ids.replace('secr', id), rule: ruleOf(SECRET_FIELDS.fields) },
+    configs: { replaceKey: id => names.ids.replace('conf', id), rule: ruleOf(CONFIG_FIELDS.fields) },
   }
   return {
     scrubState: state => {

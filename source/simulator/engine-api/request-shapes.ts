@@ -1,22 +1,10 @@
-import type { ApiNodeSpec } from '../../swarm/api/node.ts'
+import { SWARM_SPEC } from '../../swarm/api/info.ts'
+import { NODE_SPEC } from '../../swarm/api/node.ts'
+import { SECRET_FIELDS } from '../../swarm/api/secret.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { SERVICE_SPEC } from '../../swarm/api/service-spec.ts'
 import { shapeOf } from './field-shape.ts'
-import {
-  bool,
-  bytes,
-  duration,
-  int64,
-  list,
-  pointer,
-  type Shape,
-  struct,
-  text,
-  textList,
-  textMap,
-  uint32,
-  uint64,
-} from './json-shape.ts'
+import { bool, list, pointer, type Shape, struct, text, textList, textMap, uint32 } from './json-shape.ts'
 
 const serviceSpec = shapeOf<ApiServiceSpec>(SERVICE_SPEC)
 
@@ -31,29 +19,16 @@ export const serviceSpecShape: Shape<ApiServiceSpec> = (value, reading, path) =>
   return { ...spec, TaskTemplate: { ...spec.TaskTemplate, Networks } }
 }
 
-const driverShape = struct('swarm.Driver', { Name: text, Options: textMap })
-
 /* Source: moby/moby api/types/swarm/{node,secret,config}.go, api/types/network/network.go */
 
-export const nodeSpecShape: Shape<ApiNodeSpec> = struct('swarm.NodeSpec', {
-  Name: text,
-  Labels: textMap,
-  Role: text,
-  Availability: text,
-})
+export const nodeSpecShape = shapeOf(NODE_SPEC)
 
 export const volumeUpdateShape = struct('volume.UpdateOptions', {
   Spec: struct('volume.ClusterVolumeSpec', { Availability: text }),
 })
 
 /** Configs have this shape, too, without a driver. */
-export const secretSpecShape = struct('swarm.SecretSpec', {
-  Name: text,
-  Labels: textMap,
-  Data: bytes,
-  Driver: driverShape,
-  Templating: driverShape,
-})
+export const secretSpecShape = shapeOf(SECRET_FIELDS.fields.Spec)
 
 export const networkCreateShape = struct('network.CreateRequest', {
   Name: text,
@@ -80,31 +55,7 @@ export const networkCreateShape = struct('network.CreateRequest', {
 
 /* Source: moby/moby api/types/swarm/swarm.go. Read with `readBody(call, 'InitRequest', initRequestShape)`. */
 
-export const clusterSpecShape = struct('swarm.Spec', {
-  Name: text,
-  Labels: textMap,
-  Orchestration: struct('swarm.OrchestrationConfig', { TaskHistoryRetentionLimit: pointer(int64) }),
-  Raft: struct('swarm.RaftConfig', {
-    SnapshotInterval: uint64,
-    KeepOldSnapshots: pointer(uint64),
-    LogEntriesForSlowFollowers: uint64,
-    ElectionTick: int64,
-    HeartbeatTick: int64,
-  }),
-  Dispatcher: struct('swarm.DispatcherConfig', { HeartbeatPeriod: duration }),
-  CAConfig: struct('swarm.CAConfig', {
-    NodeCertExpiry: duration,
-    ExternalCAs: list(
-      '*swarm.ExternalCA',
-      struct('swarm.ExternalCA', { Protocol: text, URL: text, Options: textMap, CACert: text }),
-    ),
-    SigningCACert: text,
-    SigningCAKey: text,
-    ForceRotate: uint64,
-  }),
-  TaskDefaults: struct('swarm.TaskDefaults', { LogDriver: driverShape }),
-  EncryptionConfig: struct('swarm.EncryptionConfig', { AutoLockManagers: bool }),
-})
+export const clusterSpecShape = shapeOf(SWARM_SPEC)
 
 export const initRequestShape = struct('swarm.InitRequest', {
   ListenAddr: text,

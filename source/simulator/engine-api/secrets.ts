@@ -61,18 +61,20 @@ const FILTERS = { secret: ['names', 'name', 'id', 'label'], config: ['name', 'id
 function readSecretSpec(call: ClusterCall, kind: SecretKind): Answer<SecretSpec> {
   const body = readBody(call, kind === 'secret' ? 'SecretSpec' : 'ConfigSpec', secretSpecShape)
   if (!body.ok) return body
-  const { Name = '', Labels = {}, Data = null, Driver, Templating } = body.value
+  const { Name = '', Labels, Data = null, Driver, Templating } = body.value
   return granted({
     name: Name,
-    labels: Labels,
+    labels: Labels ?? {},
     data: Data,
     driver: kind === 'secret' ? readDriver(Driver) : null,
     templating: readDriver(Templating),
   })
 }
 
-function readDriver(driver: { readonly Name?: string; readonly Options?: Driver['options'] } | undefined) {
-  return driver === undefined ? null : { name: driver.Name ?? '', options: driver.Options ?? {} }
+function readDriver(
+  driver: { readonly Name?: string; readonly Options?: Driver['options'] | null } | null | undefined,
+) {
+  return driver == null ? null : { name: driver.Name ?? '', options: driver.Options ?? {} }
 }
 
 /** Unlike in other lists, one match among all name and ID filters is enough. */

@@ -5,7 +5,7 @@ import type { Integer } from '../../basics/exact-json.ts'
  * simulated engine reads it, recordings have it with masked passwords, and comparisons call it by its name in words.
  *
  * Scrubbed copies keep numbers and flags. They replace or leave out texts. Use `scrubbedAway` for a number that is
- * private.
+ * private. Both kinds of files have the fields in the order of their table, and no other fields.
  */
 export type Field<Value = unknown> = FieldType &
   FieldMarks & {
@@ -18,6 +18,7 @@ type FieldType =
   | { readonly type: 'base64' | 'flag' | 'command' | 'variables' }
   | { readonly type: 'number'; readonly goType: GoNumber; readonly unit: Unit | null }
   | { readonly type: 'map'; readonly content: MapContent }
+  | { readonly type: 'map'; readonly content: 'subnets'; readonly item: Field }
   | { readonly type: 'list'; readonly item: Field; readonly namedBy: readonly string[] }
   | { readonly type: 'struct'; readonly goType: string; readonly fields: FieldTable; readonly isChoice: boolean }
 
@@ -27,6 +28,8 @@ type FieldMarks = {
   readonly isTitleComplete?: boolean
   readonly isPointer?: boolean
   readonly isUnrecorded?: boolean
+  readonly isRecordedApart?: boolean
+  readonly isRecordedAsKey?: boolean
   readonly isScrubbedAway?: boolean
   readonly isUnsimulated?: boolean
   readonly since?: string
@@ -40,25 +43,44 @@ type Unit = 'nanoseconds' | 'nano CPUs' | 'bytes' | 'file mode'
 
 /** Scrubbed copies of recordings replace a text by another with the same content. */
 export type TextContent =
-  | 'service'
+  | NamedObject
+  | `${NamedObject | 'task' | 'container' | 'user'} ID`
+  | 'network name or ID'
+  | 'volume group'
+  | 'volume or group'
+  | 'storage ID'
   | 'image'
   | 'path'
   | 'mount source'
-  | 'network'
-  | 'secret'
-  | 'secret ID'
-  | 'config'
-  | 'config ID'
-  | 'user ID'
+  | 'address'
+  | 'URL'
   | 'driver'
+  | 'label'
   | 'constraint'
   | 'spread'
   | 'operating system'
+  | 'distribution'
   | 'architecture'
   | 'resource kind'
   | 'resource'
+  | 'certificates'
+  | 'issuer'
+  | 'public key'
+  | 'task state'
+  | 'message'
+  | 'time'
+  | 'version'
 
-type MapContent = 'labels' | 'options' | 'volume options' | 'sysctls' | 'left out'
+type NamedObject = 'swarm' | 'node' | 'service' | 'network' | 'volume' | 'secret' | 'config'
+
+export type MapContent =
+  | 'labels'
+  | 'options'
+  | 'volume options'
+  | 'network options'
+  | 'topology'
+  | 'sysctls'
+  | 'left out'
 type TextMap = Readonly<Record<string, string>>
 
 /** Scrubbed copies leave out the text. */
@@ -76,6 +98,8 @@ const number = (goType: GoNumber, unit: Unit | null = null): Field<number> => ({
 const integer = (goType: GoNumber, unit: Unit | null = null): Field<Integer> => ({ type: 'number', goType, unit })
 export const int64 = integer('int64')
 export const uint64 = integer('uint64')
+/** A count or an index that stays below 2^53. */
+export const int = number('int64')
 export const uint32 = number('uint32')
 export const float32 = number('float32')
 export const duration = integer('time.Duration', 'nanoseconds')
@@ -87,10 +111,16 @@ export const fileMode = number('uint32', 'file mode')
 export const command: Field<readonly string[] | null> = { type: 'command' }
 export const variables: Field<readonly string[] | null> = { type: 'variables' }
 
-export const labels: Field<TextMap | null> = { type: 'map', content: 'labels', title: 'label' }
-export const options: Field<TextMap | null> = { type: 'map', content: 'options', title: 'option' }
-export const volumeOptions: Field<TextMap | null> = { type: 'map', content: 'volume options', title: 'option' }
-export const sysctls: Field<TextMap | null> = { type: 'map', content: 'sysctls' }
+export const mapOf = (content: MapContent): Field<TextMap | null> => ({ type: 'map', content })
+export const labels: Field<TextMap | null> = { ...mapOf('labels'), title: 'label' }
+export const options: Field<TextMap | null> = { ...mapOf('options'), title: 'option' }
+
+/** A map whose keys are subnets. */
+export const bySubnet = <Item>(item: Field<Item>): Field<Readonly<Record<string, Item>> | null> => ({
+  type: 'map',
+  content: 'subnets',
+  item,
+})
 
 /**
  * Engines do not send this field. Recordings add a number for each value that they leave out, and copies of a real
@@ -99,7 +129,7 @@ export const sysctls: Field<TextMap | null> = { type: 'map', content: 'sysctls' 
 export const leftOut: Field<Readonly<Record<string, unknown>>> = {
   type: 'map',
   content: 'left out',
-  isUnrecorded: true,
+  isRecordedApart: true,
   isUnsimulated: true,
 }
 
@@ -123,6 +153,14 @@ export const struct = <Fields extends FieldTable>(
   isChoice: false,
 })
 
+/** A struct that only answers contain. It needs no name in Go, which appears only in the errors about requests. */
+export const object = <Fields extends FieldTable>(fields: Fields) => struct('', fields)
+
+export const objectVersion = object({ Index: int })
+
+/** The fields that follow the ID of each object in the swarm's store: `swarm.Meta`. */
+export const META_FIELDS = { Version: objectVersion, CreatedAt: textAbout('time'), UpdatedAt: textAbout('time') }
+
 /** A struct with exactly one of its fields, which may be empty. */
 export const choice: typeof struct = (goType, fields) => ({ ...struct(goType, fields), isChoice: true })
 
@@ -142,6 +180,10 @@ export const unnamed = <F extends Field>(field: F): F => ({ ...field, title: '' 
 export const namedAlone = <F extends Field>(title: string, field: F): F => ({ ...field, title, isTitleComplete: true })
 
 export const unrecorded = <F extends Field>(field: F): F => ({ ...field, isUnrecorded: true })
+/** The value is recorded separately from its object. If a recording has the field, it is scrubbed as usual. */
+export const recordedApart = <F extends Field>(field: F): F => ({ ...field, isRecordedApart: true })
+/** For a task template. Recordings store it once for a service and its tasks, and have its key here. */
+export const recordedAsKey = <F extends Field>(field: F): F => ({ ...recordedApart(field), isRecordedAsKey: true })
 /** Recordings have the field, and scrubbed copies leave it out. */
 export const scrubbedAway = <F extends Field>(field: F): F => ({ ...field, isScrubbedAway: true })
 /** Engines with an older API drop the field. */

@@ -1,69 +1,36 @@
-import type { Integer } from '../../basics/exact-json.ts'
+import {
+  duration,
+  flag,
+  int,
+  int64,
+  labels,
+  list,
+  META_FIELDS,
+  nullable,
+  object,
+  oneOf,
+  options,
+  pointer,
+  scrubbedAway,
+  struct,
+  text,
+  textAbout,
+  uint32,
+  uint64,
+  unrecorded,
+  type ValueOf,
+} from './field.ts'
 import type { ApiNode } from './node.ts'
 import type { ApiService } from './service.ts'
+import { DRIVER } from './service-spec.ts'
 import type { ApiTask } from './task.ts'
 import type { ApiVolume } from './volume.ts'
 
 /** The part of the answer to `GET /info` that concerns the swarm. Source: moby/moby api/types/system/info.go */
-export type ApiInfo = {
-  readonly ID?: string
-  readonly Name?: string
-  readonly SystemTime?: string
-  readonly ServerVersion?: string
-  readonly Labels?: readonly string[] | null
-  readonly NCPU?: number
-  readonly MemTotal?: number
-  readonly MemoryLimit?: boolean
-  readonly OperatingSystem?: string
-  readonly OSType?: string
-  readonly Architecture?: string
-  readonly Swarm?: {
-    readonly NodeID?: string
-    readonly NodeAddr?: string
-    readonly LocalNodeState?: string
-    readonly ControlAvailable?: boolean
-    readonly Error?: string
-    readonly RemoteManagers?: readonly { readonly NodeID?: string; readonly Addr?: string }[] | null
-    readonly Nodes?: number
-    readonly Managers?: number
-    readonly Cluster?: ApiCluster | null
-    readonly Warnings?: readonly string[] | null
-  }
-  readonly Warnings?: readonly string[] | null
-}
+export interface ApiInfo extends ValueOf<typeof INFO_FIELDS> {}
 
 /** The cluster object in the answers to `/info` and `/swarm`. Its ID is `""` while the swarm has no quorum. */
-export type ApiCluster = {
-  readonly ID?: string
-  readonly Version?: { readonly Index?: number }
-  readonly CreatedAt?: string
-  readonly UpdatedAt?: string
-  readonly Spec?: {
-    readonly Name?: string
-    readonly Labels?: Readonly<Record<string, string>> | null
-    readonly Orchestration?: { readonly TaskHistoryRetentionLimit?: Integer }
-    readonly Raft?: {
-      readonly ElectionTick?: Integer
-      readonly HeartbeatTick?: Integer
-      readonly SnapshotInterval?: Integer
-      readonly KeepOldSnapshots?: Integer
-      readonly LogEntriesForSlowFollowers?: Integer
-    }
-    readonly Dispatcher?: { readonly HeartbeatPeriod?: Integer }
-    readonly CAConfig?: {
-      readonly NodeCertExpiry?: Integer
-      readonly ForceRotate?: Integer
-      readonly ExternalCAs?: readonly { readonly Protocol?: string; readonly URL?: string }[] | null
-    }
-    readonly TaskDefaults?: object
-    readonly EncryptionConfig?: { readonly AutoLockManagers?: boolean }
-  }
-  readonly TLSInfo?: { readonly TrustRoot?: string } | null
-  readonly RootRotationInProgress?: boolean
-  readonly DefaultAddrPool?: readonly string[] | null
-  readonly SubnetSize?: number
-  readonly DataPathPort?: number
-}
+export interface ApiCluster extends ValueOf<typeof SWARM_FIELDS> {}
 
 /** The answer to `GET /swarm`: the cluster and its join tokens. Source: moby/moby api/types/swarm/swarm.go */
 export type ApiSwarm = ApiCluster & {
@@ -71,13 +38,7 @@ export type ApiSwarm = ApiCluster & {
 }
 
 /** The answer to `GET /version`. Source: moby/moby api/types/types.go (Version) */
-export type ApiVersion = {
-  readonly Version?: string
-  readonly ApiVersion?: string
-  readonly MinAPIVersion?: string
-  readonly Os?: string
-  readonly Arch?: string
-}
+export interface ApiVersion extends ValueOf<typeof VERSION_FIELDS> {}
 
 /** One line of `GET /events`. Source: moby/moby api/types/events/events.go */
 export type ApiEvent = {
@@ -103,3 +64,80 @@ export type ApiReading = {
   /** Missing if no service mounts a cluster volume, and if they could not be read. */
   readonly clusterVolumes?: readonly ApiVolume[]
 }
+
+const externalCa = struct('swarm.ExternalCA', {
+  Protocol: oneOf('cfssl'),
+  URL: textAbout('URL'),
+  Options: unrecorded(options),
+  CACert: unrecorded(text),
+})
+
+export const SWARM_SPEC = struct('swarm.Spec', {
+  Name: textAbout('swarm'),
+  Labels: labels,
+  Orchestration: struct('swarm.OrchestrationConfig', { TaskHistoryRetentionLimit: pointer(int64) }),
+  Raft: struct('swarm.RaftConfig', {
+    ElectionTick: int64,
+    HeartbeatTick: int64,
+    SnapshotInterval: uint64,
+    KeepOldSnapshots: pointer(uint64),
+    LogEntriesForSlowFollowers: uint64,
+  }),
+  Dispatcher: struct('swarm.DispatcherConfig', { HeartbeatPeriod: duration }),
+  CAConfig: struct('swarm.CAConfig', {
+    NodeCertExpiry: duration,
+    ForceRotate: uint64,
+    ExternalCAs: list(pointer(externalCa)),
+    SigningCACert: unrecorded(text),
+    SigningCAKey: unrecorded(text),
+  }),
+  TaskDefaults: scrubbedAway(struct('swarm.TaskDefaults', { LogDriver: DRIVER })),
+  EncryptionConfig: struct('swarm.EncryptionConfig', { AutoLockManagers: flag }),
+})
+
+export const SWARM_FIELDS = object({
+  ID: textAbout('swarm ID'),
+  ...META_FIELDS,
+  Spec: SWARM_SPEC,
+  // The certificate is public. Engines do not answer with its key.
+  TLSInfo: nullable(object({ TrustRoot: textAbout('certificates'), CertIssuerSubject: textAbout('issuer') })),
+  RootRotationInProgress: flag,
+  DefaultAddrPool: list(textAbout('address')),
+  SubnetSize: uint32,
+  DataPathPort: uint32,
+})
+
+export const INFO_FIELDS = object({
+  ID: text,
+  Name: textAbout('node'),
+  SystemTime: textAbout('time'),
+  ServerVersion: textAbout('version'),
+  Labels: list(textAbout('label')),
+  NCPU: int,
+  MemTotal: int,
+  MemoryLimit: flag,
+  OperatingSystem: textAbout('distribution'),
+  OSType: textAbout('operating system'),
+  Architecture: textAbout('architecture'),
+  Swarm: object({
+    NodeID: textAbout('node ID'),
+    NodeAddr: textAbout('address'),
+    LocalNodeState: oneOf('inactive', 'pending', 'active', 'error', 'locked'),
+    ControlAvailable: flag,
+    Error: textAbout('message'),
+    RemoteManagers: list(object({ NodeID: textAbout('node ID'), Addr: textAbout('address') })),
+    Nodes: int,
+    Managers: int,
+    Cluster: nullable(SWARM_FIELDS),
+    Warnings: list(text),
+  }),
+  Warnings: list(text),
+})
+
+export const VERSION_FIELDS = object({
+  Version: textAbout('version'),
+  ApiVersion: textAbout('version'),
+  MinAPIVersion: textAbout('version'),
+  Os: textAbout('operating system'),
+  Arch: textAbout('architecture'),
+})

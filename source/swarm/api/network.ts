@@ -1,30 +1,32 @@
+import { bySubnet, flag, int, labels, list, mapOf, nullable, object, oneOf, textAbout, type ValueOf } from './field.ts'
+
 /**
  * A network in the answer to `GET /networks`. Only `GET /networks/{id}` sends `Status` (API 1.52). Its keys are
  * subnets.
  * Source: moby/moby api/types/network/network.go (Inspect, Summary), api/types/network/ipam.go (SubnetStatus)
  */
-export type ApiNetwork = {
-  readonly Name?: string
-  readonly Id?: string
-  readonly Created?: string
-  readonly Scope?: string
-  readonly Driver?: string
-  readonly IPAM?: {
-    readonly Config?:
-      | readonly { readonly Subnet?: string; readonly IPRange?: string; readonly Gateway?: string }[]
-      | null
-  } | null
-  readonly Status?: {
-    readonly IPAM?: {
-      readonly Subnets?: Readonly<
-        Record<string, { readonly IPsInUse?: number; readonly DynamicIPsAvailable?: number }>
-      > | null
-    } | null
-  } | null
-  readonly Internal?: boolean
-  readonly Attachable?: boolean
-  readonly Ingress?: boolean
-  readonly ConfigOnly?: boolean
-  readonly Options?: Readonly<Record<string, string>> | null
-  readonly Labels?: Readonly<Record<string, string>> | null
-}
+export interface ApiNetwork extends ValueOf<typeof NETWORK_FIELDS> {}
+
+const ipamConfig = object({
+  Subnet: textAbout('address'),
+  IPRange: textAbout('address'),
+  Gateway: textAbout('address'),
+})
+const ipamStatus = object({ Subnets: bySubnet(object({ IPsInUse: int, DynamicIPsAvailable: int })) })
+
+export const NETWORK_FIELDS = object({
+  Id: textAbout('network ID'),
+  Name: textAbout('network'),
+  Created: textAbout('time'),
+  Scope: oneOf('swarm', 'local', 'global'),
+  Driver: textAbout('driver'),
+  EnableIPv6: flag,
+  IPAM: nullable(object({ Driver: textAbout('driver'), Config: list(ipamConfig) })),
+  Status: nullable(object({ IPAM: nullable(ipamStatus) })),
+  Internal: flag,
+  Attachable: flag,
+  Ingress: flag,
+  ConfigOnly: flag,
+  Options: mapOf('network options'),
+  Labels: labels,
+})

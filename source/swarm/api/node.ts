@@ -1,57 +1,75 @@
-import type { Integer } from '../../basics/exact-json.ts'
-import type { ApiTopology } from './volume.ts'
+import {
+  flag,
+  labels,
+  list,
+  META_FIELDS,
+  nullable,
+  object,
+  oneOf,
+  recordedApart,
+  struct,
+  text,
+  textAbout,
+  type ValueOf,
+} from './field.ts'
+import { PLATFORM, RESOURCES } from './service-spec.ts'
+import { TOPOLOGY } from './volume.ts'
 
 /**
  * A node in the answer to `GET /nodes`. Every field except the ID can be missing: a node that has just joined has no
  * description, and a proxy can remove fields.
  * Source: moby/moby api/types/swarm/node.go
  */
-export type ApiNode = {
+export interface ApiNode extends ValueOf<typeof NODE_FIELDS> {
   readonly ID: string
-  readonly Version?: { readonly Index?: number }
-  readonly CreatedAt?: string
-  readonly UpdatedAt?: string
-  readonly Spec?: ApiNodeSpec
-  readonly Description?: {
-    readonly Hostname?: string
-    readonly Platform?: { readonly Architecture?: string; readonly OS?: string }
-    readonly Resources?: ApiResources
-    readonly Engine?: {
-      readonly EngineVersion?: string
-      readonly Labels?: Readonly<Record<string, string>> | null
-      readonly Plugins?: readonly { readonly Type?: string; readonly Name?: string }[] | null
-    }
-    readonly TLSInfo?: {
-      readonly TrustRoot?: string
-      readonly CertIssuerSubject?: string
-      readonly CertIssuerPublicKey?: string
-    }
-    /** Since API 1.42, one entry for each CSI plugin. */
-    readonly CSIInfo?:
-      | readonly { readonly PluginName?: string; readonly AccessibleTopology?: ApiTopology | null }[]
-      | null
-  }
-  readonly Status?: { readonly State?: string; readonly Message?: string; readonly Addr?: string }
-  readonly ManagerStatus?: { readonly Leader?: boolean; readonly Reachability?: string; readonly Addr?: string } | null
 }
 
 /** The part of a node that users can change. `POST /nodes/{id}/update` needs the complete spec. */
-export type ApiNodeSpec = {
-  readonly Name?: string
-  readonly Labels?: Readonly<Record<string, string>> | null
-  readonly Role?: string
-  readonly Availability?: string
-}
+export type ApiNodeSpec = ValueOf<typeof NODE_SPEC>
 
 /** CPU in billionths of a core, memory in bytes. */
-export type ApiResources = {
-  readonly NanoCPUs?: Integer
-  readonly MemoryBytes?: Integer
-  readonly GenericResources?: readonly ApiGenericResource[] | null
-}
+export type ApiResources = ValueOf<typeof RESOURCES>
 
 /** A number of resources of one kind, or a single named resource. */
-export type ApiGenericResource = {
-  readonly DiscreteResourceSpec?: { readonly Kind?: string; readonly Value?: Integer }
-  readonly NamedResourceSpec?: { readonly Kind?: string; readonly Value?: string }
-}
+export type ApiGenericResource = NonNullable<ApiResources['GenericResources']>[number]
+
+export const NODE_SPEC = struct('swarm.NodeSpec', {
+  Name: text,
+  Labels: labels,
+  Role: oneOf('worker', 'manager'),
+  Availability: oneOf('active', 'pause', 'drain'),
+})
+
+export const NODE_FIELDS = object({
+  ID: textAbout('node ID'),
+  ...META_FIELDS,
+  Spec: NODE_SPEC,
+  Description: object({
+    Hostname: textAbout('node'),
+    Platform: PLATFORM,
+    Resources: RESOURCES,
+    Engine: object({
+      EngineVersion: textAbout('version'),
+      Labels: labels,
+      Plugins: list(
+        object({ Type: oneOf('Volume', 'Network', 'Log', 'Authorization', 'IPAM'), Name: textAbout('driver') }),
+      ),
+    }),
+    TLSInfo: object({
+      // The root certificates are recorded once, with the swarm.
+      TrustRoot: recordedApart(textAbout('certificates')),
+      CertIssuerSubject: textAbout('issuer'),
+      CertIssuerPublicKey: textAbout('public key'),
+    }),
+    /** Since API 1.42, one entry for each CSI plugin. */
+    CSIInfo: list(object({ PluginName: textAbout('driver'), AccessibleTopology: nullable(TOPOLOGY) })),
+  }),
+  Status: object({
+    State: oneOf('unknown', 'down', 'ready', 'disconnected'),
+    Message: textAbout('message'),
+    Addr: textAbout('address'),
+  }),
+  ManagerStatus: nullable(
+    object({ Leader: flag, Reachability: oneOf('unknown', 'unreachable', 'reachable'), Addr: textAbout('address') }),
+  ),
+})

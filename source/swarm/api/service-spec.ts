@@ -10,6 +10,7 @@ import {
   labels,
   leftOut,
   list,
+  mapOf,
   memory,
   named,
   namedAlone,
@@ -18,10 +19,10 @@ import {
   oneOf,
   options,
   pointer,
+  recordedAsKey,
   scrubbedAway,
   since,
   struct,
-  sysctls,
   text,
   textAbout,
   uint32,
@@ -30,7 +31,6 @@ import {
   unrecorded,
   unsimulated,
   variables,
-  volumeOptions,
 } from './field.ts'
 
 /*
@@ -41,7 +41,7 @@ import {
  * Source: moby/moby api/types/swarm/{service,task,container,network}.go, api/types/mount/mount.go
  */
 
-const driver = struct('swarm.Driver', { Name: textAbout('driver'), Options: options })
+export const DRIVER = struct('swarm.Driver', { Name: textAbout('driver'), Options: options })
 
 export const GENERIC_RESOURCES = list(
   struct('swarm.GenericResource', {
@@ -78,7 +78,9 @@ const mount = struct('mount.Mount', {
       NoCopy: flag,
       Labels: scrubbedAway(labels),
       Subpath: since('1.45', text),
-      DriverConfig: nullable(struct('mount.Driver', { Name: textAbout('driver'), Options: volumeOptions })),
+      DriverConfig: nullable(
+        struct('mount.Driver', { Name: textAbout('driver'), Options: named('option', mapOf('volume options')) }),
+      ),
     }),
   ),
   TmpfsOptions: nullable(
@@ -159,7 +161,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
   Secrets: named('secret', list(pointer(secret), 'SecretName')),
   Configs: named('config', list(pointer(config), 'ConfigName')),
   Isolation: text,
-  Sysctls: since('1.40', sysctls),
+  Sysctls: since('1.40', mapOf('sysctls')),
   CapabilityAdd: since('1.41', list(text)),
   CapabilityDrop: since('1.41', list(text)),
   Ulimits: since(
@@ -173,7 +175,7 @@ const networks = named(
   'network',
   list(
     struct('swarm.NetworkAttachmentConfig', {
-      Target: textAbout('network'),
+      Target: textAbout('network name or ID'),
       Aliases: list(text),
       DriverOpts: named('driver opts', options),
     }),
@@ -228,7 +230,7 @@ export const TASK_SPEC = struct('swarm.TaskSpec', {
     ),
   ),
   Networks: networks,
-  LogDriver: nullable(driver),
+  LogDriver: nullable(DRIVER),
   ForceUpdate: uint64,
   Runtime: oneOf('container', 'plugin', 'attachment'),
   LeftOut: leftOut,
@@ -265,7 +267,7 @@ export const ENDPOINT_SPEC = struct('swarm.EndpointSpec', { Mode: oneOf('vip', '
 export const SERVICE_SPEC = struct('swarm.ServiceSpec', {
   Name: textAbout('service'),
   Labels: labels,
-  TaskTemplate: unnamed(TASK_SPEC),
+  TaskTemplate: unnamed(recordedAsKey(TASK_SPEC)),
   Mode: choice('swarm.ServiceMode', {
     Replicated: struct('swarm.ReplicatedService', { Replicas: namedAlone('replicas', pointer(uint64)) }),
     Global: struct('swarm.GlobalService', {}),

@@ -1,3 +1,17 @@
+import {
+  labels,
+  list,
+  mapOf,
+  nullable,
+  object,
+  objectVersion,
+  oneOf,
+  options,
+  textAbout,
+  unrecorded,
+  type ValueOf,
+} from './field.ts'
+
 /**
  * The answer to `GET /volumes`: the volumes of this engine, and on a manager the cluster volumes. If a driver or the
  * leader does not answer, its volumes are missing and there is a warning.
@@ -8,27 +22,37 @@ export type ApiVolumes = {
   readonly Warnings?: readonly string[] | null
 }
 
-export type ApiVolume = {
-  readonly Name?: string
-  readonly Driver?: string
-  readonly Mountpoint?: string
-  readonly CreatedAt?: string
-  readonly Scope?: string
-  readonly Labels?: Readonly<Record<string, string>> | null
+export interface ApiVolume extends ValueOf<typeof VOLUME_FIELDS> {}
+
+export type ApiClusterVolumeSpec = ValueOf<typeof clusterVolumeSpec>
+export type ApiTopology = ValueOf<typeof TOPOLOGY>
+
+export const TOPOLOGY = object({ Segments: mapOf('topology') })
+
+const clusterVolumeSpec = object({
+  Group: textAbout('volume group'),
+  AccessMode: nullable(
+    object({ Scope: oneOf('single', 'multi'), Sharing: oneOf('none', 'readonly', 'onewriter', 'all') }),
+  ),
+  Availability: oneOf('active', 'pause', 'drain'),
+})
+
+export const VOLUME_FIELDS = object({
+  Name: textAbout('volume'),
+  Driver: textAbout('driver'),
+  Mountpoint: textAbout('path'),
+  CreatedAt: textAbout('time'),
+  Scope: oneOf('local', 'global'),
+  Options: options,
+  Labels: labels,
   /** Since API 1.42, only for cluster volumes. */
-  readonly ClusterVolume?: {
-    readonly ID?: string
-    readonly Version?: { readonly Index?: number }
-    readonly Spec?: ApiClusterVolumeSpec
-    /** Missing until the plugin has created the volume. */
-    readonly Info?: { readonly VolumeID?: string; readonly AccessibleTopology?: readonly ApiTopology[] | null } | null
-  } | null
-}
-
-export type ApiClusterVolumeSpec = {
-  readonly Group?: string
-  readonly AccessMode?: { readonly Scope?: string; readonly Sharing?: string } | null
-  readonly Availability?: string
-}
-
-export type ApiTopology = { readonly Segments?: Readonly<Record<string, string>> | null }
+  ClusterVolume: nullable(
+    object({
+      ID: textAbout('volume ID'),
+      Version: unrecorded(objectVersion),
+      Spec: clusterVolumeSpec,
+      /** Missing until the plugin has created the volume. */
+      Info: nullable(object({ VolumeID: textAbout('storage ID'), AccessibleTopology: list(TOPOLOGY) })),
+    }),
+  ),
+})
