@@ -32,8 +32,22 @@ test('patterns match like regular expressions', () => {
   }
 })
 
+for (const [pattern, matching, other] of [
+  ['ingres{1}s', 'ingress', 'ingres'],
+  ['\\bweb\\b', 'shop-web.1', 'shop_web.1'],
+  ['^(?P<stack>shop)_', 'shop_web', 'workshop_web'],
+  ['\\.[[:digit:]]\\z', 'web.1', 'web.12'],
+  ['shop_(?i:WEB)', 'shop_web', 'SHOP_web'],
+  ['\\Qweb.1\\E', 'web.1', 'web-1'],
+  ['^((a+)+b)+$', 'aabab', 'aaba'],
+] as const) {
+  test(`${pattern} matches ${matching} and not ${other}, as in Go`, () => {
+    assert.deepEqual([matching, other].filter(compilePattern(pattern)), [matching])
+  })
+}
+
 test('an invalid pattern matches nothing', () => {
-  for (const pattern of ['*web', '[', 'web(', 'web)', 'a**', 'a{3,2}', '\\', '[z-a]', '(?P<a>b)', '\\q', '+']) {
+  for (const pattern of ['*web', '[', 'web(', 'web)', 'a**', 'a{3,2}', '\\', '[z-a]', '(?=web)', '\\q', '+']) {
     for (const text of ['', 'web', pattern]) assert.equal(compilePattern(pattern)(text), false, pattern)
   }
 })
@@ -45,6 +59,6 @@ test('no pattern takes long to match', () => {
   for (const pattern of [...patterns, ...longPatterns]) {
     assert.equal(compilePattern(pattern)(text), false, pattern)
   }
-  assert.equal(compilePattern('((a*)*)*')(text), false)
   assert.equal(compilePattern('a'.repeat(1_000))('a'.repeat(1_000)), true)
+  assert.equal(compilePattern('a'.repeat(1_001))('a'.repeat(1_001)), false)
 })
