@@ -4,17 +4,17 @@ import type { RouteResult } from '../state/call.ts'
 import type { Exec } from '../state/exec.ts'
 import { deriveHexId } from '../state/random.ts'
 import { findContainer } from './containers.ts'
-import { bool, list, struct, textList, uint32 } from './json-shape.ts'
+import { goBool, goSlice, goStrings, goStruct, goUint32 } from './json-shape.ts'
 import { type Call, readBody } from './request.ts'
 import { EMPTY_RESULT, errorResult, jsonResult, toResult } from './result.ts'
 
-const createShape = struct('container.ExecOptions', {
-  Cmd: textList,
-  Tty: bool,
-  AttachStdin: bool,
-  ConsoleSize: list('uint', uint32),
+const createShape = goStruct('container.ExecOptions', {
+  Cmd: goStrings,
+  Tty: goBool,
+  AttachStdin: goBool,
+  ConsoleSize: goSlice('uint', goUint32),
 })
-const startShape = struct('container.ExecStartOptions', { Detach: bool })
+const startShape = goStruct('container.ExecStartOptions', { Detach: goBool })
 
 /**
  * Source: moby/moby daemon/exec.go (ContainerExecCreate)

@@ -1,20 +1,20 @@
 import type { Integer } from '../../basics/exact-json.ts'
 import type { Field, GoNumber } from '../../swarm/api/field.ts'
 import {
-  bool,
-  bytes,
-  duration,
-  float32,
-  int64,
-  list,
-  pointer,
+  goBool,
+  goBytes,
+  goDuration,
+  goFloat32,
+  goInt64,
+  goPointer,
+  goSlice,
+  goString,
+  goStringMap,
+  goStrings,
+  goStruct,
+  goUint32,
+  goUint64,
   type Shape,
-  struct,
-  text,
-  textList,
-  textMap,
-  uint32,
-  uint64,
 } from './json-shape.ts'
 
 /** Converts a field of the API's table to the shape that reads it from a request. */
@@ -25,33 +25,33 @@ export function shapeOf<Value>(field: Field<Value>): Shape<Value> {
 function toShape(field: Field): Shape<unknown> {
   switch (field.type) {
     case 'text':
-      return text
+      return goString
     case 'base64':
-      return bytes
+      return goBytes
     case 'flag':
-      return field.isPointer ? pointer(bool) : bool
+      return field.isPointer ? goPointer(goBool) : goBool
     case 'number':
-      return field.isPointer ? pointer(NUMBERS[field.goType]) : NUMBERS[field.goType]
+      return field.isPointer ? goPointer(NUMBERS[field.goType]) : NUMBERS[field.goType]
     case 'command':
     case 'variables':
-      return textList
+      return goStrings
     case 'map':
-      return textMap
+      return goStringMap
     case 'list':
-      return field.item.type === 'text' ? textList : list(goTypeOf(field.item), toShape(field.item))
+      return field.item.type === 'text' ? goStrings : goSlice(goTypeOf(field.item), toShape(field.item))
     case 'struct': {
       const known = Object.entries(field.fields).filter(([, part]) => !part.isUnsimulated)
-      return struct(field.goType, Object.fromEntries(known.map(([name, part]) => [name, toShape(part)])))
+      return goStruct(field.goType, Object.fromEntries(known.map(([name, part]) => [name, toShape(part)])))
     }
   }
 }
 
 const NUMBERS: Readonly<Record<GoNumber, Shape<Integer>>> = {
-  int64,
-  uint64,
-  uint32,
-  float32,
-  'time.Duration': duration,
+  int64: goInt64,
+  uint64: goUint64,
+  uint32: goUint32,
+  float32: goFloat32,
+  'time.Duration': goDuration,
 }
 
 /** Returns Go's type name of a list item. */

@@ -22,29 +22,29 @@ export function readShape<T>(
   return { value: shape(value, context, ''), problem: context.problem }
 }
 
-export const text: Shape<string> = (value, context, path) => {
+export const goString: Shape<string> = (value, context, path) => {
   if (typeof value === 'string') return value === '' ? undefined : value
   return reportMismatch(value, context, path, 'string')
 }
 
-export const bool: Shape<boolean> = (value, context, path) => {
+export const goBool: Shape<boolean> = (value, context, path) => {
   if (typeof value === 'boolean') return value || undefined
   return reportMismatch(value, context, path, 'bool')
 }
 
-export const int64 = integer('int64', -(2 ** 63), 2 ** 63)
-export const uint64 = integer('uint64', 0, 2 ** 64)
-export const uint32 = integer('uint32', 0, 2 ** 32) as Shape<number>
-export const duration = integer('time.Duration', -(2 ** 63), 2 ** 63)
+export const goInt64 = integer('int64', -(2 ** 63), 2 ** 63)
+export const goUint64 = integer('uint64', 0, 2 ** 64)
+export const goUint32 = integer('uint32', 0, 2 ** 32) as Shape<number>
+export const goDuration = integer('time.Duration', -(2 ** 63), 2 ** 63)
 
-export const float32: Shape<number> = (value, context, path) => {
+export const goFloat32: Shape<number> = (value, context, path) => {
   if (typeof value === 'bigint') return Number(value)
   if (typeof value === 'number' && Number.isFinite(value)) return value === 0 ? undefined : value
   return reportMismatch(value, context, path, 'float32')
 }
 
 /** Go's `[]byte`. The base64 text is checked and stays encoded. */
-export const bytes: Shape<string> = (value, context, path) => {
+export const goBytes: Shape<string> = (value, context, path) => {
   if (typeof value !== 'string') return reportMismatch(value, context, path, '[]uint8')
   const clean = value.replace(/[\r\n]/g, '')
   if (!/^[A-Za-z0-9+/]*={0,2}$/.test(clean) || clean.length % 4 !== 0) {
@@ -55,7 +55,7 @@ export const bytes: Shape<string> = (value, context, path) => {
 }
 
 /** A Go pointer to a simple value. It keeps `0`, `false` and `''`, which other fields omit. */
-export function pointer<T extends Integer | boolean | string>(shape: Shape<T>): Shape<T> {
+export function goPointer<T extends Integer | boolean | string>(shape: Shape<T>): Shape<T> {
   return (value, context, path) => {
     const read = shape(value, context, path)
     if (read !== undefined || value === null || value === undefined) return read
@@ -64,7 +64,7 @@ export function pointer<T extends Integer | boolean | string>(shape: Shape<T>): 
 }
 
 /** `name`: Go's name of the item type. */
-export function list<T>(name: string, itemShape: Shape<T>): Shape<readonly T[]> {
+export function goSlice<T>(name: string, itemShape: Shape<T>): Shape<readonly T[]> {
   return (value, context, path) => {
     if (!Array.isArray(value)) return reportMismatch(value, context, path, `[]${name}`)
     const items = value.map(item => itemShape(item, context, path)).filter(item => item !== undefined)
@@ -72,8 +72,8 @@ export function list<T>(name: string, itemShape: Shape<T>): Shape<readonly T[]> 
   }
 }
 
-/** Keeps empty strings, which `list('string', text)` would omit. */
-export const textList: Shape<readonly string[]> = list('string', (value, context, path) => {
+/** Keeps empty strings, which `goSlice('string', goString)` would omit. */
+export const goStrings: Shape<readonly string[]> = goSlice('string', (value, context, path) => {
   if (value === null) return ''
   return typeof value === 'string' ? value : reportMismatch(value, context, path, 'string')
 })
@@ -88,7 +88,7 @@ function map<T>(name: string, itemShape: Shape<T>): Shape<Readonly<Record<string
   }
 }
 
-export const textMap: Shape<Readonly<Record<string, string>>> = map('string', (value, context, path) => {
+export const goStringMap: Shape<Readonly<Record<string, string>>> = map('string', (value, context, path) => {
   if (value === null) return ''
   return typeof value === 'string' ? value : reportMismatch(value, context, path, 'string')
 })
@@ -99,7 +99,7 @@ type Struct<F extends Fields> = { readonly [K in keyof F]?: F[K] extends Shape<i
 /**
  * The result has its fields in the order of `fields`. An object without known fields becomes `{}` and is not omitted.
  */
-export function struct<F extends Fields>(name: string, fields: F): Shape<Struct<F>> {
+export function goStruct<F extends Fields>(name: string, fields: F): Shape<Struct<F>> {
   const known = Object.entries(fields).map(([field, shape], position) => ({ field, shape, position }))
   const byName = new Map(
     known.flatMap(entry => [[entry.field, entry] as const, [entry.field.toLowerCase(), entry] as const]),

@@ -4,7 +4,17 @@ import { SECRET_FIELDS } from '../../swarm/api/secret.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { SERVICE_SPEC } from '../../swarm/api/service-spec.ts'
 import { shapeOf } from './field-shape.ts'
-import { bool, list, pointer, type Shape, struct, text, textList, textMap, uint32 } from './json-shape.ts'
+import {
+  goBool,
+  goPointer,
+  goSlice,
+  goString,
+  goStringMap,
+  goStrings,
+  goStruct,
+  goUint32,
+  type Shape,
+} from './json-shape.ts'
 
 const serviceSpec = shapeOf<ApiServiceSpec>(SERVICE_SPEC)
 
@@ -23,60 +33,65 @@ export const serviceSpecShape: Shape<ApiServiceSpec> = (value, reading, path) =>
 
 export const nodeSpecShape = shapeOf(NODE_SPEC)
 
-export const volumeUpdateShape = struct('volume.UpdateOptions', {
-  Spec: struct('volume.ClusterVolumeSpec', { Availability: text }),
+export const volumeUpdateShape = goStruct('volume.UpdateOptions', {
+  Spec: goStruct('volume.ClusterVolumeSpec', { Availability: goString }),
 })
 
 /** Configs have this shape, too, without a driver. */
 export const secretSpecShape = shapeOf(SECRET_FIELDS.fields.Spec)
 
-export const networkCreateShape = struct('network.CreateRequest', {
-  Name: text,
-  Driver: text,
-  Scope: text,
-  EnableIPv4: pointer(bool),
-  EnableIPv6: pointer(bool),
-  IPAM: struct('network.IPAM', {
-    Driver: text,
-    Options: textMap,
-    Config: list(
+export const networkCreateShape = goStruct('network.CreateRequest', {
+  Name: goString,
+  Driver: goString,
+  Scope: goString,
+  EnableIPv4: goPointer(goBool),
+  EnableIPv6: goPointer(goBool),
+  IPAM: goStruct('network.IPAM', {
+    Driver: goString,
+    Options: goStringMap,
+    Config: goSlice(
       'network.IPAMConfig',
-      struct('network.IPAMConfig', { Subnet: text, IPRange: text, Gateway: text, AuxiliaryAddresses: textMap }),
+      goStruct('network.IPAMConfig', {
+        Subnet: goString,
+        IPRange: goString,
+        Gateway: goString,
+        AuxiliaryAddresses: goStringMap,
+      }),
     ),
   }),
-  Internal: bool,
-  Attachable: bool,
-  Ingress: bool,
-  ConfigOnly: bool,
-  ConfigFrom: struct('network.ConfigReference', { Network: text }),
-  Options: textMap,
-  Labels: textMap,
+  Internal: goBool,
+  Attachable: goBool,
+  Ingress: goBool,
+  ConfigOnly: goBool,
+  ConfigFrom: goStruct('network.ConfigReference', { Network: goString }),
+  Options: goStringMap,
+  Labels: goStringMap,
 })
 
 /* Source: moby/moby api/types/swarm/swarm.go. Read with `readBody(call, 'InitRequest', initRequestShape)`. */
 
 export const clusterSpecShape = shapeOf(SWARM_SPEC)
 
-export const initRequestShape = struct('swarm.InitRequest', {
-  ListenAddr: text,
-  AdvertiseAddr: text,
-  DataPathAddr: text,
-  DataPathPort: uint32,
-  ForceNewCluster: bool,
+export const initRequestShape = goStruct('swarm.InitRequest', {
+  ListenAddr: goString,
+  AdvertiseAddr: goString,
+  DataPathAddr: goString,
+  DataPathPort: goUint32,
+  ForceNewCluster: goBool,
   Spec: clusterSpecShape,
-  AutoLockManagers: bool,
-  Availability: text,
-  DefaultAddrPool: textList,
-  SubnetSize: uint32,
+  AutoLockManagers: goBool,
+  Availability: goString,
+  DefaultAddrPool: goStrings,
+  SubnetSize: goUint32,
 })
 
-export const joinRequestShape = struct('swarm.JoinRequest', {
-  ListenAddr: text,
-  AdvertiseAddr: text,
-  DataPathAddr: text,
-  RemoteAddrs: textList,
-  JoinToken: text,
-  Availability: text,
+export const joinRequestShape = goStruct('swarm.JoinRequest', {
+  ListenAddr: goString,
+  AdvertiseAddr: goString,
+  DataPathAddr: goString,
+  RemoteAddrs: goStrings,
+  JoinToken: goString,
+  Availability: goString,
 })
 
-export const unlockRequestShape = struct('swarm.UnlockRequest', { UnlockKey: text })
+export const unlockRequestShape = goStruct('swarm.UnlockRequest', { UnlockKey: goString })

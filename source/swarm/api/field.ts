@@ -103,7 +103,7 @@ export const int = number('int64')
 export const uint32 = number('uint32')
 export const float32 = number('float32')
 export const duration = integer('time.Duration', 'nanoseconds')
-export const nanoCpus = integer('int64', 'nano CPUs')
+export const cpus = integer('int64', 'nano CPUs')
 export const memory = integer('int64', 'bytes')
 export const fileMode = number('uint32', 'file mode')
 

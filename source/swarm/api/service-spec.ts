@@ -2,6 +2,7 @@ import {
   base64,
   choice,
   command,
+  cpus,
   duration,
   fileMode,
   flag,
@@ -14,7 +15,6 @@ import {
   memory,
   named,
   namedAlone,
-  nanoCpus,
   nullable,
   oneOf,
   options,
@@ -54,7 +54,7 @@ export const GENERIC_RESOURCES = list(
 )
 
 export const RESOURCES = struct('swarm.Resources', {
-  NanoCPUs: named('CPU', nanoCpus),
+  NanoCPUs: named('CPU', cpus),
   MemoryBytes: named('memory', memory),
   GenericResources: GENERIC_RESOURCES,
 })
@@ -195,7 +195,7 @@ export const TASK_SPEC = struct('swarm.TaskSpec', {
   ),
   Resources: struct('swarm.ResourceRequirements', {
     Limits: struct('swarm.Limit', {
-      NanoCPUs: named('CPU', nanoCpus),
+      NanoCPUs: named('CPU', cpus),
       MemoryBytes: named('memory', memory),
       Pids: since('1.41', int64),
     }),
