@@ -114,11 +114,13 @@ const listTasks = (moves: readonly { readonly task: string }[]): readonly string
 function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]): readonly Risk[] {
   const { persistentMounts, nodes } = data
   if (persistentMounts.length === 0) return []
-  const ends = moves.flatMap(({ change, from, task }) => (change === 'ends' && from !== null ? [{ from, task }] : []))
+  const ends = moves.flatMap(move =>
+    move.change === 'ends' && move.from !== null ? [{ ...move, from: move.from }] : [],
+  )
   const certain = ends.filter(({ from }) => from.length === 1)
   const lines = [...Map.groupBy(certain, ({ from }) => from[0].nodeId)].flatMap(([nodeId, group]) => {
     const before = nodes.find(node => node.nodeId === nodeId)
-    if (before === undefined || before.tasks > group.length) return []
+    if (before === undefined || !isEmptied(nodeId, data, group)) return []
     return [
       danger(
         'data-unused',
@@ -133,13 +135,10 @@ function explainRemovedReplicas(data: ServiceData, moves: readonly PlannedMove[]
 }
 
 /** Swarm may choose any of several replicas to remove, so the nodes are uncertain. */
-function explainUncertainRemovals(
-  data: ServiceData,
-  ends: readonly { readonly from: readonly NodeIdentity[] }[],
-): readonly Risk[] {
+function explainUncertainRemovals(data: ServiceData, ends: readonly PlannedMove[]): readonly Risk[] {
   const { name, persistentMounts, nodes } = data
-  const left = new Set(ends.flatMap(({ from }) => from.map(({ nodeId }) => nodeId)))
-  if (!nodes.some(({ nodeId, tasks }) => left.has(nodeId) && tasks <= ends.length)) return []
+  const left = new Set(ends.flatMap(({ from }) => from?.map(({ nodeId }) => nodeId) ?? []))
+  if (!nodes.some(({ nodeId }) => left.has(nodeId) && isEmptied(nodeId, data, ends))) return []
   const where = ends.length === 1 ? 'its node' : 'their nodes'
   return [
     danger(

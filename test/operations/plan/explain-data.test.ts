@@ -94,3 +94,17 @@ test('the data of a stopped replica stays on its node', () => {
     'The data of 1 task of db may stay on its node, unused (dbdata)',
   )
 })
+
+test('the data of a node stays in use unless all its replicas may stop', () => {
+  const stopEither = (task: string, one: string, other: string): PlannedMove => ({
+    ...stop('ends', task, one),
+    from: [node(one), node(other)],
+  })
+  const tasks = apiTasks('db', ['node1', 'node1', 'node5', 'node5', 'm1', 'm1', 'm1'])
+  const askToStop = (second: PlannedMove) =>
+    dangersIn(ask(scale(5), [stopEither('db.7', 'm1', 'node1'), second], { replicas: 7 }, tasks))
+  assert.deepEqual(askToStop(stopEither('db.6', 'm1', 'node5')), [])
+  assert.deepEqual(askToStop(stopEither('db.6', 'm1', 'node1')), [
+    'The data of 2 tasks of db may stay on their nodes, unused (dbdata)',
+  ])
+})
