@@ -95,9 +95,9 @@ export function compareWithReplay(frames: readonly WatchedFrame[], moments: Time
   }
 }
 
-/** Nothing can be measured in the past. */
+/** Nothing can be measured in the past. A card may cover the end of the hint. */
 const dropMeasureHint = (row: string): string =>
-  row.replace(/([─━]) % measure CPU and memory /, (hint, line: string) => line.repeat(hint.length))
+  row.replace(/([─━]) % measure[A-Za-z ]*/, (hint, line: string) => line.repeat(hint.length))
 
 const ownRowsOf = (state: State): number => Math.min(1, trackedOperations(state).length)
 
