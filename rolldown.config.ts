@@ -4,7 +4,7 @@ import { bundleBlessed, packFont, removeDebugOutput, trimDockerode } from './sou
 import { collectNotices } from './source/build/notices.ts'
 import { addFiles, exportConstants, inlineDashboardNames, OUTPUT, rewriteChunks } from './source/build/output.ts'
 
-const FAST_SEGMENTER = join(import.meta.dirname, 'source/dashboard/components/text/fast-segmenter.ts')
+const FAST_SEGMENTER = join(import.meta.dirname, 'source/basics/fast-segmenter.ts')
 
 /**
  * Each file has these modules with their imports, except for those that an earlier file has. A command loads all screens

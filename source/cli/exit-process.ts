@@ -1,5 +1,5 @@
 import { constants } from 'node:os'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { exitBySignal } from '../dashboard/terminal/exit-in-background.ts'
 
 /** As in sysexits.h. */

@@ -1,4 +1,4 @@
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import type { findSource, Source } from '../dashboard/runtime/find-source.ts'
 import type { SourceOptions } from '../dashboard/runtime/options.ts'
 import { EXIT_INPUT, EXIT_USAGE, failCommand } from './exit-process.ts'

@@ -1,6 +1,6 @@
+import { takeCells } from '../basics/cells.ts'
 import { formatRoundedDuration } from '../basics/durations.ts'
-import { takeCells } from '../dashboard/components/text/cells.ts'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 
 /** Replaces the progress line. Null erases it, which is necessary before any other output. */
 export type ShowProgress = (text: string | null) => void

@@ -1,5 +1,5 @@
 import { assertNever } from '../basics/assert-never.ts'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { describeSource, findSource } from '../dashboard/runtime/find-source.ts'
 import type { GivenOptions, Options } from '../dashboard/runtime/options.ts'
 import { DEFAULT_PREFERENCES } from '../dashboard/state/initial-state.ts'

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { showReadingProgress } from '../dashboard/runtime/reading-progress.ts'

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path'
 import { LIMITS } from '../basics/limits.ts'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { openControl } from '../engine/open-control.ts'
 import type { ControlResult, SimulationControl } from '../engine/simulation-control.ts'
 import type { ApiMachine } from '../swarm/api/simulation.ts'

@@ -1,6 +1,6 @@
 import { constants } from 'node:os'
 import { isatty } from 'node:tty'
-import { visibleJson, visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleJson, visibleText } from '../basics/visible-text.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
 import { openCopyInWorker } from '../dashboard/runtime/perform-commands.ts'

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { limitHeapGrowth } from '../dashboard/runtime/limit-memory.ts'
 import { checkReplaceable, replaceFile } from '../files/write-file.ts'
 import type { SaveCompileCache } from './compile-cache.ts'

@@ -1,4 +1,4 @@
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { isHeapFull } from '../dashboard/runtime/limit-memory.ts'
 import { showReadingProgress } from '../dashboard/runtime/reading-progress.ts'
 import type { TimeZone } from '../dashboard/state/calendar.ts'

@@ -1,4 +1,4 @@
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import type { SimulationStart } from '../dashboard/runtime/load-scenario.ts'
 import type { SimulationOptions } from '../dashboard/runtime/options.ts'
 

@@ -1,5 +1,5 @@
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
-import { visibleJson, visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleJson, visibleText } from '../basics/visible-text.ts'
 import { explainFailure } from '../dashboard/features/connection/explain-failure.ts'
 import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'

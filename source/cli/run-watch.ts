@@ -1,6 +1,6 @@
 import { hostname } from 'node:os'
 import { SYSTEM_CLOCK } from '../basics/clock.ts'
-import { visibleJson, visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleJson, visibleText } from '../basics/visible-text.ts'
 import { connect } from '../dashboard/runtime/connect.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import { watchMemory } from '../dashboard/runtime/limit-memory.ts'

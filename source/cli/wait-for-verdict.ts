@@ -1,5 +1,5 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../basics/clock.ts'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { withPolling } from '../dashboard/features/connection/polling.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
 import { withSwarm } from '../dashboard/state/change-state.ts'

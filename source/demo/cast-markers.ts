@@ -1,4 +1,4 @@
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import { isRoutine, newestEntryNumber } from '../dashboard/state/journal.ts'
 import { describeEntry } from '../dashboard/state/journal-text.ts'
 import { liveStateOf } from '../dashboard/state/live-state.ts'

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { visibleText } from '../dashboard/components/text/visible-text.ts'
+import { visibleText } from '../basics/visible-text.ts'
 import type { Event } from '../dashboard/runtime/program.ts'
 import { findEndPrompt, type Shell } from '../dashboard/runtime/terminal-port.ts'
 import type { TerminalSize } from '../dashboard/state/terminal-size.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { textWidth } from '../../source/dashboard/components/text/cells.ts'
+import { textWidth } from '../../source/basics/cells.ts'
 import { withSwarm, withUi } from '../../source/dashboard/state/change-state.ts'
 import type { State } from '../../source/dashboard/state/state.ts'
 import { NOW, nodeIdOf, serviceIdOf } from '../helpers/builders/api.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import fc from 'fast-check'
-import { visibleText } from '../../source/dashboard/components/text/visible-text.ts'
+import { visibleText } from '../../source/basics/visible-text.ts'
 import { codeSpan, formatFencedLine, tableCodeSpan } from '../../source/report/markdown.ts'
 import { withoutCode } from '../helpers/texts/without-code.ts'
 

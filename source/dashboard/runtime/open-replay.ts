@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { visibleText } from '../components/text/visible-text.ts'
+import { visibleText } from '../../basics/visible-text.ts'
 import { loadTimeline } from '../features/history/replay/load-timeline.ts'
 import type { Timeline } from '../features/history/replay/timeline.ts'
 import { beginReplay, showMoment } from '../features/history/seek.ts'

@@ -1,3 +1,4 @@
+import { visibleText } from '../../basics/visible-text.ts'
 import type { EditProblem } from '../../operations/service-edit/check-edit.ts'
 import {
   listChangedPaths,
@@ -12,7 +13,6 @@ import { convertServiceSpec } from '../../simulator/control-api/convert-service.
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { removeRpcPrefix } from '../../swarm/connection/engine-problem.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
-import { visibleText } from '../components/text/visible-text.ts'
 import type { Effect } from '../state/effect.ts'
 import type { EditDraft, EditorResult } from '../state/form.ts'
 import { type FileProblem, formatSpecFile, locateProblem, parseSpecFile } from './spec-file.ts'

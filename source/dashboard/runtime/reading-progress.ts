@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { formatMemory } from '../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
-import { visibleText } from '../components/text/visible-text.ts'
+import { visibleText } from '../../basics/visible-text.ts'
 
 /** How far the reading of a file is, on standard error. */
 export type ReadingProgress = {

@@ -1,4 +1,4 @@
-import { NARROW } from '../components/text/fast-segmenter.ts'
+import { NARROW } from '../../basics/fast-segmenter.ts'
 import { PLAIN_STYLE, readCells, type StyledCells } from './styled-cells.ts'
 
 /**

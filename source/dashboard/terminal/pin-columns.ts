@@ -1,5 +1,5 @@
-import { textWidth } from '../components/text/cells.ts'
-import { NARROW } from '../components/text/fast-segmenter.ts'
+import { textWidth } from '../../basics/cells.ts'
+import { NARROW } from '../../basics/fast-segmenter.ts'
 
 /**
  * Keeps text in its columns on every terminal: the width of an emoji or a combining mark depends on the terminal's

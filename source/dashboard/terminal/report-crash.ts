@@ -1,6 +1,6 @@
 import packageJson from '../../../package.json' with { type: 'json' }
+import { visibleText } from '../../basics/visible-text.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
-import { visibleText } from '../components/text/visible-text.ts'
 
 export const EXIT_CRASHED = 70
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
+import { visibleText } from '../../basics/visible-text.ts'
 import { toPrintableCommand } from '../components/text/command.ts'
-import { visibleText } from '../components/text/visible-text.ts'
 import { explainFailure } from '../features/connection/explain-failure.ts'
 import type { Connection } from '../runtime/connect.ts'
 import { watchMemory } from '../runtime/limit-memory.ts'

@@ -1,10 +1,10 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
+import { visibleText } from '../../basics/visible-text.ts'
 import type { Exec } from '../../engine/nodes/exec.ts'
 import { stopProcess, TOOL_OPTIONS } from '../../engine/stop-process.ts'
 import { killOnExit } from '../../engine/watchdog.ts'
-import { visibleText } from '../components/text/visible-text.ts'
 import { findEndPrompt, type Shell } from '../runtime/terminal-port.ts'
 
 /**

@@ -1,4 +1,4 @@
-import { visibleText } from '../components/text/visible-text.ts'
+import { visibleText } from '../../basics/visible-text.ts'
 import type { TerminalPort } from '../runtime/terminal-port.ts'
 import type { ExternalPrograms } from './external-program.ts'
 

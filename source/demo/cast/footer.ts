@@ -1,6 +1,6 @@
-import { cutToWidth, textWidth } from '../../dashboard/components/text/cells.ts'
+import { cutToWidth, textWidth } from '../../basics/cells.ts'
+import { visibleText } from '../../basics/visible-text.ts'
 import { span, textOfRow } from '../../dashboard/components/text/row.ts'
-import { visibleText } from '../../dashboard/components/text/visible-text.ts'
 import { wrapRow } from '../../dashboard/components/text/wrap.ts'
 import { formatKey } from '../../dashboard/state/key-groups.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'

@@ -1,5 +1,5 @@
-import { cutToWidth, splitGraphemes, takeCells, textWidth } from '../../dashboard/components/text/cells.ts'
-import { visibleText } from '../../dashboard/components/text/visible-text.ts'
+import { cutToWidth, splitGraphemes, takeCells, textWidth } from '../../basics/cells.ts'
+import { visibleText } from '../../basics/visible-text.ts'
 import { EMPTY_CELL, type ScreenCell, type ScreenRow } from '../cast/headless-screen.ts'
 import type { Box } from '../picture/character-boxes.ts'
 import { type CellColours, getCellColours, type WindowColours } from '../picture/palette.ts'

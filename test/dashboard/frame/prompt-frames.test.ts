@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { textWidth } from '../../../source/dashboard/components/text/cells.ts'
+import { textWidth } from '../../../source/basics/cells.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'
 import { apiManager, apiService, apiTasks } from '../../helpers/builders/api.ts'
 import { wellReading } from '../../helpers/builders/cluster.ts'

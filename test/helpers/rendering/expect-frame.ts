@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { textWidth } from '../../../source/dashboard/components/text/cells.ts'
+import { textWidth } from '../../../source/basics/cells.ts'
 import { visibleRecoveryCard } from '../../../source/dashboard/features/recovery/recovery.ts'
 import { currentView } from '../../../source/dashboard/state/screen.ts'
 import type { State } from '../../../source/dashboard/state/state.ts'

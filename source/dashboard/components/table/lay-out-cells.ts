@@ -1,5 +1,5 @@
+import { textWidth } from '../../../basics/cells.ts'
 import { lazy, memoize } from '../../../basics/memoize.ts'
-import { textWidth } from '../text/cells.ts'
 import type { Row, Span } from '../text/row.ts'
 import { joinRows, span } from '../text/row.ts'
 import type { Typesetter } from '../text/typesetter.ts'

@@ -1,6 +1,6 @@
 import { sum } from '../../../basics/amounts.ts'
+import { textWidth } from '../../../basics/cells.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
-import { textWidth } from '../text/cells.ts'
 import { findTag } from '../text/cut-name.ts'
 import type { Row, Span } from '../text/row.ts'
 import { textOfRow } from '../text/row.ts'

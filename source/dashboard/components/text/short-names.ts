@@ -1,9 +1,9 @@
+import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from '../../../basics/cells.ts'
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { PRINTABLE, visibleText } from '../../../basics/visible-text.ts'
 import type { Cluster } from '../../../swarm/cluster/cluster.ts'
 import type { State } from '../../state/state.ts'
-import { cutEnd, cutMiddle, cutStart, splitGraphemes, textWidth } from './cells.ts'
 import { cutName, measureWidest } from './cut-name.ts'
-import { PRINTABLE, visibleText } from './visible-text.ts'
 
 /** Returns a name as it is drawn. */
 export type ShortName = (name: string) => string

@@ -1,4 +1,4 @@
-import { splitGraphemes, takeCells, textWidth } from './cells.ts'
+import { splitGraphemes, takeCells, textWidth } from '../../../basics/cells.ts'
 import type { Row, Span } from './row.ts'
 import { mergeSpans, span } from './row.ts'
 

@@ -1,6 +1,6 @@
+import { textWidth } from '../../../basics/cells.ts'
 import { BORDER_COLUMNS, BORDER_ROWS } from '../../components/area.ts'
 import { type Fact, partsRow } from '../../components/facts/fact.ts'
-import { textWidth } from '../../components/text/cells.ts'
 import { type Row, span } from '../../components/text/row.ts'
 import { type Typesetter, typesetterOf } from '../../components/text/typesetter.ts'
 import { PLAIN, QUIET } from '../../components/theme/theme.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { textWidth } from '../../../../source/dashboard/components/text/cells.ts'
-import { visibleText } from '../../../../source/dashboard/components/text/visible-text.ts'
+import { textWidth } from '../../../../source/basics/cells.ts'
+import { visibleText } from '../../../../source/basics/visible-text.ts'
 import type { Glyphs } from '../../../../source/dashboard/components/theme/glyphs.ts'
 import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
 

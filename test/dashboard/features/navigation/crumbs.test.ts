@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { textWidth } from '../../../../source/dashboard/components/text/cells.ts'
+import { textWidth } from '../../../../source/basics/cells.ts'
 import { textOfRow } from '../../../../source/dashboard/components/text/row.ts'
 import { typesetterOf } from '../../../../source/dashboard/components/text/typesetter.ts'
 import { listCrumbs } from '../../../../source/dashboard/features/navigation/crumbs.ts'

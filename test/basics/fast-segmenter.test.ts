@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import stringWidth from 'original-string-width'
-import { FastSegmenter, NARROW } from '../../../../source/dashboard/components/text/fast-segmenter.ts'
-import { GLYPHS } from '../../../../source/dashboard/components/theme/glyphs.ts'
-import { anyCharacter } from '../../../helpers/texts/hostile-text.ts'
+import { FastSegmenter, NARROW } from '../../source/basics/fast-segmenter.ts'
+import { GLYPHS } from '../../source/dashboard/components/theme/glyphs.ts'
+import { anyCharacter } from '../helpers/texts/hostile-text.ts'
 
 test('what the bundle measures by its length is as long as it is wide', () => {
   const isNarrow = new RegExp(`[${NARROW}]`)

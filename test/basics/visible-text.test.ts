@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { splitGraphemes, textWidth } from '../../../../source/dashboard/components/text/cells.ts'
-import { visibleJson, visibleText } from '../../../../source/dashboard/components/text/visible-text.ts'
-import { anyCharacter, hostileText } from '../../../helpers/texts/hostile-text.ts'
+import { splitGraphemes, textWidth } from '../../source/basics/cells.ts'
+import { visibleJson, visibleText } from '../../source/basics/visible-text.ts'
+import { anyCharacter, hostileText } from '../helpers/texts/hostile-text.ts'
 
 const CASES: readonly (readonly [title: string, text: string, shown: string, inAscii: string])[] = [
   ['plain text', 'web.1 ready', 'web.1 ready', 'web.1 ready'],
