@@ -1,11 +1,24 @@
+import {
+  DAY_HOURS,
+  DAY_MS,
+  DAY_SECONDS,
+  HOUR_MINUTES,
+  HOUR_MS,
+  HOUR_SECONDS,
+  MINUTE_MS,
+  MINUTE_SECONDS,
+  SECOND_MS,
+  WEEK_MS,
+} from './time-units.ts'
+
 /** Formats a duration exactly, as for a setting: `1 min 30 s`, `1.5 s`, `500 ms`, `2 h`. */
 export function formatDuration(ms: number): string {
-  if (ms < 1000) return ms === 0 ? '0 s' : `${ms} ms`
+  if (ms < SECOND_MS) return ms === 0 ? '0 s' : `${ms} ms`
   const belowMinute = ms % MINUTE_MS
   const parts: readonly (readonly [amount: number, unit: string])[] = [
     [Math.floor(ms / HOUR_MS), 'h'],
-    [Math.floor(ms / MINUTE_MS) % 60, 'min'],
-    belowMinute < 1000 ? [belowMinute, 'ms'] : [belowMinute / 1000, 's'],
+    [Math.floor(ms / MINUTE_MS) % HOUR_MINUTES, 'min'],
+    belowMinute < SECOND_MS ? [belowMinute, 'ms'] : [belowMinute / SECOND_MS, 's'],
   ]
   return parts
     .filter(([amount]) => amount > 0)
@@ -15,7 +28,7 @@ export function formatDuration(ms: number): string {
 
 /** Formats a measured duration, rounded to at most two units: `0.4 s`, `14 s`, `3 min 20 s`, `1 h 2 min`, `2 d 3 h`. */
 export function formatRoundedDuration(ms: number): string {
-  const seconds = Math.max(0, ms) / 1000
+  const seconds = Math.max(0, ms) / SECOND_MS
   if (seconds === 0) return '0 s'
   if (seconds < 9.95) return `${Math.max(0.1, Math.round(seconds * 10) / 10)} s`
   const whole = Math.round(seconds)
@@ -36,7 +49,7 @@ function formatTwoUnits(seconds: number, [large, largeName]: Unit, [small, small
 
 /** Formats a duration with one unit, for places with little room: `42 s`, `2 min`, `3 h`. */
 export function formatShortDuration(ms: number): string {
-  const seconds = Math.max(0, Math.floor(ms / 1000))
+  const seconds = Math.max(0, Math.floor(ms / SECOND_MS))
   if (seconds < 2 * MINUTE_SECONDS) return `${seconds} s`
   if (seconds < 2 * HOUR_SECONDS) return `${Math.floor(seconds / MINUTE_SECONDS)} min`
   return seconds < 2 * DAY_SECONDS
@@ -47,27 +60,20 @@ export function formatShortDuration(ms: number): string {
 /** The longest result of `formatShortDuration`: `119 min`. */
 export const SHORT_DURATION_WIDTH = 7
 
-const MINUTE_MS = 60_000
-const HOUR_MS = 3_600_000
-
-const MINUTE_SECONDS = 60
-const HOUR_SECONDS = 3600
-const DAY_SECONDS = 86_400
-
 /**
  * Formats a duration as the docker CLI does, in lower case as in its CURRENT STATE column: `about a minute`, `3 hours`.
  * A negative duration counts as 0: the clock of another machine can be ahead.
  * Source: docker/go-units duration.go (HumanDuration).
  */
 export function formatDockerDuration(ms: number): string {
-  const seconds = Math.floor(Math.max(0, Number.isFinite(ms) ? ms : 0) / 1_000)
+  const seconds = Math.floor(Math.max(0, Number.isFinite(ms) ? ms : 0) / SECOND_MS)
   if (seconds < 1) return 'less than a second'
   if (seconds === 1) return '1 second'
-  if (seconds < 60) return `${seconds} seconds`
+  if (seconds < MINUTE_SECONDS) return `${seconds} seconds`
 
-  const minutes = Math.floor(seconds / 60)
+  const minutes = Math.floor(seconds / MINUTE_SECONDS)
   if (minutes === 1) return 'about a minute'
-  if (minutes < 60) return `${minutes} minutes`
+  if (minutes < HOUR_MINUTES) return `${minutes} minutes`
 
   const hours = Math.floor(ms / HOUR_MS + 0.5)
   if (hours === 1) return 'about an hour'
@@ -78,7 +84,6 @@ export function formatDockerDuration(ms: number): string {
   return `${Math.floor(Math.floor(ms / HOUR_MS) / YEAR_HOURS)} years`
 }
 
-const DAY_HOURS = 24
 const WEEK_HOURS = 7 * DAY_HOURS
 const MONTH_HOURS = 30 * DAY_HOURS
 const YEAR_HOURS = 365 * DAY_HOURS
@@ -89,7 +94,7 @@ const YEAR_HOURS = 365 * DAY_HOURS
  */
 export function parseDuration(text: string): number | null {
   const [, sign, rest = ''] = /^([+-]?)(.*)$/.exec(text) ?? []
-  const ms = NUMBER.test(rest) ? Number(rest) * 1_000 : sumNumbersWithUnits(rest)
+  const ms = NUMBER.test(rest) ? Number(rest) * SECOND_MS : sumNumbersWithUnits(rest)
   return ms === null ? null : Math.round(ms) * (sign === '-' && ms > 0 ? -1 : 1)
 }
 
@@ -109,12 +114,12 @@ function sumNumbersWithUnits(text: string): number | null {
 
 const UNITS: readonly (readonly [name: RegExp, ms: number])[] = [
   [/^ms$/i, 1],
-  [/^s(?:ec(?:ond)?s?)?$/i, 1_000],
+  [/^s(?:ec(?:ond)?s?)?$/i, SECOND_MS],
   // `5M` can mean months.
-  [/^(?:m|min(?:ute)?s?)$/, 60_000],
-  [/^h(?:(?:ou)?rs?)?$/i, 3_600_000],
-  [/^d(?:ays?)?$/i, 86_400_000],
-  [/^w(?:eeks?)?$/i, 604_800_000],
+  [/^(?:m|min(?:ute)?s?)$/, MINUTE_MS],
+  [/^h(?:(?:ou)?rs?)?$/i, HOUR_MS],
+  [/^d(?:ays?)?$/i, DAY_MS],
+  [/^w(?:eeks?)?$/i, WEEK_MS],
 ]
 
 /**
@@ -130,16 +135,14 @@ const RFC_3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/
 
 /** An estimated duration, without false precision: `a moment`, `6 s`, `1 min 20 s`, `12 min`. */
 export function formatRoughDuration(ms: number): string {
-  const seconds = Math.round(ms / 1000)
+  const seconds = Math.round(ms / SECOND_MS)
   if (seconds < 2) return A_MOMENT
-  if (seconds < MINUTE) return `${seconds} s`
-  if (seconds < 10 * MINUTE) {
-    const rest = Math.floor((seconds % MINUTE) / 10) * 10
-    return `${Math.floor(seconds / MINUTE)} min${rest === 0 ? '' : ` ${rest} s`}`
+  if (seconds < MINUTE_SECONDS) return `${seconds} s`
+  if (seconds < 10 * MINUTE_SECONDS) {
+    const rest = Math.floor((seconds % MINUTE_SECONDS) / 10) * 10
+    return `${Math.floor(seconds / MINUTE_SECONDS)} min${rest === 0 ? '' : ` ${rest} s`}`
   }
-  return `${Math.round(seconds / MINUTE)} min`
+  return `${Math.round(seconds / MINUTE_SECONDS)} min`
 }
 
 export const A_MOMENT = 'a moment'
-
-const MINUTE = 60

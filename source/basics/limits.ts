@@ -1,8 +1,9 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './time-units.ts'
+
 /** The most bytes that an answer or an output may have, and the longest time that it may take. */
 export type Limit = { readonly bytes: number; readonly ms: number }
 
 const [KIB, MIB] = [2 ** 10, 2 ** 20]
-const [SECOND, MINUTE, HOUR] = [1_000, 60_000, 3_600_000]
 
 /**
  * The limits on everything that engines and child processes send. They only stop faults, and are far above what real
@@ -12,14 +13,14 @@ export const LIMITS = {
   /** The body of one answer. Its time starts with the headers. `findAnswerLimit` has the paths of each kind. */
   answers: {
     /** 10,000 tasks have about 20 MiB. The longest string of Node has 512 MiB. */
-    largeList: { bytes: 256 * MIB, ms: 10 * MINUTE },
-    list: { bytes: 64 * MIB, ms: 5 * MINUTE },
+    largeList: { bytes: 256 * MIB, ms: 10 * MINUTE_MS },
+    list: { bytes: 64 * MIB, ms: 5 * MINUTE_MS },
     /** A container takes about 2 KiB. */
-    nodeList: { bytes: 32 * MIB, ms: 5 * MINUTE },
+    nodeList: { bytes: 32 * MIB, ms: 5 * MINUTE_MS },
     /** Swarm stores objects of up to 1.5 MB, and JSON needs up to six bytes for a character. */
-    object: { bytes: 16 * MIB, ms: 2 * MINUTE },
+    object: { bytes: 16 * MIB, ms: 2 * MINUTE_MS },
     /** The measurements of a container have about 4 KiB. */
-    short: { bytes: MIB, ms: 30 * SECOND },
+    short: { bytes: MIB, ms: 30 * SECOND_MS },
   },
   /** For all answers that are arriving, together. */
   answerBudgetBytes: 384 * MIB,
@@ -32,60 +33,60 @@ export const LIMITS = {
   /** Whole calls, with the wait for their headers. The readings of the dashboard adapt: see `reading-timeouts.ts`. */
   callsMs: {
     /** Longer than the 20 s after which the engine itself aborts a call to the leader. */
-    fetch: 25 * SECOND,
+    fetch: 25 * SECOND_MS,
     /** An update makes up to three short calls. Without a leader, each can take those 20 s. */
-    operation: 45 * SECOND,
+    operation: 45 * SECOND_MS,
     /** Also waits for a manager to leave the raft, or for networks that are still in use. */
-    removal: 90 * SECOND,
+    removal: 90 * SECOND_MS,
     /** An engine that leaves first stops its tasks. */
-    membership: 2 * MINUTE,
+    membership: 2 * MINUTE_MS,
     /** Swarm waits for a silent node until that node is down. Over ssh, the first call includes a login. */
-    logTail: 15 * SECOND,
-    planReading: 90 * SECOND,
+    logTail: 15 * SECOND_MS,
+    planReading: 90 * SECOND_MS,
     /** Networks, secrets and configs together, for a plan or an export. */
-    lists: 30 * SECOND,
+    lists: 30 * SECOND_MS,
     /** A question waits 2 s for its plan. If the lists take longer than this, the plan is made without them. */
-    planIds: SECOND,
+    planIds: SECOND_MS,
     /** The reading waits for them. After this time it goes on without them. */
-    clusterVolumes: 2 * SECOND,
+    clusterVolumes: 2 * SECOND_MS,
     /** Longer than the engine's own limits for a registry that does not answer. */
-    registry: 90 * SECOND,
+    registry: 90 * SECOND_MS,
     /** A yes waits for this answer. The engine gives a silent registry 15 s, and then reports the reason. */
-    imageLookup: 20 * SECOND,
+    imageLookup: 20 * SECOND_MS,
     /** ssh gives up after 30 s without a connection, and reports the reason. */
-    nodeLogin: 45 * SECOND,
-    nodeRead: 45 * SECOND,
+    nodeLogin: 45 * SECOND_MS,
+    nodeRead: 45 * SECOND_MS,
     /** Measurements on the connected engine wait for the readings of the swarm. */
-    sharedNodeRead: 5 * MINUTE,
+    sharedNodeRead: 5 * MINUTE_MS,
     /** For all images of a prune together. After this time the question calls the remaining ones local. */
-    imageOrigins: 10 * SECOND,
-    prune: 10 * MINUTE,
-    shellStart: 30 * SECOND,
-    shellControl: 3 * SECOND,
+    imageOrigins: 10 * SECOND_MS,
+    prune: 10 * MINUTE_MS,
+    shellStart: 30 * SECOND_MS,
+    shellControl: 3 * SECOND_MS,
     /** A simulation answers only after its current step, which takes long in a large swarm. */
-    simulation: 10 * SECOND,
+    simulation: 10 * SECOND_MS,
     /** The same for `swarmtop machine`, and for a new cluster, whose engine first stops its tasks. */
-    simulationChange: MINUTE,
+    simulationChange: MINUTE_MS,
   },
 
   /** The silence of a shared ssh login. `replace` leaves a ping time for a new login. `close` begins after it. */
-  sharedLoginMs: { replace: 5 * SECOND, close: 25 * SECOND },
+  sharedLoginMs: { replace: 5 * SECOND_MS, close: 25 * SECOND_MS },
 
   /** Child processes. They are stopped at their limit. */
   programs: {
     /** The copy simulates one hour, and its time passes while the command sleeps. */
-    planned: { bytes: 64 * MIB, ms: HOUR },
+    planned: { bytes: 64 * MIB, ms: HOUR_MS },
     /** A command that has passed its plan. A stop leaves its work half done, so the limit is very high. */
-    confirmed: { bytes: 1024 * MIB, ms: 24 * HOUR },
-    alert: { bytes: MIB, ms: MINUTE },
+    confirmed: { bytes: 1024 * MIB, ms: DAY_MS },
+    alert: { bytes: MIB, ms: MINUTE_MS },
     /** `docker stats` and the like in the ssh session of a node. The time includes the login. */
-    onNode: { bytes: MIB, ms: 2 * MINUTE },
+    onNode: { bytes: MIB, ms: 2 * MINUTE_MS },
     /** `docker system dial-stdio` there, for one answer. The time includes the engine's work, such as a prune. */
-    apiOnNode: { bytes: 32 * MIB, ms: 10 * MINUTE },
+    apiOnNode: { bytes: 32 * MIB, ms: 10 * MINUTE_MS },
     /** The user may have to allow the access to a keychain. */
-    credentialHelper: { bytes: MIB, ms: 30 * SECOND },
+    credentialHelper: { bytes: MIB, ms: 30 * SECOND_MS },
     /** `ssh -G`, `stty` and `mkfifo`. */
-    tool: { bytes: MIB, ms: 5 * SECOND },
+    tool: { bytes: MIB, ms: 5 * SECOND_MS },
   },
   /** The bodies of all requests of a planned command. The copy keeps them for its replays. */
   plannedRequestBytes: 64 * MIB,
@@ -96,7 +97,7 @@ export const LIMITS = {
   /** From SIGTERM to SIGKILL. swarmtop ends within a second of Ctrl+C. */
   stopGraceMs: 500,
   /** From the end of a program to the end of its output, which a busy machine relays late. */
-  outputEndMs: 3 * SECOND,
+  outputEndMs: 3 * SECOND_MS,
 
   /** Streams last, so only the memory for their unfinished parts is limited. A shell is read as fast as it is shown. */
   streams: {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { OutputOptions, Plugin } from 'rolldown'
 import { minifySync, transformSync } from 'rolldown/utils'
 import packageJson from '../../package.json' with { type: 'json' }
+import { SECOND_MS } from '../basics/time-units.ts'
 import { SHELLS } from '../cli/commands.ts'
 import { DASHBOARD_NAMES } from '../cli/configuration/dashboard-names.ts'
 import { readScenarioText } from '../simulator/scenarios/built-in/read-text.ts'
@@ -74,7 +75,10 @@ export const addFiles: Plugin = {
     for (const name of SCENARIO_NAMES) add(`scenarios/${name}.yaml`, readScenarioText(name))
     // https://reproducible-builds.org/specs/source-date-epoch
     const { SOURCE_DATE_EPOCH: epoch } = process.env
-    add('swarmtop.1', formatManPage(packageJson, epoch === undefined ? new Date() : new Date(Number(epoch) * 1000)))
+    add(
+      'swarmtop.1',
+      formatManPage(packageJson, epoch === undefined ? new Date() : new Date(Number(epoch) * SECOND_MS)),
+    )
     for (const shell of SHELLS) {
       const file = `completion/swarmtop.${shell}`
       add(file, fillTemplate(shell, readFileSync(join(import.meta.dirname, file), 'utf8')))

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path'
 import { assertNever } from '../basics/assert-never.ts'
 import { suggestWord } from '../basics/text.ts'
+import { DAY_MS, HOUR_MS } from '../basics/time-units.ts'
 import type { GivenOptions, RecordOptions, SimulationOptions, SourceOptions } from '../dashboard/runtime/options.ts'
 import { MAX_ELECTION_MS } from '../dashboard/state/lost-quorum.ts'
 import { SCENARIO_NAMES } from '../simulator/scenarios/names.ts'
@@ -197,7 +198,7 @@ function readLiveCommand(
 const WATCH_INTERVAL_MS = 5000
 
 const readMinDuration = (flags: Flags): number =>
-  readDuration('--for', flags.for, { defaultMs: 30_000, minMs: 0, maxMs: 24 * 3_600_000 })
+  readDuration('--for', flags.for, { defaultMs: 30_000, minMs: 0, maxMs: DAY_MS })
 
 /** The default is the duration of the longest election. */
 const readWait = ({ wait }: Flags): number =>
@@ -253,7 +254,7 @@ function readOptions(flags: Flags, environment: NodeJS.ProcessEnv): GivenOptions
       max: 1_000_000_000,
       unit: 'bytes',
     }),
-    intervalMs: readDuration('--interval', flags.interval, { defaultMs: null, minMs: 100, maxMs: 3_600_000 }),
+    intervalMs: readDuration('--interval', flags.interval, { defaultMs: null, minMs: 100, maxMs: HOUR_MS }),
     isReadOnly: flags.readOnly === true,
     isAscii: flags.ascii === true,
     hasColour: flags.color !== false && (environment.NO_COLOR ?? '') === '',
@@ -284,7 +285,7 @@ function readReport({ from, to }: Flags, [file = '']: readonly string[]): Parsed
 }
 
 function readRender(flags: Flags, [file = '']: readonly string[]): ParsedCommand {
-  const limits = { defaultMs: null, minMs: 0, maxMs: 1000 * 3_600_000 }
+  const limits = { defaultMs: null, minMs: 0, maxMs: 1000 * HOUR_MS }
   const [fromMs, toMs] = [readDuration('--from', flags.from, limits), readDuration('--to', flags.to, limits)]
   if (fromMs !== null && toMs !== null && toMs <= fromMs)
     throw new UsageError(`--to must be later than --from ${flags.from}: both are counted from the start of the cast`)
@@ -297,7 +298,7 @@ function readRender(flags: Flags, [file = '']: readonly string[]): ParsedCommand
     fromMs,
     toMs,
     speed: readSpeed(flags, null),
-    maxPauseMs: readDuration('--max-pause', flags.maxPause, { defaultMs: null, minMs: 100, maxMs: 3_600_000 }),
+    maxPauseMs: readDuration('--max-pause', flags.maxPause, { defaultMs: null, minMs: 100, maxMs: HOUR_MS }),
   }
 }
 

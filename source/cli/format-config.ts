@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../basics/time-units.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options, SourceOptions } from '../dashboard/runtime/options.ts'
@@ -16,7 +17,7 @@ export function formatConfig(options: Options, source: Source): string {
       context: endpoint.context === '' ? null : endpoint.context,
       tls: endpoint.kind === 'tcp' && endpoint.tls !== null,
     })),
-    interval: options.intervalMs / 1000,
+    interval: options.intervalMs / SECOND_MS,
     readOnly: options.isReadOnly,
     ascii: options.isAscii,
     color: options.hasColour,

@@ -1,5 +1,6 @@
 import { parseByteSize } from '../basics/amounts.ts'
 import { parseDuration } from '../basics/durations.ts'
+import { HOUR_MS, SECOND_MS } from '../basics/time-units.ts'
 import { UsageError } from './parse-flags.ts'
 
 /** Returns `defaultValue` without a text. */
@@ -36,11 +37,10 @@ export function readDuration<Default extends number | null>(
 ): number | Default {
   if (text === undefined) return defaultMs
   const seconds = text.trim() === '' ? Number.NaN : Number(text)
-  const ms = Number.isNaN(seconds) ? parseDuration(text) : Math.round(seconds * 1000)
+  const ms = Number.isNaN(seconds) ? parseDuration(text) : Math.round(seconds * SECOND_MS)
   if (ms !== null && ms >= minMs && ms <= maxMs) return ms
   const limits = `from ${formatLimit(minMs)} to ${formatLimit(maxMs)}`
   throw new UsageError(`${name} must be a duration ${limits}, like 30s or 1m30s, not "${text}"`)
 }
 
-const HOUR_MS = 3_600_000
-const formatLimit = (ms: number): string => (ms >= HOUR_MS ? `${ms / HOUR_MS}h` : `${ms / 1000}s`)
+const formatLimit = (ms: number): string => (ms >= HOUR_MS ? `${ms / HOUR_MS}h` : `${ms / SECOND_MS}s`)

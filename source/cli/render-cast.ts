@@ -1,4 +1,5 @@
 import { formatDuration } from '../basics/durations.ts'
+import { HOUR_MS, SECOND_MS } from '../basics/time-units.ts'
 import { type Cast, type CastEvent, measureCast } from '../demo/cast/cast.ts'
 import type { CastSpool } from '../demo/cast/cast-spool.ts'
 import { cutEvents, shortenPauses } from '../demo/cast/edit-cast.ts'
@@ -79,11 +80,11 @@ async function* refuseLateStart(
 async function refuseLongAnimation(file: string, cast: Cast): Promise<void> {
   const { durationMs } = await measureCast(cast)
   if (durationMs <= MAX_ANIMATION_MS) return
-  const length = `${formatDuration(Math.ceil(durationMs / 1000) * 1000)}, and the limit is ${formatDuration(MAX_ANIMATION_MS)}`
+  const length = `${formatDuration(Math.ceil(durationMs / SECOND_MS) * SECOND_MS)}, and the limit is ${formatDuration(MAX_ANIMATION_MS)}`
   throw new RenderFailed(`The animation of ${file} would last ${length}: use --from and --to, --max-pause or --speed`)
 }
 
-const MAX_ANIMATION_MS = 3_600_000
+const MAX_ANIMATION_MS = HOUR_MS
 
 async function addKeys(cast: Cast, spool: CastSpool): Promise<Cast> {
   const footer = new Footer({ size: cast, showsKeys: true, output: event => spool.add(event) })

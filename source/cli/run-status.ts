@@ -1,4 +1,5 @@
 import { type Clock, SYSTEM_CLOCK } from '../basics/clock.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import { visibleJson, visibleText } from '../basics/visible-text.ts'
 import { explainFailure } from '../dashboard/features/connection/explain-failure.ts'
 import { connect, type EngineConnection } from '../dashboard/runtime/connect.ts'
@@ -113,7 +114,7 @@ function printReading(state: State, reading: Reading, source: StatusSource, { as
     advice,
     problems: state.swarm.polling.link.kind === 'no-leader' ? [noLeader, ...problems] : problems,
   }
-  const age = isOld ? { ageSeconds: Math.round((state.now - reading.receivedAt) / 1000) } : {}
+  const age = isOld ? { ageSeconds: Math.round((state.now - reading.receivedAt) / SECOND_MS) } : {}
   const time = new Date(isOld ? reading.receivedAt : state.now).toISOString()
   const reported = advice.map(({ steps: _, ...entry }) => entry)
   const report = createStatusReport({ source, time, cluster, ...age, ...judgement, advice: reported })

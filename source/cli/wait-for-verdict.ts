@@ -1,4 +1,5 @@
 import { type Clock, SYSTEM_CLOCK, sleep, withTimeout } from '../basics/clock.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import { withPolling } from '../dashboard/features/connection/polling.ts'
 import type { Program } from '../dashboard/runtime/program.ts'
@@ -120,7 +121,7 @@ function formatWait(reason: WaitReason, name: string, waitMs: number): string {
   if (reason === 'data') return `Waiting for ${name} to answer`
   if (reason === 'majority') return 'The leader reaches too few managers; waiting for them or for an election'
   const hint = waitMs < MAX_ELECTION_MS ? '' : ' (--wait SECONDS to wait less)'
-  return `The swarm has no leader; waiting up to ${waitMs / 1000} s for an election${hint}`
+  return `The swarm has no leader; waiting up to ${waitMs / SECOND_MS} s for an election${hint}`
 }
 
 function printNotice(notice: string): void {

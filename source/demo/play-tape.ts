@@ -1,5 +1,6 @@
 import { assertNever } from '../basics/assert-never.ts'
 import { runWithTimeout } from '../basics/clock.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import type { Cast } from './cast/cast.ts'
 import type { CastSpool } from './cast/cast-spool.ts'
 import { startCast, type TypedCommand } from './cast-builder.ts'
@@ -134,7 +135,7 @@ export async function playTape(
       if (await findPattern()) return null
       await program.advanceTo(program.now() + limitMs, findPattern)
       const place = where === 'screen' ? 'the screen' : 'the last line of the screen'
-      return isFound ? null : `Nothing on ${place} matched /${pattern.source}/ within ${limitMs / 1000} s`
+      return isFound ? null : `Nothing on ${place} matched /${pattern.source}/ within ${limitMs / SECOND_MS} s`
     }
   } finally {
     await program.close()

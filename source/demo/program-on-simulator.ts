@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events'
+import { HOUR_MS, SECOND_MS } from '../basics/time-units.ts'
 import { createSessionRecorder } from '../dashboard/features/history/recorder/session-recorder.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { openEngines } from '../dashboard/runtime/engines.ts'
@@ -69,7 +70,7 @@ export async function startProgramOnSimulator(options: {
       settings: {
         ...engines.connectionSettings(),
         bindings: KEY_ACTIONS,
-        intervalMs: options.intervalMs ?? 1000,
+        intervalMs: options.intervalMs ?? SECOND_MS,
         isReadOnly: options.isReadOnly ?? false,
         operator: 'demo',
         ...(options.isRecorded ? { recording: { file: '', startedAt: null, stopReason: null, stoppedAt: null } } : {}),
@@ -96,7 +97,7 @@ export async function startProgramOnSimulator(options: {
 const SOCKET_DIRECTORY = '/swarm'
 
 /** More than any demo needs. */
-const HISTORY_LIMITS = { bytes: 64 * 2 ** 20, ms: 12 * 3_600_000 }
+const HISTORY_LIMITS = { bytes: 64 * 2 ** 20, ms: 12 * HOUR_MS }
 
 /**
  * Loads the modules that the dashboard imports on demand. Loading takes an unpredictable time, which must not change

@@ -5,6 +5,7 @@ import { delimiter, resolve } from 'node:path'
 import timers from 'node:timers/promises'
 import { SYSTEM_CLOCK } from '../basics/clock.ts'
 import { LIMITS, type Limit } from '../basics/limits.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import { type OutputPipe, OutputTail, openOutputPipe } from './program-output.ts'
 import { signalGroup } from './stop-process.ts'
 
@@ -64,7 +65,7 @@ export async function runProgram(words: readonly string[], options: ProgramOptio
 /** Leaves out pauses as the clock's timers do, but does not keep this process alive. */
 function startTimeLimit(limitMs: number, onExceeded: () => void): NodeJS.Timeout {
   const endAt = SYSTEM_CLOCK.monotonicNow() + limitMs
-  return setInterval(() => SYSTEM_CLOCK.monotonicNow() >= endAt && onExceeded(), Math.min(limitMs, 1000)).unref()
+  return setInterval(() => SYSTEM_CLOCK.monotonicNow() >= endAt && onExceeded(), Math.min(limitMs, SECOND_MS)).unref()
 }
 
 function startProgram(

@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { parseBoolean, parseChance, parseMemory, parseNumber } from '../basics/amounts.ts'
 import { parseDuration } from '../basics/durations.ts'
+import { MILLISECOND_NS } from '../basics/time-units.ts'
 
 /**
  * A schema for a text that `parse` converts. `expected` completes the error message `NAME should be …`. `parse` returns
@@ -22,7 +23,7 @@ export const labelText = z.string()
 export const durationMs = textSchema('a duration like 250ms, 10s or 1m30s', text => rejectNegative(parseDuration(text)))
 /** Milliseconds. Times before the start are negative. */
 export const timeOffsetMs = textSchema('a time like 10s or 1m30s, or -3h for a time before the start', parseDuration)
-export const durationNs = durationMs.transform(ms => ms * 1e6)
+export const durationNs = durationMs.transform(ms => ms * MILLISECOND_NS)
 export const memoryBytes = textSchema('an amount of memory with a unit, like 256MiB or 8GiB', parseMemory)
 export const nanoCpus = textSchema('a number of CPUs like 4 or 0.25', text => {
   const cpus = parseNumber(text)

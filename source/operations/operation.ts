@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../basics/time-units.ts'
 import type { Cluster, ClusterNode, ClusterService } from '../swarm/cluster/cluster.ts'
 import { SECRET_KINDS, type SecretKind } from '../swarm/rules/secret-rules.ts'
 import { type Activate, activate } from './activate.ts'
@@ -176,4 +177,4 @@ export function followOperation(operation: Operation, watch: WatchedOperation): 
  * A reading shows an accepted change within this time, because no call of a reading takes longer. Otherwise the swarm
  * was restored from an older state.
  */
-const SHOWN_WITHIN_MS = 120_000
+const SHOWN_WITHIN_MS = 2 * MINUTE_MS

@@ -2,6 +2,7 @@ import { assertNever } from '../basics/assert-never.ts'
 import { formatList } from '../basics/name-lists.ts'
 import { formatShellCommand } from '../basics/shell-command.ts'
 import { formatCount } from '../basics/text.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiServiceSpec } from '../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../swarm/cluster/cluster.ts'
 import { formatTaskName } from '../swarm/snapshot/task.ts'
@@ -204,6 +205,6 @@ function monitor(replicas: number, now: number, monitorMs: number, previous: Pro
   const since = before ?? now
   const leftMs = since + monitorMs - now
   if (replicas === 0 || leftMs <= 0) return converged({ kind: 'running', running: replicas })
-  const text = `${replicas} of ${replicas} running, ${Math.ceil(leftMs / 1000)} s of monitoring left`
+  const text = `${replicas} of ${replicas} running, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`
   return { kind: 'running', text, done: replicas, total: replicas, steadySince: since }
 }

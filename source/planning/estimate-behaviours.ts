@@ -1,4 +1,5 @@
 import { newRecord } from '../basics/objects.ts'
+import { MINUTE_MS } from '../basics/time-units.ts'
 import { behaviourOfCommand } from '../simulator/agent/behaviour.ts'
 import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import {
@@ -147,8 +148,8 @@ function estimateFailure(failed: readonly Task[], startMs: number): Partial<Imag
 }
 
 /** A task that has run for this long will not fail like the others of its service. */
-const STABLE_AFTER_MS = 60_000
-const RECENT_MS = 10 * 60_000
+const STABLE_AFTER_MS = MINUTE_MS
+const RECENT_MS = 10 * MINUTE_MS
 /** Containers that exit by themselves differ less than this in their lifetime. */
 const LIFETIME_TOLERANCE_MS = 2_000
 

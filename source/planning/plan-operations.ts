@@ -1,3 +1,4 @@
+import { DAY_MS } from '../basics/time-units.ts'
 import type { Operation } from '../operations/operation.ts'
 import type { Plan } from '../operations/plan/plan.ts'
 import type { InjectedFault } from '../simulator/machines.ts'
@@ -44,4 +45,4 @@ function runWithSeed(
 }
 
 /** One day, and enough steps to replace several thousand tasks. */
-const LIMITS: SimulationLimits = { simulatedMs: 24 * 60 * 60_000, steps: 100_000 }
+const LIMITS: SimulationLimits = { simulatedMs: DAY_MS, steps: 100_000 }

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../basics/time-units.ts'
 import { type Tolerance, toleranceOf } from '../operations/consequences/tolerance.ts'
 import type { Operation } from '../operations/operation.ts'
 import { secretKindOf } from '../operations/operation.ts'
@@ -98,7 +99,7 @@ function toleranceAfter(operation: Operation, copy: SwarmCopy): Tolerance {
 /** The dashboard reads the swarm every second, and starts the next operation when the previous one is done. */
 const NEXT_OPERATION_DELAY_MS = 1_000
 /** The managers replace the tasks of a failed node only after they have noticed the failure. */
-const FAULT_DETECTION_MS = 60_000
+const FAULT_DETECTION_MS = MINUTE_MS
 
 /** The simulation waits for a service that was already changing only if an operation affects it. */
 function isAffected({ swarm }: SwarmCopy, operation: Operation, serviceId: string): boolean {

@@ -1,5 +1,6 @@
 import { newRecord } from '../basics/objects.ts'
 import { compareNaturally } from '../basics/text.ts'
+import { MINUTE_MS } from '../basics/time-units.ts'
 import { scheduleCertificateRenewal } from '../simulator/membership/certificates.ts'
 import { createSimulator, type Simulator } from '../simulator/simulator.ts'
 import type { Machine } from '../simulator/state/machine.ts'
@@ -46,7 +47,7 @@ export function simulateRecordedSwarm(
 }
 
 /** After this time, all managers have noticed that the quorum is lost. */
-const QUORUM_LOSS_MS = 60_000
+const QUORUM_LOSS_MS = MINUTE_MS
 
 /**
  * Clients recognise a simulated engine by this label. A recorded simulation has a label of its own, which is replaced.

@@ -1,3 +1,4 @@
+import { MILLISECOND_NS } from '../basics/time-units.ts'
 import { nextCheckAgeMs, readHealthCheck, unhealthyAgeMs } from '../simulator/agent/behaviour.ts'
 import { restartDelayMs } from '../simulator/orchestrator/restart.ts'
 import { isTerminalTask, slotKey, type Task, usesIngress } from '../simulator/state/objects.ts'
@@ -112,7 +113,7 @@ const hasNetwork = ({ spec, endpointSpec }: Task): boolean =>
   (spec.Networks ?? []).length > 0 || usesIngress(endpointSpec)
 
 const stopGraceMs = ({ spec }: Task): number =>
-  Number(spec.ContainerSpec?.StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6
+  Number(spec.ContainerSpec?.StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / MILLISECOND_NS
 
 /**
  * Containers that are created on a node at the same time slow each other down. An engine starts a few of them as fast

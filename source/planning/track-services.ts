@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../basics/time-units.ts'
 import { explainMissingSubnet } from '../simulator/allocator/endpoints.ts'
 import {
   isLiveTask,
@@ -53,7 +54,7 @@ export function keepsFailing(
   return isCrashLooping(failures, task) || (isCrashLooping(failuresBefore, task) && !hasRunLong)
 }
 
-const STABLE_AFTER_MS = 60_000
+const STABLE_AFTER_MS = MINUTE_MS
 
 /**
  * Returns whether a service has converged: no task is being started, stopped or replaced. Tasks that keep failing do

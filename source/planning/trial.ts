@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../basics/time-units.ts'
 import type { Tolerance } from '../operations/consequences/tolerance.ts'
 import { createSimulator, nextAdvanceAt, type OnChanges, type Simulator, settle } from '../simulator/simulator.ts'
 import { isLiveTask, isTerminalTask, type Node, slotKey, type Task } from '../simulator/state/objects.ts'
@@ -210,4 +211,4 @@ function countRecentFailures(swarm: Swarm): SlotFailures {
   return failures
 }
 
-const RECENT_MS = 5 * 60_000
+const RECENT_MS = 5 * MINUTE_MS

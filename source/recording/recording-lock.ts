@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { link, lstat, open, readFile, readlink, rename, rm, stat, utimes } from 'node:fs/promises'
 import { hostname } from 'node:os'
+import { MINUTE_MS, SECOND_MS } from '../basics/time-units.ts'
 import type { OpenFile } from './segment-chain.ts'
 
 /** Prevents two processes from writing to the same recording. */
@@ -46,7 +47,7 @@ export async function lockRecording(file: string, openFile: OpenFile = open): Pr
             const found = await readText(name)
             if (found !== null && found !== content) return false
             if (found === null) await createLock(name, tempName, content, openFile).catch(() => {})
-            else await utimes(name, Date.now() / 1000, Date.now() / 1000).catch(() => {})
+            else await utimes(name, Date.now() / SECOND_MS, Date.now() / SECOND_MS).catch(() => {})
             return true
           },
           release: async () => {
@@ -151,7 +152,7 @@ async function findHolder(name: string, found: string): Promise<string | null> {
 }
 
 /** Several times the interval at which the recorder renews the lock. */
-const EXPIRES_AFTER_MS = 60_000
+const EXPIRES_AFTER_MS = MINUTE_MS
 
 type LockContent = {
   readonly pid: number | null

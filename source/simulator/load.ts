@@ -1,4 +1,5 @@
 import { getField } from '../basics/objects.ts'
+import { SECOND_MS } from '../basics/time-units.ts'
 import type { ApiLoad } from '../swarm/api/simulation.ts'
 import type { Task } from './state/objects.ts'
 import { tasksOfNode, tasksOfService } from './state/store.ts'
@@ -83,7 +84,7 @@ function updateAllBackends(world: World, service: string, load: ServiceLoad): vo
 
 /** Counts the requests since the last call. The backends must not have changed in between. */
 function countRequests(world: World, load: ServiceLoad): void {
-  const requests = (load.requestsPerSecond * (world.now - load.countedAt)) / 1_000
+  const requests = (load.requestsPerSecond * (world.now - load.countedAt)) / SECOND_MS
   load.requests += requests
   load.failures += requests * (load.backendCount === 0 ? 1 : 1 - load.answeringCount / load.backendCount)
   load.countedAt = world.now

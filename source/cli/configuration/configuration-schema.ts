@@ -1,6 +1,7 @@
 import { z } from 'zod'
 import { parseBoolean } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
 import { THEME_NAMES } from '../../dashboard/state/state.ts'
 import { OFF } from '../../engine/nodes/node-rules.ts'
 import {
@@ -16,7 +17,7 @@ import { DASHBOARD_NAMES } from './dashboard-names.ts'
 import { readKey } from './read-key.ts'
 
 const MIN_INTERVAL_MS = 100
-const MAX_INTERVAL_MS = 3_600_000
+const MAX_INTERVAL_MS = HOUR_MS
 
 /** Milliseconds. */
 const interval = textSchema('a time from 100ms to 1h, like 2s, or a number of seconds', text => {

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { formatShortDuration } from '../../basics/durations.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { maskTextStrictly } from '../../swarm/masking/mask-text.ts'
 import type { StatusSource } from '../../swarm/status-report.ts'
 import type { AlertSeverity, Change } from './follow-problems.ts'
@@ -32,7 +33,7 @@ export function describeChange(
     text: truncate(maskTextStrictly(text)),
     since: new Date(since).toISOString(),
     time: new Date(time).toISOString(),
-    durationSeconds: Math.round(lastedMs / 1000),
+    durationSeconds: Math.round(lastedMs / SECOND_MS),
     source: { kind: source.kind, name: maskTextStrictly(source.name) },
   }
 }
@@ -44,6 +45,6 @@ const truncate = (text: string): string =>
 
 /** One line of the log: `2026-11-21T12:01:35.000Z end critical after 95 s: api has nothing running, 3 wanted`. */
 export function formatAlert({ event, severity, text, time, durationSeconds }: Alert): string {
-  const duration = event === 'end' ? ` after ${formatShortDuration(durationSeconds * 1000)}` : ''
+  const duration = event === 'end' ? ` after ${formatShortDuration(durationSeconds * SECOND_MS)}` : ''
   return `${time} ${event} ${severity}${duration}: ${text}`
 }

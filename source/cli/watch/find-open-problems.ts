@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { explainFailure } from '../../dashboard/features/connection/explain-failure.ts'
 import { addressUseOf } from '../../dashboard/state/address-use.ts'
 import { observedContextOf } from '../../dashboard/state/diagnosis-context.ts'
@@ -118,7 +119,7 @@ function explainMissingData(state: State, machine: string, silentMs: number): Op
   if (silentMs < MAX_SILENCE_MS) return null
   return {
     ...engine,
-    text: `No complete data for ${MAX_SILENCE_MS / 60_000} minutes; check the engine and the connection to it`,
+    text: `No complete data for ${MAX_SILENCE_MS / MINUTE_MS} minutes; check the engine and the connection to it`,
   }
 }
 

@@ -1,3 +1,5 @@
+import { HOUR_MS } from '../../basics/time-units.ts'
+
 export type AlertSeverity = 'critical' | 'degraded'
 
 /** A problem of one object of the swarm, at one time. */
@@ -45,7 +47,7 @@ export type Change = {
  */
 export const QUIET_MS = 30_000
 /** The longest absence that an end can require. After this time, a problem that has ended is dropped. */
-export const MAX_QUIET_MS = 3_600_000
+export const MAX_QUIET_MS = HOUR_MS
 
 /**
  * Decides when to report that problems begin and end. A problem begins when it has lasted `forMs`. It ends when it has

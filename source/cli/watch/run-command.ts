@@ -4,6 +4,7 @@ import type { Readable } from 'node:stream'
 import { formatMemory } from '../../basics/amounts.ts'
 import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { RELAY } from '../../engine/program-output.ts'
 import { signalGroup } from '../../engine/stop-process.ts'
 
@@ -64,7 +65,7 @@ function runInShell({ command, input, environment, onOutput }: Run, clock: Clock
     })
   }
   const { bytes: maxBytes, ms: maxMs } = LIMITS.programs.alert
-  const timer = clock.after(maxMs, () => stop(`took longer than ${maxMs / 1000} s`))
+  const timer = clock.after(maxMs, () => stop(`took longer than ${maxMs / SECOND_MS} s`))
   let outputBytes = 0
   child.stdout?.on('data', (chunk: Buffer) => {
     outputBytes += chunk.length

@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { explainEngineState } from '../../operations/remedies/remedies-for-nodes.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import { formatLocked, UNLOCK_COMMAND } from '../../swarm/cluster/autolock.ts'
@@ -96,7 +97,7 @@ function retryKeySpans(link: ConnectionStatus & { readonly kind: 'failed' }, sta
 function formatLive(state: State): string {
   const { reading } = state.swarm
   if (reading === null) return ''
-  const formatAge = (at: number) => `${String(Math.round((state.now - at) / 1000)).padStart(2)} s old`
+  const formatAge = (at: number) => `${String(Math.round((state.now - at) / SECOND_MS)).padStart(2)} s old`
   if (reading.tasksAgeMs) return `, tasks ${formatAge(reading.receivedAt - reading.tasksAgeMs)}`
   const isOld = state.now - reading.receivedAt >= OLD_MS
   return isOld || state.settings.intervalMs > OLD_MS ? `, ${formatAge(reading.receivedAt)}` : ''

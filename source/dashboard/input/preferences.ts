@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { scaleStart } from '../components/slots/time-scale.ts'
 import { findShownScale } from '../screens/place-panels.ts'
 import type { PromptCommand } from '../state/action.ts'
@@ -6,7 +7,7 @@ import { swarmNow } from '../state/clock.ts'
 import { stay } from '../state/effect.ts'
 import { isMeasuring } from '../state/node-reports.ts'
 import { type Preferences, type State, THEME_NAMES } from '../state/state.ts'
-import { fixedWindowMs, formatTimeWindow, MINUTE_MS } from '../state/time-window.ts'
+import { fixedWindowMs, formatTimeWindow } from '../state/time-window.ts'
 
 export const PREFERENCE_COMMANDS: readonly PromptCommand[] = [
   {

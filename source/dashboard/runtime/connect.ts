@@ -1,6 +1,7 @@
 import { homedir, hostname, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { SYSTEM_CLOCK } from '../../basics/clock.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { FlightRecorder } from '../features/history/recorder/flight-recorder.ts'
 import { HEADLESS_LOGIC } from '../headless.ts'
 import { notify } from '../state/change-state.ts'
@@ -51,7 +52,7 @@ const NO_USER_INTERFACE: UserInterface = {
 }
 
 /** Without a terminal, no key can repeat a refused login. SSHGuard and fail2ban count refusals for up to 30 min. */
-const UNATTENDED_LOGIN_PAUSE_MS = 35 * 60_000
+const UNATTENDED_LOGIN_PAUSE_MS = 35 * MINUTE_MS
 
 /** Opens the source's engines and starts the program, which requests the first reading at once. */
 export function connect(options: {

@@ -1,6 +1,7 @@
 import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import type { Clock } from '../../basics/clock.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { Engine, LogStart } from '../../engine/engine.ts'
 import { createFile } from '../../files/write-file.ts'
@@ -199,7 +200,7 @@ const keyOf = (source: LogSource): string => `${source.kind} ${source.id}`
 /** `1795225360.578043887` for `2026-11-21T01:42:40.578043887Z`. A number would lose the last digits. */
 export function toUnixSeconds(time: string): string {
   const decimals = /\.(\d+)Z$/.exec(time)?.[1] ?? '0'
-  return `${Math.floor(Date.parse(time) / 1000)}.${decimals}`
+  return `${Math.floor(Date.parse(time) / SECOND_MS)}.${decimals}`
 }
 
 /**

@@ -1,6 +1,7 @@
 import { type Clock, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { compareNaturally } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Endpoint, SshEndpoint } from '../../engine/endpoint.ts'
 import type { EngineResult } from '../../engine/engine.ts'
 import { createApiLink, type NodeIdentity, type NodeLink, openSshLink } from '../../engine/nodes/node-link.ts'
@@ -33,7 +34,7 @@ export type NodeLinks = {
 }
 
 /** A link closes after this time without use. It outlasts the 2 minutes between two checks of a node's health. */
-const IDLE_MS = 3 * 60_000
+const IDLE_MS = 3 * MINUTE_MS
 const MAX_LINKS = 64
 
 const CLOSED: NodeResult<never> = { ok: false, problem: { kind: 'off' } }

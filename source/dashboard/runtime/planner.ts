@@ -1,6 +1,7 @@
 import type { Worker } from 'node:worker_threads'
 import { type Clock, SYSTEM_CLOCK, withTimeout } from '../../basics/clock.ts'
 import { LIMITS } from '../../basics/limits.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Engine } from '../../engine/engine.ts'
 import type { ExistingIds } from '../../planning/initial-swarm.ts'
 import type { PlanWorkerAnswer, PlanWorkerMessage, ReadingList } from '../../planning/worker-messages.ts'
@@ -10,7 +11,7 @@ import type { Event } from './program.ts'
 
 /** Sending this many objects to the worker takes one or two milliseconds. Keys are handled between two slices. */
 const SLICE_SIZE = 100
-const IDLE_MS = 60_000
+const IDLE_MS = MINUTE_MS
 /** Ten thousand tasks need a quarter of this. Above it, the worker ends and the dashboard continues. */
 const WORKER_LIMITS = { maxOldGenerationSizeMb: 2_048 }
 const LISTS: readonly ReadingList[] = ['nodes', 'services', 'tasks']

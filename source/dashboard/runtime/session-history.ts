@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../basics/time-units.ts'
 import type { SessionRecorder } from '../features/history/recorder/session-recorder.ts'
 import type { SeekableTimeline } from './perform-seek.ts'
 import type { Observe } from './program.ts'
@@ -10,7 +11,7 @@ export type SessionHistory = SeekableTimeline & {
 }
 
 /** Twelve hours. On a busy swarm 8 MiB are less: a few hours with five nodes. */
-const BOUNDS = { bytes: 8 * 2 ** 20, ms: 12 * 3_600_000 }
+const BOUNDS = { bytes: 8 * 2 ** 20, ms: 12 * HOUR_MS }
 
 /** Its modules are loaded in `begin`, after the first frame, so that they do not delay it. */
 export function createSessionHistory(bounds = BOUNDS): SessionHistory {

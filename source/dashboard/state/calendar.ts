@@ -1,3 +1,4 @@
+import { HOUR_MINUTES } from '../../basics/time-units.ts'
 import type { Preferences } from './state.ts'
 
 /** `local`: the time zone of this machine. */
@@ -34,7 +35,7 @@ export function formatTimeZone({ from, to }: { readonly from: number; readonly t
 function formatUtcOffset(at: number): string {
   const minutes = -new Date(at).getTimezoneOffset()
   const absolute = Math.abs(minutes)
-  return `UTC${minutes < 0 ? '-' : '+'}${padToTwoDigits(Math.floor(absolute / 60))}:${padToTwoDigits(absolute % 60)}`
+  return `UTC${minutes < 0 ? '-' : '+'}${padToTwoDigits(Math.floor(absolute / HOUR_MINUTES))}:${padToTwoDigits(absolute % HOUR_MINUTES)}`
 }
 
 /**

@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatDuration, formatShortDuration } from '../../basics/durations.ts'
 import { formatNames, listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { formatOperation } from '../../operations/operation.ts'
 import { formatResultDetail } from '../../operations/progress/result-detail.ts'
 import type { Fault } from '../../operations/questions/question.ts'
@@ -49,7 +50,9 @@ export function describeEntry(entry: DescribedEntry): EntryText {
     case 'quorum-lost':
       return danger('quorum lost')
     case 'answers-again':
-      return good(`connected again after ${formatDuration(1000 * Math.max(1, Math.round(entry.afterMs / 1000)))}`)
+      return good(
+        `connected again after ${formatDuration(SECOND_MS * Math.max(1, Math.round(entry.afterMs / SECOND_MS)))}`,
+      )
     case 'resumed':
       return info(`swarmtop was paused for ${formatShortDuration(entry.pausedMs)}`)
     case 'recording-stopped':

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiMachine } from '../../swarm/api/simulation.ts'
 import { majorityOf } from '../../swarm/rules/quorum.ts'
 import { displayNow, swarmPace } from './clock.ts'
@@ -169,7 +170,7 @@ function measureGapMs({ lastSignAt }: LeaderlessTime, state: State): number {
 }
 
 /** Signs that are further apart belong to different elections. */
-const MAX_GAP_MS = 60_000
+const MAX_GAP_MS = MINUTE_MS
 /** While no engine was reached, the swarm may have had a leader. */
 const MAX_COUNTED_GAP_MS = 15_000
 

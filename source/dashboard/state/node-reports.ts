@@ -1,4 +1,5 @@
 import { memoizeLast } from '../../basics/memoize.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { NodeReport } from '../../recording/line.ts'
 import { findNodesWithoutMemoryCgroup } from '../../swarm/cluster/memory-cgroup.ts'
 import { isDiskLow, type NodeHealth } from '../../swarm/nodes/health.ts'
@@ -19,8 +20,8 @@ import type { State } from './state.ts'
 export const NO_NODE_REPORTS: NodeReports = { usage: new Map(), health: new Map() }
 
 /** Older numbers are not shown as the present use. */
-const USAGE_VALID_MS = 60_000
-const KEPT_MS = 15 * 60_000
+const USAGE_VALID_MS = MINUTE_MS
+const KEPT_MS = 15 * MINUTE_MS
 
 /** `at`: by this machine's clock. */
 export function addNodeReport(reports: NodeReports, at: number, { nodeId, usage, health }: NodeReport): NodeReports {
@@ -69,7 +70,7 @@ export const readTaskUsage = (usage: NodeUsage | null, { id }: Task): Usage =>
 
 /** The health of all nodes that were read in the last minutes, by node ID. */
 export const findAllHealth = ({ swarm, now }: State): ReadonlyMap<string, NodeHealth> =>
-  listValidHealth(swarm.nodeReports.health, swarm.nodeReports.health.size === 0 ? 0 : now - (now % 60_000))
+  listValidHealth(swarm.nodeReports.health, swarm.nodeReports.health.size === 0 ? 0 : now - (now % MINUTE_MS))
 
 const listValidHealth = memoizeLast(
   (health: NodeReports['health'], now: number): ReadonlyMap<string, NodeHealth> =>

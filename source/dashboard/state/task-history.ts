@@ -2,6 +2,7 @@ import { sum } from '../../basics/amounts.ts'
 import { CopyOnWrite } from '../../basics/copy-on-write.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { type Change, diffLists } from '../../basics/sorted-lists.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../recording/entry.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import type { ObservedTask, Period } from '../../swarm/life/task-life.ts'
@@ -303,7 +304,7 @@ function dropRemovedServices(
 }
 
 /** How long the tasks of a removed service are stored. */
-const KEPT_AFTER_REMOVAL_MS = 15 * 60_000
+const KEPT_AFTER_REMOVAL_MS = 15 * MINUTE_MS
 
 /**
  * Keeps the newest tasks of every slot before older ones of any slot, so that one slot that fails all night does not

@@ -1,7 +1,5 @@
+import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import type { State } from './state.ts'
-
-export const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
 
 /** The time span of charts and of counts of failures, which do not follow events. `null`: everything that is known. */
 export const fixedWindowMs = ({ ui: { preferences } }: State): number | null =>

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../basics/durations.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { toPrintableCommand } from '../components/text/command.ts'
 import type { RecordingStatus, State } from '../state/state.ts'
 
@@ -44,6 +45,6 @@ const explainMissingFile = (recording: RecordingStatus): string =>
  * If the user quits before the first write, `startedAt` is null. The recorder still writes its data while it is closed.
  */
 function explainReplay({ file, startedAt, stoppedAt }: RecordingStatus, now: number): string {
-  const seconds = startedAt === null ? 0 : Math.max(0, Math.round(((stoppedAt ?? now) - startedAt) / 1000))
-  return `recorded ${formatDuration(seconds * 1000)} to ${file}. To replay it: ${toPrintableCommand(formatShellCommand(['swarmtop', 'replay'], [file]), false)}`
+  const seconds = startedAt === null ? 0 : Math.max(0, Math.round(((stoppedAt ?? now) - startedAt) / SECOND_MS))
+  return `recorded ${formatDuration(seconds * SECOND_MS)} to ${file}. To replay it: ${toPrintableCommand(formatShellCommand(['swarmtop', 'replay'], [file]), false)}`
 }

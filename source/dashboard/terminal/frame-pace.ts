@@ -1,4 +1,5 @@
 import type { Clock } from '../../basics/clock.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { FrameLimits } from '../runtime/options.ts'
 
 export type FrameOutput = Pick<NodeJS.WriteStream, 'bytesWritten' | 'writableNeedDrain'>
@@ -72,10 +73,10 @@ function createByteBudget(bytesPerSecond: number | null, written: number, at: nu
     /** How long until another frame may start. */
     waitMs: (written: number, now: number): number => {
       if (bytesPerSecond === null) return 0
-      const available = last.left + ((now - last.at) * bytesPerSecond) / 1000
+      const available = last.left + ((now - last.at) * bytesPerSecond) / SECOND_MS
       const left = Math.min(bytesPerSecond, available) - (written - last.written)
       last = { written, at: now, left }
-      return left > 0 ? 0 : ((1 - left) * 1000) / bytesPerSecond
+      return left > 0 ? 0 : ((1 - left) * SECOND_MS) / bytesPerSecond
     },
   }
 }

@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { createLightCastTheme } from '../picture/palette.ts'
 
@@ -41,7 +42,7 @@ export function formatCastHeader({ columns, rows, title, isLight, startedAt }: C
     version: 2,
     width: columns,
     height: rows,
-    ...(startedAt === null ? {} : { timestamp: Math.floor(startedAt / 1000) }),
+    ...(startedAt === null ? {} : { timestamp: Math.floor(startedAt / SECOND_MS) }),
     title,
     env: { TERM: 'xterm-256color' },
     ...(isLight ? { theme: createLightCastTheme() } : {}),
@@ -51,7 +52,7 @@ export function formatCastHeader({ columns, rows, title, isLight, startedAt }: C
 
 /** Formats a line after the header: the seconds since the start, the code of the event, and its data. */
 export function formatCastEvent(event: CastEvent): string {
-  return `${JSON.stringify([event.at / 1000, getEventCode(event), formatEventData(event)])}\n`
+  return `${JSON.stringify([event.at / SECOND_MS, getEventCode(event), formatEventData(event)])}\n`
 }
 
 /**

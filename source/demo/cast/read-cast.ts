@@ -1,6 +1,7 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { isJsonObject, type JsonObject, parseJsonOrNull } from '../../basics/objects.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
+import { DAY_SECONDS, SECOND_MS } from '../../basics/time-units.ts'
 import type { TerminalSize } from '../../dashboard/state/terminal-size.ts'
 import { Utf8Converter } from '../../files/utf8-converter.ts'
 import { isLightColour } from '../picture/palette.ts'
@@ -114,7 +115,7 @@ async function* readEvents(
     // Threads of a recorder can write their events slightly out of order.
     seconds += Math.min(hasIntervals ? time : Math.max(0, time - latest), maxGap)
     latest = Math.max(latest, time)
-    const event = toEvent(place, Math.round(seconds * 1000), code, data)
+    const event = toEvent(place, Math.round(seconds * SECOND_MS), code, data)
     hasOutput ||= event?.kind === 'output' && event.data !== ''
     if (event !== null) yield event
   }
@@ -133,7 +134,7 @@ function isEvent(fields: unknown): fields is readonly [time: number, code: strin
   )
 }
 
-const MAX_SECONDS = 366 * 86_400
+const MAX_SECONDS = 366 * DAY_SECONDS
 
 /** Returns null for events that no picture shows. Raw input is one of them: it can contain passwords. */
 function toEvent(place: string, at: number, code: string, data: unknown): CastEvent | null {

@@ -1,5 +1,6 @@
 import { parseDuration } from '../../basics/durations.ts'
 import { suggestWord } from '../../basics/text.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
 
 /**
  * Reads the parts of one line of a tape from left to right. Throws a `TapeError` with the column if a part is invalid.
@@ -153,7 +154,7 @@ export class LineReader {
 /** Word processors write curly quotes. */
 const QUOTES = '"\'`“‘'
 const CLOSING_QUOTES: Readonly<Record<string, string>> = { '“': '”', '‘': '’' }
-const MAX_DURATION_MS = 3_600_000
+const MAX_DURATION_MS = HOUR_MS
 
 /**
  * Creates the regular expression of a `Wait` command. `^` and `$` match at each line of the screen. A leading `(?i)`,

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../basics/durations.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
 import { LineReader, TapeError } from './line-reader.ts'
 import { type ParserState, readCommand } from './read-command.ts'
 import {
@@ -97,7 +98,7 @@ function checkDuration(commands: readonly TapeCommand[]): readonly TapeMessage[]
   return []
 }
 
-const MAX_TAPE_MS = 48 * 3_600_000
+const MAX_TAPE_MS = 48 * HOUR_MS
 const TOO_LONG = `The tape is longer than ${formatDuration(MAX_TAPE_MS)} at this command: shorten it, or use Set Speed for a faster swarm`
 
 /** Returns one notice, at the place of the first setting. */

@@ -1,4 +1,5 @@
 import { parseBoolean } from '../../basics/amounts.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { THEME_NAMES } from '../../dashboard/state/state.ts'
 import { MAX_SPEED, MIN_SPEED } from '../../swarm/api/simulation.ts'
 import {
@@ -124,7 +125,7 @@ const COMMAND_SETTINGS: Readonly<Record<string, (line: LineReader, state: Settin
   TypingSpeed: (line, state) => {
     const column = line.column()
     const ms = line.readDurationMs('TypingSpeed needs a time, as in Set TypingSpeed 50ms')
-    if (ms > MAX_TYPING_MS) throw new TapeError(column, `${ms / 1000} s per key is too slow: use a time like 50ms`)
+    if (ms > MAX_TYPING_MS) throw new TapeError(column, `${ms / SECOND_MS} s per key is too slow: use a time like 50ms`)
     state.typingMs = ms
   },
   WaitTimeout: (line, state) => {

@@ -1,4 +1,5 @@
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiNode } from '../../swarm/api/node.ts'
 import type { ApiService } from '../../swarm/api/service.ts'
 import type { ApiTask } from '../../swarm/api/task.ts'
@@ -69,7 +70,7 @@ export class CheckSchedule {
   }
 
   takeDueChecks(known: KnownObjects, round: CheckRound): DueChecks {
-    const allowance = (CHECKS_PER_SECOND * Math.max(1000, round.intervalMs)) / 1000
+    const allowance = (CHECKS_PER_SECOND * Math.max(SECOND_MS, round.intervalMs)) / SECOND_MS
     this.#budget = Math.min(0, this.#budget) + allowance
     const due: DueChecks[] = []
     for (const id of new Set([...this.#waitingSince.keys(), ...known.tasksByService.keys()])) {
@@ -98,7 +99,7 @@ function findChecks(known: KnownObjects, serviceId: string, round: CheckRound, c
     return { end: [], read: findServiceIds(known.services).has(serviceId) ? [] : tasks }
   const sinceMs = Math.max(round.intervalMs, Math.abs(round.now - checkedAt))
   // Whole seconds keep the cached result valid. One more allows for the time that the calls take.
-  const unseenMs = (Math.round(sinceMs / 1000) + 1) * 1000
+  const unseenMs = (Math.round(sinceMs / SECOND_MS) + 1) * SECOND_MS
   return groupByCheck(tasks, known.nodes, unseenMs, round.historyLimit)
 }
 

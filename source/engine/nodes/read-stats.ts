@@ -1,4 +1,5 @@
 import { type Clock, sleep } from '../../basics/clock.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { type ApiCpuStats, type ApiStats, calculateUsage, readSystemTime, type Usage } from '../../swarm/nodes/usage.ts'
 import type { EngineClient } from '../client.ts'
 import { type EngineResult, okResult } from '../engine.ts'
@@ -10,7 +11,7 @@ type Measurement = { readonly at: number; readonly cpu: ApiCpuStats | undefined;
 
 const PARALLEL_CALLS = 16
 /** An older measurement would give the average of a long time. */
-const MAX_AGE_MS = 120_000
+const MAX_AGE_MS = 2 * MINUTE_MS
 
 /**
  * Creates the function that measures containers through the Engine API. `one-shot` answers at once, and the CPU use

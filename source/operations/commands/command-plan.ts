@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Tolerance } from '../consequences/tolerance.ts'
 import type { Risk } from '../risks/risk.ts'
 import type { EditedService } from '../service-edit/edit-risks.ts'
@@ -58,7 +59,7 @@ export type PlanAdvice = {
 }
 
 /** A swarm that has not settled after this time is stopped. */
-export const MAX_SIMULATED_MS = 3_600_000
+export const MAX_SIMULATED_MS = HOUR_MS
 
 export type PlannedObject = {
   readonly kind: PlannedKind

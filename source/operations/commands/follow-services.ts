@@ -1,4 +1,5 @@
 import { formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService, Slot } from '../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../swarm/cluster/find-activity.ts'
@@ -58,7 +59,7 @@ function followServices(command: FollowedCommand, { before, after, previous, isR
   const steadySince = (previous?.kind === 'running' ? previous.steadySince : undefined) ?? takenAt
   const leftMs = steadySince + MONITOR_MS - takenAt
   if (leftMs <= 0) return converged(describeServices(entries))
-  return { kind: 'running', text: `${Math.ceil(leftMs / 1000)} s of monitoring left`, done, total, steadySince }
+  return { kind: 'running', text: `${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`, done, total, steadySince }
 }
 
 /** A cron service that is scaled to 0 is not counted: it neither runs nor has completed. */

@@ -1,5 +1,6 @@
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findEligibleNodes } from '../../swarm/cluster/placement.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
@@ -96,7 +97,7 @@ function formatPace(service: Service, tasks: number): string {
 const countAtOnce = ({ settings }: Service, tasks: number): number =>
   Math.min(settings.updateConfig.parallelism || tasks, tasks)
 
-const formatDelay = (ms: number): string => (ms % 60_000 === 0 ? `${ms / 60_000} min` : `${ms / 1_000} s`)
+const formatDelay = (ms: number): string => (ms % MINUTE_MS === 0 ? `${ms / MINUTE_MS} min` : `${ms / SECOND_MS} s`)
 
 /**
  * If all running tasks stop at once, the service is down until the new ones run. With a single task this is

@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode } from '../../swarm/cluster/cluster.ts'
 import { isTaskOver } from '../../swarm/cluster/find-activity.ts'
 import { isUpdateRunning } from '../../swarm/cluster/update-progress.ts'
@@ -316,7 +317,7 @@ function waitUntilSteady(
   const leftMs = STEADY_MS - (readAt - steadySince)
   return leftMs <= 0
     ? changeNode(maintenance, node, { step: 'activating' })
-    : waitFor(`${entry.name} is back, ${Math.ceil(leftMs / 1000)} s of monitoring left`)
+    : waitFor(`${entry.name} is back, ${Math.ceil(leftMs / SECOND_MS)} s of monitoring left`)
 }
 
 /** Restores the previous availability and removes the lock in one update of the node. */

@@ -1,6 +1,7 @@
 import { parseByteSize, parseChance, parseNumber } from '../../basics/amounts.ts'
 import { parseDuration } from '../../basics/durations.ts'
 import { getField, isJsonObject } from '../../basics/objects.ts'
+import { MILLISECOND_NS, SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
 import { normaliseImage } from '../../swarm/rules/images.ts'
@@ -32,9 +33,9 @@ const COUNT: ValueType<number> = {
 
 export const DURATION_NS: ValueType<number> = {
   expects: 'a duration such as 10s or 1m30s',
-  parse: text => scale(text.startsWith('-') ? null : parseDuration(text), 1e6),
+  parse: text => scale(text.startsWith('-') ? null : parseDuration(text), MILLISECOND_NS),
   needsCli: /\d[nuµ]s/,
-  normalise: text => (/^(?:[\d.]+(?:ms|s|m|h))+$/.test(text) ? text : `${(parseDuration(text) ?? 0) / 1000}s`),
+  normalise: text => (/^(?:[\d.]+(?:ms|s|m|h))+$/.test(text) ? text : `${(parseDuration(text) ?? 0) / SECOND_MS}s`),
 }
 
 export const CPU_COUNT: ValueType<number> = {

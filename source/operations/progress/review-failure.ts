@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { hasEndedUnexpectedly } from '../../swarm/cluster/service-kind.ts'
@@ -100,7 +101,7 @@ function findMonitorMs(entries: readonly ClusterService[], before: Cluster): num
   return Math.min(AFTER_CRASH.mostMs, Math.max(AFTER_CRASH.leastMs, 2 * longestMs))
 }
 
-const AFTER_CRASH = { leastMs: 30_000, mostMs: 10 * 60_000 } as const
+const AFTER_CRASH = { leastMs: 30_000, mostMs: 10 * MINUTE_MS } as const
 
 /** The tasks that were created after the operation was sent, and ended although they should not have. */
 const findFailedTasks = (entries: readonly ClusterService[], { snapshot }: Cluster): readonly Task[] =>

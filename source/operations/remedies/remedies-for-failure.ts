@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../../basics/time-units.ts'
 import type { Cluster } from '../../swarm/cluster/cluster.ts'
 import { explainTaskState } from '../../swarm/cluster/explain-state.ts'
 import { discardsLog } from '../../swarm/cluster/log-driver.ts'
@@ -103,7 +104,7 @@ function offerRollback(task: Task, service: Service, cluster: Cluster): readonly
 }
 
 /** An older update is not a likely cause. */
-const RECENT_UPDATE_MS = 3_600_000
+const RECENT_UPDATE_MS = HOUR_MS
 
 function toProposal(fix: Fix, { nodeId }: Task, service: Service, cluster: Cluster): Proposal {
   const { instruction, command, flags, effect } = fix

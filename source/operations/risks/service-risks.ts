@@ -1,6 +1,7 @@
 import { formatRoughDuration } from '../../basics/durations.ts'
 import { formatList, formatNames } from '../../basics/name-lists.ts'
 import { formatCount } from '../../basics/text.ts'
+import { MILLISECOND_NS, MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../../swarm/cluster/cluster.ts'
 import { findRejectingNodes } from '../../swarm/cluster/replacement.ts'
 import { MAX_STOP_WAIT_MS } from '../../swarm/life/task-times.ts'
@@ -38,7 +39,7 @@ export function describeLastingShortage(
 export function describeOutage(subject: RiskSubject, durationMs: number, stopGraceMs: number | null): Risk {
   const stopMs = Math.min(stopGraceMs ?? 0, MAX_STOP_WAIT_MS)
   const describe = (span: string) => danger(rateOutage(durationMs), subject, `${subject.name} is down for ${span}`)
-  if (stopMs <= Math.max(durationMs, DEFAULT_STOP_GRACE_NS / 1e6))
+  if (stopMs <= Math.max(durationMs, DEFAULT_STOP_GRACE_NS / MILLISECOND_NS))
     return { ...describe(formatRoughDuration(durationMs)), durationMs }
   const maxDurationMs = durationMs + stopMs
   return { ...describe(`up to ${formatRoughDuration(maxDurationMs)} if it stops slowly`), durationMs, maxDurationMs }
@@ -56,7 +57,7 @@ export const rateOutage = (durationMs: number): 'outage' | 'long-outage' =>
   durationMs > LONG_SHORTAGE_MS ? 'long-outage' : 'outage'
 
 /** A user who was told of "a moment" is not prepared for more than this. */
-export const LONG_SHORTAGE_MS = 60_000
+export const LONG_SHORTAGE_MS = MINUTE_MS
 
 /** `nodes`: the names of the nodes with old tasks. */
 export const describeFailingSuccessor = (entry: ClusterService, nodes: readonly string[]): Risk =>

@@ -1,4 +1,5 @@
 import { compareTexts } from '../../basics/text.ts'
+import { SECOND_NS } from '../../basics/time-units.ts'
 import type { ApiPort, ApiServiceSpec } from '../../swarm/api/service.ts'
 import { hasPartOfMask, MASK } from '../../swarm/masking/masking.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
@@ -31,7 +32,7 @@ export const IMAGE_PATH: SpecPath = [...CONTAINER, 'Image']
 export const REPLICAS = defineValue({ label: 'Replicas', flag: '--replicas', path: ['Mode', 'Replicated', 'Replicas'] })
 
 const formatCpus = (nanoCpus: number): string => String(nanoCpus / 1e9)
-const formatSeconds = (ns: number): string => `${ns / 1e9}s`
+const formatSeconds = (ns: number): string => `${ns / SECOND_NS}s`
 
 function formatBytes(bytes: number): string {
   const power = [3, 2, 1].find(one => bytes % 1024 ** one === 0)

@@ -1,4 +1,5 @@
 import { decodeUrlPart } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { CommandPlan } from '../../operations/commands/command-plan.ts'
 import { findService } from '../../simulator/control-api/find.ts'
 import type { Service } from '../../simulator/state/objects.ts'
@@ -45,7 +46,7 @@ export function openCommandCopy(initial: InitialSwarm): CommandCopy {
     writes,
     answer: (request, pausedMs) => {
       realMs += pausedMs
-      if (writes.length > 0) trial.wait(Math.floor(pausedMs / 1000) * 1000)
+      if (writes.length > 0) trial.wait(Math.floor(pausedMs / SECOND_MS) * SECOND_MS)
       const answer = request.method === 'GET' || request.method === 'HEAD' ? read(request) : write(request)
       return answer === null ? null : toRealAnswer(request, answer, initial.reading)
     },

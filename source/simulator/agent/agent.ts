@@ -1,4 +1,5 @@
 import { newRecord } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
 import { isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitNetworkEvent } from '../events/local-events.ts'
@@ -202,7 +203,7 @@ function createAgentTask(world: World, machine: Machine, task: Task): AgentTask 
     assigned: task,
     behaviour: applyBehaviourLabels(behaviour, { ...task.serviceLabels, ...Labels }),
     commandOutput: output,
-    stopGraceMs: Number(StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / 1e6,
+    stopGraceMs: Number(StopGracePeriod ?? DEFAULT_STOP_GRACE_NS) / MILLISECOND_NS,
     hasNetwork: (task.spec.Networks ?? []).length > 0 || usesIngress(task.endpointSpec),
     desiredState: task.desiredState,
     isDeleted: false,

@@ -1,4 +1,5 @@
 import { isInteger } from '../../basics/exact-json.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import {
   type Container,
@@ -138,7 +139,7 @@ function isFailingCheck({ Test, Timeout }: Readonly<Record<string, unknown>>): b
 }
 
 function toMilliseconds(nanoseconds: unknown, defaultMs: number): number {
-  return isInteger(nanoseconds) && nanoseconds > 0 ? Math.max(1, Number(nanoseconds) / 1e6) : defaultMs
+  return isInteger(nanoseconds) && nanoseconds > 0 ? Math.max(1, Number(nanoseconds) / MILLISECOND_NS) : defaultMs
 }
 
 /** Time that a small program needs to start and exit. */

@@ -1,3 +1,4 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { CommandOutput } from '../state/machine.ts'
 
 /** The output of a command and its exit. Times are in milliseconds from the start of the command. */
@@ -310,9 +311,9 @@ function runPing(words: readonly string[]): CommandOutcome | null {
   return { lines: [opening, ...replies, ...closing], loop: null, end: { afterMs, code: 0 } }
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { '': 1e3, s: 1e3, m: 6e4, h: 36e5, d: 864e5 }
+const UNIT_MS: Readonly<Record<string, number>> = { '': SECOND_MS, s: SECOND_MS, m: MINUTE_MS, h: HOUR_MS, d: DAY_MS }
 /** A longer `sleep` never ends in the simulation. */
-const MAX_SLEEP_MS = 100 * 864e5
+const MAX_SLEEP_MS = 100 * DAY_MS
 
 /** `sleep 3`, `sleep 1m 30s` or `sleep infinity`. Returns null for invalid arguments. */
 function runSleep(words: readonly string[]): CommandOutcome | null {

@@ -1,4 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { emitContainerEvent, emitContainerNetworkEvents, emitVolumeEvent } from '../events/local-events.ts'
 import { updateBackend } from '../load.ts'
 import { scheduleLogReads } from '../logs/follow.ts'
@@ -101,7 +102,7 @@ export function endContainer(
   emitContainerNetworkEvents(world, machine, container, 'disconnect')
   emitMountEvents(world, machine, container, 'unmount')
   if (how === 'stop') emitContainerEvent(world, machine, container, 'stop')
-  const attributes = { execDuration: String(Math.floor(ranMs / 1_000)), exitCode: String(exitCode) }
+  const attributes = { execDuration: String(Math.floor(ranMs / SECOND_MS)), exitCode: String(exitCode) }
   emitContainerEvent(world, machine, container, 'die', attributes)
   updateBackend(world, container.labels['com.docker.swarm.service.name'] ?? '', container.taskId)
   scheduleLogReads(world)

@@ -1,4 +1,5 @@
 import { getField } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiEndpointSpec, ApiPort, ApiServiceSpec, ApiUpdateConfig } from '../../swarm/api/service.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { parseConstraints } from '../../swarm/rules/constraints.ts'
@@ -18,7 +19,7 @@ const DNS_NAME = /^[a-zA-Z0-9]([-_a-zA-Z0-9]*[a-zA-Z0-9])?$/
 const MAX_NAME_LENGTH = 63
 const MIN_NANO_CPUS = 1e6
 const MIN_MEMORY_BYTES = 4 * 1024 * 1024
-const MIN_DURATION_NS = 1e6
+const MIN_DURATION_NS = MILLISECOND_NS
 const INT64_LIMIT = 2 ** 63
 const MAX_TASKS = 100_000
 

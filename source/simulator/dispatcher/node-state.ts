@@ -1,3 +1,4 @@
+import { DAY_MS, MILLISECOND_NS } from '../../basics/time-units.ts'
 import { DEFAULT_CLUSTER_SPEC } from '../state/new-swarm.ts'
 import { hasReservations, type Node, type NodeStatus } from '../state/objects.ts'
 import { drawWithin } from '../state/random.ts'
@@ -9,7 +10,7 @@ import type { World } from '../state/world.ts'
 const JITTER_MS = 500
 const GRACE_PERIODS = 3
 const UNKNOWN_GRACE_PERIODS = 6
-const ORPHANED_AFTER_MS = 24 * 60 * 60_000
+const ORPHANED_AFTER_MS = DAY_MS
 
 const UNKNOWN_MESSAGE = 'Node moved to "unknown" state due to leadership change in cluster'
 
@@ -86,6 +87,7 @@ function replaceTimerSerial({ leaderMemory }: Swarm, nodeId: string): number {
 /** The time until the next heartbeat. The leader chooses it again for each heartbeat. */
 function drawPeriodMs(world: World, swarm: Swarm): number {
   const period =
-    Number(swarm.cluster.spec.Dispatcher?.HeartbeatPeriod || DEFAULT_CLUSTER_SPEC.Dispatcher.HeartbeatPeriod) / 1e6
+    Number(swarm.cluster.spec.Dispatcher?.HeartbeatPeriod || DEFAULT_CLUSTER_SPEC.Dispatcher.HeartbeatPeriod) /
+    MILLISECOND_NS
   return period + drawWithin(world.random, [-JITTER_MS, JITTER_MS])
 }

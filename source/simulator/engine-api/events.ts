@@ -1,3 +1,4 @@
+import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import { formatEvents, lastEvents } from '../events/events.ts'
 import type { Filters } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
@@ -40,7 +41,7 @@ export function streamEvents(call: Call): RouteResult {
 }
 
 /** Timers are short, so that a client that disconnects does not leave one in the world until the end of its stream. */
-const MAX_TIMER_MS = 60_000
+const MAX_TIMER_MS = MINUTE_MS
 
 /** Ends an event stream at its `until`. Before that, sets a timer for the next check. */
 export function endEventStreamWhenDue(world: World, stream: string): void {
@@ -76,5 +77,5 @@ function readTime(world: World, text: string): Answer<number | null> {
   if (invalidPart !== undefined) {
     return refused(500, `strconv.ParseInt: parsing ${JSON.stringify(invalidPart)}: invalid syntax`)
   }
-  return granted(Math.round(Number.parseFloat(text) * 1_000) - world.epochMs)
+  return granted(Math.round(Number.parseFloat(text) * SECOND_MS) - world.epochMs)
 }

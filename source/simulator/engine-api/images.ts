@@ -1,3 +1,4 @@
+import { DAY_MS, SECOND_MS } from '../../basics/time-units.ts'
 import { repositoryOf } from '../../swarm/rules/images.ts'
 import type { Filters } from '../events/filters.ts'
 import { type Answer, granted, refused } from '../state/answer.ts'
@@ -14,7 +15,7 @@ import { type Call, readLooseBoolean } from './request.ts'
 import { errorResult, jsonResult, toResult } from './result.ts'
 
 const DEFAULT_IMAGE_BYTES = 48_000_000
-const IMAGE_AGE_MS = 30 * 86_400_000
+const IMAGE_AGE_MS = 30 * DAY_MS
 const FILTERS = ['before', 'dangling', 'label', 'reference', 'since', 'until']
 
 /**
@@ -134,7 +135,7 @@ function renderImage(
     ParentId: '',
     RepoTags: [image],
     RepoDigests: [],
-    Created: Math.floor((world.epochMs - IMAGE_AGE_MS) / 1_000),
+    Created: Math.floor((world.epochMs - IMAGE_AGE_MS) / SECOND_MS),
     ...renderSizes(measureImage(world, image), version),
     Labels: null,
     ...usage,

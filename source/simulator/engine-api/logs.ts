@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { findService, findTask } from '../control-api/find.ts'
 import { deliverLogBytes, findLogSources, followLog, readLines, readMergedLines } from '../logs/follow.ts'
 import { encodeLogLines, encodeLogProblem } from '../logs/lines.ts'
@@ -107,7 +108,7 @@ function readLogRange(call: Call): Answer<LogRange> {
   const tail = readTail(call.query.get('tail') ?? '')
   if (!tail.ok) return tail
   const seconds = Number.parseFloat(call.query.get('since') ?? '')
-  const since = Number.isFinite(seconds) ? Math.ceil(seconds * 1_000) - call.world.epochMs : WHOLE_LOG.since
+  const since = Number.isFinite(seconds) ? Math.ceil(seconds * SECOND_MS) - call.world.epochMs : WHOLE_LOG.since
   return granted({ since, tail: tail.value })
 }
 

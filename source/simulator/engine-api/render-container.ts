@@ -1,6 +1,7 @@
 import { formatDockerDuration } from '../../basics/durations.ts'
 import { sortFields } from '../../basics/objects.ts'
 import { capitaliseFirstLetter } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import type { ApiPort } from '../../swarm/api/service.ts'
 import { formatContainerPort, hostPortsOf } from '../agent/bridge.ts'
 import { mountPointsOf } from '../agent/volumes.ts'
@@ -101,7 +102,7 @@ export function renderContainerSummary({ world, machine, version }: Call, contai
     Image: container.image,
     ImageID: imageId(container.image),
     Command: container.command,
-    Created: Math.floor((world.epochMs + container.createdAt) / 1_000),
+    Created: Math.floor((world.epochMs + container.createdAt) / SECOND_MS),
     Ports: renderPorts(container),
     // `SizeRw`, the size of what a container has written, is 0, and Go omits a 0.
     ...(hasSize && { SizeRootFs: measureImage(world, container.image) }),

@@ -1,3 +1,4 @@
+import { MINUTE_MS, SECOND_MS } from '../../basics/time-units.ts'
 import type { RouteResult } from '../state/call.ts'
 import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
@@ -32,11 +33,11 @@ function renderStats(call: Call, container: Container): object {
       ...NO_CPU_STATS.cpu_usage,
       total_usage: START_CPU_NS + measureCpuNs(load, at - (container.startedAt ?? at)),
     },
-    system_cpu_usage: Math.round(((at - (container.startedAt ?? at) + UPTIME_MS) * machine.nanoCpus) / 1000),
+    system_cpu_usage: Math.round(((at - (container.startedAt ?? at) + UPTIME_MS) * machine.nanoCpus) / SECOND_MS),
     online_cpus: machine.nanoCpus / 1e9,
     throttling_data: {},
   })
-  const before = world.now - 1000
+  const before = world.now - SECOND_MS
   return {
     ...empty,
     ...(readLooseBoolean(call, 'one-shot')
@@ -59,7 +60,7 @@ const NO_CPU_STATS = {
   throttling_data: {},
 }
 /** The uptime of a machine at the start of a container. */
-const UPTIME_MS = 60_000
+const UPTIME_MS = MINUTE_MS
 /** Every process needs some time to start. A total of 0 would mean an engine without control groups. */
 const START_CPU_NS = 1e7
 const CACHE_BYTES = 512 * 1024
@@ -94,7 +95,7 @@ const RADIANS_PER_MS = (2 * Math.PI) / 170_000
 function measureCpuNs({ peakNanoCpus, phase }: Load, ranMs: number): number {
   const ms = Math.max(0, ranMs)
   const swingMs = (Math.cos(phase) - Math.cos(phase + ms * RADIANS_PER_MS)) / RADIANS_PER_MS
-  return Math.round(((0.75 * ms + 0.25 * swingMs) * peakNanoCpus) / 1000)
+  return Math.round(((0.75 * ms + 0.25 * swingMs) * peakNanoCpus) / SECOND_MS)
 }
 
 const measureMemoryBytes = ({ peakBytes, phase }: Load, at: number): number =>

@@ -1,4 +1,5 @@
 import { sortFields } from '../../basics/objects.ts'
+import { SECOND_NS } from '../../basics/time-units.ts'
 import type { ApiEvent } from '../../swarm/api/info.ts'
 import type { EngineEvent, EventAttributes } from '../state/event.ts'
 import type { Machine } from '../state/machine.ts'
@@ -88,7 +89,7 @@ function renderEvent(world: World, { scope, type, action, actorId, attributes, l
     Action: action,
     Actor: { ID: actorId, Attributes: sortFields({ ...labels, ...attributes }) },
     scope,
-    time: Math.floor(timeNano / 1e9),
+    time: Math.floor(timeNano / SECOND_NS),
     timeNano,
   }
 }

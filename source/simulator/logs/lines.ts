@@ -1,4 +1,5 @@
 import { sortFields } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { Container, LogLoop } from '../state/container.ts'
 import type { LogFormat } from '../state/world.ts'
 
@@ -65,7 +66,7 @@ function countLoopLines(container: Container, until: number): number {
 function lineAt(container: Container, index: number): LogLine {
   const { firstLines, loop, lastLines } = container.log
   const startedAt = container.startedAt ?? 0
-  const nanoseconds = Math.floor(hashLine(container, index, 1) * 1e6)
+  const nanoseconds = Math.floor(hashLine(container, index, 1) * MILLISECOND_NS)
   const { finishedAt } = container
   const firstLine = firstLines[index]
   const firstCount = finishedAt === null ? firstLines.length : countFirstLines(container, finishedAt)

@@ -1,3 +1,4 @@
+import { HOUR_MS, MILLISECOND_NS } from '../../basics/time-units.ts'
 import { updateLeadership } from '../leadership.ts'
 import { canCommit } from '../raft.ts'
 import { type Machine, newManagerState } from '../state/machine.ts'
@@ -89,14 +90,14 @@ export function touchNode(world: World, swarm: Swarm, nodeId: string): void {
 
 /** A node renews its certificate at a random time between these fractions of its lifetime. */
 const RENEWAL_WINDOW = { from: 0.5, to: 0.8 } as const
-const RENEWAL_RETRY_MS = 60 * 60_000
+const RENEWAL_RETRY_MS = HOUR_MS
 
 /**
  * Source: moby/swarmkit ca/renewer.go, ca/certificates.go (calculateRandomExpiry)
  * Leaves out: certificates that expire, since no machine here is away for three months.
  */
 export function scheduleCertificateRenewal(world: World, { cluster }: Swarm, machine: Machine): void {
-  const lifeMs = Number(cluster.spec.CAConfig?.NodeCertExpiry ?? 0) / 1e6
+  const lifeMs = Number(cluster.spec.CAConfig?.NodeCertExpiry ?? 0) / MILLISECOND_NS
   const lifeFraction = RENEWAL_WINDOW.from + draw(world.random) * (RENEWAL_WINDOW.to - RENEWAL_WINDOW.from)
   const nodeId = machine.membership?.nodeId ?? ''
   if (lifeMs > 0) setTimer(world, lifeMs * lifeFraction, { kind: 'certificate-renewal', machine: machine.name, nodeId })

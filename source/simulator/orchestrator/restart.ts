@@ -1,3 +1,4 @@
+import { MILLISECOND_NS, MINUTE_MS } from '../../basics/time-units.ts'
 import { DEFAULT_RESTART_POLICY } from '../../swarm/rules/service-defaults.ts'
 import { isInvalidNode, isTerminalTask, type Node, slotKey, type Task } from '../state/objects.ts'
 import { type Transaction, tasksOfNode, transact } from '../state/store.ts'
@@ -6,7 +7,7 @@ import { setLeaderTimer } from '../state/timers.ts'
 import type { World } from '../state/world.ts'
 import { createTask, placeForReplacement } from './task.ts'
 
-const OLD_TASK_TIMEOUT_MS = 60_000
+const OLD_TASK_TIMEOUT_MS = MINUTE_MS
 
 /**
  * Shuts a task down. If its restart policy allows, creates a replacement in the same slot that starts after the delay.
@@ -40,7 +41,7 @@ export function needsRestart(swarm: Swarm, task: Task): boolean {
 }
 
 export function restartDelayMs({ spec }: Task): number {
-  return Number(spec.RestartPolicy?.Delay ?? DEFAULT_RESTART_POLICY.Delay) / 1e6
+  return Number(spec.RestartPolicy?.Delay ?? DEFAULT_RESTART_POLICY.Delay) / MILLISECOND_NS
 }
 
 /**
@@ -61,7 +62,7 @@ export function shouldRestart(swarm: Swarm, task: Task): boolean {
   // SwarmKit stores restarts of global jobs by node but looks them up without it, so their limit never applies.
   if (maxAttempts === 0 || (isJob && task.isBound)) return true
   if (history === undefined || history.specVersion !== task.specVersion) return true
-  const windowMs = Number(policy?.Window ?? 0) / 1e6
+  const windowMs = Number(policy?.Window ?? 0) / MILLISECOND_NS
   if (windowMs === 0) return history.at.length < maxAttempts
   const endedAt = task.appliedAt ?? task.status.at
   return history.at.filter(at => at > endedAt - windowMs && at < endedAt).length < maxAttempts
@@ -80,7 +81,7 @@ export function recordRestart(swarm: Swarm, replacement: Task): void {
   const key = slotKey(replacement)
   const { createdAt, specVersion } = replacement
   const history = restartHistory[key]?.specVersion === specVersion ? restartHistory[key].at : []
-  const windowMs = Number(policy?.Window ?? 0) / 1e6
+  const windowMs = Number(policy?.Window ?? 0) / MILLISECOND_NS
   const relevant = windowMs === 0 ? history : history.filter(at => at > createdAt - 2 * windowMs)
   restartHistory[key] = { specVersion, at: [...relevant, createdAt] }
 }

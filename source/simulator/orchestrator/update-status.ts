@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { DEFAULT_UPDATE_CONFIG } from '../../swarm/rules/service-defaults.ts'
 import type { Service, UpdateStatus } from '../state/objects.ts'
@@ -131,8 +132,8 @@ export function readUpdateConfig(spec: ApiServiceSpec, isRollback: boolean): Upd
   const action = config?.FailureAction
   return {
     parallelism: config == null ? DEFAULT_UPDATE_CONFIG.Parallelism : Number(config.Parallelism ?? 0),
-    delayMs: Number(config?.Delay ?? 0) / 1e6,
-    monitorMs: Number(config?.Monitor ?? DEFAULT_UPDATE_CONFIG.Monitor) / 1e6,
+    delayMs: Number(config?.Delay ?? 0) / MILLISECOND_NS,
+    monitorMs: Number(config?.Monitor ?? DEFAULT_UPDATE_CONFIG.Monitor) / MILLISECOND_NS,
     failureAction: action === 'continue' || action === 'rollback' ? action : 'pause',
     maxFailureRatio: config?.MaxFailureRatio ?? DEFAULT_UPDATE_CONFIG.MaxFailureRatio,
     order: config?.Order === 'start-first' ? 'start-first' : 'stop-first',

@@ -1,5 +1,6 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { newRecord } from '../../basics/objects.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { isSameSpec } from '../../swarm/rules/same-spec.ts'
 import { isLiveTask, isTaskBefore, isTerminalTask, type Service, slotKey, type Task } from '../state/objects.ts'
 import { tasksOfSlot, tasksWithIds, transact } from '../state/store.ts'
@@ -186,7 +187,7 @@ function onTaskEnded(world: World, swarm: Swarm, serviceId: string, update: Upda
 }
 
 function monitoringPeriodMs({ delayMs, monitorMs }: UpdateConfig): number {
-  return delayMs >= monitorMs ? delayMs + 1_000 : monitorMs
+  return delayMs >= monitorMs ? delayMs + SECOND_MS : monitorMs
 }
 
 /** A slot with more than one task always needs an update. */

@@ -1,4 +1,5 @@
 import { newRecord } from '../../basics/objects.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec } from '../../swarm/api/service.ts'
 import { initialiseAllocator } from '../allocator/allocator.ts'
 import { raftAddress } from '../membership/addresses.ts'
@@ -49,7 +50,7 @@ export function buildWorld(scenario: Scenario, seed: number, epochMs: number): W
 
 /** Creates the services one after another, in the first minute of the history and before time 0. */
 function planServiceCreation({ historyMs, services }: Scenario): (spec: ApiServiceSpec, index: number) => ScenarioStep {
-  const intervalMs = Math.min(1_000, 60_000 / services.length, historyMs / (services.length + 1))
+  const intervalMs = Math.min(1_000, MINUTE_MS / services.length, historyMs / (services.length + 1))
   return (spec, index) => ({
     at: Math.round(intervalMs * (index + 1)) - historyMs,
     every: null,

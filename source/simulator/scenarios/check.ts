@@ -1,4 +1,5 @@
 import { formatCount } from '../../basics/text.ts'
+import { DAY_MS } from '../../basics/time-units.ts'
 import type { YamlPath } from '../../files/yaml.ts'
 import { formatUnknownKey, formatUnknownName, type ProblemAtPath } from '../../files/yaml-problems.ts'
 import { quoteForMessage } from '../../files/yaml-values.ts'
@@ -14,7 +15,7 @@ import { publishedPortKey } from '../state/objects.ts'
 import { expandMachines, findActionWords, listAllServices, toServiceSpec } from './convert.ts'
 import { ACTION_WORDS, type ActionWord, type ScenarioFile, type ServiceEntry, type TimelineEntry } from './schema.ts'
 
-const MAX_HISTORY_MS = 31 * 24 * 3_600_000
+const MAX_HISTORY_MS = 31 * DAY_MS
 const MAX_MACHINES = 5_000
 /** `leader` and `all` are words of the timeline. `control` is a socket in the same folder as the machines' sockets. */
 const RESERVED_NAMES = ['leader', 'all', 'control']

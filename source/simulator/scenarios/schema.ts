@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { parseDuration } from '../../basics/durations.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import {
   chance,
   durationMs,
@@ -200,7 +201,7 @@ const stepSchema = mapWithKeys({
 
 export type TimelineEntry = z.output<typeof stepSchema>
 
-const DEFAULT_HISTORY_MS = 600_000
+const DEFAULT_HISTORY_MS = 10 * MINUTE_MS
 
 /**
  * A scenario file. `check.ts` checks the names that refer to other parts of the file. Durations are in milliseconds, or

@@ -1,8 +1,9 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { hasReservations, isLiveTask, type Task } from '../state/objects.ts'
 import type { NodeUsage, SchedulerMemory, Swarm } from '../state/swarm.ts'
 import type { World } from '../state/world.ts'
 
-const FAILURE_WINDOW_MS = 5 * 60_000
+const FAILURE_WINDOW_MS = 5 * MINUTE_MS
 export const MIN_RELEVANT_FAILURES = 5
 
 /**

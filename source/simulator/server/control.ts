@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { decodeUrlPart } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import {
   type ApiClockChange,
   type ApiMachine,
@@ -110,7 +111,7 @@ function errorAnswer(status: number, message: string): ControlReply {
 }
 
 /** The simulation answers no requests during a step. */
-const MAX_STEP_MS = 60_000
+const MAX_STEP_MS = MINUTE_MS
 
 type ParsedBody = { readonly ok: true; readonly value: ApiClockChange } | { readonly ok: false; readonly text: string }
 

@@ -1,4 +1,5 @@
 import { type Clock, SYSTEM_CLOCK } from '../../basics/clock.ts'
+import { HOUR_MS } from '../../basics/time-units.ts'
 import type { ApiClockChange } from '../../swarm/api/simulation.ts'
 import { nextAdvanceAt, type Simulator } from '../simulator.ts'
 import type { Delivery } from '../state/world.ts'
@@ -7,7 +8,7 @@ import type { Delivery } from '../state/world.ts'
 const MAX_BLOCKING_MS = 20
 /** Simulated milliseconds between two checks of the real clock. */
 const STRIDE_MS = 1_000
-const MAX_TIMER_MS = 60 * 60_000
+const MAX_TIMER_MS = HOUR_MS
 
 export type Pace = {
   /** Advances the world to the current time. Call it before and after every request to the simulator. */

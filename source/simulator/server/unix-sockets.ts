@@ -6,6 +6,7 @@ import { connect } from 'node:net'
 import { dirname } from 'node:path'
 import type { Duplex } from 'node:stream'
 import { maxSocketPathBytes } from '../../basics/socket-paths.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 
 /** Creates the sockets of a simulation. */
 export type SocketBackend = {
@@ -49,7 +50,7 @@ const REQUEST_LIMITS = {
   headersTimeout: 10_000,
   requestTimeout: 30_000,
   connectionsCheckingInterval: 2_000,
-  keepAliveTimeout: 60_000,
+  keepAliveTimeout: MINUTE_MS,
 }
 /** dockerode sends a service's spec in the URL as well as in the body. */
 const MAX_HEADER_BYTES = 1024 * 1024

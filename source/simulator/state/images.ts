@@ -1,4 +1,5 @@
 import { getField } from '../../basics/objects.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { repositoryOf } from '../../swarm/rules/images.ts'
 import type { ContainerSpec, Task } from './objects.ts'
 
@@ -196,7 +197,7 @@ export const BUILT_IN_IMAGES: Readonly<Record<string, ImageBehaviour>> = {
     ...DEFAULT_BEHAVIOUR,
     pullMs: [2_000, 5_000],
     firstLines: ['1:M * Server initialized', '1:M * Ready to accept connections tcp'],
-    log: { everyMs: [60_000, 60_000], lines: ['1:M * 1 changes in 3600 seconds. Saving...'] },
+    log: { everyMs: [MINUTE_MS, MINUTE_MS], lines: ['1:M * 1 changes in 3600 seconds. Saving...'] },
   },
   postgres: {
     ...DEFAULT_BEHAVIOUR,
@@ -208,7 +209,7 @@ export const BUILT_IN_IMAGES: Readonly<Record<string, ImageBehaviour>> = {
       '2> [1] LOG:  database system is ready to accept connections',
     ],
     log: {
-      everyMs: [300_000, 300_000],
+      everyMs: [5 * MINUTE_MS, 5 * MINUTE_MS],
       lines: ['2> [27] LOG:  checkpoint starting: time', '2> [27] LOG:  checkpoint complete'],
     },
   },

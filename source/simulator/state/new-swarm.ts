@@ -1,4 +1,5 @@
 import { newRecord } from '../../basics/objects.ts'
+import { SECOND_NS } from '../../basics/time-units.ts'
 import { newKeySet } from './key-set.ts'
 import type { Network } from './objects.ts'
 import { drawBase36, drawId, drawText, type RandomState } from './random.ts'
@@ -17,7 +18,7 @@ export const DEFAULT_CLUSTER_SPEC = {
     ElectionTick: 10,
     HeartbeatTick: 1,
   },
-  Dispatcher: { HeartbeatPeriod: 5e9 },
+  Dispatcher: { HeartbeatPeriod: 5 * SECOND_NS },
   CAConfig: { NodeCertExpiry: 7_776_000e9 },
   TaskDefaults: {},
   EncryptionConfig: { AutoLockManagers: false },

@@ -1,4 +1,5 @@
 import { createECDH, createHash } from 'node:crypto'
+import { DAY_MS, MINUTE_MS } from '../../basics/time-units.ts'
 
 /** The root certificate of a swarm, with the fields of the API's `TLSInfo`. */
 export type TrustRoot = {
@@ -12,12 +13,12 @@ export type TrustRoot = {
 
 /** Source: moby/swarmkit ca/certificates.go (rootCN, RootCAExpiration) */
 const COMMON_NAME = 'swarm-ca'
-const VALIDITY_MS = 630_720_000_000
+const VALIDITY_MS = 20 * 365 * DAY_MS
 /**
  * Certificates are valid from five minutes earlier, for nodes whose clocks are behind.
  * Source: cloudflare/cfssl signer/signer.go (FillTemplate)
  */
-const BACKDATED_MS = 5 * 60_000
+const BACKDATED_MS = 5 * MINUTE_MS
 const PEM_LINE_LENGTH = 64
 
 /**
@@ -28,7 +29,7 @@ export function newTrustRoot(seed: string, at: number): TrustRoot {
   const key = newSigningKey(seed)
   const subject = der(SEQUENCE, der(SET, der(SEQUENCE, OID.commonName, der(0x13, Buffer.from(COMMON_NAME)))))
   const publicKey = der(SEQUENCE, der(SEQUENCE, OID.ecPublicKey, OID.p256), derBitString(key.publicPoint))
-  const validFrom = Math.round(at / 60_000) * 60_000 - BACKDATED_MS
+  const validFrom = Math.round(at / MINUTE_MS) * MINUTE_MS - BACKDATED_MS
   const body = der(
     SEQUENCE,
     VERSION_3,

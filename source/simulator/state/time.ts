@@ -1,3 +1,11 @@
+import {
+  DAY_MS,
+  HOUR_MINUTES,
+  HOUR_SECONDS,
+  MILLISECOND_NS,
+  MINUTE_SECONDS,
+  SECOND_MS,
+} from '../../basics/time-units.ts'
 import type { World } from './world.ts'
 
 /** Go's zero time, which engines send in place of a missing time. */
@@ -8,12 +16,10 @@ export function formatTime(world: World, at: number): string {
   const ms = Math.trunc(world.epochMs + at)
   const day = Math.floor(ms / DAY_MS)
   const msOfDay = ms - day * DAY_MS
-  const seconds = Math.floor(msOfDay / 1_000)
-  const clock = `${twoDigits(seconds / 3_600)}:${twoDigits((seconds / 60) % 60)}:${twoDigits(seconds % 60)}`
-  return `${formatDay(day)}T${clock}${formatFraction(msOfDay % 1_000)}Z`
+  const seconds = Math.floor(msOfDay / SECOND_MS)
+  const clock = `${twoDigits(seconds / HOUR_SECONDS)}:${twoDigits((seconds / MINUTE_SECONDS) % HOUR_MINUTES)}:${twoDigits(seconds % MINUTE_SECONDS)}`
+  return `${formatDay(day)}T${clock}${formatFraction(msOfDay % SECOND_MS)}Z`
 }
-
-const DAY_MS = 86_400_000
 
 let lastDay = { day: Number.NaN, text: '' }
 
@@ -38,5 +44,5 @@ function formatFraction(ms: number): string {
  * whole.
  */
 export function unixNanoseconds(world: World, at: number): number {
-  return (world.epochMs + at) * 1e6
+  return (world.epochMs + at) * MILLISECOND_NS
 }

@@ -2,6 +2,7 @@ import { assertNever } from '../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../basics/durations.ts'
 import { memoize, memoizeLast } from '../../basics/memoize.ts'
 import { capitalise, compareTexts, formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { findStopBegin } from '../life/task-times.ts'
 import { maskSetting } from '../masking/masking.ts'
 import { repositoryOf } from '../rules/images.ts'
@@ -130,7 +131,7 @@ export function formatImageDifference(from: string, to: string): string {
 export function formatTaskState(task: Task, activity: TaskActivity, now: number): string {
   if (activity === 'unknown') return 'Unknown'
   const ageMs = now - (activity === 'stopping' ? findStopBegin(task) : task.stateAt)
-  return `${capitalise(nameTaskState(task, activity))} ${Math.floor(ageMs / 60_000) === 1 ? '1 min' : formatShortDuration(ageMs)}`
+  return `${capitalise(nameTaskState(task, activity))} ${Math.floor(ageMs / MINUTE_MS) === 1 ? '1 min' : formatShortDuration(ageMs)}`
 }
 
 /** Docker's word, unless it would mislead. */

@@ -1,6 +1,7 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 import { hasFailedOrWasLost } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import type { TaskState } from '../rules/task-states.ts'
@@ -138,12 +139,12 @@ const MAX_NAMED_NODES = 4
  */
 export function formatFailureTiming({ typicalIntervalMs, typicalRuntimeMs }: EndedTaskGroup): string {
   const every =
-    typicalIntervalMs === null || typicalIntervalMs < 1000
+    typicalIntervalMs === null || typicalIntervalMs < SECOND_MS
       ? ''
       : `about every ${formatShortDuration(typicalIntervalMs)}`
   const ran =
     typicalRuntimeMs === null
       ? ''
-      : `after running for ${typicalRuntimeMs < 1000 ? 'less than a second' : formatShortDuration(typicalRuntimeMs)}`
+      : `after running for ${typicalRuntimeMs < SECOND_MS ? 'less than a second' : formatShortDuration(typicalRuntimeMs)}`
   return [every, ran].filter(Boolean).join(', ')
 }

@@ -1,4 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
+import { DAY_MS } from '../../basics/time-units.ts'
 import { parseConstraints } from '../rules/constraints.ts'
 import { stateRank } from '../rules/task-states.ts'
 import type { Mount } from '../snapshot/mount.ts'
@@ -82,7 +83,7 @@ function findDataNode(stays: readonly Stay[], now: number): string {
 }
 
 /** After this time on a node, the data there counts as the data of the service. */
-const SETTLED_MS = 24 * 3_600_000
+const SETTLED_MS = DAY_MS
 
 /** `db runs on node4, its volume dbdata stayed on node5`. Contains untrusted text from the cluster. */
 export function explainMissingData(missing: MissingData): string {

@@ -1,5 +1,5 @@
 import { getField } from '../../basics/objects.ts'
-
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 
@@ -50,9 +50,9 @@ export const hasHealthCheck = ({ settings: { healthCheck } }: Service): boolean 
   healthCheck !== null && healthCheck.test[0] !== 'NONE'
 
 /** With a shorter delay, a program that exits at once is in a crash loop. */
-const MIN_TIMER_DELAY_MS = 60_000
+const MIN_TIMER_DELAY_MS = MINUTE_MS
 /** A server would be down for too long after each exit, so only timers have such a delay. */
-const CERTAIN_TIMER_DELAY_MS = 10 * 60_000
+const CERTAIN_TIMER_DELAY_MS = 10 * MINUTE_MS
 
 /** A task waits for the restart delay before it runs. */
 function hasRunAsTimer({ settings }: Service, tasks: readonly TaskDates[], now: number): boolean {
@@ -65,7 +65,7 @@ function hasRunAsTimer({ settings }: Service, tasks: readonly TaskDates[], now: 
 function hasRunOnce({ restartCondition }: Service, tasks: readonly TaskDates[], now: number): boolean {
   if (restartCondition !== 'none') return hasOnlyShortRuns(tasks, HOUR_MS, now)
   const times = tasks.map(task => (task.state === 'complete' ? { ...task, stateAt: task.createdAt } : task))
-  return hasOnlyShortRuns(times, 24 * HOUR_MS, now)
+  return hasOnlyShortRuns(times, DAY_MS, now)
 }
 
 /**
@@ -80,7 +80,6 @@ const hasOnlyShortRuns = (tasks: readonly TaskDates[], maxMs: number, now: numbe
   )
 
 const HAS_RUN: ReadonlySet<string> = new Set(['running', 'complete', 'failed', 'shutdown'])
-const HOUR_MS = 3_600_000
 
 /** Whether the task ended although it should not have. The task of a server should not end, whatever its exit code. */
 export const hasEndedUnexpectedly = ({ state }: Pick<Task, 'state'>, kind: ServiceKind): boolean =>

@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
 import type { ClusterService, Slot, StartupState } from './cluster.ts'
@@ -33,5 +34,3 @@ function longestStartupMs(state: StartupState, { settings: { healthCheck } }: Se
       return assertNever(state)
   }
 }
-
-const MINUTE_MS = 60_000

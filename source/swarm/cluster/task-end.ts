@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { isStartError } from '../life/outcome.ts'
 import { measureSeenRuntime } from '../life/task-life.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
@@ -40,7 +41,7 @@ export function hasProbablyFailedHealthCheck(task: Task): boolean {
   return (measureSeenRuntime(task) ?? stateAt - createdAt) >= shortestMs && stateAt - createdAt <= longestMs
 }
 
-const USUAL_PULL_MS = 10 * 60_000
+const USUAL_PULL_MS = 10 * MINUTE_MS
 
 export const PROBABLY_UNHEALTHY = 'probably stopped by its health check'
 

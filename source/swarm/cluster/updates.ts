@@ -1,6 +1,7 @@
 import { formatDockerDuration } from '../../basics/durations.ts'
 import { memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
+import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isLive, isTerminal } from '../rules/task-states.ts'
 import { isJob, type Service } from '../snapshot/service.ts'
 import type { UpdateSettings } from '../snapshot/service-settings.ts'
@@ -136,9 +137,9 @@ function longestPauseMs(service: Service, waiting: readonly WaitingTask[]): numb
 }
 
 /** Covers settings of the image, such as its health check, and differences between the clocks of the nodes. */
-const SLACK_MS = 15 * 60_000
+const SLACK_MS = 15 * MINUTE_MS
 /** Docker reports no progress while a node pulls an image. */
-const PULL_MS = 60 * 60_000
+const PULL_MS = HOUR_MS
 
 /**
  * The settings for the current update or rollback.

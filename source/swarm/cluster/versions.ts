@@ -1,3 +1,4 @@
+import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import type { Service } from '../snapshot/service.ts'
 import type { Task } from '../snapshot/task.ts'
 import type { ClusterService } from './cluster.ts'
@@ -70,6 +71,6 @@ function isProven(task: Task, failures: readonly Task[], now: number): boolean {
 
 const lifetimeOf = ({ stateAt, createdAt }: Task): number => stateAt - createdAt
 
-const PROOF_MS = 5 * 60_000
+const PROOF_MS = 5 * MINUTE_MS
 /** A task that fails after this time does not fail because of its update. */
-const LONG_RUN_MS = 60 * 60_000
+const LONG_RUN_MS = HOUR_MS

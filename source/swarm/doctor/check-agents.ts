@@ -1,5 +1,6 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { memoize } from '../../basics/memoize.ts'
+import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findAgentRejections, isRejectedByAgent } from '../cluster/stopped-agent.ts'
@@ -38,8 +39,8 @@ function listPresentFailures({ downReason, tasks }: Slot, now: number): readonly
   return downReason?.kind === 'ended' && now - downReason.since < GIVEN_UP_MS ? tasks : []
 }
 
-const GIVEN_UP_MS = 5 * 60_000
-const RECENT_REJECTION_MS = 3_600_000
+const GIVEN_UP_MS = 5 * MINUTE_MS
+const RECENT_REJECTION_MS = HOUR_MS
 
 export const AGENT_EXPLANATIONS = {
   'agent-stuck': ({ subjects }) => ({

@@ -1,4 +1,5 @@
 import { formatList } from '../../basics/name-lists.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { findIrregularServices, findIrregularSlots } from '../cluster/troubled.ts'
 import { isUpdateRunning } from '../cluster/update-progress.ts'
@@ -15,7 +16,7 @@ export const checkExtraTasks = (cluster: Cluster): readonly CheckResult[] =>
   ])
 
 /** Covers a busy engine, and reports that an election has delayed. */
-const TOLERANCE_MS = 2 * 60_000
+const TOLERANCE_MS = 2 * MINUTE_MS
 
 function findOverdueStops(entry: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const subjects = findIrregularSlots(entry).flatMap(slot => {

@@ -2,6 +2,7 @@ import { formatShortDuration } from '../../basics/durations.ts'
 import type { IsBefore } from '../../basics/memoize.ts'
 import { memoize, memoizeByTime, memoizeLast } from '../../basics/memoize.ts'
 import { formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { createFailureKey } from '../cluster/failures.ts'
 import type { ServiceKind } from '../cluster/service-kind.ts'
@@ -63,10 +64,10 @@ type Rules = { readonly isBefore: IsBefore; readonly minFailures: number }
 
 /** A slot is in a crash loop after this many failures in this time, if the latest one is recent. */
 const MIN_LOOP_FAILURES = 3
-const LOOP_WITHIN_MS = 15 * 60_000
-const LOOP_LATEST_MS = 5 * 60_000
+const LOOP_WITHIN_MS = 15 * MINUTE_MS
+const LOOP_LATEST_MS = 5 * MINUTE_MS
 /** While a slot is not running, its failures are a crash loop if they are at most this far apart on average. */
-const MAX_LOOP_INTERVAL_MS = 30 * 60_000
+const MAX_LOOP_INTERVAL_MS = 30 * MINUTE_MS
 
 /** Does not depend on the clock, so it is cached. Failures of earlier versions do not count: the update may have been the fix. */
 const listFailingSlots = memoize((entry: ClusterService): readonly FailingSlot[] =>
@@ -144,7 +145,7 @@ const hasRecycledItself = (task: Task, service: Service): boolean =>
   task.stateAt - task.createdAt >= MIN_WORK_MS + service.settings.restart.delayMs &&
   describeTaskEnd(task, service).isProbablyUnhealthy !== true
 
-const MIN_WORK_MS = 60_000
+const MIN_WORK_MS = MINUTE_MS
 
 /** A slot can run between two failures. Its loop is over when the task has clearly outlived the last ones. */
 function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: Rules): boolean {
@@ -156,7 +157,7 @@ function isLooping({ slot, failures }: FailingSlot, { isBefore, minFailures }: R
   return isBefore(failures[0].stateAt + Math.min(MAX_PROOF_MS, Math.max(JUST_FAILED_MS, 1.5 * lifetimeMs)))
 }
 
-const MAX_PROOF_MS = 2 * 60_000
+const MAX_PROOF_MS = 2 * MINUTE_MS
 /** Without this, a crash loop would flicker on the screen until its third failure. */
 const JUST_FAILED_MS = 30_000
 

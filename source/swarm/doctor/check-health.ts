@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../basics/time-units.ts'
 import { memoizeUntilChanged } from '../cluster/build-cluster.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findNodesWithoutMemoryCgroup } from '../cluster/memory-cgroup.ts'
@@ -60,7 +61,7 @@ const listWrongClocks = memoizeUntilChanged(({ nodes, tasksByNode }) =>
 )
 
 /** The clock may have been set since the node last started a task. */
-const MAX_PROOF_AGE_MS = 24 * 3_600_000
+const MAX_PROOF_AGE_MS = DAY_MS
 
 export const HEALTH_EXPLANATIONS = {
   'low-disk': ({ subjects }) => ({

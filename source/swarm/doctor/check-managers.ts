@@ -1,6 +1,7 @@
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDockerDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
+import { DAY_MS } from '../../basics/time-units.ts'
 import { findEngineAddresses } from '../cluster/absent-node.ts'
 import type { Cluster, ClusterNode, QuorumAdvice, QuorumMember } from '../cluster/cluster.ts'
 import { listMissingManagers } from '../cluster/quorum.ts'
@@ -132,7 +133,7 @@ export function checkRootCa({ snapshot }: Cluster): readonly CheckResult[] {
   return [{ kind: 'root-ends', severity, subjects: [SWARM_SUBJECT], expiresAt, remainingMs }]
 }
 
-const EXPIRY_WARNING_MS = 30 * 24 * 3_600_000
+const EXPIRY_WARNING_MS = 30 * DAY_MS
 
 /** Nodes that are up get their new certificates without help. */
 export const checkRootRotation = (cluster: Cluster): readonly CheckResult[] =>

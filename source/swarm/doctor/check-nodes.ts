@@ -1,6 +1,7 @@
 import { memoize } from '../../basics/memoize.ts'
 import { listNames } from '../../basics/name-lists.ts'
 import { compareNaturally, formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode, JoinedParts } from '../cluster/cluster.ts'
 import { findTasksOfRemovedNodes, formatDockerRatio } from '../cluster/docker-format.ts'
 import { formatBusyTasks, isDraining } from '../cluster/find-activity.ts'
@@ -115,7 +116,7 @@ function summarizeReplacement(downWorkers: readonly ClusterNode[], { serviceById
 }
 
 /** After a change of the leader, each node is `unknown` for some seconds. */
-const UNREADY_FOR_MS = 60_000
+const UNREADY_FOR_MS = MINUTE_MS
 
 /** Unreachable managers in these states are reported by `checkManagers`. */
 const UNREADY_STATES: ReadonlySet<string> = new Set(['unknown', 'disconnected'])

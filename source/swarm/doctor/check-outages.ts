@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { compareNodes } from '../cluster/build-nodes.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import type { CheckResult, DiagnosisContext, Explanations } from './finding.ts'
@@ -14,14 +15,14 @@ export function checkOutages({ nodeById, snapshot }: Cluster, { outages }: Diagn
     .flatMap(entry => {
       const recent = outages.get(entry.node.id)?.filter(at => now - at < WINDOW_MS) ?? []
       const [since = now] = recent
-      const detail = `${recent.length} times in ${Math.ceil((now - since) / 60_000)} min`
+      const detail = `${recent.length} times in ${Math.ceil((now - since) / MINUTE_MS)} min`
       return recent.length < MIN_OUTAGES ? [] : nodeSubject(entry, { since, detail })
     })
   return groupIntoFinding(subjects, { kind: 'node-flapping', severity: 'degraded' })
 }
 
 const MIN_OUTAGES = 3
-const WINDOW_MS = 30 * 60_000
+const WINDOW_MS = 30 * MINUTE_MS
 
 export const OUTAGE_EXPLANATIONS = {
   'node-flapping': ({ subjects }) => ({

@@ -1,4 +1,5 @@
 import { formatAlternatives } from '../../basics/name-lists.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterNode } from '../cluster/cluster.ts'
 import { listMissingManagers } from '../cluster/quorum.ts'
 import { findNotableNodes } from '../cluster/troubled.ts'
@@ -47,7 +48,7 @@ export function checkRoles(cluster: Cluster, context: DiagnosisContext): readonl
 }
 
 /** A promotion or demotion usually takes a second. */
-const MAX_ROLE_CHANGE_MS = 60_000
+const MAX_ROLE_CHANGE_MS = MINUTE_MS
 
 /**
  * The API does not report a forced new cluster. It leaves a trace, though: the new leader marks the old managers as

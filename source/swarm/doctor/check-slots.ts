@@ -1,4 +1,5 @@
 import { capitalise, formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../cluster/cluster.ts'
 import { formatStartupState, SLOW_STARTUP_MS } from '../cluster/down-reason.ts'
 import { explainTaskState } from '../cluster/explain-state.ts'
@@ -36,7 +37,7 @@ export function checkSlots(cluster: Cluster): readonly CheckResult[] {
 }
 
 /** A task that is pending for longer is reported even without an error. */
-const LONG_PENDING_MS = 60_000
+const LONG_PENDING_MS = MINUTE_MS
 
 function findPending(service: ClusterService, cluster: Cluster): readonly CheckResult[] {
   const now = cluster.snapshot.takenAt
@@ -168,7 +169,7 @@ function findOverdueRuns(entry: ClusterService, now: number): readonly CheckResu
 }
 
 /** Covers an election, and the time until all tasks are read again. */
-const OVERDUE_MS = 5 * 60_000
+const OVERDUE_MS = 5 * MINUTE_MS
 
 export const SLOT_EXPLANATIONS = {
   pending: ({ service, cause, isDropped, subjects }) => ({

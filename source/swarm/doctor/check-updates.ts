@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Cluster, ClusterService } from '../cluster/cluster.ts'
 import { explainMissingNodes } from '../cluster/placement.ts'
 import { findBlockedSlots } from '../cluster/shortage.ts'
@@ -89,7 +90,7 @@ function reportRollback(entry: ClusterService, cluster: Cluster): readonly Check
   ]
 }
 
-const RECENT_MS = 5 * 60_000
+const RECENT_MS = 5 * MINUTE_MS
 
 export const UPDATE_EXPLANATIONS = {
   'update-paused': ({ isRollback, message, newTasks, subjects: [first] }) => {

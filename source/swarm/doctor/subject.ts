@@ -1,5 +1,6 @@
 import { formatShortDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { Ref } from '../api/references.ts'
 import type { ClusterNode, ClusterService, Slot } from '../cluster/cluster.ts'
 
@@ -74,5 +75,4 @@ export const afterComma = (words: string): string => words && `, ${words}`
 export const formatMinimumAge = ({ since = 0 }: Subject, now: number): string =>
   since === 0 || now - since < MINUTE_MS ? '' : `≥ ${formatShortDuration(roundDownToMinutes(now - since))}`
 
-const MINUTE_MS = 60_000
 const roundDownToMinutes = (ms: number): number => Math.floor(ms / MINUTE_MS) * MINUTE_MS

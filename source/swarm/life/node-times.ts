@@ -1,4 +1,5 @@
 import { memoize } from '../../basics/memoize.ts'
+import { HOUR_MS, MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import type { Sighting } from '../snapshot/sighting.ts'
 import type { Task } from '../snapshot/task.ts'
@@ -13,7 +14,7 @@ export const exactly = (at: number): Bounds => ({ earliest: at, latest: at })
 export const SLACK_MS = 2_000
 
 /** A node reports late while it looks for a new leader. */
-export const MAX_REPORT_DELAY_MS = 60_000
+export const MAX_REPORT_DELAY_MS = MINUTE_MS
 
 /** A node's clock minus the leader's is between `minMs` and `maxMs`. `provenAt`: when its newest task was created. */
 export type NodeClock = { readonly minMs: number; readonly maxMs: number; readonly provenAt: number }
@@ -105,7 +106,7 @@ const findFirstSighting = (sighting: Sighting): Sighting =>
   sighting.earlier === null ? sighting : findFirstSighting(sighting.earlier)
 
 const SHORT_LIFE_MS = 30_000
-const LONG_WAIT_MS = 3_600_000
+const LONG_WAIT_MS = HOUR_MS
 
 /** An engine dates all its tasks within about two milliseconds. */
 export const findDatedTogetherOnNode = memoize((tasks: readonly Task[]) =>

@@ -1,4 +1,5 @@
 import type { Groups } from '../../basics/sorted-lists.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank } from '../rules/task-states.ts'
 import type { Service } from '../snapshot/service.ts'
 import { longestHealthCheckMs } from '../snapshot/service-settings.ts'
@@ -327,7 +328,7 @@ export const MISSED_HEARTBEATS_MS = 15_000
  * After this time Swarm stops waiting for the old task, and starts the new one.
  * Source: moby/swarmkit manager/orchestrator/restart/restart.go (defaultOldTaskTimeout)
  */
-export const MAX_STOP_WAIT_MS = 60_000
+export const MAX_STOP_WAIT_MS = MINUTE_MS
 /** Before and after the grace period: the node leaves the load balancers, and kills the container. */
 const STOP_OVERHEAD_MS = 6_000
 
@@ -336,5 +337,5 @@ const STOP_OVERHEAD_MS = 6_000
  * all of them. The manual states them.
  */
 const USUAL_START_MS = 15_000
-const USUAL_REBOOT_MS = 5 * 60_000
+const USUAL_REBOOT_MS = 5 * MINUTE_MS
 const SHORTEST_RUN_MS = 3_000

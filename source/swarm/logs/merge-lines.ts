@@ -1,4 +1,5 @@
 import { LIMITS } from '../../basics/limits.ts'
+import { MINUTE_MS } from '../../basics/time-units.ts'
 import type { LogLine } from './line.ts'
 
 /**
@@ -154,7 +155,7 @@ const MAX_STREAMS = 2000
 const MAX_TIMES = 100_000
 const MAX_TIMES_OF_ONE_TASK = 2000
 /** The clocks of nodes rarely differ by more: their certificates and heartbeats would fail. */
-const MAX_LAG_MS = 60_000
+const MAX_LAG_MS = MINUTE_MS
 
 function isRepeatedTime(seen: SeenLines, time: string, maxTimes: number): boolean {
   if (time > seen.lastTime) {

@@ -1,6 +1,7 @@
 import { formatMemory, formatPercent } from '../../basics/amounts.ts'
 import { formatShortDuration } from '../../basics/durations.ts'
 import { formatCount } from '../../basics/text.ts'
+import { SECOND_MS } from '../../basics/time-units.ts'
 
 /** Each part is `null` if the node does not report it. */
 export type NodeHealth = {
@@ -71,4 +72,4 @@ export function formatClockComparison(clock: ClockDifference): string {
 }
 
 const formatSeconds = (ms: number): string =>
-  ms < 9_950 ? `${(ms / 1000).toFixed(1)} s` : formatShortDuration(Math.round(ms / 1000) * 1000)
+  ms < 9_950 ? `${(ms / SECOND_MS).toFixed(1)} s` : formatShortDuration(Math.round(ms / SECOND_MS) * SECOND_MS)

@@ -1,6 +1,7 @@
 import { formatCores, formatMemory } from '../../basics/amounts.ts'
 import { formatDuration } from '../../basics/durations.ts'
 import { getField, isJsonObject, type JsonObject } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { Field } from '../api/field.ts'
 import { SERVICE_SPEC } from '../api/service-spec.ts'
 import { hasSecretPart, NOT_RECORDED } from '../masking/masking.ts'
@@ -227,7 +228,7 @@ function formatValue(value: unknown, field: Field | undefined): string {
   if (typeof value !== 'number' || field?.type !== 'number') return String(value)
   switch (field.unit) {
     case 'nanoseconds':
-      return formatDuration(value / 1e6)
+      return formatDuration(value / MILLISECOND_NS)
     case 'nano CPUs':
       return formatCores(value)
     case 'bytes':

@@ -1,4 +1,5 @@
 import { isInteger } from '../../basics/exact-json.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../api/service.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import type { GenericResource } from '../rules/generic-resources.ts'
@@ -144,7 +145,7 @@ function readUpdateSettings(raw: ApiUpdateConfig | null | undefined): UpdateSett
     parallelism: typeof raw === 'object' && raw !== null ? asCount(config.Parallelism) : 1,
     delayMs: readMilliseconds(config.Delay),
     failureAction: asOneOf(config.FailureAction, ['pause', 'continue', 'rollback']),
-    monitorMs: readMilliseconds(config.Monitor) || DEFAULT_UPDATE_CONFIG.Monitor / 1e6,
+    monitorMs: readMilliseconds(config.Monitor) || DEFAULT_UPDATE_CONFIG.Monitor / MILLISECOND_NS,
     maxFailureRatio: Math.max(0, asNumber(config.MaxFailureRatio)),
     order: asOneOf(config.Order, ['stop-first', 'start-first']),
   }
@@ -153,7 +154,7 @@ function readUpdateSettings(raw: ApiUpdateConfig | null | undefined): UpdateSett
 export function readRestart(raw: ApiTaskSpec['RestartPolicy']): ServiceSettings['restart'] {
   const policy = asObject(raw)
   return {
-    delayMs: isInteger(policy.Delay) ? readMilliseconds(policy.Delay) : DEFAULT_RESTART_POLICY.Delay / 1e6,
+    delayMs: isInteger(policy.Delay) ? readMilliseconds(policy.Delay) : DEFAULT_RESTART_POLICY.Delay / MILLISECOND_NS,
     maxAttempts: asCount(policy.MaxAttempts),
     windowMs: readMilliseconds(policy.Window),
   }
@@ -180,4 +181,4 @@ export function readLogDriver(raw: ApiTaskSpec['LogDriver']): ServiceSettings['l
   return name === '' ? null : { name, options: asLabels(driver.Options) }
 }
 
-const readMilliseconds = (nanoseconds: unknown): number => Number(asUint64(nanoseconds)) / 1e6
+const readMilliseconds = (nanoseconds: unknown): number => Number(asUint64(nanoseconds)) / MILLISECOND_NS

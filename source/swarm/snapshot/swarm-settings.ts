@@ -1,4 +1,5 @@
 import { parseTime } from '../../basics/durations.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiSwarm } from '../api/info.ts'
 import { asCount, asLabels, asList, asNumber, asObject, asText, asTexts } from './read-field.ts'
 
@@ -69,11 +70,11 @@ export function readSwarmSettings(answer: unknown): SwarmSettings | null {
       keptSnapshots: asCount(raft.KeepOldSnapshots),
       entriesForSlowFollowers: asCount(raft.LogEntriesForSlowFollowers),
     },
-    heartbeatMs: asCount(asObject(spec.Dispatcher).HeartbeatPeriod) / 1e6,
+    heartbeatMs: asCount(asObject(spec.Dispatcher).HeartbeatPeriod) / MILLISECOND_NS,
     isAutolocked: asObject(spec.EncryptionConfig).AutoLockManagers === true,
     certificates: {
       roots: readRootCertificates(asText(asObject(swarm.TLSInfo).TrustRoot)),
-      nodeValidityMs: Math.max(0, asNumber(ca.NodeCertExpiry)) / 1e6,
+      nodeValidityMs: Math.max(0, asNumber(ca.NodeCertExpiry)) / MILLISECOND_NS,
       external: asList(ca.ExternalCAs).map(external => {
         const { Protocol, URL } = asObject(external)
         return [asText(Protocol), asText(URL)].filter(Boolean).join(' ')

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto'
 import { isJsonObject } from '../../basics/objects.ts'
+import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../api/task.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../rules/service-defaults.ts'
 import { asList, asObject, asText } from './read-field.ts'
@@ -56,7 +57,7 @@ function createTemplate(spec: ApiTaskSpec): TaskTemplate {
     version: hashSettings(rest),
     placement: hashSettings(Placement),
     restartDelayMs: restart.delayMs,
-    stopGraceMs: stopGraceMs ?? DEFAULT_STOP_GRACE_NS / 1e6,
+    stopGraceMs: stopGraceMs ?? DEFAULT_STOP_GRACE_NS / MILLISECOND_NS,
     healthCheck: healthCheck?.test[0] === 'NONE' ? null : healthCheck,
     secretIds: [
       ...asList(Secrets).map(secret => asText(asObject(secret).SecretID)),

@@ -1,3 +1,4 @@
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../source/basics/time-units.ts'
 import type { ApiInfo, ApiReading, ApiVersion } from '../../../source/swarm/api/info.ts'
 import type { ApiNode, ApiResources } from '../../../source/swarm/api/node.ts'
 import type { ApiPort, ApiService, ApiServiceSpec } from '../../../source/swarm/api/service.ts'
@@ -6,9 +7,9 @@ import type { ApiMount, ApiTask, ApiTaskSpec } from '../../../source/swarm/api/t
 /** The time of all built readings, by the engine's clock. */
 export const NOW = Date.parse('2026-11-21T12:00:00Z')
 
-export const SECOND = 1_000
-export const MINUTE = 60_000
-export const HOUR = 3_600_000
+export const SECOND = SECOND_MS
+export const MINUTE = MINUTE_MS
+export const HOUR = HOUR_MS
 
 /** Formats the time `agoMs` milliseconds before `NOW` as in the API. */
 export const timeAgo = (agoMs: number) => new Date(NOW - agoMs).toISOString()

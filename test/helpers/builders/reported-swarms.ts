@@ -1,3 +1,4 @@
+import { DAY_MS } from '../../../source/basics/time-units.ts'
 import type { ApiReading } from '../../../source/swarm/api/info.ts'
 import { refusal } from '../servers/fake-engine.ts'
 import {
@@ -15,7 +16,6 @@ import {
 } from './api.ts'
 import { NO_ANSWER, type ReportedSwarm } from './reported-swarm.ts'
 
-const DAY = 24 * HOUR
 const leader = apiManager('m1', { isLeader: true })
 const threeManagers = [leader, apiManager('m2', { address: '10.0.0.3' }), apiManager('m3', { address: '10.0.0.4' })]
 const worker = apiNode({ name: 'w1', address: '10.0.0.2' })
@@ -52,7 +52,7 @@ export const REPORTED_SWARMS = {
       services: [apiService({ name: 'web', replicas: 2, status: [2, 2] })],
       tasks: [
         ...['office', 'closet'].map((node, index) =>
-          apiTask({ service: 'web', slot: index + 1, node, desired: 'shutdown', createdAgoMs: 3 * DAY }),
+          apiTask({ service: 'web', slot: index + 1, node, desired: 'shutdown', createdAgoMs: 3 * DAY_MS }),
         ),
         ...[1, 2].map(slot =>
           apiTask({
@@ -186,8 +186,8 @@ export const REPORTED_SWARMS = {
       ],
       tasks: [
         apiTask({ service: 'web', slot: 1, node: 'm1' }),
-        apiTask({ service: 'web', slot: 1, node: 'removed', desired: 'shutdown', createdAgoMs: 30 * DAY }),
-        apiTask({ service: 'gone', slot: 1, node: 'removed', desired: 'remove', createdAgoMs: 30 * DAY }),
+        apiTask({ service: 'web', slot: 1, node: 'removed', desired: 'shutdown', createdAgoMs: 30 * DAY_MS }),
+        apiTask({ service: 'gone', slot: 1, node: 'removed', desired: 'remove', createdAgoMs: 30 * DAY_MS }),
         apiTask({
           service: 'gone',
           slot: 2,
@@ -213,7 +213,7 @@ export const REPORTED_SWARMS = {
           image: 'reg.lan:5000/shop:2',
           replicas: 4,
           parallelism: 1,
-          update: { State: 'updating', StartedAt: timeAgo(3 * DAY), Message: 'update in progress' },
+          update: { State: 'updating', StartedAt: timeAgo(3 * DAY_MS), Message: 'update in progress' },
           status: [4, 4],
         }),
         apiService({ name: 'auth', image: 'reg.lan:5000/auth:7', status: [0, 1] }),
@@ -227,7 +227,7 @@ export const REPORTED_SWARMS = {
             slot: index + 1,
             node,
             image: `reg.lan:5000/shop:${index === 0 ? 2 : 1}`,
-            createdAgoMs: index === 0 ? 3 * DAY : 20 * DAY,
+            createdAgoMs: index === 0 ? 3 * DAY_MS : 20 * DAY_MS,
           }),
         ),
         ...[20, 30].map(seconds =>
@@ -244,7 +244,7 @@ export const REPORTED_SWARMS = {
           }),
         ),
         apiTask({ service: 'skew', slot: 1, node: 'w1', createdAgoMs: MINUTE, stateAgoMs: -4 * HOUR }),
-        apiTask({ service: 'epoch', slot: 1, node: 'w1', createdAgoMs: MINUTE, stateAgoMs: 20_000 * DAY }),
+        apiTask({ service: 'epoch', slot: 1, node: 'w1', createdAgoMs: MINUTE, stateAgoMs: 20_000 * DAY_MS }),
       ],
     },
   },
@@ -258,7 +258,7 @@ export const REPORTED_SWARMS = {
           name: 'shop',
           image: 'shop:2',
           replicas: 4,
-          update: { State: 'updating', StartedAt: timeAgo(3 * DAY), Message: 'update in progress' },
+          update: { State: 'updating', StartedAt: timeAgo(3 * DAY_MS), Message: 'update in progress' },
           status: [4, 4],
         }),
       ],
@@ -268,7 +268,7 @@ export const REPORTED_SWARMS = {
           slot,
           node: 'm1',
           image: slot === 1 ? 'shop:2' : 'shop:1',
-          createdAgoMs: slot === 1 ? 3 * DAY : 20 * DAY,
+          createdAgoMs: slot === 1 ? 3 * DAY_MS : 20 * DAY_MS,
         }),
       ),
     },
@@ -401,15 +401,15 @@ export const REPORTED_SWARMS = {
             image: 'shop:2',
             replicas: 4,
             previous: { image: 'shop:1' },
-            update: { State: 'updating', StartedAt: timeAgo(3 * DAY), Message: 'update in progress' },
+            update: { State: 'updating', StartedAt: timeAgo(3 * DAY_MS), Message: 'update in progress' },
           }),
-          UpdatedAt: timeAgo(3 * DAY),
+          UpdatedAt: timeAgo(3 * DAY_MS),
         },
       ],
       tasks: [
-        apiTask({ service: 'shop', slot: 1, node: 'w1', image: 'shop:2', createdAgoMs: 3 * DAY - MINUTE }),
+        apiTask({ service: 'shop', slot: 1, node: 'w1', image: 'shop:2', createdAgoMs: 3 * DAY_MS - MINUTE }),
         ...[2, 3, 4].map(slot =>
-          apiTask({ service: 'shop', slot, node: 'w1', image: 'shop:1', createdAgoMs: 20 * DAY }),
+          apiTask({ service: 'shop', slot, node: 'w1', image: 'shop:1', createdAgoMs: 20 * DAY_MS }),
         ),
       ],
     },

@@ -1,3 +1,4 @@
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { Row, Span } from '../text/row.ts'
 import { span } from '../text/row.ts'
 import type { Glyphs } from '../theme/glyphs.ts'
@@ -48,13 +49,10 @@ export function axisRow(
   ]
 }
 
-const MINUTE_MS = 60_000
-const HOUR_MS = 60 * MINUTE_MS
-const DAY_MS = 24 * HOUR_MS
 const MAX_STEP_MS = 7 * DAY_MS
 
 const STEPS_MS = [
-  ...[5, 10, 15, 30].map(count => count * 1000),
+  ...[5, 10, 15, 30].map(count => count * SECOND_MS),
   ...[1, 2, 5, 10, 15, 30].map(count => count * MINUTE_MS),
   ...[1, 2, 3, 6, 12, 24].map(count => count * HOUR_MS),
   MAX_STEP_MS,

@@ -1,3 +1,5 @@
+import { DAY_HOURS, DAY_MS, HOUR_MINUTES, MINUTE_MS } from '../../../basics/time-units.ts'
+
 /**
  * The scale of all time lines in a panel, by the swarm's clock. `endsAt`: the end of the last cell, which contains the
  * present unless `isPast` is set.
@@ -50,7 +52,7 @@ export function followChanges(services: readonly Changes[], cells: number, now: 
 }
 
 /** The first start of a service is news for this long. Then its lines are whole, and reach back as far as they can. */
-const CALM_MS = 5 * 60_000
+const CALM_MS = 5 * MINUTE_MS
 
 /**
  * Each move rewrites all time lines, so the scale moves in steps, a little ahead of the present. Wider lines cost more
@@ -94,7 +96,7 @@ export const extendScale = ({ cells, endsAt }: TimeScale, at: number): TimeScale
 /** The steps of an update are a few seconds apart, and each needs a cell of its own. */
 const MAX_CELL_MS = 1_500
 /** A longer pause ends a burst. */
-const MAX_PAUSE_MS = 120_000
+const MAX_PAUSE_MS = 2 * MINUTE_MS
 /** The span grows by up to this factor to include the last burst of the selected service. */
 const SELECTED_REACH = 3
 /** Before a burst, for the names of the versions. */
@@ -120,9 +122,10 @@ const SPAN_MINUTES = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30, 45, 60, 90, 120, 180, 24
 
 /** The longest round span that is not longer than `ms`, up to a day. */
 const findSpanWithin = (ms: number): number =>
-  (SPAN_MINUTES.findLast(count => count <= 1440 && count * 60_000 <= ms) ?? 1) * 60_000
+  (SPAN_MINUTES.findLast(count => count * MINUTE_MS <= Math.min(ms, DAY_MS)) ?? 1) * MINUTE_MS
 
 function roundSpan(ms: number): number {
-  const minutes = SPAN_MINUTES.find(count => count * 60_000 >= ms) ?? Math.ceil(ms / 86_400_000) * 1440
-  return minutes * 60_000
+  const minutes =
+    SPAN_MINUTES.find(count => count * MINUTE_MS >= ms) ?? Math.ceil(ms / DAY_MS) * DAY_HOURS * HOUR_MINUTES
+  return minutes * MINUTE_MS
 }

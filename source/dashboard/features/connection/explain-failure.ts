@@ -1,4 +1,5 @@
 import { formatShellCommand } from '../../../basics/shell-command.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
 import { type EngineProblem, explainEngineProblem, isCountedLogin } from '../../../swarm/connection/engine-problem.ts'
 import { machineOfSocket } from '../../state/journal-text.ts'
@@ -51,7 +52,7 @@ function findSilentSocket(problem: EngineProblem): string | null {
 /** The time until the next request to the failed host: `retry in 4 s`. */
 export function formatRetry(link: ConnectionStatus & { readonly kind: 'failed' }, state: State): string {
   if (waitsForRetryKey(link, state)) return `no retry${keyHint(state, 'read-now', key => ` until you press ${key}`)}`
-  const seconds = Math.ceil((link.retryAt - state.now) / 1000)
+  const seconds = Math.ceil((link.retryAt - state.now) / SECOND_MS)
   return state.past === null && seconds > 0 ? `retry in ${seconds} s` : 'retrying'
 }
 

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import type { EngineProblem } from '../../../swarm/connection/engine-problem.ts'
 import { withSwarm } from '../../state/change-state.ts'
@@ -12,7 +13,7 @@ const REFRESH_INTERVAL_MS = 5000
  * For resources that only the doctor or the flight recorder needs. They change rarely, and a replay shows when they
  * were fetched.
  */
-const BACKGROUND_INTERVAL_MS = 60_000
+const BACKGROUND_INTERVAL_MS = MINUTE_MS
 /**
  * Without a leader, a call hangs until the engine fails it after 20 s. A request without any answer is repeated after
  * this time.

@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ConnectionStatus } from '../../../recording/entry.ts'
 import type { ClusterOptions } from '../../../swarm/cluster/build-cluster.ts'
 import { type EngineProblem, isEngineSilent } from '../../../swarm/connection/engine-problem.ts'
@@ -42,7 +43,7 @@ export function readNow(before: State): Step {
     const soonest = Math.max(state.now, lastStartedAt + MIN_READING_GAP_MS)
     return readIfDue(withPolling(state, { nextReadingAt: soonest }))
   }
-  const minWaitMs = link.kind === 'live' ? Math.max(1000, slowReadingMs(state)) : 1000
+  const minWaitMs = link.kind === 'live' ? Math.max(SECOND_MS, slowReadingMs(state)) : SECOND_MS
   if (state.now - inFlight.lastDataAt >= minWaitMs) return andThen(abandonReading(state), startReading)
   return stay(inFlight.isFull ? state : withPolling(state, { needsAnotherReading: true }))
 }
@@ -65,7 +66,7 @@ export function onReadingFailed(state: State, requestId: number, problem: Engine
   if (inFlight?.requestId !== requestId) return stay(state)
   if (problem.kind !== 'no-leader') return failOver(withPolling(state, { inFlight: null }), problem)
   const idle = withPolling(noteHostProblem(state, state.swarm.polling.host, problem), { inFlight: null })
-  const delayMs = Math.max(1000, Math.min(state.settings.intervalMs, MAX_LEADERLESS_INTERVAL_MS))
+  const delayMs = Math.max(SECOND_MS, Math.min(state.settings.intervalMs, MAX_LEADERLESS_INTERVAL_MS))
   const marked = markLeaderless(idle, (inFlight.earlierSilenceMs ?? 0) + waitedMs, problem)
   return stay(withPolling(marked, { nextReadingAt: state.now + delayMs }))
 }
@@ -329,12 +330,12 @@ function isAnswering(link: ConnectionStatus): boolean {
 }
 
 function backoffMs(round: number): number {
-  return Math.min(MAX_BACKOFF_MS, 1000 * 2 ** (round - 1))
+  return Math.min(MAX_BACKOFF_MS, SECOND_MS * 2 ** (round - 1))
 }
 
 function createNoAnswerProblem({ now, swarm: { polling }, settings }: State): EngineProblem {
   const address = settings.hosts[polling.host] ?? ''
-  const seconds = Math.round((now - (polling.inFlight?.lastDataAt ?? now)) / 1000)
+  const seconds = Math.round((now - (polling.inFlight?.lastDataAt ?? now)) / SECOND_MS)
   return { kind: 'unreachable', address, detail: `waited ${seconds} s` }
 }
 

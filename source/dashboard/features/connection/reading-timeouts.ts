@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { listUsableHosts } from '../../state/hosts.ts'
 import type { ReadingInFlight } from '../../state/polling.ts'
 import type { HostTimeouts, State } from '../../state/state.ts'
@@ -29,7 +30,7 @@ const LEADER_LOSS_REPORTED_AFTER_MS = 20_000
 
 const SLOW_RETRY_AFTER_MS = 10_000
 
-const MAX_STALL_MS = 60_000
+const MAX_STALL_MS = MINUTE_MS
 
 /**
  * Whether even the ping was slow: the silence of the reading then proves nothing yet. Over ssh, only the ping may

@@ -1,4 +1,5 @@
 import { parseDuration } from '../../../basics/durations.ts'
+import { DAY_MS } from '../../../basics/time-units.ts'
 import type { PromptCommand } from '../../state/action.ts'
 import { parseTimes } from '../../state/calendar.ts'
 import { notify } from '../../state/change-state.ts'
@@ -52,7 +53,7 @@ const isPrefixOfAny = (text: string, words: readonly string[]): boolean =>
 function findTime(state: State, text: string): number | null {
   const displayedNow = displayNow(state)
   const offsetMs = /^[+-].*[a-z]$/i.test(text) ? parseDuration(text) : null
-  const range = { from: displayedNow - MONTH_MS, to: displayedNow + MONTH_MS }
+  const range = { from: displayedNow - MAX_SEARCH_MS, to: displayedNow + MAX_SEARCH_MS }
   const found = offsetMs === null ? parseTimes(text, range, state.ui.preferences.timeZone) : [displayedNow + offsetMs]
   return found
     .flatMap(displayTime => recorderTimesOf(state, displayTime))
@@ -60,7 +61,7 @@ function findTime(state: State, text: string): number | null {
 }
 
 /** A time of day is searched for within a month. Beyond that, the user has to enter a date. */
-const MONTH_MS = 31 * 24 * 3_600_000
+const MAX_SEARCH_MS = 31 * DAY_MS
 
 /** When the screen showed this time. Before the first look at the past, only the swarm's current pace is known. */
 function recorderTimesOf(state: State, displayTime: number): readonly number[] {

@@ -1,4 +1,5 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ApiReading } from '../../../swarm/api/info.ts'
 import type { ResourceRef } from '../../../swarm/api/references.ts'
 import { buildCluster } from '../../../swarm/cluster/build-cluster.ts'
@@ -294,4 +295,4 @@ export function explainOutside({ from, to, clock }: PastOutline, at: number): st
   return at > to && shown > toDisplayTime(clock, to) ? 'That is after the end' : null
 }
 
-const floorToSecond = (ms: number): number => Math.floor(ms / 1000) * 1000
+const floorToSecond = (ms: number): number => Math.floor(ms / SECOND_MS) * SECOND_MS

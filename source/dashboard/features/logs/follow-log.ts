@@ -1,3 +1,4 @@
+import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { LogLine, LogOrigin } from '../../../swarm/logs/line.ts'
 import { formatNodeName, formatTaskName } from '../../../swarm/snapshot/task.ts'
 import { logOptionsOf, SINCE_MINUTES } from '../../screens/logs/log-options.ts'
@@ -135,7 +136,7 @@ function readingStart(state: State, log: OpenLog): { readonly since: string; rea
   const tasks = Math.max(1, cluster === undefined ? 1 : tasksOfLog(cluster, log.sources).length)
   const minutes = SINCE_MINUTES[log.since] ?? null
   if (minutes === null) return { since: '', tail: Math.max(10, Math.min(TAIL_PER_TASK, Math.ceil(TOTAL_TAIL / tasks))) }
-  const since = (swarmNow(state) - minutes * 60_000) / 1000
+  const since = (swarmNow(state) - minutes * MINUTE_MS) / SECOND_MS
   return { since: since.toFixed(3), tail: Math.max(TAIL_PER_TASK, Math.ceil(MAX_LOG_LINES / tasks)) }
 }
 

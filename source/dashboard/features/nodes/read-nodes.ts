@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Operation } from '../../../operations/operation.ts'
 import type { NodeReport } from '../../../recording/line.ts'
 import type { ClusterNode } from '../../../swarm/cluster/cluster.ts'
@@ -19,7 +20,7 @@ import type { State } from '../../state/state.ts'
 import { hasContainer } from '../connection/node-calls.ts'
 import { withPolling } from '../connection/polling.ts'
 
-const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 120_000 }
+const INTERVALS_MS: Readonly<Record<NodeTopic, number>> = { usage: 10_000, health: 2 * MINUTE_MS }
 const MAX_LIMITED_REQUESTS = 4
 /** A connection that has answered within this time is still open. */
 const OPEN_FOR_MS = 150_000
@@ -100,8 +101,8 @@ export function onNodeAnswered(state: State, requestId: number, nodeId: string, 
  * For logins that fail without a refusal, and for answers without an end, which close their connection. Firewalls limit
  * new connections, so the pauses grow quickly.
  */
-const LOGIN_PAUSES_MS = [60_000, 180_000, 540_000]
-const LONGEST_LOGIN_PAUSE_MS = 900_000
+const LOGIN_PAUSES_MS = [MINUTE_MS, 3 * MINUTE_MS, 9 * MINUTE_MS]
+const LONGEST_LOGIN_PAUSE_MS = 15 * MINUTE_MS
 
 /** A failed login counts for both topics. */
 function storeProblem(state: State, nodeId: string, topic: NodeTopic, problem: NodeProblem): State {

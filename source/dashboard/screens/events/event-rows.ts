@@ -1,4 +1,5 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatShortImage } from '../../../swarm/cluster/docker-format.ts'
 import { hasFailed } from '../../../swarm/life/outcome.ts'
@@ -13,7 +14,6 @@ import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
 import { findFirstReadingTime } from '../../state/status-times.ts'
 import type { TaskHistory } from '../../state/task-history.ts'
-import { MINUTE_MS } from '../../state/time-window.ts'
 
 export type EventRow = JournalEntry | EarlierEvent
 

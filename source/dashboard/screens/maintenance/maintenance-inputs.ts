@@ -1,4 +1,5 @@
 import { memoize } from '../../../basics/memoize.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { CheckedHealth } from '../../../operations/maintenance/check-health.ts'
 import type { NodePlan } from '../../../operations/maintenance/check-node.ts'
 import type { MaintenanceInput } from '../../../operations/maintenance/next-action.ts'
@@ -55,7 +56,7 @@ export function listNodesToCheck({ swarm: { reading, maintenance } }: State): re
 const MAX_HEALTH_WAIT_MS = 8_000
 
 /** The nodes are read every two minutes while a check needs them. */
-const MAX_HEALTH_AGE_MS = 180_000
+const MAX_HEALTH_AGE_MS = 3 * MINUTE_MS
 
 function findCheckedHealth(state: State): CheckedHealth {
   const byNode = new Map(

@@ -2,6 +2,7 @@ import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import { checkNode, checkQuorumWithoutNode } from '../../../operations/maintenance/check-node.ts'
 import { findChanges } from '../../../operations/maintenance/find-changes.ts'
 import { findForeignLock } from '../../../operations/maintenance/lock.ts'
@@ -324,7 +325,7 @@ function handedOverLines(
     return [
       line(
         'plain',
-        `Back online for ${formatShortDuration(Math.max(0, now - sawBackAt))}, after at least ${formatShortDuration(Math.max(1000, sawBackAt - sawDownAt))} offline`,
+        `Back online for ${formatShortDuration(Math.max(0, now - sawBackAt))}, after at least ${formatShortDuration(Math.max(SECOND_MS, sawBackAt - sawDownAt))} offline`,
       ),
     ]
   }

@@ -1,4 +1,5 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { joinedPartsOf } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { findActivity } from '../../../swarm/cluster/find-activity.ts'
@@ -46,7 +47,7 @@ export type Matrix = {
 export const NO_NODE = ''
 
 /** How long a failure stays in the matrix. */
-const RECENT_FAILURE_MS = 5 * 60_000
+const RECENT_FAILURE_MS = 5 * MINUTE_MS
 
 /** Services by nodes. Cached until the swarm changes or a failure is no longer recent. */
 export const matrixOf = memoize((cluster: Cluster): Matrix => {

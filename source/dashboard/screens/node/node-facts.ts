@@ -2,6 +2,7 @@ import { formatCores, formatMemory, formatPercent } from '../../../basics/amount
 import { formatDockerDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import { formatLock, readLock } from '../../../operations/maintenance/lock.ts'
 import { explainEngineState } from '../../../operations/remedies/remedies-for-nodes.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
@@ -87,7 +88,7 @@ export function briefNodeFacts(state: State, entry: ClusterNode, cluster: Cluste
 }
 
 /** The page shows ages in seconds, so the cached facts are valid for a whole second. */
-const roundToSeconds = (ms: number): number => Math.floor(ms / 1000) * 1000
+const roundToSeconds = (ms: number): number => Math.floor(ms / SECOND_MS) * SECOND_MS
 
 const factsOf = memoizeLast(
   (

@@ -1,4 +1,5 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { findCurrentDownReason, findReplacementBlocker, SLOW_STARTUP_MS } from '../../../swarm/cluster/down-reason.ts'
 import type { ServiceKind } from '../../../swarm/cluster/service-kind.ts'
@@ -144,4 +145,4 @@ function findFailureSeries(tasks: readonly Task[], kind: ServiceKind): readonly 
   return end < 0 ? ended : ended.slice(0, end)
 }
 
-const MAX_FAILURE_GAP_MS = 30 * 60_000
+const MAX_FAILURE_GAP_MS = 30 * MINUTE_MS

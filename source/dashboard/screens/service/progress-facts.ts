@@ -1,6 +1,7 @@
 import { formatDockerDuration, formatDuration, formatShortDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise, formatCount } from '../../../basics/text.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { Cluster, ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import {
   findServiceIdleReason,
@@ -51,7 +52,7 @@ export function progressFacts(state: State, service = findShownService(state)): 
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
   const knownUntil = findKnownUntil(state)
-  const facts = factsOf(service, cluster, Math.floor(knownUntil / 1000) * 1000, listChangeBindings(state))
+  const facts = factsOf(service, cluster, Math.floor(knownUntil / SECOND_MS) * SECOND_MS, listChangeBindings(state))
   if (!isStale(state)) return facts
   const time = formatClockTime(knownUntil, state.ui.preferences.timeZone)
   return facts.toSpliced(1, 0, fact('last known', span(`all of this is as of ${time}`)))
@@ -134,7 +135,7 @@ function formatRemaining(
   { startedAt }: ServiceUpdate,
   now: number,
 ): string {
-  const monitorTime = formatDuration(delayMs >= monitorMs ? delayMs + 1000 : monitorMs)
+  const monitorTime = formatDuration(delayMs >= monitorMs ? delayMs + SECOND_MS : monitorMs)
   const left = slots.filter(({ stage }) => stage !== 'new').length
   if (left === 0) return `${monitorTime} of monitoring, then finished`
   const replacedCount = slots.length - left

@@ -3,6 +3,7 @@ import { assertNever } from '../../../basics/assert-never.ts'
 import { formatDockerDuration, formatDuration } from '../../../basics/durations.ts'
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import type { ObjectKind } from '../../../swarm/api/references.ts'
 import type { Cluster, ClusterService } from '../../../swarm/cluster/cluster.ts'
 import { MASK, maskSetting, NOT_RECORDED } from '../../../swarm/masking/masking.ts'
@@ -28,7 +29,7 @@ import { placementFacts } from './placement-facts.ts'
 export function serviceFacts(state: State, service = findShownService(state)): readonly Fact[] {
   const cluster = state.swarm.reading?.cluster
   if (service === null || cluster === undefined) return []
-  const now = Math.floor(swarmNow(state) / 1000) * 1000
+  const now = Math.floor(swarmNow(state) / SECOND_MS) * SECOND_MS
   return factsOf(service, cluster, now, findResource(state, { kind: 'networks' }))
 }
 

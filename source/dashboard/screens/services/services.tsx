@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatCount } from '../../../basics/text.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { ClusterService } from '../../../swarm/cluster/cluster.ts'
 import {
@@ -284,7 +285,7 @@ export function drawUpdate(entry: ClusterService, { state }: CellContext): Span 
   return span(`${described.text}${described.counts}`, look)
 }
 
-const RECENT_UPDATE_MS = 15 * 60_000
+const RECENT_UPDATE_MS = 15 * MINUTE_MS
 
 /** `1 starting`, `96 stopping`: the tasks that REPLICAS does not count. Updates and problems have their own words. */
 export function formatChangingTasks(entry: ClusterService, state: State): string {

@@ -1,4 +1,5 @@
 import { formatShortDuration } from '../../../basics/durations.ts'
+import { HOUR_MS } from '../../../basics/time-units.ts'
 import { formatImage } from '../../../swarm/cluster/docker-format.ts'
 import {
   createFailureKey,
@@ -83,7 +84,7 @@ function isRelevant({ lastAt }: EndedTaskGroup, context: SlotContext): boolean {
   return lastAt >= (findOwnUpdateFailure(context)?.stateAt ?? Number.POSITIVE_INFINITY)
 }
 
-const MAX_FAILURE_AGE_MS = 3_600_000
+const MAX_FAILURE_AGE_MS = HOUR_MS
 const MAX_FAILURE_GROUPS = 3
 
 /** For a missing image: its name, and the images that the service's running tasks use, by node. */

@@ -1,6 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration } from '../../../basics/durations.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { SECOND_MS } from '../../../basics/time-units.ts'
 import { type AddressUse, findAddressUse } from '../../../swarm/cluster/address-use.ts'
 import type { ClusterService, DownReason } from '../../../swarm/cluster/cluster.ts'
 import { explainJobOnDownNode, FAILED_JOB_RUNS_AGAIN } from '../../../swarm/cluster/jobs.ts'
@@ -99,7 +100,7 @@ function explainDelayedStart({ service, slot, cluster, now }: SlotContext): read
 /** The restart delay begins when the previous task ends. Swarm creates the new task at that moment. */
 function formatStartTime(createdAt: number, { settings }: Service, now: number): string {
   const left = createdAt + settings.restart.delayMs - now
-  return left > 0 ? `in ${Math.ceil(left / 1000)} s` : 'now'
+  return left > 0 ? `in ${Math.ceil(left / SECOND_MS)} s` : 'now'
 }
 
 /** Source: moby/swarmkit manager/dispatcher/dispatcher.go (markNodeNotReady, moveTasksToOrphaned) */

@@ -1,5 +1,6 @@
 import { memoizeLast } from '../../../basics/memoize.ts'
 import { capitalise } from '../../../basics/text.ts'
+import { MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import { findRemedies } from '../../../operations/remedies/find-remedies.ts'
 import { guardRemedies } from '../../../operations/remedies/guard-remedies.ts'
 import { listDataRecoverySteps } from '../../../operations/remedies/remedies-for-service.ts'
@@ -49,7 +50,7 @@ export function slotFacts(state: State): readonly Fact[] {
   if (screen.ref?.kind !== 'slot' || service === null || cluster === undefined) return NO_FACTS
   const tasks = findObservedTasks(state, service, screen.ref.slot)
   // Rounded to seconds, so that drawing and selection share the cached rows.
-  const now = Math.floor(swarmNow(state) / 1000) * 1000
+  const now = Math.floor(swarmNow(state) / SECOND_MS) * SECOND_MS
   const answer = findResource(state, { kind: 'networks' })?.value ?? null
   const facts = factsOf(service, cluster, screen.ref.slot, tasks, now, answer, isStale(state))
   const { slot: key } = screen.ref
@@ -202,7 +203,7 @@ function newTaskFacts(context: SlotContext): readonly Fact[] {
 const hasFailedRecently = ({ service, tasks, now }: SlotContext): boolean =>
   tasks.some(({ task }) => hasCrashed(task, service.kind) && now - task.stateAt < RECENT_FAILURE_MS)
 
-const RECENT_FAILURE_MS = 300_000
+const RECENT_FAILURE_MS = 5 * MINUTE_MS
 
 /** Short for failures: the facts below give the error, the count and the node. */
 function formatDownReason(reason: DownReason, nodeName: (id: string) => string, now: number): string {

@@ -1,6 +1,7 @@
 import { sum } from '../../../basics/amounts.ts'
 import { memoize, memoizeLast, memoizePair } from '../../../basics/memoize.ts'
 import { isSameList } from '../../../basics/objects.ts'
+import { MINUTE_MS } from '../../../basics/time-units.ts'
 import { createEmptySlot } from '../../../swarm/cluster/build-slots.ts'
 import type { ClusterService, Slot } from '../../../swarm/cluster/cluster.ts'
 import { isUpdating } from '../../../swarm/cluster/update-progress.ts'
@@ -11,7 +12,6 @@ import { swarmNow } from '../../state/clock.ts'
 import { currentView } from '../../state/screen.ts'
 import { observedTasksBySlot } from '../../state/slot-tasks.ts'
 import type { State } from '../../state/state.ts'
-import { MINUTE_MS } from '../../state/time-window.ts'
 
 /**
  * The slots of a service as the picture lists them. Swarm updates slots in random order. While an update is the latest

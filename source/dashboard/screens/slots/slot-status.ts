@@ -1,6 +1,7 @@
 import { assertNever } from '../../../basics/assert-never.ts'
 import { formatShortDuration, SHORT_DURATION_WIDTH } from '../../../basics/durations.ts'
 import { capitalise, capitaliseFirstLetter, formatCount } from '../../../basics/text.ts'
+import { HOUR_MS, MINUTE_MS } from '../../../basics/time-units.ts'
 import { explainAbsence, findAbsentNodeState } from '../../../swarm/cluster/absent-node.ts'
 import type { Cluster, ClusterService, DownReason, Slot } from '../../../swarm/cluster/cluster.ts'
 import { formatAge, formatIdleReason, formatTaskState } from '../../../swarm/cluster/docker-format.ts'
@@ -154,10 +155,10 @@ const MIN_WIDTH_WITH_REASON = 29
 /** Fits `Running 39 min x 40 min ago`. */
 export const MIN_WIDTH_WITH_FAILURE = 27
 
-const RECENT_MS = 3_600_000
+const RECENT_MS = HOUR_MS
 
 /** Older failures of a slot that runs again are grey. */
-const LOUD_MS = 5 * 60_000
+const LOUD_MS = 5 * MINUTE_MS
 
 function formatFailure(task: Task, cluster: Cluster): string {
   const where = task.nodeId === '' ? '' : ` on ${formatNodeName(task.nodeId, cluster)}`

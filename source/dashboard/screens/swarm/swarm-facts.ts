@@ -3,6 +3,7 @@ import { memoize } from '../../../basics/memoize.ts'
 import { formatNames } from '../../../basics/name-lists.ts'
 import { wrapCommand } from '../../../basics/shell-command.ts'
 import { formatCount } from '../../../basics/text.ts'
+import { DAY_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import { findJoinAddress, formatJoinCommand } from '../../../operations/membership/membership-change.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
 import { findUnrotatedNodes } from '../../../swarm/cluster/root-rotation.ts'
@@ -149,7 +150,6 @@ function rootCertificateParts(root: RootCertificate, now: number): readonly Fact
   return [span(`${root.subject}  ${text}`, look)]
 }
 
-const DAY_MS = 86_400_000
 /**
  * Node certificates cannot outlast the root. With the default validity of 90 days, nodes renew them while at least a
  * fifth of that time is left.
@@ -201,7 +201,7 @@ function raftFacts({ raft, heartbeatMs, historyLimit, isAutolocked }: SwarmSetti
         span(`, ${entriesForSlowFollowers} kept for slow followers, ${keptSnapshots} old snapshots kept`, QUIET),
       ),
     ),
-    fact('heartbeat', 'node heartbeat', ...knownParts(heartbeatMs, span(`every ${heartbeatMs / 1000} s`))),
+    fact('heartbeat', 'node heartbeat', ...knownParts(heartbeatMs, span(`every ${heartbeatMs / SECOND_MS} s`))),
     fact(
       'history',
       'history',

@@ -1,5 +1,6 @@
 import { memoize, memoizeLast } from '../../../basics/memoize.ts'
 import { compareNaturally } from '../../../basics/text.ts'
+import { HOUR_MS } from '../../../basics/time-units.ts'
 import { joinedPartsOf, memoizeUntilChanged } from '../../../swarm/cluster/build-cluster.ts'
 import type { Cluster, ClusterNode, ClusterService, JoinedParts } from '../../../swarm/cluster/cluster.ts'
 import { formatTaskPorts } from '../../../swarm/cluster/docker-format.ts'
@@ -136,7 +137,7 @@ function tasksWithoutService(cluster: JoinedParts): readonly TaskRow[] {
     )
 }
 
-const RECENT_MS = 3_600_000
+const RECENT_MS = HOUR_MS
 
 const clearHistoryMark = (row: TaskRow): TaskRow => (row.isHistory ? { ...row, isHistory: false } : row)
 

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../basics/durations.ts'
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../basics/time-units.ts'
 import type { ChartValues, CurveShape } from '../../components/chart/blessed-charts.ts'
 import type { Curve } from '../../components/chart/chart.tsx'
 import type { Quantity, Scale } from '../../components/chart/value-axis.ts'
@@ -7,7 +8,6 @@ import type { Look } from '../../components/theme/theme.ts'
 import { formatClockTime } from '../../state/calendar.ts'
 import { isStale } from '../../state/last-known.ts'
 import type { State } from '../../state/state.ts'
-import { MINUTE_MS } from '../../state/time-window.ts'
 import type { PanelDefinition } from '../panels/panel.ts'
 import type { Incident } from './trend-marks.ts'
 import type { TimeRange } from './trend-points.ts'
@@ -71,9 +71,9 @@ export const HEADROOM = 1.2
 
 /** `last 4 min 30 s`. Without a connection: `15 min to 12:03:10`. */
 export function formatSpan(state: State, { from, to }: TimeRange): string {
-  const unitMs = SPAN_UNITS_MS.findLast(ms => 5 * ms <= to - from) ?? 1000
+  const unitMs = SPAN_UNITS_MS.findLast(ms => 5 * ms <= to - from) ?? SECOND_MS
   const length = formatDuration(Math.max(1, Math.round((to - from) / unitMs)) * unitMs)
   return isStale(state) ? `${length} to ${formatClockTime(to, state.ui.preferences.timeZone)}` : `last ${length}`
 }
 
-const SPAN_UNITS_MS = [10_000, MINUTE_MS, 60 * MINUTE_MS]
+const SPAN_UNITS_MS = [10_000, MINUTE_MS, HOUR_MS]
