@@ -2,7 +2,14 @@ import { join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import { bundleBlessed, packFont, removeDebugOutput, trimDockerode } from './source/build/adapt-libraries.ts'
 import { collectNotices } from './source/build/notices.ts'
-import { addFiles, exportConstants, inlineDashboardNames, OUTPUT, rewriteChunks } from './source/build/output.ts'
+import {
+  addFiles,
+  copyExitCodesForStart,
+  exportConstants,
+  inlineDashboardNames,
+  OUTPUT,
+  rewriteChunks,
+} from './source/build/output.ts'
 
 const FAST_SEGMENTER = join(import.meta.dirname, 'source/basics/fast-segmenter.ts')
 
@@ -47,6 +54,7 @@ export default defineConfig([
       bundleBlessed,
       packFont,
       inlineDashboardNames,
+      copyExitCodesForStart,
       exportConstants,
       rewriteChunks,
       addFiles,

@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+import { EXIT_UNSUPPORTED_SYSTEM } from './basics/exit-codes.ts'
 import { openBundle } from './cli/bundle.ts'
 import { openCacheFolder } from './cli/cache-folder.ts'
 import { checkNodeVersion, checkPlatform, hasHome } from './cli/check-system.ts'
@@ -7,7 +8,7 @@ import { openCompileCache } from './cli/compile-cache.ts'
 const message = checkPlatform(process.platform) ?? checkNodeVersion(process.versions.node, process.argv.slice(1))
 if (message !== null) {
   process.stderr.write(message)
-  process.exit(69)
+  process.exit(EXIT_UNSUPPORTED_SYSTEM)
 }
 if (!hasHome()) process.env.HOME = '/'
 const { compile, save: saveCompileCache } = openCompileCache(openCacheFolder(process.env))

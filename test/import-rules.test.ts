@@ -29,7 +29,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
     'swarm',
     'basics',
   ],
-  'cli.ts': ['cli'],
+  'cli.ts': ['cli', 'basics'],
   build: ['cli', 'demo/pixels', 'simulator/scenarios', 'basics'],
 }
 

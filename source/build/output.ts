@@ -66,6 +66,16 @@ export const inlineDashboardNames: Plugin = {
       : null,
 }
 
+const EXIT_CODES_FILE = join(import.meta.dirname, '../basics/exit-codes.ts')
+const EXIT_CODES_COPY = '\0exit-codes-of-start'
+
+/** A shared module would make the start load the main file before it checks Node's version, and without the cache. */
+export const copyExitCodesForStart: Plugin = {
+  name: 'copy-exit-codes-for-start',
+  resolveId: { filter: { id: /^\.\/basics\/exit-codes\.ts$/ }, handler: () => EXIT_CODES_COPY },
+  load: id => (id === EXIT_CODES_COPY ? { code: readFileSync(EXIT_CODES_FILE, 'utf8'), moduleType: 'ts' } : null),
+}
+
 export const addFiles: Plugin = {
   name: 'add-files',
   generateBundle() {

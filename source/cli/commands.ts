@@ -1,3 +1,13 @@
+import {
+  EXIT_CANNOT_CREATE,
+  EXIT_FAILED,
+  EXIT_INPUT,
+  EXIT_NO_READING,
+  EXIT_OK,
+  EXIT_USAGE,
+  PLAN_EXIT_CODES,
+  STATUS_EXIT_CODES,
+} from '../basics/exit-codes.ts'
 import { MACHINE_ACTIONS } from '../swarm/api/simulation.ts'
 import { RECORDING, type Suggestions } from './suggestions.ts'
 
@@ -65,10 +75,10 @@ export const COMMANDS = {
     operands: [],
     exitCodes: {
       codes: [
-        [0, 'healthy'],
-        [1, 'degraded'],
-        [2, 'no quorum, or a service has nothing running'],
-        [3, 'no data, or an election'],
+        [STATUS_EXIT_CODES.healthy, 'healthy'],
+        [STATUS_EXIT_CODES.degraded, 'degraded'],
+        [STATUS_EXIT_CODES.critical, 'no quorum, or a service has nothing running'],
+        [EXIT_NO_READING, 'no data, or an election'],
       ],
     },
     example: 'swarmtop status --json',
@@ -97,11 +107,11 @@ export const COMMANDS = {
     operands: [],
     exitCodes: {
       codes: [
-        [0, 'nothing changes'],
-        [1, 'something would end badly'],
-        [2, 'something changes'],
-        [3, 'no data'],
-        [4, 'the command failed'],
+        [PLAN_EXIT_CODES.unchanged, 'nothing changes'],
+        [PLAN_EXIT_CODES.harmful, 'something would end badly'],
+        [PLAN_EXIT_CODES.changes, 'something changes'],
+        [EXIT_NO_READING, 'no data'],
+        [PLAN_EXIT_CODES.failed, 'the command failed'],
       ],
     },
     example: 'swarmtop plan -- docker stack deploy --prune -c stack.yml shop',
@@ -112,7 +122,7 @@ export const COMMANDS = {
     operands: [{ suggestions: RECORDING, valueHint: 'a recording: swarmtop replay FILE' }],
     exitCodes: {
       about: 'without a terminal: as status, for the end of the recording',
-      codes: [[66, "can't read the recording"]],
+      codes: [[EXIT_INPUT, "can't read the recording"]],
     },
     example: 'swarmtop replay night.jsonl',
     page: 'recording',
@@ -123,9 +133,9 @@ export const COMMANDS = {
     operands: [{ suggestions: RECORDING, valueHint: 'a recording: swarmtop report FILE' }],
     exitCodes: {
       codes: [
-        [0, 'printed'],
-        [64, '--from or --to is not a time'],
-        [66, "can't read the recording, or it has no data for this time"],
+        [EXIT_OK, 'printed'],
+        [EXIT_USAGE, '--from or --to is not a time'],
+        [EXIT_INPUT, "can't read the recording, or it has no data for this time"],
       ],
     },
     example: 'swarmtop report night.jsonl --from 02:00 --to 03:30',
@@ -141,10 +151,10 @@ export const COMMANDS = {
     operands: [{ suggestions: RECORDING }],
     exitCodes: {
       codes: [
-        [0, 'written'],
-        [3, 'no data'],
-        [66, "can't read the recording"],
-        [73, "can't write the file, or it exists already"],
+        [EXIT_OK, 'written'],
+        [EXIT_NO_READING, 'no data'],
+        [EXIT_INPUT, "can't read the recording"],
+        [EXIT_CANNOT_CREATE, "can't write the file, or it exists already"],
       ],
     },
     example: 'swarmtop export night.jsonl --scrub --output shared.jsonl',
@@ -164,9 +174,9 @@ export const COMMANDS = {
     ],
     exitCodes: {
       codes: [
-        [0, 'written'],
-        [1, 'the text that the tape waits for did not appear'],
-        [66, "can't read or write a file, or it is damaged or too large"],
+        [EXIT_OK, 'written'],
+        [EXIT_FAILED, 'the text that the tape waits for did not appear'],
+        [EXIT_INPUT, "can't read or write a file, or it is damaged or too large"],
       ],
     },
     example: 'swarmtop render demo.tape --output demo.gif',
@@ -202,9 +212,9 @@ export const COMMANDS = {
     ],
     exitCodes: {
       codes: [
-        [0, 'done'],
-        [1, 'refused, with the reason'],
-        [66, 'no simulation runs in DIR'],
+        [EXIT_OK, 'done'],
+        [EXIT_FAILED, 'refused, with the reason'],
+        [EXIT_INPUT, 'no simulation runs in DIR'],
       ],
     },
     example: 'swarmtop machine kill node1 --listen ./swarm',

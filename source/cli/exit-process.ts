@@ -1,10 +1,7 @@
 import { constants } from 'node:os'
+import { exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import { exitBySignal } from '../dashboard/terminal/exit-in-background.ts'
-
-/** As in sysexits.h. */
-export const EXIT_USAGE = 64
-export const EXIT_INPUT = 66
 
 /** `text`: may have several lines, for example one for each error in a scenario. */
 export function failCommand(text: string, exitCode: number): void {
@@ -23,7 +20,7 @@ export function exitOnSignals(): () => void {
   const exit = (signal: NodeJS.Signals) => {
     // Added last, so that it runs after the other `exit` listeners.
     if (hasBusyThread()) process.once('exit', () => exitBySignal(signal))
-    process.exit(128 + constants.signals[signal])
+    process.exit(exitCodeOfSignal(constants.signals[signal]))
   }
   for (const signal of SIGNALS) process.on(signal, exit)
   return () => {

@@ -1,3 +1,11 @@
+import {
+  EXIT_CRASHED,
+  EXIT_INPUT,
+  EXIT_OUTPUT,
+  EXIT_SIGINT,
+  EXIT_UNSUPPORTED_SYSTEM,
+  EXIT_USAGE,
+} from '../basics/exit-codes.ts'
 import { span, textOfRow } from '../dashboard/components/text/row.ts'
 import { wrapRow } from '../dashboard/components/text/wrap.ts'
 import { SCENARIO_SUMMARIES } from '../simulator/scenarios/names.ts'
@@ -59,12 +67,12 @@ export const SCENARIO_NOTE =
 
 export const COMMON_EXIT_CODES: ExitCodes = {
   codes: [
-    [64, 'error in the command line'],
-    [66, 'error in the configuration or in a file'],
-    [69, 'Node is too old'],
-    [70, 'swarmtop crashed'],
-    [74, 'the terminal accepts no output'],
-    [130, 'ended by Ctrl+C (the dashboard and simulate: 0)'],
+    [EXIT_USAGE, 'error in the command line'],
+    [EXIT_INPUT, 'error in the configuration or in a file'],
+    [EXIT_UNSUPPORTED_SYSTEM, 'Node is too old'],
+    [EXIT_CRASHED, 'swarmtop crashed'],
+    [EXIT_OUTPUT, 'the terminal accepts no output'],
+    [EXIT_SIGINT, 'ended by Ctrl+C (the dashboard and simulate: 0)'],
   ],
 }
 

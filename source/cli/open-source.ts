@@ -1,7 +1,8 @@
+import { EXIT_INPUT, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import type { findSource, Source } from '../dashboard/runtime/find-source.ts'
 import type { SourceOptions } from '../dashboard/runtime/options.ts'
-import { EXIT_INPUT, EXIT_USAGE, failCommand } from './exit-process.ts'
+import { failCommand } from './exit-process.ts'
 
 /**
  * Finds the source and prints its warning. Without a source it prints the reason, sets the exit code and returns null.

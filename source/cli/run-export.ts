@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { EXIT_CANNOT_CREATE, EXIT_INPUT, EXIT_NO_READING, EXIT_OK } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
@@ -14,10 +15,6 @@ import type { LineHandler } from '../recording/segment-reader.ts'
 import { newTrustRootExpiringAt } from '../simulator/state/root-certificate.ts'
 import type { ParsedCommand } from './parsed-command.ts'
 import { takeSnapshot } from './take-snapshot.ts'
-
-const EXIT_NO_READING = 3
-const EXIT_INPUT = 66
-const EXIT_CANNOT_CREATE = 73
 
 export type Export = Pick<ParsedCommand & { kind: 'export' }, 'isScrubbed' | 'output'> & {
   /** How long to wait for a leader. */
@@ -71,7 +68,7 @@ const createScrubber = (): RecordingScrubber =>
 
 async function createOutput(output: string, fill: (add: AppendText) => Promise<boolean>): Promise<number> {
   const reason = await createFile(resolve(output), fill)
-  return reason === null ? 0 : failToWrite(output, reason)
+  return reason === null ? EXIT_OK : failToWrite(output, reason)
 }
 
 const failToWrite = (output: string, reason: string): number =>

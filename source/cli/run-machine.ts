@@ -1,13 +1,11 @@
 import { join, resolve } from 'node:path'
+import { EXIT_FAILED, EXIT_INPUT, EXIT_OK } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import { openControl } from '../engine/open-control.ts'
 import type { ControlResult, SimulationControl } from '../engine/simulation-control.ts'
 import type { ApiMachine } from '../swarm/api/simulation.ts'
 import type { ParsedCommand } from './parsed-command.ts'
-
-const EXIT_REFUSED = 1
-const EXIT_ABSENT = 66
 
 /**
  * Changes a machine of a running simulation and prints its name, as the docker CLI does, or lists the machines.
@@ -18,10 +16,10 @@ export async function runMachine(command: ParsedCommand & { kind: 'machine' | 'm
   const output = await sendCommand(control, command, AbortSignal.timeout(LIMITS.callsMs.simulationChange))
   if (output.ok) {
     process.stdout.write(output.value)
-    return 0
+    return EXIT_OK
   }
   process.stderr.write(`swarmtop: ${visibleText(output.text)}\n`)
-  return output.kind === 'absent' ? EXIT_ABSENT : EXIT_REFUSED
+  return output.kind === 'absent' ? EXIT_INPUT : EXIT_FAILED
 }
 
 async function sendCommand(

@@ -1,5 +1,6 @@
 import { constants } from 'node:os'
 import { isatty } from 'node:tty'
+import { EXIT_NO_READING, exitCodeOfSignal, PLAN_EXIT_CODES } from '../basics/exit-codes.ts'
 import { visibleJson, visibleText } from '../basics/visible-text.ts'
 import type { Source } from '../dashboard/runtime/find-source.ts'
 import type { Options } from '../dashboard/runtime/options.ts'
@@ -13,12 +14,9 @@ import type { ParsedCommand } from './parsed-command.ts'
 import { startReading } from './read-once.ts'
 
 const EXIT_CODES = {
-  unchanged: 0,
-  harmful: 1,
-  changes: 2,
-  'no-reading': 3,
-  failed: 4,
-  'not-run': 4,
+  ...PLAN_EXIT_CODES,
+  'no-reading': EXIT_NO_READING,
+  'not-run': PLAN_EXIT_CODES.failed,
 } as const satisfies Record<PlanResult | (PlannedCommand & { ok: false })['reason'], number>
 
 type PlanContext = {
@@ -60,7 +58,7 @@ export async function runPlan(command: ParsedCommand & { kind: 'plan' }, context
     return EXIT_CODES[judgePlan(planned.plan)]
   } catch (error) {
     if (!interrupted.signal.aborted) throw error
-    return 128 + constants.signals[interrupted.signal.reason as NodeJS.Signals]
+    return exitCodeOfSignal(constants.signals[interrupted.signal.reason as NodeJS.Signals])
   } finally {
     void worker.terminate()
     await connection.close()

@@ -1,4 +1,5 @@
 import { stat } from 'node:fs/promises'
+import { EXIT_FAILED, EXIT_INPUT, EXIT_OK, EXIT_USAGE } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import { limitHeapGrowth } from '../dashboard/runtime/limit-memory.ts'
 import { checkReplaceable, replaceFile } from '../files/write-file.ts'
@@ -9,7 +10,10 @@ import { isCastName, renderFiles } from './render-files.ts'
 import type { OutputName, RenderError } from './render-plan.ts'
 import { createProgressLine } from './render-progress.ts'
 
-const EXIT_CODES = { failed: 1, usage: 64, input: 66 } as const satisfies Record<RenderError['errorKind'], number>
+const EXIT_CODES = { failed: EXIT_FAILED, usage: EXIT_USAGE, input: EXIT_INPUT } as const satisfies Record<
+  RenderError['errorKind'],
+  number
+>
 
 /** A tape runs this long before the heap is limited. V8 refuses a compile cache that is saved after that. */
 const WARM_UP_MS = 2000
@@ -30,7 +34,7 @@ export async function runRender(options: RenderOptions, saveCompileCache: SaveCo
   process.once('exit', eraseProgress)
   const target = { checkFile, saveFile, showNotice: printError, showProgress }
   const error = await renderFiles(options, target).finally(eraseProgress)
-  if (error === null) return 0
+  if (error === null) return EXIT_OK
   printError(error.text)
   return EXIT_CODES[error.errorKind]
 }

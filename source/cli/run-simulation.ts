@@ -1,8 +1,7 @@
+import { EXIT_INPUT, EXIT_OK } from '../basics/exit-codes.ts'
 import { visibleText } from '../basics/visible-text.ts'
 import type { SimulationStart } from '../dashboard/runtime/load-scenario.ts'
 import type { SimulationOptions } from '../dashboard/runtime/options.ts'
-
-const EXIT_CANNOT_LISTEN = 66
 
 /**
  * Serves a simulation until a signal ends it, and resolves with the exit code. On standard output: a line `MACHINE
@@ -24,11 +23,11 @@ export async function runSimulation(
     process.stdout.write(`${[...lines, 'ready'].join('\n')}\n`)
     await ended
     await simulation.close()
-    return 0
+    return EXIT_OK
   } catch (error) {
     if (!(error instanceof ListenError)) throw error
     process.stderr.write(`swarmtop: ${visibleText(error.message)}\n`)
-    return EXIT_CANNOT_LISTEN
+    return EXIT_INPUT
   }
 }
 

@@ -1,4 +1,5 @@
 import packageJson from '../../package.json' with { type: 'json' }
+import { EXIT_INPUT } from '../basics/exit-codes.ts'
 import type { OpenedRecorder } from '../dashboard/features/history/recorder/flight-recorder.ts'
 import { KEY_ACTIONS } from '../dashboard/input/key-actions.ts'
 import { connect } from '../dashboard/runtime/connect.ts'
@@ -12,7 +13,7 @@ import { createTerminalPort } from '../dashboard/terminal/terminal-port.ts'
 import { DASHBOARD_LOGIC } from '../dashboard/update.ts'
 import type { openCast as createCast } from '../demo/cast-recorder.ts'
 import type { Bundle, Start } from './bundle.ts'
-import { EXIT_INPUT, failCommand } from './exit-process.ts'
+import { failCommand } from './exit-process.ts'
 import { openSource } from './open-source.ts'
 
 /** Runs the dashboard on a swarm or a recording, and sets the exit code. `onListening`: called once it handles signals. */

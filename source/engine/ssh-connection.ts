@@ -1,6 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process'
 import { constants } from 'node:os'
 import { Duplex, type Readable, type Writable } from 'node:stream'
+import { EXIT_SSH_FAILED, exitCodeOfSignal } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { releaseProcess, stopProcess } from './stop-process.ts'
 import { killOnExit } from './watchdog.ts'
@@ -75,7 +76,7 @@ export class SshConnection extends Duplex {
   /** The master's lines about refused channels may belong to other connections. */
   #readReason(code: number | null): string {
     const own = removeDebug(this.#stderr.replaceAll(REFUSED_SESSION, ''))
-    if (own === '' && code === 255) return removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, ''))
+    if (own === '' && code === EXIT_SSH_FAILED) return removeDebug(this.#masterLog.replaceAll(REFUSED_CHANNEL, ''))
     if (!/stdio forwarding request failed/i.test(own)) return own
     const [reason, ...others] = new Set(Array.from(this.#masterLog.matchAll(REFUSED_CHANNEL), ([, text]) => text))
     return reason === undefined || others.length > 0 ? own : `${reason}\n${own}`
@@ -84,7 +85,9 @@ export class SshConnection extends Duplex {
   /** After ssh has exited, the pipe may still contain the end of an answer that the caller reads slowly. */
   #finish({ stdout }: Ssh, code: number | null, signal: NodeJS.Signals | null): void {
     if (code !== 0)
-      this.destroy(new SshError(this.#readReason(code), signal === null ? code : 128 + constants.signals[signal]))
+      this.destroy(
+        new SshError(this.#readReason(code), signal === null ? code : exitCodeOfSignal(constants.signals[signal])),
+      )
     else if (stdout.closed) this.push(null)
     else stdout.once('close', () => this.push(null))
   }

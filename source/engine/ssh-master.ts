@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type Clock, elapsedNow } from '../basics/clock.ts'
+import { EXIT_SSH_FAILED } from '../basics/exit-codes.ts'
 import { LIMITS } from '../basics/limits.ts'
 import { chooseSocketFolderPrefix } from '../basics/socket-paths.ts'
 import type { SshEndpoint } from './endpoint.ts'
@@ -132,8 +133,8 @@ const LOGIN_POLL_MS = 20
 /** Shorter than the silence after which the dashboard sends a ping, so that a ping tests the master. */
 const RECENT_ANSWER_MS = 1500
 
-export const CLOSED = new SshError('the connection was closed', 255)
-const TIMED_OUT = new SshError('the shared connection timed out', 255)
+export const CLOSED = new SshError('the connection was closed', EXIT_SSH_FAILED)
+const TIMED_OUT = new SshError('the shared connection timed out', EXIT_SSH_FAILED)
 
 /** Runs ssh without input, and drops its output. */
 const run = (endpoint: SshEndpoint, command: SshCommand): SshConnection =>

@@ -1,3 +1,4 @@
+import { EXIT_NO_READING, STATUS_EXIT_CODES } from '../basics/exit-codes.ts'
 import type { Cluster, ClusterNode, ClusterService, Slot } from './cluster/cluster.ts'
 import type { ServiceKind } from './cluster/service-kind.ts'
 import type { Severity } from './doctor/finding.ts'
@@ -162,12 +163,9 @@ export function explainNeededManagers(managers: number | null): string {
   return `${needed} must be up and connected; start or reconnect the others`
 }
 
-/** 0 healthy, 1 degraded, 2 critical, 3 without a reading. */
-export function findExitCode(report: StatusReport | null): 0 | 1 | 2 | 3 {
-  return report === null ? 3 : EXIT_CODES[report.verdict]
+export function findExitCode(report: StatusReport | null): number {
+  return report === null ? EXIT_NO_READING : STATUS_EXIT_CODES[report.verdict]
 }
-
-const EXIT_CODES = { healthy: 0, degraded: 1, critical: 2 } as const satisfies Record<Verdict, number>
 
 function createNodeReport({ node, name, tasks, stopping, unknown }: ClusterNode, hasLeader: boolean): NodeReport {
   const { role, state, availability, manager } = node

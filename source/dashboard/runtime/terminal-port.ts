@@ -1,5 +1,5 @@
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import type { Exec } from '../../engine/nodes/exec.ts'
-import { KILLED } from '../state/node-requests.ts'
 
 /** A process in a container. `heading`: untrusted text. `program`: the words of a local command that runs it. */
 export type Shell = {
@@ -17,7 +17,7 @@ export type EndPrompt = { readonly text: string; readonly isAnswer: (keys: strin
  */
 export function findEndPrompt(isCommand: boolean, exitCode: number | null): EndPrompt | null {
   const reason = exitCode === null ? 'The connection has ended' : `Exit code ${exitCode}`
-  if (exitCode === null || exitCode === KILLED)
+  if (exitCode === null || exitCode === EXIT_SIGKILL)
     return { text: `${reason}. Press Enter to return to swarmtop.`, isAnswer: keys => /[\r\n\u0003]/.test(keys) }
   return isCommand ? { text: `${reason}. Press a key to return to swarmtop.`, isAnswer: () => true } : null
 }

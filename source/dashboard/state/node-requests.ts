@@ -61,9 +61,6 @@ export type ShellRequest = {
 /** Every Windows base image has cmd. Nano Server has no PowerShell. */
 export const WINDOWS_SHELL = 'cmd'
 
-/** The exit code of a process that was killed, as when its container stops. */
-export const KILLED = 137
-
 /** `exitCode`: `null` if the connection ended first. `text`: why the terminal could not be used. */
 export type ShellEnd =
   | { readonly kind: 'exited'; readonly exitCode: number | null }

@@ -4,6 +4,7 @@ import { mkdtemp, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
+import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { stopProcess } from '../../engine/stop-process.ts'
 import { decodeText } from '../../files/decode-text.ts'
 import { readWholeFile } from '../../files/read-text-file.ts'
@@ -76,7 +77,7 @@ export function createExternalPrograms(environment: NodeJS.ProcessEnv = process.
       return await lendTerminal(() =>
         withFile(file, async path => {
           const exitCode = await runCommand(command, path)
-          return exitCode === NOT_FOUND || exitCode === NOT_EXECUTABLE
+          return exitCode === EXIT_NOT_FOUND || exitCode === EXIT_NOT_EXECUTABLE
             ? explainMissingProgram(program, command)
             : read(path, exitCode)
         }),
@@ -233,10 +234,6 @@ function chooseCommand(program: 'pager' | 'editor', { PAGER, VISUAL, EDITOR }: N
   if (program === 'editor') return VISUAL || EDITOR || 'vi'
   return PAGER || 'f() { if command -v less >/dev/null; then exec less "$@"; else exec more "$@"; fi; }; f'
 }
-
-/** Exit codes of the shell. */
-const NOT_FOUND = 127
-const NOT_EXECUTABLE = 126
 
 function explainMissingProgram(program: 'pager' | 'editor', command: string): string {
   return command.startsWith('f()')

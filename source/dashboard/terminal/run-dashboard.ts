@@ -1,4 +1,12 @@
 import { existsSync } from 'node:fs'
+import {
+  EXIT_CRASHED,
+  EXIT_INPUT,
+  EXIT_NO_READING,
+  EXIT_OK,
+  EXIT_OUTPUT,
+  EXIT_SIGINT,
+} from '../../basics/exit-codes.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import { toPrintableCommand } from '../components/text/command.ts'
 import { explainFailure } from '../features/connection/explain-failure.ts'
@@ -15,13 +23,7 @@ import type { ExternalPrograms } from './external-program.ts'
 import { waitForFirstReading } from './first-reading.ts'
 import { showDashboard } from './live-dashboard.tsx'
 import { disableBlockingWrites, waitUntilStalled } from './non-blocking-output.ts'
-import { EXIT_CRASHED, exitOnCrash, explainCrash } from './report-crash.ts'
-
-const EXIT_NO_READING = 3
-const EXIT_INPUT = 66
-/** An input or output error, as in sysexits.h. */
-const EXIT_OUTPUT = 74
-const EXIT_INTERRUPTED = 130
+import { exitOnCrash, explainCrash } from './report-crash.ts'
 
 export type DashboardHooks = {
   readonly openCast: OpenCast
@@ -174,7 +176,7 @@ function handleSignals(
     process.off('SIGINT', onInterrupt)
     process.off('SIGTSTP', externalPrograms.suspendProcess)
     // Lets the user stop the wait for a disk that does not respond.
-    process.once('SIGINT', () => process.exit(EXIT_INTERRUPTED))
+    process.once('SIGINT', () => process.exit(EXIT_SIGINT))
     process.off('uncaughtException', onCrash)
     process.on('uncaughtException', exitOnCrash)
     process.off('unhandledRejection', onCrash)
@@ -196,7 +198,7 @@ function printExitMessages(state: State, crash: unknown, castError: string | nul
   const texts = [...(maintenance === null ? [] : [maintenance]), ...explainRecordings(state, castError, existsSync)]
   for (const text of texts) process.stderr.write(`swarmtop: ${visibleText(text)}\n`)
   const { link } = state.swarm.polling
-  if (state.past !== null || state.swarm.reading !== null || link.kind !== 'failed') return 0
+  if (state.past !== null || state.swarm.reading !== null || link.kind !== 'failed') return EXIT_OK
   process.stderr.write(`swarmtop: ${visibleText(explainFailure(state, link.problem))}\n`)
   return EXIT_NO_READING
 }

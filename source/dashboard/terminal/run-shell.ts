@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { constants } from 'node:os'
+import { EXIT_OK, EXIT_SSH_FAILED, exitCodeOfSignal } from '../../basics/exit-codes.ts'
 import { visibleText } from '../../basics/visible-text.ts'
 import type { Exec } from '../../engine/nodes/exec.ts'
 import { stopProcess, TOOL_OPTIONS } from '../../engine/stop-process.ts'
@@ -19,7 +20,7 @@ export async function runShell(
   await new Promise(resolve => process.stdout.write('', resolve))
   const exitCode = await ('program' in shell ? runSsh(shell.program, signal) : attach(shell, signal))
   process.stdout.write(RESET_MODES)
-  if (exitCode === 'left') return 0
+  if (exitCode === 'left') return EXIT_OK
   const prompt = findEndPrompt(isCommand, exitCode)
   if (prompt !== null && !signal.aborted) {
     process.stdout.write(`\r\n${prompt.text}`)
@@ -34,16 +35,13 @@ export async function runShell(
 /** A program that was killed leaves its colours, character set, scroll region, cursor keys and mouse reports behind. */
 const RESET_MODES = '\u001b[0m\u001b(B\u001b7\u001b[r\u001b8\u001b[?1l\u001b[?1000l\u001b[?1002l\u001b[?1003l\u001b[?7h'
 
-/** ssh exits with this code if its connection fails. */
-const SSH_FAILED = 255
-
 async function runSsh([program = '', ...words]: readonly string[], signal: AbortSignal): Promise<number | null> {
   const ssh = spawn(program, words, { stdio: 'inherit' })
   killOnExit(ssh)
   signal.addEventListener('abort', () => stopProcess(ssh))
   const [code, name] = (await once(ssh, 'exit')) as [number | null, NodeJS.Signals | null]
-  if (name !== null) return 128 + constants.signals[name]
-  return code === SSH_FAILED ? null : code
+  if (name !== null) return exitCodeOfSignal(constants.signals[name])
+  return code === EXIT_SSH_FAILED ? null : code
 }
 
 /** Ctrl+], as in telnet. It works even if the engine no longer answers. */

@@ -1,4 +1,5 @@
 import { Duplex, PassThrough, type Readable } from 'node:stream'
+import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { LIMITS } from '../../basics/limits.ts'
 import { ANSWER_BUDGET, AnswerLimitError } from '../answer-limits.ts'
 import type { SshEndpoint } from '../endpoint.ts'
@@ -143,4 +144,4 @@ export class NodeSession {
   }
 }
 
-const NO_ANSWER = new SshError('timed out', 255)
+const NO_ANSWER = new SshError('timed out', EXIT_SSH_FAILED)

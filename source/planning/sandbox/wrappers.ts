@@ -1,16 +1,18 @@
 /* The shell scripts that stand in front of docker and other programs while a command is planned. */
 
+import { EXIT_NOT_EXECUTABLE } from '../../basics/exit-codes.ts'
+
 /** A whole wrapper around one of the guards below. It appends each refused call to the file `log`. */
 export const formatWrapper = (log: string, guard: string): string => `#!/bin/sh
 refuse() {
   echo "swarm $1" >>${quote(log)}
   echo "swarmtop plan: refused to run $1, which could reach the real swarm" >&2
-  exit 126
+  exit ${EXIT_NOT_EXECUTABLE}
 }
 refuse_registry() {
   echo "registry $1" >>${quote(log)}
   echo "swarmtop plan: refused to run $1, which could change a registry" >&2
-  exit 126
+  exit ${EXIT_NOT_EXECUTABLE}
 }
 ${guard}
 `

@@ -1,3 +1,4 @@
+import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import { newRecord } from '../../basics/objects.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import { DEFAULT_STOP_GRACE_NS } from '../../swarm/rules/service-defaults.ts'
@@ -83,9 +84,6 @@ export function restoreAgentTask(world: World, machine: Machine, task: Task): vo
   continueTask(world, machine, agentTask)
 }
 
-/** The engine's exit code for containers that ended while the engine was not running. */
-const UNKNOWN_EXIT_CODE = 255
-
 /**
  * Ends all containers of a machine. `killed`: the engine is killed too and finds them at its next start, exited with
  * code 255. `stopped`: the engine stops and removes them. The agent's tasks stay, since they are on disk.
@@ -103,7 +101,7 @@ export function endAllContainers(world: World, machine: Machine, how: 'killed' |
       killExecs(world, container)
       container.pid = 0
       container.bridgeHost = null
-      container.exitCode = UNKNOWN_EXIT_CODE
+      container.exitCode = EXIT_UNKNOWN
       container.finishedAt = world.now
     }
   }

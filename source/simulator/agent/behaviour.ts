@@ -1,15 +1,8 @@
 import { isInteger } from '../../basics/exact-json.ts'
+import { EXIT_SIGKILL, EXIT_SIGTERM } from '../../basics/exit-codes.ts'
 import { MILLISECOND_NS } from '../../basics/time-units.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
-import {
-  type Container,
-  type ContainerLog,
-  type ContainerPlan,
-  type HealthCheck,
-  type LogLoop,
-  SIGKILL_EXIT_CODE,
-  type TimedLine,
-} from '../state/container.ts'
+import type { Container, ContainerLog, ContainerPlan, HealthCheck, LogLoop, TimedLine } from '../state/container.ts'
 import { behaviourKey, DEFAULT_BEHAVIOUR, type ImageBehaviour } from '../state/images.ts'
 import type { AgentTask, CommandOutput } from '../state/machine.ts'
 import type { ContainerSpec } from '../state/objects.ts'
@@ -40,7 +33,7 @@ export function planEvents(world: World, agentTask: AgentTask, container: Contai
       : exit !== null
         ? world.now + Math.max(SHORTEST_RUN_MS, drawWithin(world.random, exit.afterMs))
         : null,
-    exitCode: isOutOfMemory ? SIGKILL_EXIT_CODE : (exit?.code ?? 0),
+    exitCode: isOutOfMemory ? EXIT_SIGKILL : (exit?.code ?? 0),
   }
 }
 
@@ -144,8 +137,6 @@ function toMilliseconds(nanoseconds: unknown, defaultMs: number): number {
 
 /** Time that a small program needs to start and exit. */
 const PROCESS_MS = [5, 30] as const
-/** 128 plus the number of SIGTERM. */
-const SIGTERM_EXIT_CODE = 143
 export const NO_OUTPUT: CommandOutput = { lines: [], loop: null }
 
 /**
@@ -163,9 +154,7 @@ export function behaviourOfCommand(
   if (outcome === null && !image.isShell) return { behaviour: image, output: NO_OUTPUT }
   // The kernel ignores a signal to process 1 without a handler. The same signal ends the child of an init.
   const stop =
-    Init === true
-      ? { stopMs: DEFAULT_BEHAVIOUR.stopMs, stopCode: SIGTERM_EXIT_CODE }
-      : { stopMs: 'ignores-signal' as const }
+    Init === true ? { stopMs: DEFAULT_BEHAVIOUR.stopMs, stopCode: EXIT_SIGTERM } : { stopMs: 'ignores-signal' as const }
   const behaviour =
     outcome === null ? { ...image, ...stop } : { ...image, ...REPLACED_BY_COMMAND, ...stop, exit: exitOf(outcome) }
   return { behaviour: { ...behaviour, ...pickFields(image, image.setByScenario) }, output: outcome ?? NO_OUTPUT }

@@ -1,9 +1,10 @@
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { memoize } from '../../basics/memoize.ts'
 import { SECOND_MS } from '../../basics/time-units.ts'
 import { emitContainerEvent, emitContainerNetworkEvents, emitVolumeEvent } from '../events/local-events.ts'
 import { updateBackend } from '../load.ts'
 import { scheduleLogReads } from '../logs/follow.ts'
-import { type Container, NO_PLANNED_EVENTS, SIGKILL_EXIT_CODE } from '../state/container.ts'
+import { type Container, NO_PLANNED_EVENTS } from '../state/container.ts'
 import { resolveProcess, withTag } from '../state/images.ts'
 import type { AgentTask, Machine } from '../state/machine.ts'
 import { type ContainerSpec, formatTaskName, type Task, usesIngress } from '../state/objects.ts'
@@ -110,7 +111,7 @@ export function endContainer(
 
 /** The exit code of a container that gets the stop signal. A container that ignores the signal is killed. */
 export function stopExitCode(machine: Machine, container: Container): number {
-  if (ignoresSignals(machine, container)) return SIGKILL_EXIT_CODE
+  if (ignoresSignals(machine, container)) return EXIT_SIGKILL
   return machine.tasks[container.taskId]?.behaviour.stopCode ?? 0
 }
 
@@ -120,7 +121,7 @@ export function ignoresSignals(machine: Machine, { taskId }: Container): boolean
 }
 
 export function removeContainer(world: World, machine: Machine, container: Container): void {
-  endContainer(world, machine, container, SIGKILL_EXIT_CODE, 'exit')
+  endContainer(world, machine, container, EXIT_SIGKILL, 'exit')
   delete machine.containers[container.id]
   removeAnonymousVolumes(world, machine, container)
   emitContainerEvent(world, machine, container, 'destroy')

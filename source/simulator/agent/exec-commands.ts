@@ -1,3 +1,4 @@
+import { EXIT_NOT_FOUND } from '../../basics/exit-codes.ts'
 import { getField } from '../../basics/objects.ts'
 import { splitShellCommand } from '../../basics/shell-command.ts'
 import type { Container } from '../state/container.ts'
@@ -31,7 +32,9 @@ export function runLine(context: ExecContext, line: string): CommandResult {
 
 export function runWords(context: ExecContext, [name = '', ...words]: readonly string[]): CommandResult {
   const program = findProgram(context, name) ?? getField(BUILT_INS, name)
-  return program?.(words, context) ?? fail(`sh: ${name}: not found; this container is simulated, try help`, 127)
+  return (
+    program?.(words, context) ?? fail(`sh: ${name}: not found; this container is simulated, try help`, EXIT_NOT_FOUND)
+  )
 }
 
 /** An image without a shell has no other program either. */

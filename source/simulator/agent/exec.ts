@@ -1,3 +1,4 @@
+import { EXIT_NOT_EXECUTABLE, EXIT_SIGINT, EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import type { Container } from '../state/container.ts'
 import type { Exec } from '../state/exec.ts'
 import type { World } from '../state/world.ts'
@@ -12,7 +13,7 @@ export function startExec(context: ExecContext): string | null {
     const cause = `exec: ${JSON.stringify(program)}: executable file not found in $PATH`
     const error = `OCI runtime exec failed: exec failed: unable to start container process: ${cause}: unknown`
     write(world, exec, `${error}\n`)
-    endExec(world, exec, 126)
+    endExec(world, exec, EXIT_NOT_EXECUTABLE)
     return error
   }
   if (!isShell(program) || words[0] === '-c' || words[0] === '/c') {
@@ -51,7 +52,7 @@ function receiveCharacter(context: ExecContext, character: string): void {
     if (isExit) endExec(world, exec, exitCode)
     else prompt(context)
   } else if (character === CTRL_C) {
-    Object.assign(exec, { line: '', exitCode: 130 })
+    Object.assign(exec, { line: '', exitCode: EXIT_SIGINT })
     echo('^C\n')
     prompt(context)
   } else if (character === CTRL_D && exec.line === '') {
@@ -70,7 +71,7 @@ const prompt = ({ world, exec }: ExecContext): void => write(world, exec, exec.i
 
 /** The kernel kills all other processes of a container when its first one exits. */
 export function killExecs(world: World, { id }: Container): void {
-  for (const exec of Object.values(world.execs ?? {})) if (exec.containerId === id) endExec(world, exec, 137)
+  for (const exec of Object.values(world.execs ?? {})) if (exec.containerId === id) endExec(world, exec, EXIT_SIGKILL)
 }
 
 export function endExec(world: World, exec: Exec, exitCode: number): void {

@@ -1,5 +1,6 @@
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { emitContainerEvent } from '../events/local-events.ts'
-import { type Container, SIGKILL_EXIT_CODE } from '../state/container.ts'
+import type { Container } from '../state/container.ts'
 import type { Machine } from '../state/machine.ts'
 import type { World } from '../state/world.ts'
 import { endContainer, ignoresSignals, removeContainer, stopExitCode } from './containers.ts'
@@ -12,7 +13,7 @@ const SIGTERM = 15
 export function signalContainer(world: World, machine: Machine, container: Container, signal: number): void {
   emitContainerEvent(world, machine, container, 'kill', { signal: String(signal) })
   if (signal !== SIGKILL && ignoresSignals(machine, container)) return
-  const exitCode = signal === SIGKILL ? SIGKILL_EXIT_CODE : stopExitCode(machine, container)
+  const exitCode = signal === SIGKILL ? EXIT_SIGKILL : stopExitCode(machine, container)
   endContainerAndTask(world, machine, container, exitCode, 'exit')
 }
 
@@ -35,7 +36,7 @@ export function crashContainer(world: World, machine: Machine, taskId: string, e
   const container = machine.containers[machine.tasks[taskId]?.containerId ?? '']
   if (container?.state !== 'running') return false
   // A killed container does not write its `log-last` lines. Any other exit does.
-  if (exitCode !== SIGKILL_EXIT_CODE)
+  if (exitCode !== EXIT_SIGKILL)
     container.plan = { ...container.plan, exitAt: world.now, exitCode, isOutOfMemory: false }
   endContainerAndTask(world, machine, container, exitCode, 'exit')
   return true

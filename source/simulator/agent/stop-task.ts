@@ -1,6 +1,6 @@
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import { emitContainerEvent } from '../events/local-events.ts'
 import { updateBackend } from '../load.ts'
-import { SIGKILL_EXIT_CODE } from '../state/container.ts'
 import type { AgentStep, AgentTask, Machine } from '../state/machine.ts'
 import { drawWithin } from '../state/random.ts'
 import type { World } from '../state/world.ts'
@@ -64,11 +64,11 @@ export function finishContainerStop(
     const { exitAt, exitCode } = container.plan
     const hasExited = exitAt !== null && exitAt <= world.now
     if (isKilled) emitContainerEvent(world, machine, container, 'kill', { signal: '9' })
-    const code = isKilled ? SIGKILL_EXIT_CODE : hasExited ? exitCode : task.behaviour.stopCode
+    const code = isKilled ? EXIT_SIGKILL : hasExited ? exitCode : task.behaviour.stopCode
     endContainer(world, machine, container, code, 'stop')
   }
   if (isUnhealthy)
-    reportExit(world, machine, task, container?.exitCode ?? SIGKILL_EXIT_CODE, ': dockerexec: unhealthy container')
+    reportExit(world, machine, task, container?.exitCode ?? EXIT_SIGKILL, ': dockerexec: unhealthy container')
   else reportTaskStatus(world, machine, task, 'shutdown', 'shutdown')
 }
 

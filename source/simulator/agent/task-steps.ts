@@ -1,4 +1,5 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { EXIT_NOT_EXECUTABLE, EXIT_NOT_FOUND, EXIT_NOT_STARTED } from '../../basics/exit-codes.ts'
 import { containsLogin, DEFAULT_REGISTRY, normaliseImage, registryOf } from '../../swarm/rules/images.ts'
 import { isLive, isTerminal } from '../../swarm/rules/task-states.ts'
 import { emitContainerEvent, emitPullEvent } from '../events/local-events.ts'
@@ -244,8 +245,10 @@ function explainMissingObject({ kind, id }: MissingObject): string {
  * Source: moby/moby daemon/errors.go (translateContainerdStartErr)
  */
 function startErrorExitCode(problem: string): number {
-  if (/permission denied/i.test(problem)) return 126
-  return /executable file not found|no such file or directory|not a directory/i.test(problem) ? 127 : 128
+  if (/permission denied/i.test(problem)) return EXIT_NOT_EXECUTABLE
+  return /executable file not found|no such file or directory|not a directory/i.test(problem)
+    ? EXIT_NOT_FOUND
+    : EXIT_NOT_STARTED
 }
 
 function failWithoutContainer(world: World, machine: Machine, task: AgentTask): void {

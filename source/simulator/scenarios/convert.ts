@@ -1,10 +1,10 @@
 import { assertNever } from '../../basics/assert-never.ts'
+import { EXIT_SIGKILL } from '../../basics/exit-codes.ts'
 import type { YamlPath } from '../../files/yaml.ts'
 import type { ApiServiceSpec, ApiUpdateConfig } from '../../swarm/api/service.ts'
 import { isMachineAction } from '../../swarm/api/simulation.ts'
 import type { ApiTaskSpec } from '../../swarm/api/task.ts'
 import { findBehaviourField } from '../state/behaviour-fields.ts'
-import { SIGKILL_EXIT_CODE } from '../state/container.ts'
 import { BUILT_IN_IMAGES, DEFAULT_BEHAVIOUR, findBehaviour, type ImageBehaviour } from '../state/images.ts'
 import type { ContainerSpec } from '../state/objects.ts'
 import type { Scenario, ScenarioAction, ScenarioMachine, ScenarioStep } from '../state/scenario.ts'
@@ -232,9 +232,7 @@ function toActions(entry: TimelineEntry): readonly ScenarioAction[] {
     case 'remove':
       return [{ kind: 'remove-service', services: entry.remove ?? [] }]
     case 'crash':
-      return [
-        { kind: 'kill-container', services: entry.crash ?? [], exitCode: entry['exit-code'] ?? SIGKILL_EXIT_CODE },
-      ]
+      return [{ kind: 'kill-container', services: entry.crash ?? [], exitCode: entry['exit-code'] ?? EXIT_SIGKILL }]
     case 'activate':
       return [{ kind: 'set-availability', nodes: entry.activate ?? [], availability: 'active' }]
     case 'pause':

@@ -69,8 +69,6 @@ export type TimedLine = { readonly afterMs: number; readonly text: string }
 /** Lines that repeat every `periodMs`. The first round begins `fromMs` after the container's start. */
 export type LogLoop = { readonly fromMs: number; readonly periodMs: number; readonly lines: readonly TimedLine[] }
 
-export const SIGKILL_EXIT_CODE = 137
-
 export const NO_PLANNED_EVENTS: ContainerPlan = {
   exitAt: null,
   exitCode: 0,

@@ -1,6 +1,7 @@
 import { formatMemory } from '../../basics/amounts.ts'
 import { assertNever } from '../../basics/assert-never.ts'
 import { formatDockerDuration, formatShortDuration } from '../../basics/durations.ts'
+import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
 import { formatShellCommand } from '../../basics/shell-command.ts'
 import { compareNaturally } from '../../basics/text.ts'
 import { MIN_USEFUL_HISTORY_LIMIT } from '../rules/history-limit.ts'
@@ -179,7 +180,7 @@ export function explainEngineProblem(problem: EngineProblem): string {
 
 /** Whether an ssh server has refused the user or the key. ssh exits with 255 for its own errors. */
 export const isRefusedLogin = ({ stderr, exitCode }: Pick<ProblemOf<'ssh'>, 'stderr' | 'exitCode'>): boolean =>
-  exitCode === 255 &&
+  exitCode === EXIT_SSH_FAILED &&
   /permission denied \(|too many authentication failures|authentication failed|no supported authentication/i.test(
     stderr,
   )

@@ -1,3 +1,5 @@
+import { EXIT_SSH_FAILED } from '../../basics/exit-codes.ts'
+
 /** `exitCode`: `null` if ssh could not be started. */
 type SshFailure = { readonly target: string; readonly stderr: string; readonly exitCode: number | null }
 
@@ -25,7 +27,7 @@ export function explainSsh({ target, stderr, exitCode }: SshFailure): string {
   }
   const failure =
     last === '' ? `ssh to ${target} failed with exit code ${exitCode}` : `ssh to ${target} failed: ${last}`
-  return `${failure}; check that ${exitCode === 255 ? 'ssh connects without asking anything' : 'this user can run docker there'}`
+  return `${failure}; check that ${exitCode === EXIT_SSH_FAILED ? 'ssh connects without asking anything' : 'this user can run docker there'}`
 }
 
 /** `line` matches the line of ssh's output that contains the reason. Banners, warnings and later errors surround it. */

@@ -1,3 +1,4 @@
+import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import type { Task } from '../snapshot/task.ts'
 
 /** Whether the task ended with an error. An orphaned task had none: it was lost with its node. */
@@ -33,4 +34,4 @@ export const hasLostContainer = ({ state, error }: Task): boolean =>
  * did not run, but programs use that code too.
  */
 export const mayHaveEndedWithEngine = (task: Task): boolean =>
-  hasLostContainer(task) || (task.state === 'failed' && task.exitCode === 255)
+  hasLostContainer(task) || (task.state === 'failed' && task.exitCode === EXIT_UNKNOWN)

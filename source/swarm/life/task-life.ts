@@ -1,3 +1,4 @@
+import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import { decideActivity, type TaskActivity } from '../rules/task-activity.ts'
 import { isLive, isTerminal, stateRank, type TaskState } from '../rules/task-states.ts'
 import { listSightings, type Sighting } from '../snapshot/sighting.ts'
@@ -187,7 +188,7 @@ function findLossOfNeighbours({ task, tasksByNode }: PlacedTask): number | null 
   if (earlier !== null || !mayHaveEndedWithEngine(task)) return null
   const lost = (tasksByNode.get(task.nodeId) ?? []).filter(
     other =>
-      other.exitCode === 255 &&
+      other.exitCode === EXIT_UNKNOWN &&
       Math.abs(other.sighting.at - at) <= SLACK_MS &&
       other.stateAt > task.createdAt &&
       other.stateAt < task.stateAt - SLACK_MS,

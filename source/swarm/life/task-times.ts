@@ -1,3 +1,4 @@
+import { EXIT_UNKNOWN } from '../../basics/exit-codes.ts'
 import type { Groups } from '../../basics/sorted-lists.ts'
 import { MINUTE_MS } from '../../basics/time-units.ts'
 import { isTerminal, stateRank } from '../rules/task-states.ts'
@@ -84,7 +85,7 @@ function boundLateReport(placed: PlacedTask, reported: Bounds, releasedAt: numbe
     const includesRestart = reported.earliest < reported.latest && reported.latest >= releasedAt - SLACK_MS
     return includesRestart && isRestarted ? { earliest: releasedAt, latest: releasedAt, isLost: false } : null
   }
-  const isLost = task.state !== 'rejected' && (wasSeenReleased || (task.exitCode === 255 && isReleaseKnown))
+  const isLost = task.state !== 'rejected' && (wasSeenReleased || (task.exitCode === EXIT_UNKNOWN && isReleaseKnown))
   if (isLost) return { earliest: releasedAt, latest: releasedAt, isLost }
   // The end was dated again. A restart shows when it was; an update only shows that it was before.
   if (!isRestarted) return { earliest: task.createdAt, latest: releasedAt, isLost }

@@ -1,4 +1,5 @@
 import { assertNever } from '../../../basics/assert-never.ts'
+import { EXIT_SIGKILL } from '../../../basics/exit-codes.ts'
 import { splitShellCommand } from '../../../basics/shell-command.ts'
 import { suggestWord } from '../../../basics/text.ts'
 import type { Cluster, ClusterNode } from '../../../swarm/cluster/cluster.ts'
@@ -10,7 +11,7 @@ import type { Action, NamedRef } from '../../state/action.ts'
 import { notify } from '../../state/change-state.ts'
 import { type Step, stay } from '../../state/effect.ts'
 import { createNodeTarget } from '../../state/hosts.ts'
-import { KILLED, type NodeCall, type ShellEnd, type ShellRequest, WINDOWS_SHELL } from '../../state/node-requests.ts'
+import { type NodeCall, type ShellEnd, type ShellRequest, WINDOWS_SHELL } from '../../state/node-requests.ts'
 import { explainNoChangeNow } from '../../state/read-only-reason.ts'
 import type { State } from '../../state/state.ts'
 import { endNodeCall, hasContainer, showNodeProblem, startNodeCall } from '../connection/node-calls.ts'
@@ -178,7 +179,7 @@ function explainEnd({ task, name }: NodeCall, end: Exclude<ShellEnd, { readonly 
   switch (end.kind) {
     case 'exited':
       if (end.exitCode === null) return `The connection to ${name} ended before the process in ${task} did`
-      return end.exitCode === KILLED ? `The process in ${task} was killed: the task may have stopped` : null
+      return end.exitCode === EXIT_SIGKILL ? `The process in ${task} was killed: the task may have stopped` : null
     case 'no-shell':
       return `${task} has no bash, ash or sh: run a program with :exec ${task} -- PROGRAM`
     case 'stopped':
